@@ -194,6 +194,13 @@ export class ServicesScheduler {
     return this.state.names();
   }
 
+  /** Nodes with a ready instance of the service. */
+  readyOn(name: string): string[] {
+    if (!this.state.knows(name)) return [];
+    const ready = [...this.state.counts(name).instances.values()].filter(isReady);
+    return [...new Set(ready.map(({ node }) => node))];
+  }
+
   view(name: string, kernel: KernelView): ServiceView | undefined {
     const service = this.state.services.get(name);
     return service && viewService(this.viewInput(service, kernel));

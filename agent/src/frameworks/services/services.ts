@@ -5,6 +5,7 @@ import type { ServiceSpec } from "../../model/service";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import { CanaryWatch } from "./canary-watch";
+import { Certificates, certificateSentence, withoutOwn } from "./certificates/certificates";
 import { GoodVersions } from "./good-versions";
 import { type Change, History } from "./history";
 import { routes, rules, type ServicesCommands } from "./commands";
@@ -33,6 +34,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   private readonly canaries: CanaryWatch;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
+  private readonly certificates: Certificates;
 
   constructor(private readonly host: FrameworkHost) {
     this.scheduler = new ServicesScheduler(
@@ -66,6 +68,12 @@ class ServicesFramework implements Framework<ServicesCommands> {
           this.versions.take({ spec, version, verdict: { kind: "bad", why } });
       },
     });
+    this.certificates = new Certificates(
+      host,
+      // If it fails, it is asked again.
+      (name) => void this.equipAgain(name).catch(() => undefined),
+      (name) => this.scheduler.readyOn(name),
+    );
     this.commands = {
       services: () => this.list(),
       putService: (spec, by) => this.put(spec, by),
@@ -81,6 +89,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
+    this.certificates.desired(specs);
     return this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
   }
 
@@ -122,14 +131,27 @@ class ServicesFramework implements Framework<ServicesCommands> {
   }
 
   /** Writes only what changes. */
-  private async put(wanted: ServiceSpec, by?: string): Promise<ServiceView> {
+  private async put(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     await this.host.settled();
+    const wanted = await this.certificates.equip(asked);
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
     const spec = this.scheduler.keepVersion(stored, wanted);
     return stored && sameSpec(stored, spec)
       ? this.view(spec.name)
       : this.commit({ before: stored, after: spec, by });
+  }
+
+  /** The service needs another certificate, which replaces its instances like any new version. */
+  private async equipAgain(name: string): Promise<void> {
+    const stored = this.host.desired().services[name];
+    if (!stored || isUnread(this.host.desired(), name)) return;
+    const equipped = await this.certificates.equip({ ...stored, version: undefined });
+    // Somebody was faster, and his definition has been equipped.
+    if (this.host.desired().services[name] !== stored) return;
+    const after = this.scheduler.keepVersion(stored, equipped);
+    if (!sameSpec(stored, after))
+      await this.commit({ before: stored, after, note: "another certificate" });
   }
 
   /** Works like an update to a new version with the same content. */
@@ -222,7 +244,14 @@ class ServicesFramework implements Framework<ServicesCommands> {
     const rolledBack = this.versions.rolledBack(name, view.version);
     const stored = this.host.desired().services[name];
     const fallback = stored && this.versions.fallback(stored, view.version);
-    return { ...view, ...(rolledBack && { rolledBack }), ...(fallback && { fallback }) };
+    const certificate = stored && this.certificates.view(stored);
+    return {
+      ...view,
+      spec: withoutOwn(view.spec),
+      ...(rolledBack && { rolledBack }),
+      ...(fallback && { fallback }),
+      ...(certificate && { certificate }),
+    };
   }
 
   /** An old copy may lack a service, so it must not answer that there is none. */
@@ -235,14 +264,17 @@ class ServicesFramework implements Framework<ServicesCommands> {
     this.refuseUnread();
     const why = this.scheduler.why(name, this.kernelView());
     if (!why) throw unknownService(name);
-    return why;
+    const stored = this.host.desired().services[name];
+    const more = stored && certificateSentence(this.certificates.view(stored));
+    return more === undefined ? why : { ...why, summary: `${why.summary}; ${more}` };
   }
 
   private dryRun(spec: ServiceSpec): DryRunView {
     if (this.host.recovering()) throw stillRecovering();
     this.refuseUnread();
     const stored = this.host.desired().services[spec.name];
-    return this.scheduler.dryRun(this.scheduler.keepVersion(stored, spec), this.host.supply());
+    const equipped = this.certificates.equipNow(spec);
+    return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), this.host.supply());
   }
 
   private kernelView(): KernelView {

@@ -1,17 +1,19 @@
 import { compareTraffic, readServers, Traffic } from "./traffic";
 
-const head = "# pxname,svname,stot,econ,eresp,hrsp_5xx,addr,";
+const head = "# pxname,svname,stot,econ,eresp,wretr,hrsp_5xx,addr,";
 
 describe("the figures of a load balancer", () => {
   it("are read by the names of their columns, servers only", () => {
     const csv = [
       head,
-      "web,web1,10,1,2,3,10.0.0.1:31000,",
-      "web,BACKEND,10,1,2,3,,",
-      "web,web2,0,,,0,,",
+      "web,web1,10,1,2,4,3,10.0.0.1:31000,",
+      "web,BACKEND,10,1,2,4,3,,",
+      "web,web2,0,,,0,0,,",
       "",
     ].join("\n");
-    expect(readServers(csv)).toEqual([{ server: "10.0.0.1:31000", requests: 10, errors: 6 }]);
+    expect(readServers(csv)).toEqual([
+      { slot: "web/web1", server: "10.0.0.1:31000", requests: 10, errors: 10 },
+    ]);
     expect(readServers("")).toEqual([]);
     expect(readServers("<html>\n10.0.0.1:31000\n</html>")).toEqual([]);
   });
@@ -29,8 +31,8 @@ describe("a canary's traffic", () => {
         errors: 50 + errors * second,
       });
       traffic.take("front.1", [
-        { server: "new", ...part(fresh) },
-        { server: "old", ...part(old) },
+        { slot: "web/1", server: "new", ...part(fresh) },
+        { slot: "web/2", server: "old", ...part(old) },
       ]);
     }
     return compareTraffic(traffic, new Set(["new"]), new Set(["old"]));

@@ -1,8 +1,10 @@
-/** What load balancers count for one server: an instance's address and port. */
+/** What a load balancer counts for one server: an instance's address and port. */
 export interface ServerFigures {
+  /** A later instance takes over the slot with its numbers. */
+  readonly slot: string;
   readonly server: string;
   readonly requests: number;
-  /** Answers with 5xx, broken answers and refused connections. */
+  /** Answers with 5xx, broken answers, refused connections, and what another server had to answer. */
   readonly errors: number;
 }
 
@@ -28,7 +30,8 @@ export function readServers(csv: string): ServerFigures[] {
     if (!/^[0-9.]+:[0-9]+$/.test(server)) return [];
     const sum = (...names: string[]): number =>
       names.reduce((total, name) => total + (Number(cell(name)) || 0), 0);
-    return [{ server, requests: sum("stot"), errors: sum("hrsp_5xx", "econ", "eresp") }];
+    const errors = sum("hrsp_5xx", "econ", "eresp", "wretr");
+    return [{ slot: `${cell("pxname")}/${cell("svname")}`, server, requests: sum("stot"), errors }];
   });
 }
 
@@ -40,7 +43,7 @@ export class Traffic {
   /** `balancer`: the load balancer's task. */
   take(balancer: string, figures: readonly ServerFigures[]): void {
     for (const one of figures) {
-      const key = `${balancer} ${one.server}`;
+      const key = `${balancer} ${one.slot} ${one.server}`;
       if (!this.first.has(key)) this.first.set(key, one);
       this.last.set(key, one);
     }

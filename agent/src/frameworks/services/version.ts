@@ -40,6 +40,8 @@ function containersOf(spec: ServiceSpec): unknown {
     ...{ version: undefined, instances: undefined, everywhere: undefined },
     ...{ killGraceMs: undefined, tags: undefined, constraints: undefined },
     ...{ beforeUpdate: undefined, rollback: undefined },
+    // What instances see of it are secrets.
+    certificate: undefined,
     health: spec.health && askedBy(spec.health),
     readiness: spec.readiness && askedBy(spec.readiness),
     // By value: the same secrets have other digests under a new token of the cluster.
