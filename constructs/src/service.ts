@@ -2,6 +2,7 @@ import { dependOn } from "./depend-on";
 import type { Construct } from "./engine";
 import { Service as ServiceResource } from "./generated/service";
 import type { ServiceHealth, ServiceReadiness } from "./generated/service";
+import { given } from "./given";
 import type { Health } from "./health";
 import type { Job } from "./job";
 import { checked, holdsAny, isLate, listOf } from "./late";
@@ -12,6 +13,26 @@ import { namesOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { atLeast, Workload } from "./workload";
 import type { InCluster, WorkloadProps } from "./workload";
+
+/** How a new version takes the place of the old one. */
+export interface Update {
+  /** How many instances are replaced at a time. @default a quarter, at least one */
+  readonly atOnce?: number;
+  /**
+   * How long a new instance must be ready before an old one ends for it.
+   * @default 0, and 3000 without a check
+   */
+  readonly pauseMs?: number;
+  /**
+   * How many new instances run first, beside all old ones. Set it to `instances` for blue-green.
+   * @default none
+   */
+  readonly canary?: number;
+  /** How long the canary's health and errors are watched. @default 60000 */
+  readonly watchMs?: number;
+  /** `manual`: the update waits for `covey promote`. @default "auto" */
+  readonly promote?: "auto" | "manual";
+}
 
 export interface ServiceProps extends WorkloadProps {
   /** @default 1 */
@@ -56,6 +77,10 @@ export interface ServiceProps extends WorkloadProps {
    * @default true
    */
   readonly rollback?: boolean | Late;
+  /** @default a quarter of the instances at a time, without a canary */
+  readonly update?: Update;
+  /** Whether instances move to nodes that join or return. @default true */
+  readonly rebalance?: boolean | Late;
 }
 
 /**
@@ -96,7 +121,7 @@ export class Service extends Workload {
     const service = {
       ...this.commonConfig(config.accessKey),
       ...(isCounted && { instances: this.instances }),
-      ...(config.rollback !== undefined && { rollback: config.rollback }),
+      ...given(config, "rollback", "update", "rebalance"),
       ...this.optional(),
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));

@@ -72,29 +72,23 @@ it("lists who put a version, when, and what changed", async () => {
   );
 });
 
-it("explains a canary with the ways on and back", () => {
-  const canary = { ready: 1, wanted: 2, state: "starting" } as const;
+it("says why a version was taken back", () => {
+  const back = { from: "v2", why: "3 of its instances ended", atMs: Date.now() - 3 * hourMs };
   expect(showRollout(view)).toBe("");
-  expect(showRollout({ ...view, canary })).toBe(
-    "\ncanary: 1 of 2 instances of the new version are ready\n",
-  );
-  expect(showRollout({ ...view, canary: { ...canary, state: "watched" } })).toMatch(
-    /are ready and watched; 'covey promote web' .* 'covey rollback web' takes it back at once\n$/,
-  );
-  expect(showRollout({ ...view, canary: { ...canary, state: "waits" } })).toMatch(
-    /are ready; 'covey promote web'/,
+  expect(showRollout({ ...view, rolledBack: { ...back, refusals: [], failures: [] } })).toBe(
+    "\nversion v2 was taken back 3 h ago: 3 of its instances ended\n",
   );
 });
 
 it("says how long a certificate is valid, or why there is none", () => {
   const domains = ["shop.example.org", "www.example.org"];
   const notAfterMs = Date.parse("2026-09-01");
-  const valid = { domains, notAfterMs, problem: undefined };
+  const valid = { domains, notAfterMs, problem: undefined, delivered: true };
   expect(showRollout({ ...view, certificate: valid })).toBe(
     "\ncertificate of shop.example.org and 1 more: valid until 2026-09-01T00:00:00Z\n",
   );
   const missing = {
-    ...{ domains: ["shop.example.org"], notAfterMs: undefined },
+    ...{ domains: ["shop.example.org"], notAfterMs: undefined, delivered: false },
     ...{ problem: "the domain does not lead here", nextMs: Date.now() + 2.5 * hourMs },
   };
   expect(showRollout({ ...view, certificate: missing })).toBe(

@@ -1,7 +1,6 @@
 import type { Command } from "commander";
 import {
   formatTime,
-  type CanaryView,
   type CertificateView,
   type ServiceVersionView,
   type ServiceView,
@@ -70,20 +69,15 @@ function showHistory(versions: readonly ServiceVersionView[]): string {
   );
 }
 
-/** For `covey why`: the canary that is tried out, and the certificate. Empty if there is neither. */
-export function showRollout({ spec, canary, certificate }: ServiceView): string {
+/** For `covey why`: the last rollback, and the certificate. Empty if there is neither. */
+export function showRollout({ rolledBack: back, certificate }: ServiceView): string {
   const said = [
-    ...(canary ? [canarySentence(spec.name, canary)] : []),
+    ...(back
+      ? [`version ${back.from} was taken back ${fromNow(back.atMs)}: ${cell(back.why)}`]
+      : []),
     ...(certificate ? [certificateSentence(certificate)] : []),
   ];
   return said.length === 0 ? "" : `\n${said.map((one) => `${one}\n`).join("")}`;
-}
-
-function canarySentence(name: string, { ready, wanted, state }: CanaryView): string {
-  const count = `canary: ${ready} of ${wanted} instances of the new version are ready`;
-  const ways = `'covey promote ${name}' lets the others follow, 'covey rollback ${name}' takes it back`;
-  if (state === "starting") return count;
-  return state === "watched" ? `${count} and watched; ${ways} at once` : `${count}; ${ways}`;
 }
 
 function certificateSentence({ domains, notAfterMs, problem, nextMs }: CertificateView): string {

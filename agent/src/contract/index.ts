@@ -15,9 +15,10 @@ export type { LastWords } from "./client/last-words";
 export type { Exchange, ExchangeAnswer, ExchangeRequest } from "./client/exchange";
 export { agentPid, agentPort } from "./agent-place";
 export { containerSchema } from "./container";
-export { saysNothing } from "../model/definition/field";
+export { containerParts, saysNothing } from "../model/definition/field";
 export type { Field, Fields, InputOf, Pattern } from "../model/definition/field";
-export { serviceInputFields } from "../model/service";
+export { balancerStatus, plannedWaitMs } from "../model/rollout";
+export { certificateSecrets, serviceInputFields } from "../model/service";
 export { askedFields, checkFields } from "../model/task/health";
 export { templateFields } from "../model/task/task";
 export { containerPatterns, stopSignals, ulimitNames } from "../model/task/container";
@@ -42,6 +43,7 @@ export {
   provisionInputFields,
   secretName,
   secretPatterns,
+  secretsDirectory,
 } from "../model/task/provision";
 export type { Problem, ProblemCode } from "./problem";
 export { version } from "./version";

@@ -14,6 +14,7 @@ import { secretsProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import type { DigestOf } from "./secret-digest";
+import type { WhyView } from "./views";
 
 export type { ServiceInput } from "../model/service";
 
@@ -101,6 +102,10 @@ export interface RolledBack {
   /** One sentence. */
   readonly why: string;
   readonly atMs: number;
+  /** Why nodes refused its next instance. */
+  readonly refusals: WhyView["refusals"];
+  /** Its instances that ended, or else those that ran until it was taken back. */
+  readonly failures: WhyView["failures"];
 }
 
 /** A new version that is tried out beside the old one. */
@@ -118,6 +123,8 @@ export interface CertificateView {
   readonly notAfterMs: number | undefined;
   /** One sentence: why there is none, or why it could not be renewed, and the way out. */
   readonly problem: string | undefined;
+  /** Whether the present version of the service has this certificate. */
+  readonly delivered: boolean;
   /** When the authority is asked next, calendar time. undefined: it is being asked. */
   readonly nextMs?: number | undefined;
 }

@@ -194,18 +194,6 @@ export interface DryRunView {
    * Why each node accepts no more; empty if all instances have a place, or a quota prevents it.
    */
   readonly refusals: readonly Refusal[];
-  /** What the change does to running instances. undefined: an older master does not say. */
-  readonly effect?: ChangeEffect | undefined;
-}
-
-export interface ChangeEffect {
-  /**
-   * none: nothing restarts. rolling: instances are replaced one by one. ends-first: an instance
-   * ends, then its successor starts.
-   */
-  readonly kind: "none" | "rolling" | "ends-first";
-  /** The attributes in Terraform whose change needs new containers. */
-  readonly causes: readonly string[];
 }
 
 /** `GET /v1/services/NAME/why` (master). */

@@ -78,7 +78,7 @@ const updateFields = {
     optional: true,
     min: 1,
     max: serviceLimits.instances,
-    says: "So many instances of a new version run first, beside all of the old one, and get their share of the traffic. As many as `instances`: blue-green.",
+    says: "How many instances of a new version run first, beside all old ones. They get their share of the traffic. Set it to `instances` for a blue-green update.",
   }),
   watchMs: whole({
     optional: true,
@@ -109,6 +109,7 @@ const certificateFields = {
     says: "The domains, which must lead to the instances of this service. The first is the certificate's name.",
   }),
   email: text({
+    inPlace: true,
     optional: true,
     pattern: { regex: /^[^\s@]{1,64}@[^\s@]{1,190}$/, rule: "an address such as ops@example.org" },
     says: "Where the authority may write to.",
@@ -119,6 +120,7 @@ const certificateFields = {
     says: "The authority's ACME directory. Default: Let's Encrypt.",
   }),
   directoryCa: text({
+    inPlace: true,
     optional: true,
     max: 65_536,
     says: "The certificate, as PEM, that signs the certificate of a private authority's directory.",
@@ -134,18 +136,21 @@ export const serviceFields = {
    * all other fields.
    */
   version: text({
+    inPlace: true,
     internal: true,
     optional: true,
     since: "0.2.0",
     withoutIt: "its instances are replaced, one by one",
   }),
   instances: whole({
+    inPlace: true,
     default: 1,
     min: 0,
     max: serviceLimits.instances,
     says: "How many instances run. With 0 the service stays, but nothing runs.",
   }),
   everywhere: flag({
+    inPlace: true,
     optional: true,
     unless: false,
     since: "0.2.0",
@@ -159,6 +164,7 @@ export const serviceFields = {
     says: "The first is the service's port in DNS.",
   }),
   constraints: list({
+    inPlace: true,
     default: [],
     of: object({ fields: constraintFields }),
     max: serviceLimits.constraints,
@@ -176,6 +182,7 @@ export const serviceFields = {
     says: "With `network = \"host\"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must lie outside the node's range. The first is the service's port in DNS.",
   }),
   tags: list({
+    inPlace: true,
     optional: true,
     of: text({
       pattern: {
@@ -193,12 +200,14 @@ export const serviceFields = {
     says: "Never two instances at once, as a database with one directory needs it. An update ends the old instance before it starts the new one, and an instance on a lost node is replaced only when the node is back or declared gone. Allows one instance at most.",
   }),
   beforeUpdate: text({
+    inPlace: true,
     optional: true,
     since: "0.2.0",
     pattern: servicePattern,
     says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.",
   }),
   rollback: flag({
+    inPlace: true,
     optional: true,
     unless: true,
     since: "0.2.0",
@@ -206,6 +215,7 @@ export const serviceFields = {
     says: "Whether the last good version comes back by itself when a new one does not become healthy. Default: true.",
   }),
   update: object({
+    inPlace: true,
     optional: true,
     since: "0.2.0",
     fields: updateFields,
@@ -218,11 +228,12 @@ export const serviceFields = {
     says: "A certificate that the cluster gets by ACME and renews. Instances find it with its key in `/run/secrets/certificate.pem`. They must answer the authority on port 80, as a load balancer with `https` does.",
   }),
   rebalance: flag({
+    inPlace: true,
     optional: true,
     unless: true,
     since: "0.2.0",
     withoutIt: "instances move to nodes with fewer of them",
-    says: "Whether an instance may move to a node that joins or returns, when that has two fewer instances than another. Default: true.",
+    says: "Whether an instance may move to a node that joins or returns, if that node has two fewer instances than another. Instances with a writable volume never move. Default: true.",
   }),
   revision: text({
     optional: true,
@@ -246,3 +257,9 @@ export const serviceInputFields = {
 } as const;
 
 export type ServiceInput = InputOf<typeof serviceInputFields>;
+
+/** The secrets that the cluster adds to a service with `certificate`. */
+export const certificateSecrets = {
+  thumbprint: "acme-thumbprint",
+  certificate: "certificate.pem",
+} as const;

@@ -187,7 +187,7 @@ export interface FrameworkHost extends CertificateWorld {
   notify(url: string, body: unknown): Promise<void>;
   /** As `Notifier.read`. */
   readUrl(url: string, headers?: Readonly<Record<string, string>>): Promise<string>;
-  /** Where a node's ports are reached. undefined: the mesh does not know it. */
+  /** The node's IP address. undefined: the mesh does not know it. */
   addressOf(node: string): string | undefined;
   /** Why `desired` may be old; undefined: it has been read from the store. */
   unread(): ControlError | undefined;

@@ -18,6 +18,7 @@ import type { AgentMessage, AgentStream, MasterMessage } from "../../src/ports/m
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryLinks } from "../fakes/memory-gate";
 import { MemoryStore } from "../fakes/memory-store";
+import { ScriptedAuthority } from "../fakes/scripted-authority";
 import { RecordedNotices } from "../fakes/recorded-notices";
 import { SeededRandom } from "../fakes/seeded-random";
 import { silentLog } from "../fakes/silent-log";
@@ -136,6 +137,9 @@ export class MasterBench {
   }
 
   readonly notifier = new RecordedNotices();
+  readonly authority = new ScriptedAuthority(this.clock);
+  /** Addresses of domains. */
+  readonly dns = new Map<string, string[]>();
 
   master(self: string): Master {
     const { address } = nodeInfo(self);
@@ -146,6 +150,8 @@ export class MasterBench {
       store: this.store.door(self),
       catalog: this.catalog,
       notifier: this.notifier,
+      authority: this.authority,
+      resolver: { resolve: (name) => Promise.resolve(this.dns.get(name) ?? []) },
       gate: this.links.gate(self, address, 7441),
       self,
       frameworks: this.frameworks,

@@ -8,12 +8,20 @@ export interface Deadline {
   /** @throws PluginError if the user has interrupted the operation */
   throwIfInterrupted(): void;
   readonly passed: boolean;
+  /** The same deadline, later by this time. */
+  extendedBy(moreMs: number): Deadline;
 }
 
-export function deadlineIn(ms: number, interrupt: AbortSignal): Deadline {
-  const timeout = AbortSignal.timeout(ms);
+/** With a longer delay, Node's timers fire at once. */
+const longestMs = 2 ** 31 - 1;
+
+/** `spentMs`: the part of the time that is over already. */
+export function deadlineIn(ms: number, interrupt: AbortSignal, spentMs = 0): Deadline {
+  const startMs = performance.now() - spentMs;
+  const timeout = AbortSignal.timeout(Math.min(longestMs, Math.max(0, Math.ceil(ms - spentMs))));
   return {
     ms,
+    extendedBy: (moreMs) => deadlineIn(ms + moreMs, interrupt, performance.now() - startMs),
     signal: AbortSignal.any([timeout, interrupt]),
     throwIfInterrupted: () => {
       if (interrupt.aborted)

@@ -37,6 +37,11 @@ const changes: readonly (readonly [Model, string])[] = [
   [{ rollback: false, pull: "always", container: {} }, "nothing restarts"],
   [{ health: { ...health, interval_ms: 2000, max_failures: 9 } }, "nothing restarts"],
   [{ registry_auth: { username: "u", password: "p" } }, "nothing restarts"],
+  [{ rebalance: false, update: { canary: 1, pause_ms: 5 } }, "nothing restarts"],
+  [
+    { image: "demo:2", update: { canary: 1, at_once: 3 } },
+    "instances are replaced 3 at a time after a canary of 1, because image changes",
+  ],
   [{ image: "demo:2" }, `${rolling}, because image changes`],
   [{ image: "demo:2", env: { LEVEL: "debug" } }, `${rolling}, because image and env change`],
   [{ memory_mib: 99, secrets: { DB: "x" } }, `${rolling}, because memory_mib and secrets change`],
@@ -44,7 +49,7 @@ const changes: readonly (readonly [Model, string])[] = [
   [{ revision: "2", instances: 9 }, `${rolling}, because revision changes`],
   [
     { exclusive: true, instances: 1 },
-    "instances end first, then their successors start, because exclusive changes",
+    "each instance ends first, then starts, because exclusive changes",
   ],
 ];
 
@@ -82,7 +87,7 @@ test("constraints replace instances only where they do not meet them", async () 
 test("a fixed port on every node is free only when the old instance has ended", async () => {
   const ports = [{ name: "http", container_port: 80, host_port: 31_000 }];
   expect(await effectOf({ ports, everywhere: true, instances: null })).toBe(
-    "instances end first, then their successors start, because ports changes",
+    "each instance ends first, then starts, because ports changes",
   );
 });
 
@@ -91,12 +96,12 @@ test("a value that is known later leaves the effect open until then", async () =
   expect(await effectOf({ cluster: UNKNOWN })).toBe(UNKNOWN);
 });
 
-test("the next change is shown beside 'nothing restarts', also by a cluster that is silent", async () => {
+test("a refresh forgets the last effect, even if the cluster is silent", async () => {
   const changed = await terraform.apply({ ...config, image: "demo:2" }, web);
-  expect((await terraform.read(changed)).state).toMatchObject({ effect: "nothing restarts" });
+  expect((await terraform.read(changed)).state).toMatchObject({ effect: null });
   await cluster.close();
   const read = await terraform.read(changed);
-  expect(read.state).toMatchObject({ effect: "nothing restarts" });
+  expect(read.state).toMatchObject({ effect: null });
   expect(await effectOf({ image: "demo:3" }, read)).toBe(`${rolling}, because image changes`);
   await cluster.listen();
 });

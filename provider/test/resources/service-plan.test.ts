@@ -55,20 +55,22 @@ withTerraform("the effect of a change, by the real terraform", () => {
     expect(await terraform.plan()).toEqual({});
     write({ image: "demo:2" });
     expect(await shown("-out=saved.bin")).toContain(
-      '~ effect = "nothing restarts" -> "instances are replaced one by one, because image changes"',
+      '+ effect = "instances are replaced one by one, because image changes"',
     );
     cluster.problems = [{ status: 503, code: "no-master", detail: "there is no master" }];
     await terraform.apply("saved.bin");
     expect(await terraform.plan()).toEqual({});
     write({ image: "demo:3" });
-    expect(await shown()).toContain('~ effect = "nothing restarts" -> "instances are replaced');
+    expect(await shown()).toContain('+ effect = "instances are replaced');
     await terraform.apply();
+    write({ image: "demo:3", instances: 2 });
+    expect(await shown()).toContain('+ effect = "nothing restarts"');
   });
 
   it("is known after the apply if the change is", async () => {
     const build = { terraform_data: { build: { input: "demo:4" } } };
     write({ image: "${terraform_data.build.output}" }, build);
-    expect(await shown()).toContain('~ effect = "nothing restarts" -> (known after apply)');
+    expect(await shown()).toContain("+ effect = (known after apply)");
     await terraform.apply();
     expect(await terraform.plan()).toEqual({});
     write({ image: "demo:4" });

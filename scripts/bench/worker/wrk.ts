@@ -1,5 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
+import { join } from "node:path";
 import { findProgram } from "../../programs";
 
 export interface Requests {
@@ -16,12 +17,15 @@ export class Wrk {
   readonly #child: ChildProcess;
   #printed = "";
 
-  constructor(url: string, connections: number) {
+  /** `counted`: a status whose answers are also counted by themselves. */
+  constructor(url: string, connections: number, { counted }: { readonly counted?: number } = {}) {
     if (findProgram("wrk") === undefined)
       throw new Error("wrk is not there: install it (Debian: apt-get install wrk)");
     const args = ["--threads", "1", "--connections", `${connections}`, "--duration", `${longestS}`];
+    const script = ["--script", join(__dirname, "count-status.lua")];
+    const target = counted === undefined ? [url] : [...script, url, "--", String(counted)];
     // Only we get Ctrl-C; wrk would otherwise end before its result is read.
-    this.#child = spawn("wrk", [...args, url], {
+    this.#child = spawn("wrk", [...args, ...target], {
       stdio: ["ignore", "pipe", "pipe"],
       detached: true,
     });
@@ -30,13 +34,14 @@ export class Wrk {
   }
 
   /** wrk prints its counts when it is interrupted. */
-  async stop(): Promise<Requests> {
+  async stop(): Promise<Requests & { readonly counted: number }> {
     if (this.#child.exitCode === null) {
       const closed = once(this.#child, "close");
       this.#child.kill("SIGINT");
       await closed;
     }
-    return readRequests(this.#printed);
+    const counted = Number(/^Counted: (\d+)/m.exec(this.#printed)?.[1] ?? 0);
+    return { ...readRequests(this.#printed), counted };
   }
 }
 

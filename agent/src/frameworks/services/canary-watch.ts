@@ -1,11 +1,11 @@
+import { balancerStatus } from "../../model/rollout";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
+import { afterInTerm } from "../kit/term-timer";
 import type { Instance } from "./instance";
 import { compareTraffic, readServers, Traffic } from "./traffic";
 
 const everyMs = 1000;
-const statusPort = "status";
-const serversPath = "/covey/servers";
 
 /** A version that is tried out beside an older one. */
 export interface Canary {
@@ -38,7 +38,7 @@ export class CanaryWatch {
   private seen = new Map<string, Traffic>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "readUrl" | "addressOf">,
+    private readonly host: Pick<FrameworkHost, "clock" | "run" | "readUrl" | "addressOf">,
     private readonly sight: Sight,
   ) {}
 
@@ -46,7 +46,7 @@ export class CanaryWatch {
   look(): void {
     if (this.timer || this.isAsking) return;
     if (this.sight.canaries().length === 0) this.seen.clear();
-    else this.timer = this.host.clock.after(everyMs, () => void this.ask());
+    else this.timer = afterInTerm(this.host, everyMs, () => void this.ask());
   }
 
   private async ask(): Promise<void> {
@@ -79,8 +79,8 @@ export class CanaryWatch {
   /** A load balancer that does not answer is left out. */
   private async read({ instance, token }: Balancer) {
     const { taskId: task, node, spec } = instance;
-    const port = spec.ports.find(({ name }) => name === statusPort)?.hostPort;
-    const url = `http://${this.host.addressOf(node)}:${port}${serversPath}`;
+    const port = spec.ports.find(({ name }) => name === balancerStatus.port)?.hostPort;
+    const url = `http://${this.host.addressOf(node)}:${port}${balancerStatus.figuresPath}`;
     const answer = this.host.readUrl(url, { authorization: `Bearer ${token}` });
     return { task, servers: readServers(await answer.catch(() => "")) };
   }

@@ -56,6 +56,36 @@ describe("a canary", () => {
     expect(bench.view().rolledBack?.from).toBe(version);
   });
 
+  it("that ends again and again is taken back, though it runs for a while each time", async () => {
+    const { version } = await bench.deploy({ image: "web:2", update: canary });
+    await bench.pass(15_000);
+    await bench.crash(version, 3, 15_000);
+    expect(bench.view().rolledBack?.from).toBe(version);
+  });
+
+  it("that failed after its promotion is a canary again when it is deployed again", async () => {
+    const { version } = await bench.deploy({ image: "web:2", update: canary });
+    await bench.cluster.settled(bench.services.promoteService("web"));
+    await bench.crash(version, 6, 1000);
+    expect(bench.view().version).toBe(old);
+    await bench.deploy({ image: "web:2", update: canary });
+    expect(bench.view().canary).toBeDefined();
+  });
+
+  it.each([
+    ["while it waits", false],
+    ["after it has replaced all instances", true],
+  ])("is taken back by hand without another canary, %s", async (_, isPromoted) => {
+    const update = { canary: 1, promote: "manual" } as const;
+    expect((await bench.deploy({ update })).version).toBe(old);
+    await bench.deploy({ image: "web:2", update });
+    if (isPromoted) await bench.cluster.settled(bench.services.promoteService("web"));
+    await bench.pass(60_000);
+    await bench.cluster.settled(bench.services.rollbackService("web"));
+    await bench.pass(20_000);
+    expect(bench.versions()).toEqual({ [old]: 4 });
+  });
+
   it("is not needed for the first version, and an old one without canary has nothing to promote", async () => {
     await expect(bench.cluster.settled(bench.services.promoteService("web"))).rejects.toThrow(
       /tries out no new version/,
@@ -93,7 +123,24 @@ describe("a canary", () => {
     await bench.pass(3000);
     expect(bench.view("web").rolledBack).toMatchObject({
       from: version,
-      why: "8 of 8 requests to its first instances failed, of the old version 0 of 0",
+      why: "8 of 8 requests to the canary failed, and 0 of 0 to the old version",
+      failures: [{ taskId: expect.stringContaining(version) as string }],
     });
+    expect(bench.versions()[version]).toBeUndefined();
+  });
+});
+
+describe("an update that waits on purpose", () => {
+  it.each([
+    { canary: 1, watchMs: 600_000 },
+    { canary: 1, promote: "manual" },
+    { atOnce: 2, pauseMs: 400_000 },
+  ] as const)("is not taken for a stalled one: %j", async (update) => {
+    const { version } = await bench.deploy({ image: "web:2", update });
+    await bench.pass(590_000);
+    expect(bench.versions()[old]).toBeGreaterThan(0);
+    if ("promote" in update) await bench.cluster.settled(bench.services.promoteService("web"));
+    await bench.pass(300_000);
+    expect(bench.versions()).toEqual({ [version]: 4 });
   });
 });

@@ -2,7 +2,7 @@ import { MasterBench, servicesOf } from "../../../test/benches/master-bench";
 import { serviceSpec } from "../../../test/samples/specs";
 import type { Master } from "../../master/master";
 import { portion } from "../../model/sharing/portion";
-import type { Constraint, ServiceSpec } from "../../model/service";
+import type { Constraint } from "../../model/service";
 
 /** Three nodes of 4 cpus and 4000 MiB, with ports. */
 async function running(): Promise<{ bench: MasterBench; master: Master }> {
@@ -27,7 +27,6 @@ describe("a dry run", () => {
       nodes: { n1: 2, n2: 1, n3: 1 },
       summary: "all 4 instances have a place",
       refusals: [],
-      effect: { kind: "none", causes: [] },
     });
     expect(servicesOf(master.control).services()).toEqual([]);
     expect(master.control.tasks()).toEqual([]);
@@ -147,35 +146,6 @@ describe("a dry run", () => {
     await bench.settled(servicesOf(master.control).putService(web));
     await bench.clock.advanceSettled(20_000);
     expect(bench.tasks()).toHaveLength(3);
-  });
-
-  it("says what a change does to running instances, and which attributes cause it", async () => {
-    const { bench, master } = await running();
-    const services = servicesOf(master.control);
-    const web = serviceSpec("web", { instances: 2, cpus: 0.1, constraints: [] });
-    await bench.settled(services.putService(web));
-    await bench.clock.advanceSettled(100);
-    const effectOf = (change: Partial<ServiceSpec>): unknown =>
-      services.dryRun({ ...web, ...change }).effect;
-    const none = { kind: "none", causes: [] };
-    expect(effectOf({})).toEqual(none);
-    expect(effectOf({ instances: 5, tags: ["blue"], killGraceMs: 1 })).toEqual(none);
-    const provision = { pull: "always", artifacts: [] } as const;
-    expect(effectOf({ provision })).toEqual({ kind: "rolling", causes: ["artifacts"] });
-    expect(effectOf({ memMiB: 99, instances: 5, image: "other" })).toEqual({
-      kind: "rolling",
-      causes: ["image", "memory_mib"],
-    });
-    expect(effectOf({ exclusive: true, instances: 1 })).toEqual({
-      kind: "ends-first",
-      causes: ["exclusive"],
-    });
-    const like = (value: string): Constraint => ({ attribute: "node", operator: "LIKE", value });
-    expect(effectOf({ constraints: [like("n.")] })).toEqual(none);
-    expect(effectOf({ constraints: [like("n3")] })).toEqual({
-      kind: "rolling",
-      causes: ["constraints"],
-    });
   });
 
   it("is refused while agents are still coming back", () => {

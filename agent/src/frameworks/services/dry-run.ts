@@ -1,14 +1,12 @@
 import type { DryRunView, Supply } from "../../contract/index";
-import type { Fields } from "../../model/definition/field";
-import { provisionInputFields } from "../../model/task/provision";
-import { serviceInputFields, type ServiceSpec } from "../../model/service";
+import type { ServiceSpec } from "../../model/service";
 import { explainQuota, forecast } from "../kit/forecast";
 import { isDying, isLostSight } from "../kit/known-task";
 import { nodesFor } from "./everywhere";
 import { missingSentence, unplaceableSentence } from "./explain";
 import type { Instance } from "./instance";
 import type { SchedulerState } from "./scheduler-state";
-import { inheritVersion, sameConstraints, specVersion } from "./version";
+import { specVersion } from "./version";
 
 /** The service as it runs now: instances that stay as they are, and instances that make room. */
 interface Present {
@@ -17,17 +15,11 @@ interface Present {
 }
 
 /**
- * Tells where the instances of this service would go if it were wanted so now, why not all of them
- * have a place, and what happens to those that run. Changes nothing.
+ * Tells where the instances of this service would go if it were wanted so now, and why not all of
+ * them have a place. Changes nothing.
  */
 export function dryRun(state: SchedulerState, spec: ServiceSpec, supply: Supply): DryRunView {
-  const foreseen = spec.everywhere
-    ? dryRunEverywhere(state, spec, supply)
-    : dryRunCounted(state, spec, supply);
-  return { ...foreseen, effect: effectOf(state.services.get(spec.name)?.spec, spec) };
-}
-
-function dryRunCounted(state: SchedulerState, spec: ServiceSpec, supply: Supply): DryRunView {
+  if (spec.everywhere) return dryRunEverywhere(state, spec, supply);
   const { staying, going } = presentOf(state, spec);
   const held = state.heldPorts(spec);
   const { nodes, refusals, quota, ...found } = forecast({
@@ -101,47 +93,4 @@ function summaryOf(wanted: number, placed: number, why: string): string {
   if (placed === wanted) return `all ${wanted} instances have a place`;
   if (placed === 0) return why;
   return `${placed} of ${wanted} instances have a place; of the others, ${why}`;
-}
-
-type Effect = NonNullable<DryRunView["effect"]>;
-
-/** `next` has its final version: that of `before` if the same containers serve for both. */
-function effectOf(before: ServiceSpec | undefined, next: ServiceSpec): Effect {
-  if (!before || specVersion(before) === specVersion(next)) return { kind: "none", causes: [] };
-  const causes = causesOf(before, next);
-  const movesOnly = causes.length === 0 && !sameConstraints(before, next);
-  const hasFixedPort = next.ports.some(({ hostPort }) => hostPort !== undefined);
-  const isAlone = next.exclusive === true || (next.everywhere === true && hasFixedPort);
-  return {
-    kind: isAlone ? "ends-first" : "rolling",
-    causes: movesOnly ? ["constraints"] : causes,
-  };
-}
-
-/** Tries each change alone, so that the rules stay in `inheritVersion`. */
-function causesOf(before: ServiceSpec, next: ServiceSpec): string[] {
-  const replaces = (change: Partial<ServiceSpec>): boolean => {
-    const changed = { ...before, version: undefined, ...change };
-    return specVersion(inheritVersion(before, changed)) !== specVersion(before);
-  };
-  const { version, provision, ...fields } = { ...before, ...next };
-  const ofService = (Object.keys(fields) as (keyof typeof fields)[]).filter((name) =>
-    replaces({ [name]: next[name] }),
-  );
-  const provided = { ...before.provision, ...next.provision };
-  const ofProvision = (Object.keys(provided) as (keyof typeof provided)[]).filter((name) =>
-    replaces({
-      provision: { ...noProvision, ...before.provision, [name]: next.provision?.[name] },
-    }),
-  );
-  return [...ofService, ...ofProvision].map(attributeName);
-}
-
-const noProvision = { pull: "missing" } as const;
-const definitions: Fields = { ...serviceInputFields, ...provisionInputFields };
-
-/** As Terraform writes it. */
-function attributeName(field: string): string {
-  const name = field.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-  return definitions[field]?.attribute ?? name;
 }

@@ -1,3 +1,4 @@
+import { atOnceOf } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
 import { explainConstraint } from "../kit/constraints";
 import { isDying, isLostSight, isReady } from "../kit/known-task";
@@ -5,7 +6,7 @@ import type { KnownNodes } from "../kit/nodes";
 import { Spread } from "../kit/spread";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
-import { atOnceOf, isSettled } from "./pace";
+import { isSettled } from "./pace";
 import { firstToGo, isRoomComing, type PlannedKill } from "./plan";
 
 interface EverywhereInput {

@@ -1,4 +1,10 @@
-import type { CanaryView, ServicePhase, ServiceView, WhyView } from "../../contract/index";
+import type {
+  CanaryView,
+  RolledBack,
+  ServicePhase,
+  ServiceView,
+  WhyView,
+} from "../../contract/index";
 import { shownProvision } from "../../model/task/provision";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
@@ -7,7 +13,7 @@ import { isLostSight, isReady } from "../kit/known-task";
 import { explainRefusals, listRefusals, mergeRefusals } from "../kit/refusals";
 import type { EverywherePlan } from "./everywhere";
 import type { Failure, ServiceState } from "./service-state";
-import { watchMsOf } from "./pace";
+import { watchMsOf } from "../../model/rollout";
 import { isWhole } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
 import { unreadSentence } from "./unread";
@@ -31,7 +37,8 @@ export function viewService(input: ViewInput): ServiceView {
   const { service, counts } = input;
   const phase = phaseOf(input);
   const instances = [...counts.instances.values()];
-  const ready = instances.filter(isReady);
+  // An instance that is being killed may not have reported that yet.
+  const ready = instances.filter((one) => isReady(one) && counts.isAlive(one));
   return {
     // The view has the version beside the spec.
     spec: {
@@ -53,8 +60,7 @@ export function viewService(input: ViewInput): ServiceView {
   };
 }
 
-function canaryView({ service: { spec }, counts }: ViewInput, canary: number): CanaryView {
-  const wanted = spec.everywhere ? canary : Math.min(canary, spec.instances);
+function canaryView({ service: { spec }, counts }: ViewInput, wanted: number): CanaryView {
   const ready = Math.min(counts.goodReady, wanted);
   if (ready < wanted) return { ready, wanted, state: "starting" };
   return { ready, wanted, state: spec.update?.promote === "manual" ? "waits" : "watched" };
@@ -70,13 +76,34 @@ export function explainService(input: ViewInput): WhyView {
     summary: summaryOf(input, view),
     refusals:
       service.unplaced && !input.recovering ? mergeRefusals(service.refusals, input.refusals) : [],
-    failures: service.failures.map(({ taskId, node, message, atMs }) => ({
-      taskId,
-      node,
-      message,
-      atMs,
-    })),
+    failures: service.failures.map(failureView),
   };
+}
+
+/** How many nodes and instances the record of a rollback names. */
+const evidenceKept = 20;
+
+export type Evidence = Pick<RolledBack, "refusals" | "failures">;
+
+/** What went wrong with the present version, node by node. A rollback makes the scheduler forget it. */
+export function evidenceOf(input: ViewInput, atMs: number): Evidence {
+  const { version, failures } = input.service;
+  const ended = failures.filter((one) => one.version === version).map(failureView);
+  const running = [...input.counts.instances.values()]
+    .filter((one) => one.version === version)
+    .sort((a, b) => Number(isReady(a)) - Number(isReady(b)))
+    .map((one) => {
+      const message = isReady(one) ? "stopped by the rollback" : "it did not become ready";
+      return { taskId: one.taskId, node: one.node, message, atMs };
+    });
+  return {
+    refusals: explainService(input).refusals.slice(0, evidenceKept),
+    failures: (ended.length > 0 ? ended : running).slice(0, evidenceKept),
+  };
+}
+
+function failureView({ taskId, node, message, atMs }: Failure): WhyView["failures"][number] {
+  return { taskId, node, message, atMs };
 }
 
 function phaseOf(input: ViewInput): ServicePhase {
@@ -95,8 +122,8 @@ function canarySentence({ spec }: ServiceState, { ready, wanted, state }: Canary
   const tried = `${ready} of ${wanted} instances of the new version are ready beside the old one`;
   if (state === "starting") return tried;
   return state === "watched"
-    ? `${tried}, and it takes its place when they have been ready for ${watchMsOf(spec) / 1000} s`
-    : `${tried}: 'covey promote ${spec.name}' lets it take its place, 'covey rollback ${spec.name}' ends it`;
+    ? `${tried}, and the others follow when these have been ready for ${watchMsOf(spec) / 1000} s`
+    : `${tried}: 'covey promote ${spec.name}' lets the others follow, 'covey rollback ${spec.name}' takes the new version back`;
 }
 
 /** Instances count once their agents have come back. */
@@ -210,12 +237,12 @@ function summaryOf(input: ViewInput, view: ServiceView): string {
   const { service, recovering } = input;
   const wanted = service.spec.instances;
   if (recovering) return notYetKnown;
+  if (view.canary && view.problem === undefined) return canarySentence(service, view.canary);
   if (input.everywhere) return summaryEverywhere(input.everywhere, view);
   if (view.phase === "running")
     return wanted === 0 ? "no instances are wanted" : `all ${wanted} instances run and are healthy`;
   const counted = `${view.updated} of ${wanted} instances are ready`;
   if (view.problem !== undefined) return `${counted}: ${view.problem}`;
-  if (view.canary) return canarySentence(service, view.canary);
   const old = view.healthy - view.updated;
   return old > 0
     ? `${counted}, ${old} of an older version still serve`

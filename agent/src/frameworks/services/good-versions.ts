@@ -3,6 +3,7 @@ import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import type { Evidence } from "./explain";
 import type { ServiceVerdict } from "./scheduler";
 import { specVersion } from "./version";
 
@@ -16,18 +17,25 @@ interface Kept {
 }
 
 /** A change back to the last good version. */
-export interface TakenBack {
+interface TakenBack {
   readonly bad: ServiceSpec;
   readonly good: ServiceSpec;
   readonly why: string;
 }
 
-/** What is remembered of it. The rest stays in the store, because definitions may be large. */
+/** What the master keeps in memory of a good version. The rest stays in the store, because definitions may be large. */
 interface Known {
   readonly version: string;
   /** As it was stored. undefined: `spec` is known to be the same. */
   readonly text?: string;
   readonly spec?: ServiceSpec;
+}
+
+interface Owner {
+  /** Called when the records are known, and when a service may be judged again. */
+  judgeAgain(): void;
+  evidence(service: string): Evidence;
+  tookBack(change: TakenBack): void;
 }
 
 type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "commit" | "desired">;
@@ -50,10 +58,7 @@ export class GoodVersions {
 
   constructor(
     private readonly host: Host,
-    /** Called when the records are known, and when a service may be judged again. */
-    private readonly judgeAgain: () => void,
-    /** Called when a version is taken back. */
-    private readonly tookBack: (change: TakenBack) => void = () => undefined,
+    private readonly owner: Owner,
   ) {
     void this.load();
   }
@@ -73,8 +78,8 @@ export class GoodVersions {
   rolledBack(name: string, version: string): RolledBack | undefined {
     const found = this.back.get(name);
     if (found?.to !== version) return undefined;
-    const { from, why, atMs } = found;
-    return { from, why, atMs };
+    const { to: _to, ...shown } = found;
+    return shown;
   }
 
   /** Whether this definition is known to be good, so that nobody needs to judge it again. */
@@ -82,15 +87,16 @@ export class GoodVersions {
     return this.good.get(spec.name)?.spec === spec;
   }
 
+  /** The last good version needs no canary: a rollback must not wait for one. */
   isPromoted(name: string, version: string): boolean {
-    return this.promoted.get(name) === version;
+    return this.promoted.get(name) === version || this.good.get(name)?.version === version;
   }
 
   /** Lets the version replace all instances. Throws ControlError if that cannot be stored. */
   async promote(name: string, version: string): Promise<void> {
     await this.host.records.write(new Map([[`promoted/${name}`, version]]));
     this.promoted.set(name, version);
-    this.judgeAgain();
+    this.owner.judgeAgain();
   }
 
   take({ spec, version, verdict }: ServiceVerdict): void {
@@ -128,7 +134,7 @@ export class GoodVersions {
       for (const [key, version] of promoted)
         this.promoted.set(key.slice("promoted/".length), version);
       this.isLoaded = true;
-      this.judgeAgain();
+      this.owner.judgeAgain();
     } catch (error) {
       if (error instanceof ControlError && error.fault === "deposed") return;
       this.host.clock.after(readAgainMs, () => void this.load());
@@ -148,15 +154,21 @@ export class GoodVersions {
     const kept = await this.readGood(name);
     if (!kept) return;
     const { spec, version: to } = kept;
-    const back = { from, to, why, atMs: this.host.clock.wallMs() };
+    const back = { from, to, why, atMs: this.host.clock.wallMs(), ...this.owner.evidence(name) };
+    // If the bad version is deployed again, it is tried out again.
+    const changes = new Map([
+      [`back/${name}`, JSON.stringify(back)],
+      [`promoted/${name}`, undefined],
+    ]);
     // First the reason: whoever sees the old version back must find it.
-    if (!(await this.write(name, new Map([[`back/${name}`, JSON.stringify(back)]])))) return;
+    if (!(await this.write(name, changes))) return;
     this.back.set(name, back);
+    this.promoted.delete(name);
     const present = this.host.desired().services[name];
     if (!present || specVersion(present) !== from) return;
     const good = { ...readStored(serviceFields, spec), version: to };
     await this.host.commit([{ kind: "put-service", spec: good }]).then(
-      () => this.tookBack({ bad: present, good, why }),
+      () => this.owner.tookBack({ bad: present, good, why }),
       () => this.later(),
     );
   }
@@ -194,10 +206,10 @@ export class GoodVersions {
 
   private leave(name: string): void {
     this.under.delete(name);
-    if (this.missed.delete(name)) this.host.clock.after(0, () => this.judgeAgain());
+    if (this.missed.delete(name)) this.host.clock.after(0, () => this.owner.judgeAgain());
   }
 
   private later(): void {
-    this.host.clock.after(writeAgainMs, () => this.judgeAgain());
+    this.host.clock.after(writeAgainMs, () => this.owner.judgeAgain());
   }
 }

@@ -5,28 +5,15 @@ import type { InstanceCounts } from "./instance-counts";
 
 type Paced = Pick<ServiceSpec, "update" | "health" | "readiness">;
 
-/** Unless the service says otherwise, this share of its instances is replaced at a time. */
-const atOncePart = 1 / 4;
 /**
  * An instance without a check counts as ready as soon as it runs, even if it ends a moment later
  * because its program finds no configuration. The old one must still be there then.
  */
 const uncheckedSettleMs = 3000;
-const watchedMs = 60_000;
-
-/** How many of the wanted instances are replaced at a time. */
-export function atOnceOf({ update }: Pick<ServiceSpec, "update">, wanted: number): number {
-  return update?.atOnce ?? Math.max(1, Math.ceil(wanted * atOncePart));
-}
 
 /** How long a new instance must be ready before an old one ends for it. */
-export function settleMsOf({ update, health, readiness }: Paced): number {
+function settleMsOf({ update, health, readiness }: Paced): number {
   return update?.pauseMs ?? (health || readiness ? 0 : uncheckedSettleMs);
-}
-
-/** How long a canary is watched. */
-export function watchMsOf({ update }: Pick<ServiceSpec, "update">): number {
-  return update?.watchMs ?? watchedMs;
 }
 
 /** Whether an old instance may end for this one. */

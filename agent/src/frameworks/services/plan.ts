@@ -1,7 +1,8 @@
+import { atOnceOf } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
 import type { Instance } from "./instance";
 import { isDying, isLostSight, isReady } from "../kit/known-task";
-import { atOnceOf, settledOf } from "./pace";
+import { settledOf } from "./pace";
 import { succeededFirst } from "./succession";
 import type { InstanceCounts } from "./instance-counts";
 
@@ -45,7 +46,7 @@ export interface PlannedKill {
 export function planService({ spec, counts, nowMs, canary }: PlanInput): Plan {
   const wanted = spec.instances;
   if (spec.exclusive) return planExclusive(wanted, counts);
-  if (canary !== undefined) return planCanary(wanted, Math.min(canary, wanted), counts);
+  if (canary !== undefined) return planCanary(wanted, canary, counts);
   const { alive, good, moving, dying } = counts;
   const stale = alive - good;
   const goodReady = stale > 0 ? settledOf(spec, counts, nowMs) : counts.goodReady;

@@ -29,18 +29,19 @@ describe("a node that returns", () => {
     expect(bench.view()).toMatchObject({ phase: "running", running: 6 });
   });
 
-  it.each([{ rebalance: false }, { exclusive: true, instances: 1 }])(
-    "gets nothing of a service with %j",
-    async (how) => {
-      await bench.cluster.lose("n3");
-      await bench.deploy(how);
-      await bench.pass(15_000);
-      const before = perNode();
-      await bench.cluster.find("n3");
-      await bench.pass(90_000);
-      expect(perNode()).toEqual(before);
-    },
-  );
+  it.each([
+    { rebalance: false },
+    { exclusive: true, instances: 1 },
+    { container: { volumes: [{ source: "data", target: "/data", readOnly: false }] } },
+  ])("gets nothing of a service with %j", async (how) => {
+    await bench.cluster.lose("n3");
+    await bench.deploy(how);
+    await bench.pass(15_000);
+    const before = perNode();
+    await bench.cluster.find("n3");
+    await bench.pass(90_000);
+    expect(perNode()).toEqual(before);
+  });
 
   it("that has too little room costs nobody an instance", async () => {
     await bench.cluster.lose("n3");

@@ -1,4 +1,5 @@
 import type { Supply } from "../../contract/index";
+import type { ServiceSpec } from "../../model/service";
 import type { Instant } from "../../ports/framework";
 import { forecast } from "../kit/forecast";
 import { isReady } from "../kit/known-task";
@@ -19,9 +20,10 @@ export function chooseMove(
   supply: () => Supply,
   at: Instant,
 ): Instance | undefined {
+  let free: Supply | undefined;
   for (const service of state.services.values()) {
     const found = mayMove(state, service, at) ? fullest(state, service) : undefined;
-    if (found && hasBetterPlace(state, service, found, supply())) return found;
+    if (found && hasBetterPlace(state, service, found, (free ??= supply()))) return found;
   }
   return undefined;
 }
@@ -43,11 +45,15 @@ export function isMoving(state: SchedulerState, at: Instant): boolean {
 
 function mayMove(state: SchedulerState, service: ServiceState, at: Instant): boolean {
   const { spec, unread, backoff } = service;
-  const { everywhere, exclusive, sharedPorts = [], rebalance = true, instances } = spec;
-  if (!rebalance || everywhere || exclusive || sharedPorts.length > 0 || instances < 2)
-    return false;
+  if (spec.rebalance === false || spec.instances < 2 || isBoundToNodes(spec)) return false;
   if (unread || backoff.untilMs > at.nowMs) return false;
   return isWhole(service, state.counts(spec.name));
+}
+
+function isBoundToNodes({ everywhere, exclusive, sharedPorts, container }: ServiceSpec): boolean {
+  // The data would stay behind.
+  const writesToNode = container?.volumes?.some(({ readOnly }) => !readOnly);
+  return [everywhere, exclusive, sharedPorts?.length, writesToNode].some(Boolean);
 }
 
 /** The newest instance on the node that has most of them, if another node has two fewer. */

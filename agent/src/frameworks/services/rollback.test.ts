@@ -53,6 +53,14 @@ describe("a new version that does not become healthy", () => {
     expect(bench.view().rolledBack?.from).toBe(version);
   });
 
+  it("leaves the reason of each node, if none has room for it", async () => {
+    await bench.deploy({ cpus: 64 });
+    await bench.pass(70_000);
+    expect(bench.view().rolledBack?.refusals).toMatchObject(
+      ["n1", "n2", "n3"].map((node) => ({ node, rule: "resources" })),
+    );
+  });
+
   it("stays if the service says so", async () => {
     const { version } = await bench.deploy({ image: "web:2", rollback: false });
     await bench.crash(version);

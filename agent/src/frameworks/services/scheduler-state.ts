@@ -153,7 +153,8 @@ export class SchedulerState {
       return undefined;
     const counts = this.counts(name);
     const isOld = (one: Instance): boolean => one.version !== version && counts.isAlive(one);
-    return [...counts.instances.values()].some(isOld) ? update.canary : undefined;
+    if (![...counts.instances.values()].some(isOld)) return undefined;
+    return spec.everywhere ? update.canary : Math.min(update.canary, spec.instances);
   }
 
   plan(service: ServiceState, at: Instant): Plan {
@@ -190,7 +191,9 @@ export class SchedulerState {
     const state = this.hasBegun(spec, version)
       ? ({ state: "succeeded" } as const)
       : this.stepOf(spec, version, at);
-    this.change(name, { step: state.state === "succeeded" ? undefined : state });
+    const step = state.state === "succeeded" ? undefined : state;
+    // The time that the job takes does not count against the version.
+    this.change(name, { step, ...(service.step && { progress: undefined }) });
   }
 
   /** Whether there are instances of this version, so that nothing comes before it any more. */
@@ -224,9 +227,13 @@ export class SchedulerState {
   /** Notes since when the present version has had this many ready instances. */
   noteProgress(name: string, { nowMs }: Instant): void {
     const service = this.services.get(name);
+    if (!service) return;
+    const { progress } = service;
     const ready = this.counts(name).currentReady;
-    if (service && (!service.progress || ready > service.progress.ready))
-      this.change(name, { progress: { ready, atMs: nowMs } });
+    // A canary that is ready waits on purpose, so that time does not count.
+    const waits = ready >= (this.canaryOf(service) ?? Infinity);
+    if (!progress || ready > progress.ready || progress.waits || waits)
+      this.change(name, { progress: { ready, waits, atMs: nowMs } });
   }
 
   /** Notes how many instances the service seeks a place for. */

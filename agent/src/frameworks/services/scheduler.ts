@@ -1,5 +1,6 @@
 import type { DryRunView, ServiceView, Supply, WhyView } from "../../contract/index";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
+import { balancerStatus } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec, TaskState, TaskStatus } from "../../model/task/task";
 import { isTerminal } from "../../model/task/task";
@@ -9,7 +10,7 @@ import { amend, meetConstraints } from "./amend";
 import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
 import { dryRun } from "./dry-run";
 import { isReady, update } from "../kit/known-task";
-import { explainService, type ViewInput, viewService } from "./explain";
+import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Instance } from "./instance";
 import { launched } from "./instance";
 import { killAgain, killOrphans, killSurplus } from "./kills";
@@ -166,7 +167,7 @@ export class ServicesScheduler {
   balancers(): Balancer[] {
     const { state } = this;
     return [...state.services.values()].flatMap(({ spec: { name, env } }) => {
-      const token = env["COVEY_STATUS_TOKEN"];
+      const token = env[balancerStatus.tokenVariable];
       if (token === undefined) return [];
       const ready = [...state.counts(name).instances.values()].filter(isReady);
       return ready.map((instance) => ({ instance, token }));
@@ -209,6 +210,12 @@ export class ServicesScheduler {
   why(name: string, kernel: KernelView): WhyView | undefined {
     const service = this.state.services.get(name);
     return service && explainService(this.viewInput(service, kernel));
+  }
+
+  evidence(name: string, kernel: KernelView, wallMs: number): Evidence {
+    const service = this.state.services.get(name);
+    if (!service) return { refusals: [], failures: [] };
+    return evidenceOf(this.viewInput(service, kernel), wallMs);
   }
 
   private viewInput(service: ServiceState, kernel: KernelView): ViewInput {

@@ -50,7 +50,8 @@ export interface ServiceState {
   /** How many instances we last sought a place for. */
   readonly sought: number;
   /** When the version was last seen to make progress, monotonic. */
-  readonly progress?: { readonly ready: number; readonly atMs: number } | undefined;
+  readonly progress?:
+    { readonly ready: number; readonly waits: boolean; readonly atMs: number } | undefined;
   /** How the job is that must succeed before this version starts. undefined: none is awaited. */
   readonly step?: Exclude<StepState, { readonly state: "succeeded" }> | undefined;
   /** This version cannot read the service's stored value. */

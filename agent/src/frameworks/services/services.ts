@@ -5,7 +5,7 @@ import type { ServiceSpec } from "../../model/service";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import { CanaryWatch } from "./canary-watch";
-import { Certificates, certificateSentence, withoutOwn } from "./certificates/certificates";
+import { Certificates, withoutOwn } from "./certificates/certificates";
 import { GoodVersions } from "./good-versions";
 import { type Change, History } from "./history";
 import { routes, rules, type ServicesCommands } from "./commands";
@@ -13,7 +13,7 @@ import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";
 import { frameworkName } from "./task";
 import { isUnread, wantedServices } from "./unread";
-import { sameSpec, specVersion } from "./version";
+import { inheritVersion, sameSpec, specVersion } from "./version";
 
 /** Instances move to a node that has been there for so long. */
 const joinedMs = 10_000;
@@ -50,15 +50,15 @@ class ServicesFramework implements Framework<ServicesCommands> {
       },
     );
     this.history = new History(host);
-    this.versions = new GoodVersions(
-      host,
-      () => host.run((at) => this.passOn(this.scheduler.judgeAgain(at))),
-      ({ bad, good, why }) => {
+    this.versions = new GoodVersions(host, {
+      judgeAgain: () => host.run((at) => this.passOn(this.scheduler.judgeAgain(at))),
+      evidence: (name) => this.scheduler.evidence(name, this.kernelView(), host.clock.wallMs()),
+      tookBack: ({ bad, good, why }) => {
         const tookBack = specVersion(bad);
         const note = `version ${tookBack} was taken back: ${why}`;
         this.history.note({ before: bad, after: good, note, tookBack });
       },
-    );
+    });
     this.canaries = new CanaryWatch(host, {
       canaries: () => this.scheduler.canaries(),
       balancers: () => this.scheduler.balancers(),
@@ -146,12 +146,23 @@ class ServicesFramework implements Framework<ServicesCommands> {
   private async equipAgain(name: string): Promise<void> {
     const stored = this.host.desired().services[name];
     if (!stored || isUnread(this.host.desired(), name)) return;
-    const equipped = await this.certificates.equip({ ...stored, version: undefined });
-    // Somebody was faster, and his definition has been equipped.
+    const after = await this.equipped(stored);
+    // A renewal must not wait for a person, nor promote a canary that does.
+    if (!this.view(name).canary) await this.skipCanary(after);
+    // Another definition was stored meanwhile, and it has its secrets.
     if (this.host.desired().services[name] !== stored) return;
-    const after = this.scheduler.keepVersion(stored, equipped);
     if (!sameSpec(stored, after))
       await this.commit({ before: stored, after, note: "another certificate" });
+  }
+
+  /** A stored definition with the present certificate. */
+  private async equipped(spec: ServiceSpec): Promise<ServiceSpec> {
+    return inheritVersion(spec, await this.certificates.equip({ ...spec, version: undefined }));
+  }
+
+  private async skipCanary(spec: ServiceSpec): Promise<void> {
+    if (spec.update?.canary !== undefined)
+      await this.versions.promote(spec.name, specVersion(spec));
   }
 
   /** Works like an update to a new version with the same content. */
@@ -167,7 +178,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
     if (!canary)
       throw new ControlError(
         "conflict",
-        `service '${name}' tries out no new version: version ${version} is the only one`,
+        `service '${name}' tries out no new version, so version ${version} needs no promotion: see 'covey why ${name}'`,
       );
     await this.versions.promote(name, version);
     return this.view(name);
@@ -182,7 +193,9 @@ class ServicesFramework implements Framework<ServicesCommands> {
         to === undefined ? "conflict" : "not-found",
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
-    const after = { ...spec, instances: before.instances };
+    const isScaled = !spec.exclusive && !spec.everywhere && !before.everywhere;
+    const after = await this.equipped(isScaled ? { ...spec, instances: before.instances } : spec);
+    await this.skipCanary(after);
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
   }
@@ -264,9 +277,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
     this.refuseUnread();
     const why = this.scheduler.why(name, this.kernelView());
     if (!why) throw unknownService(name);
-    const stored = this.host.desired().services[name];
-    const more = stored && certificateSentence(this.certificates.view(stored));
-    return more === undefined ? why : { ...why, summary: `${why.summary}; ${more}` };
+    return why;
   }
 
   private dryRun(spec: ServiceSpec): DryRunView {

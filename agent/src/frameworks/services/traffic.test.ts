@@ -40,7 +40,7 @@ describe("a canary's traffic", () => {
 
   it("is compared with the old version's since both are watched", () => {
     expect(verdict([20, 10], [100, 1])).toBe(
-      "10 of 20 requests to its first instances failed, of the old version 1 of 100",
+      "10 of 20 requests to the canary failed, and 1 of 100 to the old version",
     );
     expect(verdict([20, 4], [100, 0])).toBeUndefined();
     expect(verdict([1000, 15], [1000, 0])).toBeUndefined();

@@ -71,5 +71,5 @@ export function compareTraffic(
   const shareOf = ({ requests, errors }: typeof fresh): number => errors / Math.max(1, requests);
   const allowed = Math.max(shareLeast, shareOf(before) * timesWorse);
   if (fresh.errors < errorsLeast || shareOf(fresh) <= allowed) return undefined;
-  return `${fresh.errors} of ${fresh.requests} requests to its first instances failed, of the old version ${before.errors} of ${before.requests}`;
+  return `${fresh.errors} of ${fresh.requests} requests to the canary failed, and ${before.errors} of ${before.requests} to the old version`;
 }

@@ -3,15 +3,13 @@ import { provenAfterMs } from "../kit/backoff";
 import { isReady } from "../kit/known-task";
 import type { EverywherePlan } from "./everywhere";
 import type { InstanceCounts } from "./instance-counts";
-import { watchMsOf } from "./pace";
+import { stalledMsOf, watchMsOf } from "../../model/rollout";
 import { isWhole, type ServiceState } from "./service-state";
 
 /** After this many ended instances, a version counts as bad. */
 const failuresMost = 3;
 /** How long no node may take an instance of a new version. */
 const unplacedMostMs = 60_000;
-/** How long a new version may go without another healthy instance. */
-const stalledMostMs = 300_000;
 
 /** Whether a version is known to work. */
 export type Verdict =
@@ -58,8 +56,9 @@ function judgeCanary(
   at: Instant,
 ): Verdict {
   const { spec } = service;
-  const wanted = spec.everywhere ? canary : Math.min(canary, spec.instances);
-  if (counts.goodReady < wanted) return judgeUnfinished(service, at);
+  const failed = judgeFailures(service);
+  if (failed) return failed;
+  if (counts.goodReady < canary) return judgeUnfinished(service, at);
   if (spec.update?.promote === "manual") return { kind: "open", againMs: Infinity };
   const ready = [...counts.instances.values()].filter(
     (one) => one.version === service.version && isReady(one),
@@ -70,21 +69,28 @@ function judgeCanary(
 }
 
 function judgeUnfinished(service: ServiceState, at: Instant): Verdict {
-  const { spec, version, step, ended, backoff, failures, unplaced, progress } = service;
+  const { spec, step, backoff, unplaced, progress } = service;
   if (step?.state === "failed")
     return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${step.message}` };
   if (step) return { kind: "open", againMs: Infinity };
-  const last = failures.find((one) => one.version === version);
-  if (last && ended >= failuresMost && backoff.rounds >= 2)
-    return { kind: "bad", why: `${ended} of its instances ended; the last: ${last.message}` };
-  const sinceMs = progress?.atMs ?? at.nowMs;
+  // Instances that end together once may have had a common cause outside of them.
+  const failed = backoff.rounds >= 2 && judgeFailures(service);
+  if (failed) return failed;
+  const sinceMs = (progress?.atMs ?? at.nowMs) + (spec.update?.pauseMs ?? 0);
+  const stalledMs = stalledMsOf(spec);
   return unplaced
     ? within(sinceMs + unplacedMostMs, "no node takes its next instance", at)
     : within(
-        sinceMs + stalledMostMs,
-        `no further instance became healthy within ${stalledMostMs / 60_000} min`,
+        sinceMs + stalledMs,
+        `no further instance became healthy within ${Math.round(stalledMs / 60_000)} min`,
         at,
       );
+}
+
+function judgeFailures({ version, ended, failures }: ServiceState): Verdict | undefined {
+  const last = failures.find((one) => one.version === version);
+  if (!last || ended < failuresMost) return undefined;
+  return { kind: "bad", why: `${ended} of its instances ended; the last: ${last.message}` };
 }
 
 function within(deadlineMs: number, why: string, { nowMs }: Instant): Verdict {

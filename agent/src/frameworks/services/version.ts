@@ -1,6 +1,6 @@
-import type { HealthCheck } from "../../model/task/health";
+import { containerParts } from "../../model/definition/field";
 import { shownProvision } from "../../model/task/provision";
-import type { ServiceSpec } from "../../model/service";
+import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { TaskTerms } from "../../model/task/task";
 import { termsOf } from "../../model/task/task";
 
@@ -28,43 +28,11 @@ export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceS
   return same ? next : { ...next, version };
 }
 
-/**
- * The parts whose change needs new containers. The question of a check is one of them: a wrong
- * question to all instances at once would get all of them killed, while a rolling update stops at
- * the first. Constraints are not: they concern placement only.
- */
 function containersOf(spec: ServiceSpec): unknown {
-  const { secrets, ...given } = { ...spec.provision, registryAuth: undefined, pull: undefined };
-  return {
-    ...spec,
-    ...{ version: undefined, instances: undefined, everywhere: undefined },
-    ...{ killGraceMs: undefined, tags: undefined, constraints: undefined },
-    ...{ beforeUpdate: undefined, rollback: undefined },
-    // What instances see of it are secrets.
-    certificate: undefined,
-    health: spec.health && askedBy(spec.health),
-    readiness: spec.readiness && askedBy(spec.readiness),
-    // By value: the same secrets have other digests under a new token of the cluster.
-    provision: { ...given, secrets: secrets?.map(({ name, value }) => ({ name, value })) },
-  };
+  // By value: the same secrets have other digests under a new token of the cluster.
+  const secrets = spec.provision?.secrets?.map(({ name, value }) => ({ name, value }));
+  return containerParts(serviceFields, { ...spec, provision: { ...spec.provision, secrets } });
 }
-
-function askedBy(check: HealthCheck): unknown {
-  const pace: Record<keyof Pace, undefined> = {
-    intervalMs: undefined,
-    timeoutMs: undefined,
-    graceMs: undefined,
-    maxFailures: undefined,
-    minSuccesses: undefined,
-    minFailures: undefined,
-  };
-  return { ...check, ...pace };
-}
-
-type Pace = Pick<
-  HealthCheck,
-  "intervalMs" | "timeoutMs" | "graceMs" | "maxFailures" | "minSuccesses" | "minFailures"
->;
 
 export function sameSpec(a: ServiceSpec, b: ServiceSpec): boolean {
   return canonicalJson(a) === canonicalJson(b);

@@ -44,10 +44,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     step: (step, at) => term.step(step, at),
     notify: (url, body) => world.notifier.post(url, body),
     readUrl: (url, headers) => world.notifier.read(url, headers),
-    addressOf: (node) => {
-      const record = agentsOf(world.members()).find((one) => one.name === node);
-      return record && (record.host ?? record.mesh.address);
-    },
+    addressOf: (node) => agentsOf(world.members()).find((one) => one.name === node)?.mesh.address,
     authority,
     resolver,
   };

@@ -37,6 +37,8 @@ interface Flags<T> {
    * upgraded first.
    */
   readonly withoutIt?: string;
+  /** A change needs no new containers: it reaches the running ones, or concerns only later ones. */
+  readonly inPlace?: true;
   /** The attribute's name in Terraform, if it is not the field's name in snake case. */
   readonly attribute?: string;
   readonly sensitive?: true;
@@ -214,4 +216,15 @@ export function saysNothing(field: Field, value: unknown): boolean {
   if (field.optional !== true || field.kind === "command" || typeof value !== "object")
     return false;
   return Object.keys(value).length === 0;
+}
+
+/** The parts of a value whose change needs new containers: all but the `inPlace` fields. */
+export function containerParts(fields: Fields, value: object): Record<string, unknown> {
+  const parts = Object.entries(value).flatMap(([name, part]: [string, unknown]) => {
+    const field = fields[name];
+    if (part === undefined || field?.inPlace) return [];
+    const kept = field?.kind === "object" ? containerParts(field.fields, part as object) : part;
+    return [[name, kept] as const];
+  });
+  return Object.fromEntries(parts);
 }

@@ -13,7 +13,11 @@ export const headerPatterns = {
 
 const checkKinds = ["http", "tcp", "grpc", "command"] as const;
 
-/** The question of a check. Health and readiness have these fields in common. */
+/**
+ * The question of a check. Health and readiness have these fields in common. Only its pace changes in
+ * place: a wrong question to all instances at once would get all of them killed, while a rolling
+ * update stops at the first.
+ */
 export const askedFields = {
   kind: choice({ wire: 1, words: checkKinds }),
   /** The name of one of the task's ports; '' for kind `command`. */
@@ -56,6 +60,7 @@ export const askedFields = {
     says: "This command runs in the container, as a list of words, and must exit with 0.",
   }),
   intervalMs: whole({
+    inPlace: true,
     wire: 4,
     default: 1000,
     min: 100,
@@ -63,6 +68,7 @@ export const askedFields = {
     says: "Time from one check to the next.",
   }),
   timeoutMs: whole({
+    inPlace: true,
     wire: 5,
     default: 1000,
     min: 50,
@@ -70,6 +76,7 @@ export const askedFields = {
     says: "A check without an answer in this time has failed.",
   }),
   minSuccesses: whole({
+    inPlace: true,
     optional: true,
     wire: 10,
     min: 1,
@@ -77,6 +84,7 @@ export const askedFields = {
     says: "Successes in a row after which the instance is healthy (again). Default: 1.",
   }),
   minFailures: whole({
+    inPlace: true,
     optional: true,
     wire: 11,
     min: 1,
@@ -89,6 +97,7 @@ export const askedFields = {
 export const checkFields = {
   ...askedFields,
   graceMs: whole({
+    inPlace: true,
     wire: 6,
     default: 10_000,
     min: 0,
@@ -96,6 +105,7 @@ export const checkFields = {
     says: "Failures within this time after the start do not count.",
   }),
   maxFailures: whole({
+    inPlace: true,
     wire: 7,
     default: 3,
     min: 1,

@@ -99,6 +99,7 @@ const accessFields = {
 
 const common = {
   pull: choice({
+    inPlace: true,
     wire: 1,
     words: ["missing", "always"],
     default: "missing",
@@ -127,6 +128,7 @@ const credential = { min: 1, max: limits.credentialCharacters } as const;
 export const provisionInputFields = {
   ...common,
   registryAuth: object({
+    inPlace: true,
     optional: true,
     fields: {
       username: text({ ...credential, says: "The registry's user." }),
@@ -151,6 +153,7 @@ export const provisionInputFields = {
 export const provisionFields = {
   ...common,
   registryAuth: object({
+    inPlace: true,
     optional: true,
     wire: 2,
     fields: { username: text({ wire: 1 }), password: object({ wire: 2, fields: secretFields }) },

@@ -131,6 +131,7 @@ export const templateFields = {
     says: "While this check fails, the instance is not in DNS and an update waits, but nothing is replaced.",
   }),
   killGraceMs: whole({
+    inPlace: true,
     wire: 12,
     default: 3000,
     min: 0,

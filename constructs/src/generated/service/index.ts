@@ -101,7 +101,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly readiness?: ServiceReadiness;
   /**
-  * Whether an instance may move to a node that joins or returns, when that has two fewer instances than another. Default: true.
+  * Whether an instance may move to a node that joins or returns, if that node has two fewer instances than another. Instances with a writable volume never move. Default: true.
   */
   readonly rebalance?: boolean | cdktf.IResolvable;
   /**
@@ -3708,7 +3708,7 @@ export interface ServiceUpdate {
   */
   readonly atOnce?: number;
   /**
-  * So many instances of a new version run first, beside all of the old one, and get their share of the traffic. As many as `instances`: blue-green.
+  * How many instances of a new version run first, beside all old ones. They get their share of the traffic. Set it to `instances` for a blue-green update.
   */
   readonly canary?: number;
   /**
@@ -4142,6 +4142,11 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get cpusInput() {
     return this._cpus;
+  }
+
+  // effect - computed: true, optional: false, required: false
+  public get effect() {
+    return this.getStringAttribute('effect');
   }
 
   // env - computed: false, optional: true, required: false

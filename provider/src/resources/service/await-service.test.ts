@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import type { ServiceView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { deadlineIn } from "../waiting";
-import { awaitService } from "./await-service";
+import { awaitService, leftToDo } from "./await-service";
 
 const view = {
   spec: { name: "web", instances: 1 },
@@ -92,7 +92,16 @@ describe("a new version that does not start", () => {
   test("is waited for until the cluster has brought the last good one back", async () => {
     const views = [
       { ...view, fallback: "v0" },
-      { ...view, version: "v0", rolledBack: { from: "v1", why: "3 of its instances ended" } },
+      {
+        ...view,
+        version: "v0",
+        rolledBack: {
+          from: "v1",
+          why: "3 of its instances ended",
+          refusals: [],
+          failures: [{ taskId: "web.2", node: "n1", message: "exit code 1", atMs: 2 }],
+        },
+      },
     ];
     const client = clientSaying("no such table", {
       findService: () => Promise.resolve(views.shift()),
@@ -104,5 +113,43 @@ describe("a new version that does not start", () => {
       },
     );
     expect(views).toEqual([]);
+  });
+});
+
+describe("an apply", () => {
+  const running = { ...view, spec: { ...view.spec, health: {} }, phase: "running" };
+  const ordered = { ...running, certificate: { delivered: false } };
+
+  function through(put: object, ...views: object[]): Promise<ServiceView> {
+    const client = clientSaying("", { findService: () => Promise.resolve(views.shift()) });
+    return awaitService(
+      client,
+      put as ServiceView,
+      deadlineIn(60_000, new AbortController().signal),
+    );
+  }
+
+  test("ends with a warning when a canary waits for a person", async () => {
+    const canary = (state: string) => ({ ...view, phase: "deploying", canary: { state } });
+    const last = await through(canary("starting"), canary("waits"));
+    expect(last.canary?.state).toBe("waits");
+    expect(leftToDo(last)?.[1]).toContain("covey promote web");
+  });
+
+  test("follows the service to the version that has its certificate", async () => {
+    const equipped = { ...running, version: "v2", certificate: { delivered: true } };
+    const last = await through(ordered, { ...equipped, phase: "deploying" }, equipped);
+    expect(last).toBe(equipped);
+    expect(leftToDo(last)).toBeUndefined();
+  });
+
+  test("ends with a warning when no certificate can be had", async () => {
+    const last = await through(ordered, { ...running, certificate: { problem: "no address" } });
+    expect(leftToDo(last)?.[1]).toContain("no address");
+  });
+
+  test("fails when somebody deploys another definition meanwhile", async () => {
+    const other = { ...running, version: "v2", spec: { ...running.spec, image: "other" } };
+    await expect(through(ordered, other)).rejects.toThrow("was changed meanwhile");
   });
 });

@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from "node:util";
 import { lastWords } from "@covey/agent/contract";
-import type { LastWords, ServiceView, WhyView } from "@covey/agent/contract";
+import type { LastWords, RolledBack, ServiceView, WhyView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { describeDuration, pause } from "../waiting";
@@ -20,13 +21,15 @@ const unplaceableMs = 15_000;
  * its program finds no configuration. So it must run for this long.
  */
 const steadyMs = 1000;
+/** The longest wait for an authority. The cluster keeps trying after that. */
+const certificateMs = 60_000;
 const refusalsShown = 20;
 /** The longest wait for the log that an error quotes. */
 const logWithinMs = 5000;
 
 /**
- * Waits until all instances of this version run and are healthy. Throws PluginError with the reason
- * if they cannot.
+ * Waits until all instances of this version run and are healthy, or until a person must act
+ * (`leftToDo`). Throws PluginError with the reason if they cannot run.
  */
 export async function awaitService(
   client: CoveyClient,
@@ -39,21 +42,45 @@ export async function awaitService(
     const stage = stageOf(view);
     const forMs = since.at(stage);
     if (stage === "running" && (view === put || isSteady(view, forMs))) return view;
+    if (stage === "promotion" || (stage === "certificate" && forMs >= certificateMs)) return view;
     const hopeless = whyHopeless(view, stage, forMs);
     if (hopeless !== undefined) throw await failed(client, view, hopeless);
     await pause(pollMs, deadline);
     deadline.throwIfInterrupted();
+    if (deadline.passed && stage === "certificate") return view;
     if (deadline.passed) throw await tooLate(client, view, deadline);
-    view = await current(client, put, deadline);
+    view = await current(client, view, deadline);
   }
 }
 
-type Stage = ServiceView["phase"] | "job-missing" | "job-failed";
+/** A warning for a service that is deployed as far as an apply can take it. */
+export function leftToDo(view: ServiceView): [summary: string, detail: string] | undefined {
+  const {
+    spec: { name },
+    canary,
+    certificate,
+  } = view;
+  if (canary)
+    return [
+      `Service '${name}' waits for you to promote its canary`,
+      `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' takes it back.`,
+    ];
+  if (!certificate || (certificate.delivered && certificate.problem === undefined))
+    return undefined;
+  return [
+    `'${name}' waits for its certificate`,
+    `The reason: ${certificate.problem ?? "the authority has not answered yet"}.\n\nThe cluster keeps trying, without another apply: 'covey why ${name}' shows how far it is.`,
+  ];
+}
 
-/** The phase, unless the job in `before_update` keeps the new version from starting. */
-function stageOf({ phase, step }: ServiceView): Stage {
-  if (step?.state !== "failed") return phase;
-  return step.run === undefined ? "job-missing" : "job-failed";
+type Stage = ServiceView["phase"] | "job-missing" | "job-failed" | "promotion" | "certificate";
+
+/** The phase, or what the service waits for besides its instances. */
+function stageOf({ phase, step, canary, certificate }: ServiceView): Stage {
+  if (step?.state === "failed") return step.run === undefined ? "job-missing" : "job-failed";
+  if (canary?.state === "waits") return "promotion";
+  const isOrdered = certificate && !certificate.delivered && certificate.problem === undefined;
+  return phase === "running" && isOrdered ? "certificate" : phase;
 }
 
 /**
@@ -103,6 +130,8 @@ async function current(
     );
   if (view.version === put.version) return view;
   if (view.rolledBack?.from === put.version) throw await rolledBack(client, put, view.rolledBack);
+  // The cluster has given it a certificate, or somebody has restarted it.
+  if (isDeepStrictEqual(view.spec, put.spec)) return view;
   throw new PluginError(
     `Service '${name}' was changed meanwhile`,
     `While this apply waited for version ${put.version}, someone put version ${view.version} in its place. Plan again to see the difference.`,
@@ -112,12 +141,12 @@ async function current(
 async function rolledBack(
   client: CoveyClient,
   { spec }: ServiceView,
-  { why }: NonNullable<ServiceView["rolledBack"]>,
+  back: RolledBack,
 ): Promise<PluginError> {
   const { name } = spec;
   return new PluginError(
     `Service '${name}' runs in its previous version`,
-    `The new version did not become healthy: ${why}.${await details(client, spec)}\n\nThe cluster has brought the last good version back. Correct the service and apply again.`,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\nThe cluster has brought the last good version back. Correct the service and apply again.`,
   );
 }
 
@@ -146,7 +175,7 @@ async function failed(
       ? [`Service '${name}' does not run`, "The service stays as it was put"]
       : [
           `Service '${name}' was not updated`,
-          "The cluster brings the service's last good version back",
+          "The update goes on, and the last good version comes back if it makes no progress",
         ];
   return new PluginError(
     summary,
@@ -163,11 +192,12 @@ function indented({ said, hint }: LastWords): string {
 async function details(
   client: CoveyClient,
   { name, beforeUpdate }: ServiceView["spec"],
+  back?: RolledBack,
 ): Promise<string> {
   try {
     const ofJob = beforeUpdate === undefined ? [] : await failuresOf(client, beforeUpdate);
     const { refusals, failures } =
-      ofJob.length > 0 ? { refusals: [], failures: ofJob } : await client.why(name);
+      ofJob.length > 0 ? { refusals: [], failures: ofJob } : (back ?? (await client.why(name)));
     const last = await lastWords(failures, client, { signal: AbortSignal.timeout(logWithinMs) });
     const lines = [
       ...refusals.map(({ node, message }) => `  node ${node}: ${message}`),

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { provisionInputFields, serviceInputFields } from "@covey/agent/contract";
-import type { ServiceInput } from "@covey/agent/contract";
+import { containerParts, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
 import { accessOf } from "../cluster-client";
@@ -11,9 +10,6 @@ import { sameFields } from "./schema";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { serviceInput } from "./service-input";
 
-/** The effect of no change, and of changes that running instances take over. */
-export const nothingRestarts = "nothing restarts";
-
 /**
  * Says what a change does to running instances. It follows from the two definitions alone and not
  * from the cluster: Terraform plans again during the apply, perhaps while the master changes, and
@@ -23,7 +19,7 @@ export function plannedEffect(
   planned: ServicePlan,
   prior: ServiceModel | undefined,
 ): string | null | Unknown {
-  if (!prior) return nothingRestarts;
+  if (!prior) return null;
   // The framework makes computed values unknown where anything changes.
   if (!isUnknown(planned.version)) return planned.effect;
   const next = { ...planned, id: "", version: "", healthy: 0, effect: "" };
@@ -39,15 +35,17 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
   const mayMove = !next.everywhere && !isDeepStrictEqual(prior.constraints, next.constraints);
   return mayMove
     ? `${howReplaced(next)}, if one of them does not meet the new constraints`
-    : nothingRestarts;
+    : "nothing restarts";
 }
 
-function howReplaced({ exclusive, everywhere, ports }: ServiceModel): string {
+function howReplaced({ exclusive, everywhere, ports, update }: ServiceModel): string {
   // A fixed port of the node is free for the next instance only when the old one has ended.
   const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  return exclusive === true || (everywhere === true && hasFixedPort)
-    ? "instances end first, then their successors start"
-    : "instances are replaced one by one";
+  if (exclusive === true || (everywhere === true && hasFixedPort))
+    return "each instance ends first, then starts";
+  const { at_once: atOnce, canary } = update ?? {};
+  const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";
+  return `instances are replaced ${pace}${canary ? ` after a canary of ${canary}` : ""}`;
 }
 
 function listed(causes: readonly string[]): string {
@@ -59,7 +57,7 @@ function listed(causes: readonly string[]): string {
 
 /** The attributes whose change needs new containers. */
 function causesOf(prior: ServiceModel, next: ServiceModel): string[] {
-  const [before, after] = [containerParts(prior), containerParts(next)];
+  const [before, after] = [partsOf(prior), partsOf(next)];
   return Object.keys({ ...before, ...after })
     .filter((name) => !isDeepStrictEqual(before[name], after[name]))
     .map((name) => attributeName(name, fields[name as keyof typeof fields]));
@@ -67,23 +65,10 @@ function causesOf(prior: ServiceModel, next: ServiceModel): string[] {
 
 const fields = { ...serviceInputFields, ...provisionInputFields };
 
-/**
- * What a container is made of. The rest reaches running instances, or concerns only the next ones
- * (`containersOf` in agent/src/frameworks/services/version.ts).
- */
-function containerParts(model: ServiceModel): Readonly<Record<string, unknown>> {
+/** The same parts by which the master decides whether it replaces instances. */
+function partsOf(model: ServiceModel): Readonly<Record<string, unknown>> {
   // Forms that mean the same, such as an empty list and none, become equal.
   const plain = modelOf(sameFields, inputOf(sameFields, model), null);
-  const { provision = {}, health, readiness, ...service } = serviceInput({ ...model, ...plain });
-  const { instances, everywhere, constraints, killGraceMs, tags, ...definition } = service;
-  const { beforeUpdate, rollback, update, ...parts } = definition;
-  const { registryAuth, pull, ...files } = provision;
-  return { ...parts, ...files, health: askedBy(health), readiness: askedBy(readiness) };
-}
-
-function askedBy(check: ServiceInput["health"]): unknown {
-  if (!check) return undefined;
-  const { intervalMs, timeoutMs, graceMs, maxFailures, minSuccesses, minFailures, ...asked } =
-    check;
-  return asked;
+  const { provision, ...service } = serviceInput({ ...model, ...plain });
+  return containerParts(fields, { ...service, ...provision });
 }

@@ -1,3 +1,4 @@
+import { plannedWaitMs } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { timeoutMs } from "../../plugin";
 import type { OperationContext } from "../../plugin";
@@ -10,7 +11,7 @@ import { serviceTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
-import { awaitService } from "./await-service";
+import { awaitService, leftToDo } from "./await-service";
 import type { ServiceModel } from "./schema";
 import { serviceInput } from "./service-input";
 
@@ -24,7 +25,7 @@ export const service: Declared<ServiceView> = {
 };
 
 /** Parameters of `settleService`, which serves every resource that is a service in the cluster. */
-interface Settling {
+interface Settling extends Pick<OperationContext, "diagnostics"> {
   readonly access: AccessKey;
   readonly deadline: Deadline;
   /**
@@ -39,7 +40,7 @@ interface Settling {
 /** Stores the service and waits until it runs in this version. */
 export function settleService(
   model: ServiceModel,
-  { access, deadline, doubt, wasPut }: Settling,
+  { access, deadline, doubt, wasPut, diagnostics }: Settling,
 ): Promise<ServiceView> {
   const { name } = model;
   return withCluster(access, async (client) => {
@@ -52,9 +53,13 @@ export function settleService(
       }),
     );
     wasPut(put);
-    return told(`Service '${name}' was put, but not seen running`, () =>
-      awaitService(client, put, deadline),
+    const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.spec.instances);
+    const view = await told(`Service '${name}' was put, but not seen running`, () =>
+      awaitService(client, put, deadline.extendedBy(waitMs)),
     );
+    const warning = leftToDo(view);
+    if (warning) diagnostics.warn(...warning);
+    return view;
   });
 }
 

@@ -51,7 +51,7 @@ export const serviceSchema = {
     effect: string({
       computed: true,
       description:
-        "What the planned change does to running instances: `nothing restarts`, `instances are replaced one by one` or `instances end first, then their successors start`, with the attributes that cause it.",
+        "What the planned change does to running instances: `nothing restarts`, `instances are replaced one by one` or `each instance ends first, then starts`, with the attributes that cause it.",
     }),
   },
 } as const;

@@ -3,7 +3,7 @@ import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin"
 import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } from "../declared";
 import type { ProviderData } from "../provider-data";
-import { nothingRestarts, plannedEffect } from "./effect";
+import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { deadlineOf, readService, service, settleService } from "./operations";
 import { serviceSchema } from "./schema";
@@ -11,7 +11,7 @@ import type { ServiceModel, ServicePlan } from "./schema";
 import { emptyService, serviceModel } from "./service-input";
 
 type Write = WriteContext<typeof serviceSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut">;
+type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics">;
 
 /** The resource `covey_service`. A write waits until the service runs. */
 export const serviceResource = withProviderData<ProviderData>().resource({
@@ -29,8 +29,8 @@ export const serviceResource = withProviderData<ProviderData>().resource({
 
   async read(context, state) {
     const found = await readService(context, state, (view) => serviceModel(view, state));
-    // The last change is over. Beside this, the next plan shows what its own change does.
-    return found && { ...found, effect: nothingRestarts };
+    // Terraform hides an unchanged attribute, so a plan would not show the same effect twice.
+    return found && { ...found, effect: null };
   },
 
   async update(context, plan, state) {
@@ -47,7 +47,7 @@ export const serviceResource = withProviderData<ProviderData>().resource({
     if (!imported) return undefined;
     const { found, cluster } = imported;
     const id = declaredId(accessOf(cluster), name);
-    return serviceModel(found, { ...emptyService, id, name, cluster, effect: nothingRestarts });
+    return serviceModel(found, { ...emptyService, id, name, cluster });
   },
 
   modifyPlan: (context, request) => planService(context, request),
@@ -73,6 +73,7 @@ async function settle(context: Write, plan: ServiceModel, terms: Settling): Prom
   });
   const view = await settleService(plan, {
     ...terms,
+    diagnostics: context.diagnostics,
     wasPut: (put) => context.saveState(withView(put)),
   });
   return withView(view);

@@ -5,6 +5,7 @@ import { type Authority, AuthorityError } from "../../../ports/authority";
 import type { Timer } from "../../../ports/clock";
 import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
+import { afterInTerm } from "../../kit/term-timer";
 import type { Account, Accounts } from "./accounts";
 import { type Answerers, checkDomain, type DomainProblem } from "./domain-check";
 import { checkAgainMs, mayDoubt, refusedBy, renewalMs, restMs } from "./pace";
@@ -12,8 +13,10 @@ import type { CertificateRecords, StoredCertificate } from "./records";
 import type { Wish } from "./wishes";
 
 /** An instance starts within seconds, and asking whether it has costs nothing. */
-const instanceAgainMs = 2000;
+const instanceAgainMs = 500;
 const storeAgainMs = 10_000;
+/** Timers do not notice when the calendar is set or the machine sleeps. */
+const calendarCheckMs = 3_600_000;
 
 export interface CertificateParts {
   readonly host: FrameworkHost;
@@ -78,7 +81,7 @@ export class Certificate {
     else if (before.terms !== wish.terms) this.tryAgain();
   }
 
-  view(): Omit<CertificateView, "domains"> {
+  view(): Omit<CertificateView, "domains" | "delivered"> {
     const { issued, refused } = this.stored;
     // The check may be wrong, so it does not hide what the authority said.
     const why = [refused?.why, this.hindrance].filter((one) => one !== undefined).join("; ");
@@ -100,13 +103,7 @@ export class Certificate {
   private wakeAfter(pauseMs: number): void {
     const { host } = this.parts;
     this.next?.timer.cancel();
-    const timer = host.clock.after(pauseMs, () =>
-      // Does nothing once the term is over.
-      host.run(() => {
-        void this.act();
-        return [];
-      }),
-    );
+    const timer = afterInTerm(host, Math.min(pauseMs, calendarCheckMs), () => void this.act());
     this.next = { wallMs: this.now() + pauseMs, timer };
   }
 
@@ -148,10 +145,7 @@ export class Certificate {
     const nodes = new Set(services.flatMap((service) => nodesOf(service)));
     const places = [...nodes].flatMap((node) => host.addressOf(node) ?? []);
     const service = services.join("' and '");
-    if (places.length === 0) {
-      this.hindrance = `it is ordered when an instance of '${service}' is ready to answer the authority`;
-      return "nobody answers yet";
-    }
+    if (places.length === 0) return "nobody answers yet";
     const answerers: Answerers = { service, places, thumbprint };
     const checks = this.stored.domains.map((domain) => checkDomain(host, domain, answerers));
     const problems = (await Promise.all(checks)).flatMap((one) => one ?? []);
@@ -180,7 +174,7 @@ export class Certificate {
         ...{ directory, directoryCa, domains, emails, accountKey, certificateKey, url },
         placed: place,
       });
-      const renewMs = renewalMs(notBeforeMs, notAfterMs, host.random.next());
+      const renewMs = renewalMs({ notBeforeMs, notAfterMs }, this.now(), host.random.next());
       await this.save({
         ...{ directory, domains },
         issued: { ...issued, key: certificateKey, notAfterMs, renewMs },
@@ -188,7 +182,7 @@ export class Certificate {
       this.hindrance = undefined;
       this.parts.issued();
     } catch (error) {
-      // Of the store: nobody has refused anything.
+      // The store has failed, not the authority.
       if (error instanceof ControlError) throw error;
       const refusal =
         error instanceof AuthorityError ? error : new AuthorityError(errorMessage(error));

@@ -4,6 +4,7 @@ import type { CertificateTerms, ServiceSpec } from "../../../model/service";
 import type { Authority } from "../../../ports/authority";
 import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
+import { afterInTerm } from "../../kit/term-timer";
 import { Accounts } from "./accounts";
 import { Certificate } from "./certificate";
 import { Deliveries } from "./deliveries";
@@ -12,15 +13,6 @@ import { CertificateRecords, type StoredCertificate } from "./records";
 import { certificateKey, directoryOf, wishesOf } from "./wishes";
 
 export { withoutOwn } from "./own-secrets";
-
-/** Completes what `covey why` says about the service. undefined: there is nothing to say. */
-export function certificateSentence(view: CertificateView | undefined): string | undefined {
-  if (view?.problem === undefined) return undefined;
-  const [first = "", ...others] = view.domains;
-  const more = others.length > 0 ? ` and ${others.length} more` : "";
-  const lack = view.notAfterMs === undefined ? "there is no certificate" : "the certificate";
-  return `${lack} for ${first}${more}: ${view.problem}`;
-}
 
 const ordersAtOnce = 4;
 const readAgainMs = 2000;
@@ -81,11 +73,17 @@ export class Certificates {
     void this.arrange();
   }
 
-  view({ certificate }: Pick<ServiceSpec, "certificate">): CertificateView | undefined {
+  view(spec: ServiceSpec): CertificateView | undefined {
+    const { certificate } = spec;
     if (!certificate) return undefined;
     const { domains } = certificate;
     const found = this.certificates.get(certificateKey(directoryOf(certificate), domains));
-    return { domains, ...(found?.view() ?? { notAfterMs: undefined, problem: undefined }) };
+    const needs = found?.issued && this.equipmentFor(certificate);
+    return {
+      domains,
+      delivered: needs !== undefined && equipmentText(needs) === equipmentOf(spec),
+      ...(found?.view() ?? { notAfterMs: undefined, problem: undefined }),
+    };
   }
 
   private async arrange(): Promise<void> {
@@ -93,13 +91,7 @@ export class Certificates {
       await this.load();
       for (const { directory } of wishesOf(this.wanted).values()) await this.accounts.at(directory);
     } catch {
-      this.host.clock.after(readAgainMs, () =>
-        // Does nothing once the term is over.
-        this.host.run(() => {
-          void this.arrange();
-          return [];
-        }),
-      );
+      afterInTerm(this.host, readAgainMs, () => void this.arrange());
       return;
     }
     // Others may be wanted by now.

@@ -1,5 +1,6 @@
 import type { Timer } from "../../../ports/clock";
 import type { FrameworkHost } from "../../../ports/framework";
+import { afterInTerm } from "../../kit/term-timer";
 
 /** The store may be away when a service is to get its secrets. */
 const againMs = 10_000;
@@ -46,13 +47,10 @@ export class Deliveries {
   }
 
   private tellAfter(service: string, needs: string, pauseMs: number): void {
-    const timer = this.host.clock.after(pauseMs, () =>
-      this.host.run(() => {
-        this.tellAfter(service, needs, againMs);
-        this.changed(service);
-        return [];
-      }),
-    );
+    const timer = afterInTerm(this.host, pauseMs, () => {
+      this.tellAfter(service, needs, againMs);
+      this.changed(service);
+    });
     this.missing.set(service, { needs, timer });
   }
 }

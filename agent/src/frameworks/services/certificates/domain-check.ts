@@ -5,7 +5,7 @@ import type { FrameworkHost } from "../../../ports/framework";
 export interface Answerers {
   /** The service's name. */
   readonly service: string;
-  /** Addresses or names of the nodes with its instances. At least one. */
+  /** Addresses of the nodes with its instances. At least one. */
   readonly places: readonly string[];
   readonly thumbprint: string;
 }
@@ -48,19 +48,14 @@ async function explain(
   { service, places }: Answerers,
   reason: string,
 ): Promise<DomainProblem> {
-  const addressesOf = (name: string): Promise<readonly string[]> =>
-    resolver?.resolve(name).catch(() => []) ?? Promise.resolve([]);
-  const found = await addressesOf(domain);
-  const own = (
-    await Promise.all(places.map(async (one) => [one, ...(await addressesOf(one))]))
-  ).flat();
+  const found = (await resolver?.resolve(domain).catch(() => [])) ?? [];
   const nodes = `${places.length > 1 ? "the nodes" : "the node"} of '${service}' (${some(places)})`;
   if (found.length === 0)
     return {
       why: `${domain} has no address in DNS: add an A record that leads to ${nodes}`,
       isDoubtful: false,
     };
-  const astray = found.filter((address) => !own.includes(address));
+  const astray = found.filter((address) => !places.includes(address));
   if (astray.length === 0)
     return {
       why: `${domain} leads to ${nodes}, but ${reason}: port 80 there must be open, and '${service}' must answer on it`,

@@ -1,8 +1,5 @@
-import type { ServiceSpec } from "../../../model/service";
+import { certificateSecrets as names, type ServiceSpec } from "../../../model/service";
 import type { SecretFile } from "../../../model/task/provision";
-
-/** The cluster puts these secrets into every service with `certificate`. */
-const names = { thumbprint: "acme-thumbprint", certificate: "certificate.pem" } as const;
 
 /** A definition, or what users see of it. */
 interface Equipped {

@@ -1,4 +1,4 @@
-import { type AuthorityError } from "../../../ports/authority";
+import type { AuthorityError, IssuedCertificate } from "../../../ports/authority";
 import { type BackOff, backOffMs } from "../../../ports/clock";
 import type { StoredCertificate } from "./records";
 
@@ -61,7 +61,13 @@ export function refusedBy(
  * When the next certificate is ordered: with a third of the lifetime left, or up to a tenth of that
  * later, so that certificates of one day are not all renewed in one minute. `chance` is in [0, 1).
  */
-export function renewalMs(notBeforeMs: number, notAfterMs: number, chance: number): number {
+export function renewalMs(
+  { notBeforeMs, notAfterMs }: Pick<IssuedCertificate, "notBeforeMs" | "notAfterMs">,
+  wallMs: number,
+  chance: number,
+): number {
   const third = (notAfterMs - notBeforeMs) / 3;
-  return Math.round(notAfterMs - third + (third / 10) * chance);
+  const dueMs = notAfterMs - third + (third / 10) * chance;
+  // A master whose calendar is ahead would otherwise order one certificate after the other.
+  return Math.round(dueMs > wallMs ? dueMs : wallMs + Math.min(third, 48 * hourMs));
 }

@@ -1,0 +1,16 @@
+import type { Timer } from "../../ports/clock";
+import type { FrameworkHost } from "../../ports/framework";
+
+/** Calls `work` after the delay, unless the master's term is over by then. */
+export function afterInTerm(
+  host: Pick<FrameworkHost, "clock" | "run">,
+  delayMs: number,
+  work: () => void,
+): Timer {
+  return host.clock.after(delayMs, () =>
+    host.run(() => {
+      work();
+      return [];
+    }),
+  );
+}

@@ -1,0 +1,116 @@
+import { DeployBench } from "../../../../test/benches/deploy-bench";
+import { AuthorityError } from "../../../ports/authority";
+import { renewalMs } from "./pace";
+
+const minuteMs = 60_000;
+const shop = "shop.example.org";
+const web = { instances: 2, certificate: { domains: [shop] } };
+
+let bench: DeployBench;
+let authority: DeployBench["cluster"]["authority"];
+/** Domains that lead to the service. */
+let led: Set<string>;
+
+beforeEach(async () => {
+  bench = await DeployBench.with("n1", "n2", "n3");
+  ({ authority } = bench.cluster);
+  led = new Set([shop]);
+  bench.cluster.notifier.read = (text) => {
+    const { host, pathname } = new URL(text);
+    return led.has(host)
+      ? Promise.resolve(`${pathname.split("/").at(-1)}.thumbprint-1`)
+      : Promise.reject(new Error(`${host} answered 404`));
+  };
+});
+
+/** The order from which each instance has its certificate. */
+function served(): (string | undefined)[] {
+  const tasks = [...bench.cluster.agents.values()].flatMap((agent) => [...agent.tasks.values()]);
+  return tasks.map(({ spec }) => /order-\d+/.exec(JSON.stringify(spec.provision))?.[0]);
+}
+
+async function deploy(...service: Parameters<DeployBench["deploy"]>): Promise<void> {
+  await bench.deploy(...service);
+  await bench.pass(25_000);
+}
+
+describe("a certificate", () => {
+  it("is ordered once and reaches all instances; no answer shows its key", async () => {
+    await deploy(web);
+    const { version } = bench.view();
+    await deploy(web);
+    expect(served()).toEqual(["order-1", "order-1"]);
+    expect(bench.view()).toMatchObject({ version, certificate: { delivered: true } });
+    const history = await bench.cluster.settled(bench.services.serviceHistory("web"));
+    const shown = [bench.view(), history, bench.cluster.control.tasks()];
+    expect(JSON.stringify(shown)).not.toContain("PRIVATE");
+  });
+
+  it("outlives its service and the master", async () => {
+    await deploy(web);
+    await bench.cluster.settled(bench.services.deleteService("web"));
+    await bench.cluster.changeMaster();
+    await deploy(web);
+    expect(served()).toEqual(["order-1", "order-1"]);
+    expect(authority.orders).toHaveLength(1);
+  });
+
+  it("is renewed with a third of its time left, without waiting for a promotion", async () => {
+    authority.lifetimeMs = 9 * minuteMs;
+    await deploy({ ...web, update: { canary: 1, promote: "manual" } });
+    await bench.pass(5 * minuteMs);
+    expect(served()).toEqual(["order-1", "order-1"]);
+    await bench.pass(2 * minuteMs);
+    expect(served()).toEqual(["order-2", "order-2"]);
+  });
+
+  it("stays when the service goes back to a version that had none", async () => {
+    const { version } = await bench.deploy(web);
+    await bench.pass(25_000);
+    await deploy({ ...web, image: "web:2" });
+    await bench.cluster.settled(bench.services.rollbackService("web", version));
+    await bench.pass(25_000);
+    expect([bench.view().spec.image, ...served()]).toEqual(["web:1", "order-1", "order-1"]);
+  });
+
+  it("is fetched by the next master if one dies during the order", async () => {
+    authority.answer = () => new Promise(() => undefined);
+    await deploy(web);
+    authority.answer = () => undefined;
+    await bench.cluster.changeMaster();
+    await bench.pass(25_000);
+    expect(served()).toEqual(["order-1", "order-1"]);
+  });
+
+  it("is not ordered for a domain that leads elsewhere; the other domains keep theirs", async () => {
+    await deploy(web);
+    const www = "www.example.org";
+    bench.cluster.dns.set(www, ["192.0.2.7"]);
+    await deploy({ ...web, certificate: { domains: [shop, www] } });
+    expect(bench.view().certificate?.problem).toContain(`${www} leads to 192.0.2.7, not to`);
+    expect(served()).toEqual(["order-1", "order-1"]);
+    led.add(www);
+    await bench.pass(minuteMs);
+    expect(served()).toEqual(["order-2", "order-2"]);
+  });
+
+  it.each([
+    ["less and less often", {}, 4],
+    ["not before the time that the authority names", { retryAfterMs: 60 * minuteMs }, 1],
+  ])("that is refused is asked for %s, by any master", async (_, refusal, times) => {
+    const answer = jest.fn(() => Promise.reject(new AuthorityError("too many orders", refusal)));
+    authority.answer = answer;
+    await deploy(web);
+    for (let round = 0; round < 5; round++) {
+      await bench.cluster.changeMaster();
+      await bench.pass(2 * minuteMs);
+    }
+    expect(answer).toHaveBeenCalledTimes(times);
+    expect(bench.view().certificate?.problem).toBe("too many orders");
+  });
+
+  it.each([0, 70, 1000])("is never due at once, with a calendar %d minutes ahead", (ahead) => {
+    const dueMs = renewalMs({ notBeforeMs: 0, notAfterMs: 90 * minuteMs }, ahead * minuteMs, 0);
+    expect(dueMs / minuteMs - ahead).toBeGreaterThanOrEqual(30);
+  });
+});
