@@ -117,7 +117,18 @@ describe("setup where it may not install", () => {
  * A machine that lacks only Terraform. The later steps only print which program they should use.
  */
 function readyMachine(tools: Tools): Machine {
-  const there = ["docker", "dig", "curl", "ip", "gpg", "sshd", "protoc", "busybox", "consul"];
+  const there = [
+    "docker",
+    "dig",
+    "curl",
+    "openssl",
+    "ip",
+    "gpg",
+    "sshd",
+    "protoc",
+    "busybox",
+    "consul",
+  ];
   const machine = new Machine({
     ...Object.fromEntries(there.map((name) => [name, "exit 0"])),
     ldd: "exit 1",

@@ -23,10 +23,18 @@ export type {
 } from "./host";
 export { Job } from "./job";
 export type { JobProps } from "./job";
-export type { Balance, HttpListener, Listener, Rule, Target, TcpListener } from "./listener";
+export type {
+  Balance,
+  Guards,
+  HttpListener,
+  Listener,
+  Rule,
+  Target,
+  TcpListener,
+} from "./listener";
 export { literal } from "./literal";
 export { LoadBalancer } from "./load-balancer";
-export type { LoadBalancerProps, Stats } from "./load-balancer";
+export type { Https, LoadBalancerProps, Stats } from "./load-balancer";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export { Role } from "./role";
@@ -34,7 +42,7 @@ export type { RoleAmounts, RoleProps } from "./role";
 export { Schedule } from "./schedule";
 export { Service } from "./service";
 export type { ServicePort } from "./ports";
-export type { ServiceProps } from "./service";
+export type { ServiceProps, Update } from "./service";
 export { Size } from "./size";
 export type { SshOptions } from "./ssh";
 export type { Artifact, WorkloadProps } from "./workload";

@@ -42,7 +42,16 @@ function unknownsOf(variable: TerraformVariable): Unknowns {
 type Path = readonly string[];
 
 /** Names of props that are maps from names that users choose. */
-const maps = new Set(["env", "secrets", "attributes", "extraHosts", "options", "sets", "licences"]);
+const maps = new Set([
+  "env",
+  "secrets",
+  "attributes",
+  "extraHosts",
+  "options",
+  "sets",
+  "licences",
+  "users",
+]);
 
 const leaves = [Constraint, Health, Size, Duration, Schedule];
 
@@ -224,6 +233,8 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<Omit<ServiceProps, "port" | "health" | "readiness">> = {
       ...{ ...workload(), name: "web", instances: 2, tags: ["v2"], exclusive: true },
       ...{ everywhere: false, beforeUpdate: "migrate", rollback: false, revision: "r" },
+      rebalance: false,
+      update: { atOnce: 2, pauseMs: 1, canary: 1, watchMs: 1, promote: "manual" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
       clusterIn(scope).addService(name, props);
@@ -287,9 +298,15 @@ describe("whatever Terraform knows only later", () => {
       listeners: [
         {
           ...{ port: 80, mode: "http", balance: "source", service: "web", sticky: true },
-          rules: [{ host: "a.example", path: "/api", service: "api" }],
+          rules: [{ host: "a.example", path: "/api", service: "api", allow: ["10.0.0.1"] }],
+          ...{ tls: true, gzip: true, acceptProxy: ["10.0.0.2"], sendProxy: "v2" },
+          ...{ users: { ops: "p" }, rateLimit: { requests: 1, perMs: 1000 } },
         },
       ],
+      https: {
+        ...{ domains: ["a.example"], email: "e", directory: "d", directoryCa: "c" },
+        ...{ certificates: [{ certificate: "c", key: "k" }], port: 1, httpPort: 2 },
+      },
       ...{
         name: "lb",
         instances: 2,

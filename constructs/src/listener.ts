@@ -1,4 +1,5 @@
 import type { LoadBalancerListeners, LoadBalancerListenersRules } from "./generated/load-balancer";
+import { given } from "./given";
 import { checked, holdsAny, isLate, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkedName } from "./names";
@@ -10,16 +11,28 @@ export type Target = Service | string;
 
 export type Balance = "roundrobin" | "leastconn" | "source";
 
+/** Which clients may send requests, and how many. A rule's setting replaces its listener's. */
+export interface Guards {
+  /** Addresses and networks, such as `10.0.0.0/8`. @default all clients */
+  readonly allow?: readonly string[];
+  /** Passwords by user, for basic authentication. @default no login */
+  readonly users?: Readonly<Record<string, string>>;
+  /** Requests of one client's address in `perMs` (1000), at each instance. @default no limit */
+  readonly rateLimit?: { readonly requests: number; readonly perMs?: number };
+}
+
+const guards = ["allow", "users", "rateLimit"] as const;
+
 /** Matches requests by their host, their path, or both. */
-export type Rule = { readonly service: Target } & (
-  | {
-      /** `shop.example.org`, or `*.example.org` for all subdomains. */
-      readonly host: string;
-      /** `/api` matches `/api` and everything below it, but not `/apiary`. @default any path */
-      readonly path?: string;
-    }
-  | { readonly host?: string; readonly path: string }
-);
+export type Rule = Guards & { readonly service: Target } & (
+    | {
+        /** `shop.example.org`, or `*.example.org` for all subdomains. */
+        readonly host: string;
+        /** `/api` matches `/api` and everything below it, but not `/apiary`. @default any path */
+        readonly path?: string;
+      }
+    | { readonly host?: string; readonly path: string }
+  );
 
 interface Port {
   /** Port on the nodes' addresses, outside the range that nodes give to tasks. */
@@ -29,9 +42,15 @@ interface Port {
    * @default "roundrobin"
    */
   readonly balance?: Balance;
+  /** Clients connect with TLS, by the certificates of `https`. @default only on `https.port` */
+  readonly tls?: boolean | Late;
+  /** Addresses and networks of proxies in front, which send a PROXY header. @default none */
+  readonly acceptProxy?: readonly string[];
+  /** Tells instances the client's address by a PROXY header of this version. @default none */
+  readonly sendProxy?: "v1" | "v2";
 }
 
-export interface HttpListener extends Port {
+export interface HttpListener extends Port, Guards {
   /** @default "http" */
   readonly mode?: "http";
   /** Gets the requests without a matching rule. @default they are answered 404 */
@@ -40,10 +59,12 @@ export interface HttpListener extends Port {
   readonly rules?: readonly Rule[];
   /** Keep each client at one instance, by a cookie. @default false */
   readonly sticky?: boolean | Late;
+  /** Compress text, JSON, XML and SVG. @default false */
+  readonly gzip?: boolean | Late;
 }
 
 /** A TCP listener has no hosts, paths or cookies. */
-export interface TcpListener extends Port {
+export interface TcpListener extends Port, Pick<Guards, "allow"> {
   readonly mode: "tcp";
   readonly service: Target;
 }
@@ -52,7 +73,7 @@ export type Listener = HttpListener | TcpListener;
 
 /** @throws Error if the listener has no service, RangeError if the port is invalid */
 export function listenerConfig(balancer: string, listener: Listener): LoadBalancerListeners {
-  const { port, mode, balance, service } = listener;
+  const { port, mode, service } = listener;
   const where = `load balancer '${balancer}': listener ${port}`;
   checkPort(where, port);
   const { rules = [], sticky } = listener as HttpListener;
@@ -61,9 +82,8 @@ export function listenerConfig(balancer: string, listener: Listener): LoadBalanc
     throw new Error(`${where} has no service and no rules; name a service, or add rules`);
   return {
     port,
-    ...(mode !== undefined && { mode }),
-    ...(balance !== undefined && { balance }),
-    ...(sticky !== undefined && { sticky }),
+    ...given(listener, "mode", "balance", "tls", "acceptProxy", "sendProxy"),
+    ...given(listener as HttpListener, "sticky", "gzip", ...guards),
     ...(service !== undefined && { service: nameOf(service) }),
     ...(holdsAny(rules) && {
       rules: whenKnown(rules, (known) => known.map((rule) => ruleConfig(where, rule))),
@@ -79,13 +99,14 @@ function checkBytes(where: string, rules: readonly Rule[], sticky: boolean): voi
   );
 }
 
-function ruleConfig(where: string, { host, path, service }: Rule): LoadBalancerListenersRules {
+function ruleConfig(where: string, rule: Rule): LoadBalancerListenersRules {
+  const { host, path, service } = rule;
   if (host === undefined && path === undefined)
     throw new Error(
       `${where}: the rule for '${nameOf(service)}' has no host and no path, so it matches every request; add one of them, or make that the listener's service`,
     );
   return {
-    ...(host !== undefined && { host }),
+    ...given(rule, "host", ...guards),
     ...(path !== undefined && { pathPrefix: path }),
     service: nameOf(service),
   };

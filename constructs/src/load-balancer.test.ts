@@ -70,6 +70,16 @@ describe("a load balancer", () => {
     expect(() => front.url(81)).toThrow(/does not listen on port 81; it has 80, 5432/);
   });
 
+  it.each([
+    [[443], {}, "https://shop.test"],
+    [[80], { port: 8443 }, "https://shop.test:8443"],
+    [[80, 443], {}, "http://front.service.consul:80"],
+  ])("with HTTPS, listeners on %j and %j is at %s", (ports, more, url) => {
+    const listeners = ports.map((port) => ({ port, service: "web" }));
+    const https = { domains: ["shop.test"], ...more };
+    expect(cluster().addLoadBalancer("front", { listeners, https }).url()).toBe(url);
+  });
+
   const service = "web";
   it.each<[Partial<LoadBalancerProps>, RegExp]>([
     [{ listeners: [] }, /has no listeners; add at least one/],

@@ -1,8 +1,10 @@
 import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { dependOn } from "./depend-on";
-import { Construct } from "./engine";
+import { Construct, Fn, Token } from "./engine";
 import { LoadBalancer as LoadBalancerResource } from "./generated/load-balancer";
+import type { LoadBalancerHttps } from "./generated/load-balancer";
+import { given } from "./given";
 import { checked, holdsAny, isLate, knownOf, listOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkPort, listenerConfig, servicesOf } from "./listener";
@@ -19,12 +21,35 @@ export interface Stats {
   readonly login?: { readonly user: string; readonly password: string };
 }
 
+/** Needs `domains`, `certificates` or both. */
+export interface Https {
+  /** The cluster gets a certificate for them and renews it. They must lead to the load balancer. */
+  readonly domains?: readonly string[];
+  /** Where the authority may write to. */
+  readonly email?: string;
+  /** URL of the authority's ACME directory. @default Let's Encrypt */
+  readonly directory?: string;
+  /** The root certificate, as PEM, of a private authority's server. */
+  readonly directoryCa?: string;
+  /** Your own certificates with their chains and keys, as PEM. */
+  readonly certificates?: readonly { readonly certificate: string; readonly key: string }[];
+  /** @default 443 */
+  readonly port?: number;
+  /** Redirects, and answers the authority. @default 80 */
+  readonly httpPort?: number;
+}
+
 export interface LoadBalancerProps {
   /** Ports on which clients connect; at least one. */
   readonly listeners: readonly Listener[];
+  /**
+   * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it.
+   * @default none
+   */
+  readonly https?: Https;
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
-  /** @default the one that `npm run images` builds */
+  /** @default "haproxy:3.0" */
   readonly image?: string;
   /** Share of processors of each instance. @default 0.5 */
   readonly cpus?: number;
@@ -63,6 +88,7 @@ export class LoadBalancer extends Construct {
   /** A copy. */
   readonly listeners: readonly Listener[];
   readonly resource: LoadBalancerResource;
+  readonly #https: Https | undefined;
 
   /** @throws Error if the props contradict each other, or a listener has no service */
   constructor(scope: Construct, id: string, config: LoadBalancerConfig) {
@@ -70,6 +96,7 @@ export class LoadBalancer extends Construct {
     this.name = checkedName("load balancer", config.name);
     this.instances = config.instances ?? 1;
     this.listeners = listOf(config.listeners);
+    this.#https = config.https;
     checkInstances(this.name, this.instances);
     checkPorts(this.name, config);
     const balancer = {
@@ -110,7 +137,7 @@ export class LoadBalancer extends Construct {
   }
 
   /**
-   * URL of the first listener, or of the one at `port`.
+   * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain.
    * @throws Error if no listener has the port
    */
   url(port: number | undefined = this.ports[0]): string {
@@ -119,7 +146,22 @@ export class LoadBalancer extends Construct {
       throw new Error(
         `load balancer '${this.name}' does not listen on port ${port}; it has ${this.ports.join(", ")}`,
       );
-    return `${listener.mode ?? "http"}://${this.hostname}:${listener.port}`;
+    const secure = this.#httpsPortOf(listener);
+    if (secure === undefined)
+      return `${listener.mode ?? "http"}://${this.hostname}:${listener.port}`;
+    return `https://${this.#domain}${secure === 443 ? "" : `:${secure}`}`;
+  }
+
+  get #domain(): string {
+    const domains = listOf(this.#https?.domains);
+    return isLate(domains) ? Token.asString(Fn.element(domains, 0)) : (domains[0] ?? this.hostname);
+  }
+
+  #httpsPortOf({ port, mode, tls }: Listener): number | undefined {
+    if (!this.#https || mode === "tcp") return undefined;
+    const { port: secure = 443, httpPort = 80 } = this.#https;
+    if (tls === true || port === secure) return port;
+    return port === httpPort && !this.ports.includes(secure) ? secure : undefined;
   }
 
   /** Deploys the load balancer after `node`, and destroys it before. */
@@ -131,14 +173,11 @@ export class LoadBalancer extends Construct {
 type ResourceConfig = ConstructorParameters<typeof LoadBalancerResource>[2];
 
 function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
-  const { image, cpus, memory, address, check, drainMs, stats, constraints = [] } = config;
+  const { memory, stats, https, constraints = [] } = config;
   return {
-    ...(image !== undefined && { image }),
-    ...(cpus !== undefined && { cpus }),
+    ...given(config, "image", "cpus", "address", "check", "drainMs"),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),
-    ...(address !== undefined && { address }),
-    ...(check !== undefined && { check }),
-    ...(drainMs !== undefined && { drainMs }),
+    ...(https && { https: https as LoadBalancerHttps }),
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),
     ...constraintsConfig(constraints),
   };

@@ -23,6 +23,7 @@ import { runAgentCostBench } from "./worker/agent-cost";
 import { runContainerKillBench } from "./worker/container-kill";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
+import { runHttpsBench } from "./worker/https";
 import { runRollingUpdateBench } from "./worker/rolling-update";
 
 interface Bench {
@@ -96,6 +97,12 @@ const benches: readonly Bench[] = [
     about: "three real masters and 10,000 jobs: how late runs are launched, beside Nomad",
     defaultRounds: 1,
     run: runJobsBench,
+  },
+  {
+    name: "https",
+    about: "requests and new handshakes a second through a load balancer, beside plain HAProxy",
+    defaultRounds: 15,
+    run: runHttpsBench,
   },
   {
     name: "kernel-failover",

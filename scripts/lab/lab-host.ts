@@ -216,6 +216,12 @@ export class LabHost {
     return attempt(program, args, { deadlineMs: execWithinMs });
   }
 
+  /** As `exec`, for a script that must succeed. Resolves to its output. */
+  shell(script: string): Promise<string> {
+    const [program, ...args] = this.enterCommand(["sh", "-c", script]);
+    return run(program, args, { deadlineMs: execWithinMs });
+  }
+
   enterCommand(command: readonly string[]): readonly [string, ...string[]] {
     const first = this.processes.first();
     if (first === undefined)

@@ -3,10 +3,13 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { Resolver } from "node:dns/promises";
 import { Agent } from "node:http";
-import { run } from "../../scripts/command";
+import { connect } from "node:net";
+import { text as readText } from "node:stream/consumers";
+import { attempt, run } from "../../scripts/command";
 import { processesOf } from "../../scripts/demo/processes";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { haproxyImage } from "../../scripts/paths";
+import { selfSigned } from "../../scripts/self-signed";
 import { waitFor } from "../../scripts/wait";
 import { OneNode } from "./one-node";
 import { expectDone, TerraformProject } from "./terraform-project";
@@ -22,9 +25,9 @@ const statsPage = { host: address, port: 8404 };
 const handOver = `/var/opt/covey-haproxy.${createHash("md5").update(`${address}/front`).digest("hex")}`;
 const login = { authorization: `Basic ${Buffer.from("ops:hunter 22").toString("base64")}` };
 
-/** A web server that answers with its host name at `/` and `/api`. */
+/** A web server that answers with its host name at `/` and `/api`, and says at `/cgi-bin/env` what it was sent. */
 const sayName =
-  "mkdir -p /www/api; hostname | tee /www/api/index.html > /www/index.html; exec busybox httpd -f -p 80 -h /www";
+  "mkdir -p /www/api /www/cgi-bin; busybox seq 1000 > /www/long.html; printf '#!/bin/sh\\necho Content-Type: text/plain; echo; env' > /www/cgi-bin/env; busybox chmod +x /www/cgi-bin/env; hostname | tee /www/api/index.html > /www/index.html; exec busybox httpd -f -p 80 -h /www";
 
 function service(name: string, instances: number): Record<string, unknown> {
   return place.service({
@@ -38,11 +41,17 @@ function service(name: string, instances: number): Record<string, unknown> {
   });
 }
 
-function write(rules: readonly Record<string, unknown>[], sticky = false): void {
+/** Answers with the first line that it receives. */
+const echo = place.service({
+  name: "echo",
+  command: ["busybox", "nc", "-ll", "-p", "80", "-e", "busybox", "head", "-n", "1"],
+});
+
+function write(rules: readonly Record<string, unknown>[], sticky = false, more = {}): void {
   project.write({
     covey_cluster: { c: place.cluster() },
     covey_node: { n1: place.node({ resources: { cpus: 4, memory_mib: 2048 } }) },
-    covey_service: { web: service("web", 3), api: service("api", 1) },
+    covey_service: { web: service("web", 3), api: service("api", 1), echo },
     covey_load_balancer: {
       front: {
         name: "front",
@@ -56,6 +65,7 @@ function write(rules: readonly Record<string, unknown>[], sticky = false): void 
         keep_alive_timeout_ms: 5000,
         stats: { port: statsPage.port, user: "ops", password: "hunter 22" },
         depends_on: ["covey_node.n1"],
+        ...more,
       },
     },
   });
@@ -189,7 +199,144 @@ describe("a load balancer described in Terraform", () => {
       expect((await ask({ ...front, headers: { cookie } })).text).toBe(text);
     }
   }, 180_000);
+});
 
+describe("a load balancer with HTTPS and guards", () => {
+  const [first, second] = [selfSigned("shop.test"), selfSigned("shop.test")];
+  const tls = { servername: "shop.test", ca: [first.certificate, second.certificate] };
+  const secure = { host: address, port: 8443, tls };
+  const [office, proxy, stranger] = ["127.78.20.7", "127.78.20.8", "127.78.21.9"];
+  const password = `a "b" #c $d \\e: ü'`;
+
+  function writeWith(certificate: object): void {
+    const rules = [
+      { path_prefix: "/api", service: "web", users: { ops: password } },
+      { host: "office.test", service: "web", allow: [office] },
+      { host: "open.test", service: "web", allow: ["0.0.0.0/0"] },
+      { host: "slow.test", service: "web", rate_limit: { requests: 2, per_ms: 600_000 } },
+    ];
+    const allow = ["127.0.0.1", "127.78.20.0/24", "192.0.2.1"];
+    write([], false, {
+      https: { port: secure.port, http_port: front.port, certificates: [certificate] },
+      listeners: [
+        { port: front.port, service: "web", rules, gzip: true, allow, accept_proxy: [proxy] },
+        {
+          port: 8081,
+          mode: "tcp",
+          service: "echo",
+          allow,
+          accept_proxy: [proxy],
+          send_proxy: "v1",
+        },
+      ],
+    });
+  }
+
+  const curl = (path: string, ...options: string[]): Promise<string> =>
+    run("curl", [
+      "-sSik",
+      "--noproxy",
+      "*",
+      "--path-as-is",
+      ...options,
+      `https://${address}:${secure.port}${path}`,
+    ]);
+  const status = async (path: string, ...options: string[]): Promise<number> =>
+    Number((await curl(path, ...options)).split(" ")[1]);
+  const handshake = (...options: string[]) =>
+    attempt("openssl", ["s_client", "-connect", `${address}:${secure.port}`, ...options]);
+
+  it("shows no key and no password in the plan, and the next plan is empty", async () => {
+    writeWith(first);
+    const applied = await project.apply();
+    expectDone(applied);
+    expect(applied.text).not.toMatch(/PRIVATE KEY|#c/);
+    expectDone(await project.plan());
+  }, 120_000);
+
+  it("speaks HTTP/2, redirects HTTP, and refuses old TLS", async () => {
+    expect(await curl("/cgi-bin/env", "--http2")).toMatch(/^HTTP\/2 200.*FORWARDED_PROTO=https/s);
+    // The instance before may accept connections for a moment longer.
+    await waitFor({ what: "the old instance to end", deadlineMs: 60_000 }, async () =>
+      (await containersOf("front")).length === 1 ? true : undefined,
+    );
+    const moved = await ask({ ...front, path: "/a?b=c", headers: { host: "shop.test:8080" } });
+    expect([moved.status, moved.headers.location]).toEqual([308, "https://shop.test:8443/a?b=c"]);
+    expect((await handshake("-tls1_2")).code).toBe(0);
+    expect((await handshake("-tls1_1", "-cipher", "ALL@SECLEVEL=0")).stderr).toContain(
+      "alert protocol version",
+    );
+  }, 90_000);
+
+  it("asks for a rule's password, however the path is spelled", async () => {
+    for (const path of ["/api/", "//api/", "/%61pi/", "/API", "/api;x/", "/%2fapi/", "/\\api"])
+      expect([path, await status(path)]).toEqual([path, 401]);
+    for (const path of ["/x/../api/", "/./api/", "/x/%2e%2e/api/", "/%61pi/%zz"])
+      expect([path, await status(path)]).toEqual([path, 400]);
+    expect(await status("/apiary")).toBe(404);
+    expect(await status("/api/", "-u", "ops:wrong")).toBe(401);
+    expect(await status("/api/", "-u", `ops:${password}`)).toBe(200);
+  });
+
+  it("lets in the addresses of the rule, or else those of the listener", async () => {
+    const asked = [
+      [office, "office.test", 200],
+      [address, "office.test", 403],
+      [address, "OFFICE.test.", 403],
+      [stranger, "shop.test", 403],
+      [stranger, "slow.test", 403],
+      [stranger, "open.test", 200],
+    ] as const;
+    for (const [from, host, expected] of asked)
+      expect([from, host, await status("/", "--interface", from, "-H", `Host: ${host}`)]).toEqual([
+        from,
+        host,
+        expected,
+      ]);
+  });
+
+  it("limits the requests of each client to a rule", async () => {
+    const seen = [];
+    for (const from of [office, office, office, address])
+      seen.push(await status("/", "--interface", from, "-H", "Host: slow.test"));
+    expect(seen).toEqual([200, 200, 429, 200]);
+    expect(await status("/", "--interface", office)).toBe(200);
+  });
+
+  it("compresses text for clients that accept it", async () => {
+    expect(await curl("/long.html", "--compressed")).toMatch(/content-encoding: gzip.*1000\n$/s);
+    expect(await curl("/long.html")).not.toContain("content-encoding");
+  });
+
+  it("passes the client's address on, and believes only its proxies", async () => {
+    const heard = (localAddress: string, line = ""): Promise<string> => {
+      const socket = connect({ host: address, port: 8081, localAddress });
+      socket.write(line);
+      return readText(socket).catch(() => "");
+    };
+    const header = (client: string) => `PROXY TCP4 ${client} ${address} 1234 8081\r\n`;
+    expect(await heard(office)).toContain(`PROXY TCP4 ${office} `);
+    expect(await heard(proxy, header("192.0.2.1"))).toBe(header("192.0.2.1"));
+    expect(await heard(proxy, header("192.0.2.2"))).toBe("");
+    expect(await heard(stranger, header("192.0.2.1"))).toBe("");
+    expect(await status("/", "--interface", proxy, "--haproxy-protocol")).toBe(200);
+  });
+
+  it("changes its certificate without one failed request", async () => {
+    const traffic = new Traffic(secure);
+    await traffic.flows(50);
+    writeWith(second);
+    const applied = await project.apply();
+    await waitFor({ what: "the old instance to end", deadlineMs: 60_000 }, async () =>
+      (await containersOf("front")).length === 1 ? true : undefined,
+    ).finally(() => traffic.stop());
+    expectDone(applied);
+    expect([traffic.failures, traffic.cutOff]).toEqual([[], 0]);
+    expect((await handshake()).stdout).toContain(second.certificate);
+  }, 180_000);
+});
+
+describe("a load balancer", () => {
   it("leaves nothing behind when everything is destroyed", async () => {
     expectDone(await project.destroy());
     expect(await containersOf("front")).toEqual([]);

@@ -1,5 +1,6 @@
 import { Agent, request } from "node:http";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import { Agent as TlsAgent, request as tlsRequest } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 
 export interface Answer {
@@ -14,15 +15,17 @@ export interface Asked {
   readonly path?: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly agent?: Agent;
+  /** By HTTPS, to this name, trusting these certificates. */
+  readonly tls?: { readonly servername: string; readonly ca: string[] };
 }
 
 /**
  * Sends one request. Rejects if the connection is refused or ends before the answer is complete.
  */
-export function ask({ host, port, path = "/", headers = {}, agent }: Asked): Promise<Answer> {
+export function ask({ host, port, path = "/", headers = {}, agent, tls }: Asked): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const sent = request(
-      { host, port, path, headers, agent: agent ?? false, timeout: 20_000 },
+    const sent = (tls ? tlsRequest : request)(
+      { host, port, path, headers, agent: agent ?? false, timeout: 20_000, ...tls },
       (answer) => void collect(answer).then(resolve, reject),
     );
     sent.on("error", reject).on("timeout", () => sent.destroy(new Error("no answer in 20 s")));
@@ -49,11 +52,12 @@ export class Traffic {
   /** Answers that have begun but not ended. */
   cutOff = 0;
   readonly failures: string[] = [];
-  private readonly kept = new Agent({ keepAlive: true });
+  private readonly kept: Agent;
   private readonly clients: Promise<void>[];
   private going = true;
 
   constructor(private readonly asked: Asked) {
+    this.kept = new (asked.tls ? TlsAgent : Agent)({ keepAlive: true });
     const each = [this.kept, this.kept, undefined, undefined];
     this.clients = each.map((agent) => this.client(agent));
   }

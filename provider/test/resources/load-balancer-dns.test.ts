@@ -81,7 +81,7 @@ describeWith("consul", consulProbe, "the answer that a load balancer asks for", 
       drain_ms: 1000,
       stats: null,
     };
-    const config = haproxyConfig(balancing, { figures: true });
+    const config = haproxyConfig(balancing);
     const payloadBytes = Number(/accepted_payload_size (\d+)/.exec(config)?.[1]);
     const name = "_web._tcp.service.consul";
     expect(await answersTo(question(name, payloadBytes))).toBe(instances);

@@ -60,27 +60,15 @@ describe.each(recorded.map((one) => [String(one.put["name"]), one] as const))(
   (_name, made) => {
     const config = (changes: Model = {}): Model => ({ ...made.config, cluster: key, ...changes });
 
-    test("is not changed by an upgrade, before and after a refresh", async () => {
+    test("keeps its attributes, is updated once, and is settled then", async () => {
       const prior = await found(made);
-      const first = await terraform.plan(type, config(), prior);
-      expect(first).toMatchObject({ planned: prior.state, diagnostics: [] });
       const read = await terraform.read(type, prior);
-      const second = await terraform.plan(type, config(), read);
-      expect(second).toMatchObject({ planned: read.state, diagnostics: [] });
-    });
-
-    test("keeps its instances when it is scaled", async () => {
-      await apply(config({ instances: 3 }), await found(made));
-      expect(cluster.puts).toEqual([{ ...made.put, instances: 3 }]);
-    });
-
-    test("serves figures from its next change on", async () => {
-      const changed = await apply(config({ drain_ms: 7000 }), await found(made));
-      const [put = {}] = cluster.puts;
-      expect(put["env"]).toHaveProperty("COVEY_STATUS_TOKEN");
-      const read = await terraform.read(type, changed);
-      await apply(config({ drain_ms: 7000, instances: 3 }), read);
-      expect(cluster.puts[1]).toEqual({ ...put, instances: 3 });
+      expect((read.state as Model)["listeners"]).toEqual((prior.state as Model)["listeners"]);
+      const updated = await terraform.read(type, await apply(config(), read));
+      expect(cluster.puts).toMatchObject([{ sharedPorts: made.put["sharedPorts"] }]);
+      expect(cluster.puts[0]?.["env"]).toHaveProperty("COVEY_STATUS_TOKEN");
+      const next = await terraform.plan(type, config(), updated);
+      expect(next).toMatchObject({ planned: updated.state, diagnostics: [] });
     });
   },
 );

@@ -1,12 +1,10 @@
-import { asService } from "../../../provider/src/resources/load-balancer/as-service";
-import type { LoadBalancerModel } from "../../../provider/src/resources/load-balancer/schema";
-import { serviceInput } from "../../../provider/src/resources/service/service-input";
 import type { ServiceInput } from "../../../agent/src/contract/index";
 import { engine } from "../../engine";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
-import { demoImage, haproxyImage } from "../../paths";
+import { demoImage } from "../../paths";
 import type { Figure } from "../figure";
 import { median } from "../figure";
+import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
 import { Replacement, type Replaced } from "./replacement";
 import { timeSwarmUpdates } from "./swarm-update";
@@ -30,7 +28,7 @@ export async function runRollingUpdateBench(rounds: number): Promise<Figure[]> {
   await ensureHaproxyImage((line) => console.error(line));
   const serve = async (node: OneAgent): Promise<Figure[]> => {
     await node.run(web(0));
-    await node.run(serviceInput(asService(loadBalancer, { figures: false })));
+    await node.run(balancerService(frontPort));
     const url = `http://${node.address}:${frontPort}/`;
     const found = { label: `covey.cluster=${node.agents.cluster}`, name: "covey-web." };
     const replacement = new Replacement(engine, { found, tasks, signal: node.signal });
@@ -64,22 +62,6 @@ function web(version: number): ServiceInput {
     ...limits,
   };
 }
-
-/** The defaults of `covey_load_balancer`. */
-const loadBalancer: LoadBalancerModel = {
-  ...{ id: null, name: "front", cluster: "", image: haproxyImage, instances: 1 },
-  ...{ cpus: 0.5, memory_mib: 128, address: "node", check: true },
-  listeners: [
-    {
-      ...{ port: frontPort, mode: "http", service: "web", rules: null },
-      ...{ balance: "roundrobin", sticky: false },
-    },
-  ],
-  ...{ max_servers: 32, max_connections: 2000, drain_ms: 30_000 },
-  ...{ connect_timeout_ms: 2000, client_timeout_ms: 60_000, server_timeout_ms: 60_000 },
-  ...{ keep_alive_timeout_ms: 10_000, stats: null, constraints: null, timeouts: null },
-  ...{ haproxy_config: null, version: null, healthy: null },
-};
 
 function figuresOf(ours: readonly Update[], swarm: readonly Replaced[]): Figure[] {
   /** No later than Swarm, if Swarm was measured. */

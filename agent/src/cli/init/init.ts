@@ -21,6 +21,7 @@ interface World {
 interface InitOptions {
   readonly engine?: Engine;
   readonly install: boolean;
+  readonly domain?: string;
 }
 
 /** `covey init`: turns the current folder into a project. */
@@ -32,6 +33,7 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
         "the CDK engine; default: the project's, or else the one that fits this Node.js",
       ).choices(["cdktf", "cdktn"]),
     )
+    .option("--domain <name>", "serve the web service by HTTPS at this domain")
     .option("--no-install", "do not install packages")
     .action(async (hosts: readonly string[], options: InitOptions) => {
       try {
@@ -44,14 +46,14 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
 
 async function init(
   hosts: readonly string[],
-  { engine, install: installs }: InitOptions,
+  { engine, install: installs, domain }: InitOptions,
   { terminal, workbench }: Omit<World, "fail">,
 ): Promise<void> {
   const { folder, out } = terminal;
   const machines = await Promise.all(hosts.map((host) => findMachine(host, terminal, workbench)));
   refuseTwins(machines);
   const plan = planProject(lookAround(terminal, workbench), {
-    ...{ machines, engine, installs },
+    ...{ machines, engine, installs, domain },
     projectId: randomUUID(),
   });
   write(plan.files, folder, workbench);

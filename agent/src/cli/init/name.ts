@@ -1,3 +1,7 @@
+import { domainToASCII } from "node:url";
+import { serviceFields } from "../../model/service";
+import { UsageError } from "../usage-error";
+
 const longest = 32;
 
 /**
@@ -12,4 +16,12 @@ export function labelOf(text: string): string {
     .replaceAll(/^-+/g, "");
   const named = /^\d/.test(plain) ? `cluster-${plain}` : plain;
   return named.slice(0, longest).replace(/-+$/, "") || "cluster";
+}
+
+/** The domain as a certificate names it. Takes capitals, other scripts and a pasted URL. */
+export function domainOf(typed: string): string {
+  const { regex, rule } = serviceFields.certificate.fields.domains.of.pattern;
+  const domain = domainToASCII(typed.trim().replaceAll(/^https?:\/\/|\.?\/?$/gi, ""));
+  if (regex.test(domain)) return domain;
+  throw new UsageError(`--domain '${typed}' must be ${rule}. Nothing was changed`);
 }

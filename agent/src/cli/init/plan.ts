@@ -2,7 +2,7 @@ import { basename, join } from "node:path";
 import { UsageError } from "../usage-error";
 import type { Machine } from "./machine";
 import { Manifest } from "./manifest";
-import { labelOf } from "./name";
+import { domainOf, labelOf } from "./name";
 import { planProgram } from "./plan-program";
 import type { Wish } from "./program";
 import { settingsFiles } from "./settings";
@@ -15,6 +15,8 @@ export interface InitOptions {
   /** undefined: the project's engine, or else the one that fits this Node.js. */
   readonly engine: Engine | undefined;
   readonly installs: boolean;
+  /** As the user typed it. */
+  readonly domain?: string | undefined;
   /** A UUID by which the engine tells projects apart. */
   readonly projectId: string;
 }
@@ -42,6 +44,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     ...{ name, engine },
     machines: options.machines,
     taken: around.addresses,
+    domain: options.domain === undefined ? undefined : domainOf(options.domain),
   };
   const manager = packageManagerOf(around.names, around.userAgent);
   const program = planProgram(around, wish);

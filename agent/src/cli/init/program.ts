@@ -10,6 +10,8 @@ export interface Wish {
   readonly machines: readonly Machine[];
   /** Addresses in use on the machine that deploys, for example by nodes of other clusters. */
   readonly taken: readonly string[];
+  /** The web service is served by HTTPS there. */
+  readonly domain?: string | undefined;
 }
 
 const localNodes = 3;
@@ -26,7 +28,7 @@ export function nodesOf({ machines }: Wish): number {
 /** The complete main.ts. */
 export function programOf(wish: Wish): string {
   const name = JSON.stringify(wish.name);
-  return `${importsOf(wish)}import { App, TerraformStack } from "${wish.engine}";
+  return `${importsOf(wish)}import { App, ${wish.domain ? "TerraformOutput, " : ""}TerraformStack } from "${wish.engine}";
 
 const app = new App();
 const stack = new TerraformStack(app, ${name});
@@ -38,7 +40,8 @@ app.synth();
 
 /** The part to add to an existing program that has a stack. */
 export function additionOf(wish: Wish): string {
-  return `${importsOf(wish)}\n${clusterOf(wish)}`;
+  const output = wish.domain ? `import { TerraformOutput } from "${wish.engine}";\n` : "";
+  return `${importsOf(wish)}${output}\n${clusterOf(wish)}`;
 }
 
 function importsOf({ machines }: Wish): string {
@@ -60,7 +63,7 @@ ${hostsOf(wish)
   .join("")}]);
 
 // Other services, and every node, find it as web.service.consul.
-cluster.addService("web", {
+${wish.domain ? "const web = " : ""}cluster.addService("web", {
   image: "nginx:1.29",
   instances: 3,
   cpus: 0.1,
@@ -68,6 +71,20 @@ cluster.addService("web", {
   port: 80,
   health: Health.http("/"),
 });
+${balancerOf(wish)}`;
+}
+
+function balancerOf({ domain, machines }: Wish): string {
+  if (domain === undefined) return "";
+  return `
+// Point the domain at the nodes. The cluster then gets its certificate from Let's Encrypt.
+const front = cluster.addLoadBalancer("front", {
+  instances: ${Math.max(1, machines.length)},
+  address: "any",
+  listeners: [{ port: 443, service: web }],
+  https: { domains: ["${domain}"] },
+});
+new TerraformOutput(stack, "url", { value: front.url() });
 `;
 }
 

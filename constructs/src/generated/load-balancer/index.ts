@@ -41,6 +41,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly drainMs?: number;
   /**
+  * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or both.
+  */
+  readonly https?: LoadBalancerHttps;
+  /**
   * Image with HAProxy 2.6 or later on Debian: Docker Hub's own, or a copy in a registry that the nodes can reach.
   */
   readonly image?: string;
@@ -261,7 +265,694 @@ export class LoadBalancerConstraintsList extends cdktf.ComplexList {
     return new LoadBalancerConstraintsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
   }
 }
+export interface LoadBalancerHttpsCertificates {
+  /**
+  * The certificate and its chain, as PEM.
+  */
+  readonly certificate: string;
+  /**
+  * Its private key, as PEM without a passphrase.
+  */
+  readonly key: string;
+}
+
+export function loadBalancerHttpsCertificatesToTerraform(struct?: LoadBalancerHttpsCertificates | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    certificate: cdktf.stringToTerraform(struct!.certificate),
+    key: cdktf.stringToTerraform(struct!.key),
+  }
+}
+
+
+export function loadBalancerHttpsCertificatesToHclTerraform(struct?: LoadBalancerHttpsCertificates | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    certificate: {
+      value: cdktf.stringToHclTerraform(struct!.certificate),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    key: {
+      value: cdktf.stringToHclTerraform(struct!.key),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerHttpsCertificatesOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): LoadBalancerHttpsCertificates | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._certificate !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.certificate = this._certificate;
+    }
+    if (this._key !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.key = this._key;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerHttpsCertificates | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._certificate = undefined;
+      this._key = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._certificate = value.certificate;
+      this._key = value.key;
+    }
+  }
+
+  // certificate - computed: false, optional: false, required: true
+  private _certificate?: string;
+  public get certificate() {
+    return this.getStringAttribute('certificate');
+  }
+  public set certificate(value: string) {
+    this._certificate = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get certificateInput() {
+    return this._certificate;
+  }
+
+  // key - computed: false, optional: false, required: true
+  private _key?: string;
+  public get key() {
+    return this.getStringAttribute('key');
+  }
+  public set key(value: string) {
+    this._key = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get keyInput() {
+    return this._key;
+  }
+}
+
+export class LoadBalancerHttpsCertificatesList extends cdktf.ComplexList {
+  public internalValue? : LoadBalancerHttpsCertificates[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): LoadBalancerHttpsCertificatesOutputReference {
+    return new LoadBalancerHttpsCertificatesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
+export interface LoadBalancerHttps {
+  /**
+  * Your own certificates. The host that a client asks for chooses among them.
+  */
+  readonly certificates?: LoadBalancerHttpsCertificates[] | cdktf.IResolvable;
+  /**
+  * The authority's ACME directory. Default: Let's Encrypt.
+  */
+  readonly directory?: string;
+  /**
+  * The certificate, as PEM, that signs the certificate of a private authority's directory.
+  */
+  readonly directoryCa?: string;
+  /**
+  * The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. You thereby accept the authority's terms of service.
+  */
+  readonly domains?: string[];
+  /**
+  * Where the authority may write to.
+  */
+  readonly email?: string;
+  /**
+  * Port for plain HTTP, which redirects and answers the authority.
+  */
+  readonly httpPort?: number;
+  /**
+  * Port for HTTPS.
+  */
+  readonly port?: number;
+}
+
+export function loadBalancerHttpsToTerraform(struct?: LoadBalancerHttps | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    certificates: cdktf.listMapper(loadBalancerHttpsCertificatesToTerraform, false)(struct!.certificates),
+    directory: cdktf.stringToTerraform(struct!.directory),
+    directory_ca: cdktf.stringToTerraform(struct!.directoryCa),
+    domains: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.domains),
+    email: cdktf.stringToTerraform(struct!.email),
+    http_port: cdktf.numberToTerraform(struct!.httpPort),
+    port: cdktf.numberToTerraform(struct!.port),
+  }
+}
+
+
+export function loadBalancerHttpsToHclTerraform(struct?: LoadBalancerHttps | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    certificates: {
+      value: cdktf.listMapperHcl(loadBalancerHttpsCertificatesToHclTerraform, false)(struct!.certificates),
+      isBlock: true,
+      type: "list",
+      storageClassType: "LoadBalancerHttpsCertificatesList",
+    },
+    directory: {
+      value: cdktf.stringToHclTerraform(struct!.directory),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    directory_ca: {
+      value: cdktf.stringToHclTerraform(struct!.directoryCa),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    domains: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.domains),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    email: {
+      value: cdktf.stringToHclTerraform(struct!.email),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    http_port: {
+      value: cdktf.numberToHclTerraform(struct!.httpPort),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    port: {
+      value: cdktf.numberToHclTerraform(struct!.port),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerHttpsOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerHttps | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._certificates?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.certificates = this._certificates?.internalValue;
+    }
+    if (this._directory !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.directory = this._directory;
+    }
+    if (this._directoryCa !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.directoryCa = this._directoryCa;
+    }
+    if (this._domains !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.domains = this._domains;
+    }
+    if (this._email !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.email = this._email;
+    }
+    if (this._httpPort !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.httpPort = this._httpPort;
+    }
+    if (this._port !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.port = this._port;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerHttps | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._certificates.internalValue = undefined;
+      this._directory = undefined;
+      this._directoryCa = undefined;
+      this._domains = undefined;
+      this._email = undefined;
+      this._httpPort = undefined;
+      this._port = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._certificates.internalValue = value.certificates;
+      this._directory = value.directory;
+      this._directoryCa = value.directoryCa;
+      this._domains = value.domains;
+      this._email = value.email;
+      this._httpPort = value.httpPort;
+      this._port = value.port;
+    }
+  }
+
+  // certificates - computed: false, optional: true, required: false
+  private _certificates = new LoadBalancerHttpsCertificatesList(this, "certificates", false);
+  public get certificates() {
+    return this._certificates;
+  }
+  public putCertificates(value: LoadBalancerHttpsCertificates[] | cdktf.IResolvable) {
+    this._certificates.internalValue = value;
+  }
+  public resetCertificates() {
+    this._certificates.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get certificatesInput() {
+    return this._certificates.internalValue;
+  }
+
+  // directory - computed: false, optional: true, required: false
+  private _directory?: string;
+  public get directory() {
+    return this.getStringAttribute('directory');
+  }
+  public set directory(value: string) {
+    this._directory = value;
+  }
+  public resetDirectory() {
+    this._directory = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get directoryInput() {
+    return this._directory;
+  }
+
+  // directory_ca - computed: false, optional: true, required: false
+  private _directoryCa?: string;
+  public get directoryCa() {
+    return this.getStringAttribute('directory_ca');
+  }
+  public set directoryCa(value: string) {
+    this._directoryCa = value;
+  }
+  public resetDirectoryCa() {
+    this._directoryCa = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get directoryCaInput() {
+    return this._directoryCa;
+  }
+
+  // domains - computed: false, optional: true, required: false
+  private _domains?: string[];
+  public get domains() {
+    return this.getListAttribute('domains');
+  }
+  public set domains(value: string[]) {
+    this._domains = value;
+  }
+  public resetDomains() {
+    this._domains = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get domainsInput() {
+    return this._domains;
+  }
+
+  // email - computed: false, optional: true, required: false
+  private _email?: string;
+  public get email() {
+    return this.getStringAttribute('email');
+  }
+  public set email(value: string) {
+    this._email = value;
+  }
+  public resetEmail() {
+    this._email = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get emailInput() {
+    return this._email;
+  }
+
+  // http_port - computed: true, optional: true, required: false
+  private _httpPort?: number;
+  public get httpPort() {
+    return this.getNumberAttribute('http_port');
+  }
+  public set httpPort(value: number) {
+    this._httpPort = value;
+  }
+  public resetHttpPort() {
+    this._httpPort = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get httpPortInput() {
+    return this._httpPort;
+  }
+
+  // port - computed: true, optional: true, required: false
+  private _port?: number;
+  public get port() {
+    return this.getNumberAttribute('port');
+  }
+  public set port(value: number) {
+    this._port = value;
+  }
+  public resetPort() {
+    this._port = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get portInput() {
+    return this._port;
+  }
+}
+export interface LoadBalancerListenersRateLimit {
+  /**
+  * Length of the sliding window.
+  */
+  readonly perMs?: number;
+  /**
+  * Requests of one client's address in `per_ms`.
+  */
+  readonly requests: number;
+}
+
+export function loadBalancerListenersRateLimitToTerraform(struct?: LoadBalancerListenersRateLimit | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    per_ms: cdktf.numberToTerraform(struct!.perMs),
+    requests: cdktf.numberToTerraform(struct!.requests),
+  }
+}
+
+
+export function loadBalancerListenersRateLimitToHclTerraform(struct?: LoadBalancerListenersRateLimit | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    per_ms: {
+      value: cdktf.numberToHclTerraform(struct!.perMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    requests: {
+      value: cdktf.numberToHclTerraform(struct!.requests),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerListenersRateLimitOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerListenersRateLimit | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._perMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.perMs = this._perMs;
+    }
+    if (this._requests !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.requests = this._requests;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerListenersRateLimit | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._perMs = undefined;
+      this._requests = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._perMs = value.perMs;
+      this._requests = value.requests;
+    }
+  }
+
+  // per_ms - computed: true, optional: true, required: false
+  private _perMs?: number;
+  public get perMs() {
+    return this.getNumberAttribute('per_ms');
+  }
+  public set perMs(value: number) {
+    this._perMs = value;
+  }
+  public resetPerMs() {
+    this._perMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get perMsInput() {
+    return this._perMs;
+  }
+
+  // requests - computed: false, optional: false, required: true
+  private _requests?: number;
+  public get requests() {
+    return this.getNumberAttribute('requests');
+  }
+  public set requests(value: number) {
+    this._requests = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get requestsInput() {
+    return this._requests;
+  }
+}
+export interface LoadBalancerListenersRulesRateLimit {
+  /**
+  * Length of the sliding window.
+  */
+  readonly perMs?: number;
+  /**
+  * Requests of one client's address in `per_ms`.
+  */
+  readonly requests: number;
+}
+
+export function loadBalancerListenersRulesRateLimitToTerraform(struct?: LoadBalancerListenersRulesRateLimit | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    per_ms: cdktf.numberToTerraform(struct!.perMs),
+    requests: cdktf.numberToTerraform(struct!.requests),
+  }
+}
+
+
+export function loadBalancerListenersRulesRateLimitToHclTerraform(struct?: LoadBalancerListenersRulesRateLimit | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    per_ms: {
+      value: cdktf.numberToHclTerraform(struct!.perMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    requests: {
+      value: cdktf.numberToHclTerraform(struct!.requests),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class LoadBalancerListenersRulesRateLimitOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): LoadBalancerListenersRulesRateLimit | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._perMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.perMs = this._perMs;
+    }
+    if (this._requests !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.requests = this._requests;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: LoadBalancerListenersRulesRateLimit | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._perMs = undefined;
+      this._requests = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._perMs = value.perMs;
+      this._requests = value.requests;
+    }
+  }
+
+  // per_ms - computed: true, optional: true, required: false
+  private _perMs?: number;
+  public get perMs() {
+    return this.getNumberAttribute('per_ms');
+  }
+  public set perMs(value: number) {
+    this._perMs = value;
+  }
+  public resetPerMs() {
+    this._perMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get perMsInput() {
+    return this._perMs;
+  }
+
+  // requests - computed: false, optional: false, required: true
+  private _requests?: number;
+  public get requests() {
+    return this.getNumberAttribute('requests');
+  }
+  public set requests(value: number) {
+    this._requests = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get requestsInput() {
+    return this._requests;
+  }
+}
 export interface LoadBalancerListenersRules {
+  /**
+  * Addresses and networks of the clients that may connect. Others get 403, or with `tcp` no connection. Default: as the listener.
+  */
+  readonly allow?: string[];
   /**
   * Requested host, or `*.example.org` for all subdomains. Default: any host.
   */
@@ -271,9 +962,17 @@ export interface LoadBalancerListenersRules {
   */
   readonly pathPrefix?: string;
   /**
+  * Further requests get 429. Each instance counts for itself. Default: as the listener.
+  */
+  readonly rateLimit?: LoadBalancerListenersRulesRateLimit;
+  /**
   * Name of the service that gets the matching requests.
   */
   readonly service: string;
+  /**
+  * Passwords by user, for basic authentication. Other clients get 401. Default: as the listener.
+  */
+  readonly users?: { [key: string]: string };
 }
 
 export function loadBalancerListenersRulesToTerraform(struct?: LoadBalancerListenersRules | cdktf.IResolvable): any {
@@ -282,9 +981,12 @@ export function loadBalancerListenersRulesToTerraform(struct?: LoadBalancerListe
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
     host: cdktf.stringToTerraform(struct!.host),
     path_prefix: cdktf.stringToTerraform(struct!.pathPrefix),
+    rate_limit: loadBalancerListenersRulesRateLimitToTerraform(struct!.rateLimit),
     service: cdktf.stringToTerraform(struct!.service),
+    users: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.users),
   }
 }
 
@@ -295,6 +997,12 @@ export function loadBalancerListenersRulesToHclTerraform(struct?: LoadBalancerLi
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    allow: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.allow),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     host: {
       value: cdktf.stringToHclTerraform(struct!.host),
       isBlock: false,
@@ -307,11 +1015,23 @@ export function loadBalancerListenersRulesToHclTerraform(struct?: LoadBalancerLi
       type: "simple",
       storageClassType: "string",
     },
+    rate_limit: {
+      value: loadBalancerListenersRulesRateLimitToHclTerraform(struct!.rateLimit),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "LoadBalancerListenersRulesRateLimit",
+    },
     service: {
       value: cdktf.stringToHclTerraform(struct!.service),
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    users: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.users),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
     },
   };
 
@@ -339,6 +1059,10 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._allow !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.allow = this._allow;
+    }
     if (this._host !== undefined) {
       hasAnyValues = true;
       internalValueResult.host = this._host;
@@ -347,9 +1071,17 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
       hasAnyValues = true;
       internalValueResult.pathPrefix = this._pathPrefix;
     }
+    if (this._rateLimit?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.rateLimit = this._rateLimit?.internalValue;
+    }
     if (this._service !== undefined) {
       hasAnyValues = true;
       internalValueResult.service = this._service;
+    }
+    if (this._users !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.users = this._users;
     }
     return hasAnyValues ? internalValueResult : undefined;
   }
@@ -358,9 +1090,12 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._allow = undefined;
       this._host = undefined;
       this._pathPrefix = undefined;
+      this._rateLimit.internalValue = undefined;
       this._service = undefined;
+      this._users = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
       this.isEmptyObject = false;
@@ -369,10 +1104,29 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._allow = value.allow;
       this._host = value.host;
       this._pathPrefix = value.pathPrefix;
+      this._rateLimit.internalValue = value.rateLimit;
       this._service = value.service;
+      this._users = value.users;
     }
+  }
+
+  // allow - computed: false, optional: true, required: false
+  private _allow?: string[];
+  public get allow() {
+    return this.getListAttribute('allow');
+  }
+  public set allow(value: string[]) {
+    this._allow = value;
+  }
+  public resetAllow() {
+    this._allow = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get allowInput() {
+    return this._allow;
   }
 
   // host - computed: false, optional: true, required: false
@@ -407,6 +1161,22 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
     return this._pathPrefix;
   }
 
+  // rate_limit - computed: false, optional: true, required: false
+  private _rateLimit = new LoadBalancerListenersRulesRateLimitOutputReference(this, "rate_limit");
+  public get rateLimit() {
+    return this._rateLimit;
+  }
+  public putRateLimit(value: LoadBalancerListenersRulesRateLimit) {
+    this._rateLimit.internalValue = value;
+  }
+  public resetRateLimit() {
+    this._rateLimit.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get rateLimitInput() {
+    return this._rateLimit.internalValue;
+  }
+
   // service - computed: false, optional: false, required: true
   private _service?: string;
   public get service() {
@@ -418,6 +1188,22 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
   // Temporarily expose input value. Use with caution.
   public get serviceInput() {
     return this._service;
+  }
+
+  // users - computed: false, optional: true, required: false
+  private _users?: { [key: string]: string };
+  public get users() {
+    return this.getStringMapAttribute('users');
+  }
+  public set users(value: { [key: string]: string }) {
+    this._users = value;
+  }
+  public resetUsers() {
+    this._users = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get usersInput() {
+    return this._users;
   }
 }
 
@@ -442,9 +1228,21 @@ export class LoadBalancerListenersRulesList extends cdktf.ComplexList {
 }
 export interface LoadBalancerListeners {
   /**
+  * Addresses and networks of proxies in front. Their connections must begin with a PROXY header (version 1 or 2), which names the client. Other clients connect as usual.
+  */
+  readonly acceptProxy?: string[];
+  /**
+  * Addresses and networks of the clients that may connect. Others get 403, or with `tcp` no connection. Default: no restriction.
+  */
+  readonly allow?: string[];
+  /**
   * How an instance is chosen: in turn, by the fewest connections, or by the client's address.
   */
   readonly balance?: string;
+  /**
+  * Compress text, JSON, XML and SVG for clients that accept it. Only for `http`.
+  */
+  readonly gzip?: boolean | cdktf.IResolvable;
   /**
   * `http`, or `tcp` to forward bytes unchanged.
   */
@@ -454,9 +1252,17 @@ export interface LoadBalancerListeners {
   */
   readonly port: number;
   /**
+  * Further requests get 429. Each instance counts for itself. Default: no restriction.
+  */
+  readonly rateLimit?: LoadBalancerListenersRateLimit;
+  /**
   * Rules for hosts and paths. The first matching rule decides.
   */
   readonly rules?: LoadBalancerListenersRules[] | cdktf.IResolvable;
+  /**
+  * Begin each connection to an instance with a PROXY header of this version, which names the client.
+  */
+  readonly sendProxy?: string;
   /**
   * Name of the service that gets the requests without a matching rule. Default: they are answered 404.
   */
@@ -465,6 +1271,14 @@ export interface LoadBalancerListeners {
   * Keep each client at one instance, by the cookie `covey-SERVICE`. Only for `http`.
   */
   readonly sticky?: boolean | cdktf.IResolvable;
+  /**
+  * Clients connect with TLS, by the certificates of `https`. The listener on `https.port` needs no such setting.
+  */
+  readonly tls?: boolean | cdktf.IResolvable;
+  /**
+  * Passwords by user, for basic authentication. Other clients get 401. Default: no restriction.
+  */
+  readonly users?: { [key: string]: string };
 }
 
 export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners | cdktf.IResolvable): any {
@@ -473,12 +1287,19 @@ export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners 
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    accept_proxy: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.acceptProxy),
+    allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
     balance: cdktf.stringToTerraform(struct!.balance),
+    gzip: cdktf.booleanToTerraform(struct!.gzip),
     mode: cdktf.stringToTerraform(struct!.mode),
     port: cdktf.numberToTerraform(struct!.port),
+    rate_limit: loadBalancerListenersRateLimitToTerraform(struct!.rateLimit),
     rules: cdktf.listMapper(loadBalancerListenersRulesToTerraform, false)(struct!.rules),
+    send_proxy: cdktf.stringToTerraform(struct!.sendProxy),
     service: cdktf.stringToTerraform(struct!.service),
     sticky: cdktf.booleanToTerraform(struct!.sticky),
+    tls: cdktf.booleanToTerraform(struct!.tls),
+    users: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.users),
   }
 }
 
@@ -489,11 +1310,29 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    accept_proxy: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.acceptProxy),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    allow: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.allow),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     balance: {
       value: cdktf.stringToHclTerraform(struct!.balance),
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    gzip: {
+      value: cdktf.booleanToHclTerraform(struct!.gzip),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
     mode: {
       value: cdktf.stringToHclTerraform(struct!.mode),
@@ -507,11 +1346,23 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
       type: "simple",
       storageClassType: "number",
     },
+    rate_limit: {
+      value: loadBalancerListenersRateLimitToHclTerraform(struct!.rateLimit),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "LoadBalancerListenersRateLimit",
+    },
     rules: {
       value: cdktf.listMapperHcl(loadBalancerListenersRulesToHclTerraform, false)(struct!.rules),
       isBlock: true,
       type: "list",
       storageClassType: "LoadBalancerListenersRulesList",
+    },
+    send_proxy: {
+      value: cdktf.stringToHclTerraform(struct!.sendProxy),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
     },
     service: {
       value: cdktf.stringToHclTerraform(struct!.service),
@@ -524,6 +1375,18 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
       isBlock: false,
       type: "simple",
       storageClassType: "boolean",
+    },
+    tls: {
+      value: cdktf.booleanToHclTerraform(struct!.tls),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    users: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.users),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
     },
   };
 
@@ -551,9 +1414,21 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._acceptProxy !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.acceptProxy = this._acceptProxy;
+    }
+    if (this._allow !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.allow = this._allow;
+    }
     if (this._balance !== undefined) {
       hasAnyValues = true;
       internalValueResult.balance = this._balance;
+    }
+    if (this._gzip !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.gzip = this._gzip;
     }
     if (this._mode !== undefined) {
       hasAnyValues = true;
@@ -563,9 +1438,17 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.port = this._port;
     }
+    if (this._rateLimit?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.rateLimit = this._rateLimit?.internalValue;
+    }
     if (this._rules?.internalValue !== undefined) {
       hasAnyValues = true;
       internalValueResult.rules = this._rules?.internalValue;
+    }
+    if (this._sendProxy !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.sendProxy = this._sendProxy;
     }
     if (this._service !== undefined) {
       hasAnyValues = true;
@@ -575,6 +1458,14 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.sticky = this._sticky;
     }
+    if (this._tls !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.tls = this._tls;
+    }
+    if (this._users !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.users = this._users;
+    }
     return hasAnyValues ? internalValueResult : undefined;
   }
 
@@ -582,12 +1473,19 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._acceptProxy = undefined;
+      this._allow = undefined;
       this._balance = undefined;
+      this._gzip = undefined;
       this._mode = undefined;
       this._port = undefined;
+      this._rateLimit.internalValue = undefined;
       this._rules.internalValue = undefined;
+      this._sendProxy = undefined;
       this._service = undefined;
       this._sticky = undefined;
+      this._tls = undefined;
+      this._users = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
       this.isEmptyObject = false;
@@ -596,13 +1494,52 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._acceptProxy = value.acceptProxy;
+      this._allow = value.allow;
       this._balance = value.balance;
+      this._gzip = value.gzip;
       this._mode = value.mode;
       this._port = value.port;
+      this._rateLimit.internalValue = value.rateLimit;
       this._rules.internalValue = value.rules;
+      this._sendProxy = value.sendProxy;
       this._service = value.service;
       this._sticky = value.sticky;
+      this._tls = value.tls;
+      this._users = value.users;
     }
+  }
+
+  // accept_proxy - computed: false, optional: true, required: false
+  private _acceptProxy?: string[];
+  public get acceptProxy() {
+    return this.getListAttribute('accept_proxy');
+  }
+  public set acceptProxy(value: string[]) {
+    this._acceptProxy = value;
+  }
+  public resetAcceptProxy() {
+    this._acceptProxy = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get acceptProxyInput() {
+    return this._acceptProxy;
+  }
+
+  // allow - computed: false, optional: true, required: false
+  private _allow?: string[];
+  public get allow() {
+    return this.getListAttribute('allow');
+  }
+  public set allow(value: string[]) {
+    this._allow = value;
+  }
+  public resetAllow() {
+    this._allow = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get allowInput() {
+    return this._allow;
   }
 
   // balance - computed: true, optional: true, required: false
@@ -619,6 +1556,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get balanceInput() {
     return this._balance;
+  }
+
+  // gzip - computed: false, optional: true, required: false
+  private _gzip?: boolean | cdktf.IResolvable;
+  public get gzip() {
+    return this.getBooleanAttribute('gzip');
+  }
+  public set gzip(value: boolean | cdktf.IResolvable) {
+    this._gzip = value;
+  }
+  public resetGzip() {
+    this._gzip = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get gzipInput() {
+    return this._gzip;
   }
 
   // mode - computed: true, optional: true, required: false
@@ -650,6 +1603,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
     return this._port;
   }
 
+  // rate_limit - computed: false, optional: true, required: false
+  private _rateLimit = new LoadBalancerListenersRateLimitOutputReference(this, "rate_limit");
+  public get rateLimit() {
+    return this._rateLimit;
+  }
+  public putRateLimit(value: LoadBalancerListenersRateLimit) {
+    this._rateLimit.internalValue = value;
+  }
+  public resetRateLimit() {
+    this._rateLimit.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get rateLimitInput() {
+    return this._rateLimit.internalValue;
+  }
+
   // rules - computed: false, optional: true, required: false
   private _rules = new LoadBalancerListenersRulesList(this, "rules", false);
   public get rules() {
@@ -664,6 +1633,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get rulesInput() {
     return this._rules.internalValue;
+  }
+
+  // send_proxy - computed: false, optional: true, required: false
+  private _sendProxy?: string;
+  public get sendProxy() {
+    return this.getStringAttribute('send_proxy');
+  }
+  public set sendProxy(value: string) {
+    this._sendProxy = value;
+  }
+  public resetSendProxy() {
+    this._sendProxy = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sendProxyInput() {
+    return this._sendProxy;
   }
 
   // service - computed: false, optional: true, required: false
@@ -697,6 +1682,38 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   public get stickyInput() {
     return this._sticky;
   }
+
+  // tls - computed: false, optional: true, required: false
+  private _tls?: boolean | cdktf.IResolvable;
+  public get tls() {
+    return this.getBooleanAttribute('tls');
+  }
+  public set tls(value: boolean | cdktf.IResolvable) {
+    this._tls = value;
+  }
+  public resetTls() {
+    this._tls = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get tlsInput() {
+    return this._tls;
+  }
+
+  // users - computed: false, optional: true, required: false
+  private _users?: { [key: string]: string };
+  public get users() {
+    return this.getStringMapAttribute('users');
+  }
+  public set users(value: { [key: string]: string }) {
+    this._users = value;
+  }
+  public resetUsers() {
+    this._users = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get usersInput() {
+    return this._users;
+  }
 }
 
 export class LoadBalancerListenersList extends cdktf.ComplexList {
@@ -720,7 +1737,7 @@ export class LoadBalancerListenersList extends cdktf.ComplexList {
 }
 export interface LoadBalancerStats {
   /**
-  * Password of `user`. It is sent unencrypted, because there is no TLS.
+  * Password of `user`. It is sent unencrypted, because this page has no TLS.
   */
   readonly password?: string;
   /**
@@ -1095,6 +2112,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._constraints.internalValue = config.constraints;
     this._cpus = config.cpus;
     this._drainMs = config.drainMs;
+    this._https.internalValue = config.https;
     this._image = config.image;
     this._instances = config.instances;
     this._keepAliveTimeoutMs = config.keepAliveTimeoutMs;
@@ -1245,6 +2263,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // healthy - computed: true, optional: false, required: false
   public get healthy() {
     return this.getNumberAttribute('healthy');
+  }
+
+  // https - computed: false, optional: true, required: false
+  private _https = new LoadBalancerHttpsOutputReference(this, "https");
+  public get https() {
+    return this._https;
+  }
+  public putHttps(value: LoadBalancerHttps) {
+    this._https.internalValue = value;
+  }
+  public resetHttps() {
+    this._https.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get httpsInput() {
+    return this._https.internalValue;
   }
 
   // id - computed: true, optional: false, required: false
@@ -1441,6 +2475,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       constraints: cdktf.listMapper(loadBalancerConstraintsToTerraform, false)(this._constraints.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
       drain_ms: cdktf.numberToTerraform(this._drainMs),
+      https: loadBalancerHttpsToTerraform(this._https.internalValue),
       image: cdktf.stringToTerraform(this._image),
       instances: cdktf.numberToTerraform(this._instances),
       keep_alive_timeout_ms: cdktf.numberToTerraform(this._keepAliveTimeoutMs),
@@ -1504,6 +2539,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      https: {
+        value: loadBalancerHttpsToHclTerraform(this._https.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "LoadBalancerHttps",
       },
       image: {
         value: cdktf.stringToHclTerraform(this._image),

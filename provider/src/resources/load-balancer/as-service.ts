@@ -4,33 +4,16 @@ import type { ServiceView } from "@covey/agent/contract";
 import { modelOf } from "../defined/convert";
 import type { ServiceModel } from "../service/schema";
 import { emptyService, serviceInput, serviceModel } from "../service/service-input";
-import { lingersForMs, portsOf, statusPath, statusPort, variables } from "./balancing";
-import type { Form } from "./balancing";
+import { lingersForMs, statusPath, statusPort, usersSecret, variables } from "./balancing";
 import { configParts } from "./config-parts";
+import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
 import { haproxyProgramFor } from "./haproxy-program";
+import { keptText, readKept } from "./kept-attributes";
+import { ownCertificateSecret, readOwnCertificate } from "./own-certificates";
+import { portsOf } from "./ports";
 import { statusTokenOf } from "./status-token";
 import type { LoadBalancerModel } from "./schema";
-
-/**
- * Attributes that the service's environment keeps beside the configuration, from which they cannot
- * be read back. Their order is part of the environment: another one would replace all instances.
- */
-const kept = [
-  "address",
-  "listeners",
-  "check",
-  "max_servers",
-  "max_connections",
-  "drain_ms",
-  "connect_timeout_ms",
-  "client_timeout_ms",
-  "server_timeout_ms",
-  "keep_alive_timeout_ms",
-  "stats",
-] as const;
-
-type Kept = Pick<LoadBalancerModel, (typeof kept)[number]>;
 
 /**
  * A directory that exists before the instance starts and that only root can use. Instances hand
@@ -45,9 +28,12 @@ const sameFields = { image, instances, cpus, memMiB, constraints };
 const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
 
 /** The load balancer as a service of the cluster. */
-export function asService(model: LoadBalancerModel, form: Form): ServiceModel {
+export function asService(
+  model: LoadBalancerModel,
+  statusToken = statusTokenOf(model.cluster, model.name),
+): ServiceModel {
   const { stats, name, cluster, image, instances, cpus, memory_mib, timeouts } = model;
-  const config = configParts(haproxyConfig(model, form));
+  const config = configParts(haproxyConfig(model));
   return {
     ...emptyService,
     ...{ id: model.id, name, cluster, image, instances, cpus, memory_mib, timeouts },
@@ -55,14 +41,16 @@ export function asService(model: LoadBalancerModel, form: Form): ServiceModel {
     ports: [{ name: statusPort, container_port: 0, host_port: null, protocol: "tcp" }],
     shared_ports: portsOf(model),
     env: {
-      [variables.attributes]: JSON.stringify(keptOf(model)),
+      [variables.attributes]: keptText(model),
       ...config,
       [variables.drainMs]: String(model.drain_ms),
       ...(stats === null || stats.password === null
         ? {}
         : { [variables.password]: stats.password }),
-      ...(form.figures && { [variables.statusToken]: statusTokenOf(cluster, name) }),
+      [variables.statusToken]: statusToken,
     },
+    secrets: secretsOf(model),
+    certificate: certificateOf(model),
     health: {
       ...{ http: statusPath, headers: null, tcp: null, grpc: null, command: null },
       port: statusPort,
@@ -91,23 +79,20 @@ export function fromService(
   view: ServiceView,
   state: LoadBalancerModel,
 ): LoadBalancerModel | undefined {
-  const attributes = readKept(view.spec.env);
+  const attributes = readKept(view.spec, state);
   if (attributes === undefined) return undefined;
   const { spec } = view;
   const constraints = spec.constraints.filter(
     ({ attribute, operator }) => attribute !== "node" || operator !== "UNIQUE",
   );
-  const password = spec.env[variables.password] ?? null;
   const model: LoadBalancerModel = {
     ...state,
     ...attributes,
-    stats: attributes.stats && { ...attributes.stats, password },
     ...modelOf(sameFields, { ...spec, constraints }, state),
     version: view.version,
     healthy: view.healthy,
   };
-  const form = { figures: variables.statusToken in spec.env };
-  const config = isOurs(view, model, form) ? haproxyConfig(model, form) : null;
+  const config = isOurs(view, model) ? haproxyConfig(model) : null;
   return { ...model, haproxy_config: config };
 }
 
@@ -115,23 +100,26 @@ export function fromService(
  * Whether the service has only settings that follow from the attributes; nobody changed others by
  * hand.
  */
-function isOurs(view: ServiceView, model: LoadBalancerModel, form: Form): boolean {
-  const wanted = asService(model, form);
+function isOurs(view: ServiceView, model: LoadBalancerModel): boolean {
+  const wanted = asService(model);
   return isDeepStrictEqual(serviceInput(serviceModel(view, wanted)), serviceInput(wanted));
 }
 
-function keptOf({ stats, ...model }: LoadBalancerModel): Kept {
-  const shown = { ...model, stats: stats && { ...stats, password: null } };
-  return Object.fromEntries(kept.map((name) => [name, shown[name]])) as unknown as Kept;
+function secretsOf(model: LoadBalancerModel): ServiceModel["secrets"] {
+  const secrets = (model.https?.certificates ?? []).map((own, index): [string, string] => {
+    const read = readOwnCertificate(own);
+    // The plan has refused a certificate that cannot be read.
+    return [ownCertificateSecret(index), "pem" in read ? read.pem : ""];
+  });
+  const users = usersConfig(model);
+  if (users !== "") secrets.push([usersSecret, users]);
+  return secrets.length > 0 ? Object.fromEntries(secrets) : null;
 }
 
-function readKept(env: Readonly<Record<string, string>>): Kept | undefined {
-  try {
-    const found = JSON.parse(env[variables.attributes] ?? "") as Kept;
-    return kept.every((name) => name in found) ? found : undefined;
-  } catch {
-    return undefined;
-  }
+function certificateOf({ https }: LoadBalancerModel): ServiceModel["certificate"] {
+  if (!https?.domains) return null;
+  const { domains, email, directory, directory_ca } = https;
+  return { domains, email, directory, directory_ca };
 }
 
 const noContainerOptions = modelOf(serviceInputFields.container.fields, {}, null);

@@ -1,37 +1,35 @@
 import type { Balancing, Listener } from "./balancing";
 
 /** The instances of one service, served in one way. */
-interface Backend extends Pick<Listener, "mode" | "balance" | "sticky"> {
+interface Backend extends Way {
   readonly service: string;
 }
 
-type Way = Pick<Listener, "mode" | "balance" | "sticky">;
+type Way = Pick<Listener, "mode" | "balance" | "sticky" | "send_proxy">;
 
 /**
  * Names a backend. A service's name has no dot, so the names are distinct, also from other
  * backends.
  */
-export function backendName({ mode, balance, sticky }: Way, service: string): string {
-  return `${service}.${mode}.${balance}${sticky ? ".sticky" : ""}`;
+export function backendName(
+  { mode, balance, sticky, send_proxy: proxy }: Way,
+  service: string,
+): string {
+  return `${service}.${mode}.${balance}${sticky ? ".sticky" : ""}${proxy ? `.proxy-${proxy}` : ""}`;
 }
 
 /** A section for each backend that a listener or a rule names, in the order of first mention. */
 export function backendSections(balancing: Balancing): string[][] {
   const found = new Map<string, Backend>();
-  for (const { service, rules, mode, balance, sticky } of balancing.listeners)
-    for (const one of [service, ...(rules ?? []).map((rule) => rule.service)])
-      if (one !== null)
-        found.set(backendName({ mode, balance, sticky }, one), {
-          mode,
-          balance,
-          sticky,
-          service: one,
-        });
+  for (const listener of balancing.listeners)
+    for (const { service } of [listener, ...(listener.rules ?? [])])
+      if (service !== null) found.set(backendName(listener, service), { ...listener, service });
   return [...found].map(([name, backend]) => sectionOf(name, backend, balancing));
 }
 
 function sectionOf(name: string, backend: Backend, balancing: Balancing): string[] {
-  const { service, mode, balance } = backend;
+  const { service, mode, balance, send_proxy: version } = backend;
+  const proxy = version ? ` send-proxy${version === "v1" ? "" : "-v2"} check-send-proxy` : "";
   const check = balancing.check ? " check" : "";
   return [
     `backend ${name}`,
@@ -40,7 +38,7 @@ function sectionOf(name: string, backend: Backend, balancing: Balancing): string
     // Consistent hashing keeps a client at its server when others come and go.
     ...(balance === "source" ? ["  hash-type consistent"] : []),
     ...(mode === "http" ? httpLines(backend, balancing.name) : []),
-    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${check}`,
+    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${check}${proxy}`,
   ];
 }
 

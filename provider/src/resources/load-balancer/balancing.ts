@@ -1,3 +1,5 @@
+import { balancerStatus } from "@covey/agent/contract";
+
 /** The settings of a load balancer that determine its HAProxy configuration. */
 export interface Balancing {
   readonly name: string;
@@ -13,9 +15,29 @@ export interface Balancing {
   readonly keep_alive_timeout_ms: number;
   readonly drain_ms: number;
   readonly stats: Stats | null;
+  readonly https?: Https | null;
 }
 
-export interface Listener {
+export interface Https {
+  readonly port: number;
+  readonly http_port: number;
+  readonly domains: readonly string[] | null;
+  readonly certificates: readonly OwnCertificate[] | null;
+}
+
+export interface OwnCertificate {
+  readonly certificate: string;
+  readonly key: string;
+}
+
+/** Which clients may send requests, and how many. A rule's setting replaces its listener's. */
+export interface Guards {
+  readonly allow?: readonly string[] | null;
+  readonly users?: Readonly<Record<string, string>> | null;
+  readonly rate_limit?: { readonly requests: number; readonly per_ms: number } | null;
+}
+
+export interface Listener extends Guards {
   readonly port: number;
   /** `http` or `tcp`. */
   readonly mode: string;
@@ -23,9 +45,14 @@ export interface Listener {
   readonly rules: readonly Rule[] | null;
   readonly balance: string;
   readonly sticky: boolean;
+  readonly tls?: boolean | null;
+  readonly gzip?: boolean | null;
+  readonly accept_proxy?: readonly string[] | null;
+  /** `v1` or `v2`. */
+  readonly send_proxy?: string | null;
 }
 
-export interface Rule {
+export interface Rule extends Guards {
   readonly host: string | null;
   readonly path_prefix: string | null;
   readonly service: string;
@@ -35,12 +62,6 @@ export interface Stats {
   readonly port: number;
   readonly user: string | null;
   readonly password: string | null;
-}
-
-/** What instances are made of apart from their settings. */
-export interface Form {
-  /** Whether they serve figures at `figuresPath` (figures.ts). */
-  readonly figures: boolean;
 }
 
 /**
@@ -54,9 +75,11 @@ export const variables = {
   config: "HAPROXY_CONFIG",
   drainMs: "HAPROXY_DRAIN_MS",
   password: "STATS_PASSWORD",
-  /** Whoever knows it may read the figures. The master finds load balancers by this variable. */
-  statusToken: "COVEY_STATUS_TOKEN",
-  /** The attributes without the password, for refreshes and imports. */
+  statusToken: balancerStatus.tokenVariable,
+  /** Set by the instance's program, from the secrets that the cluster has added. */
+  thumbprint: "COVEY_ACME_THUMBPRINT",
+  issued: "COVEY_CERTIFICATE",
+  /** The attributes without their secrets, for refreshes and imports. */
   attributes: "COVEY_LOAD_BALANCER",
 } as const;
 
@@ -64,11 +87,8 @@ export const variables = {
  * Each instance gets its own port, so that a check asks the new instance and not the one that it
  * replaces.
  */
-export const statusPort = "status";
+export const statusPort = balancerStatus.port;
 export const statusPath = "/healthz";
-/** Where the master reads what each server answered, to judge a canary. */
-export const figuresPath = "/covey/servers";
 
-export function portsOf({ listeners, stats }: Pick<Balancing, "listeners" | "stats">): number[] {
-  return [...listeners.map(({ port }) => port), ...(stats === null ? [] : [stats.port])];
-}
+/** The secret with the users and passwords of basic authentication. */
+export const usersSecret = "users.cfg";

@@ -1,5 +1,6 @@
 import type { Path } from "../../plugin";
-import type { Balancing, Listener, Rule } from "./balancing";
+import type { Balancing, Https, Listener, Rule } from "./balancing";
+import { readOwnCertificate } from "./own-certificates";
 
 export interface Contradiction {
   readonly path: Path;
@@ -7,7 +8,7 @@ export interface Contradiction {
   readonly detail: string;
 }
 
-interface Judged extends Pick<Balancing, "listeners" | "stats"> {
+interface Judged extends Pick<Balancing, "listeners" | "stats" | "https"> {
   readonly constraints: readonly { readonly attribute: string; readonly operator: string }[] | null;
 }
 
@@ -19,6 +20,7 @@ export function contradictions({
   listeners,
   stats,
   constraints,
+  https,
 }: Judged): readonly Contradiction[] {
   return [
     ...portsTwice({ listeners, stats }),
@@ -26,6 +28,9 @@ export function contradictions({
       ...ofTcp(listener, ["listeners", index]),
       ...ofRules(listener, ["listeners", index]),
     ]),
+    ...(https
+      ? [...ofHttpsPorts(https, { listeners, stats }), ...ofCertificates(https)]
+      : withoutHttps(listeners)),
     ...ofStats(stats),
     ...ofConstraints(constraints),
   ];
@@ -77,6 +82,13 @@ function ofTcp(listener: Listener, path: Path): Contradiction[] {
       summary: "Cookie on a TCP listener",
       detail: `mode is "tcp", which has no cookies, but sticky is true: set mode to "http", or set balance to "source", which keeps each client's address at one instance.`,
     });
+  for (const name of ["gzip", "users", "rate_limit"] as const)
+    if (listener[name])
+      found.push({
+        path: [...path, name],
+        summary: "HTTP setting on a TCP listener",
+        detail: `mode is "tcp", which has no requests, but ${name} is set: set mode to "http", or remove ${name}.`,
+      });
   if (service === null)
     found.push({
       path: [...path, "service"],
@@ -147,4 +159,50 @@ function ofStats(stats: Judged["stats"]): Contradiction[] {
       detail: `stats.${given} is set, but stats.${missing} is not: set both, or neither for a page that everybody may see.`,
     },
   ];
+}
+
+/** With a path, Terraform prints the configuration's lines there, which may hold a key. */
+const noLines: Path = [];
+
+function withoutHttps(listeners: readonly Listener[]): Contradiction[] {
+  const index = listeners.findIndex(({ tls }) => tls);
+  if (index === -1) return [];
+  const detail = `listeners[${index}].tls is true, but there is no certificate: add https with domains or certificates.`;
+  return [{ path: ["listeners", index, "tls"], summary: "TLS without a certificate", detail }];
+}
+
+function ofHttpsPorts(https: Https, judged: Omit<Judged, "constraints">): Contradiction[] {
+  const detail = portsProblem(https, judged.listeners, judged.stats?.port);
+  return detail === undefined ? [] : [{ path: noLines, summary: "Wrong ports for HTTPS", detail }];
+}
+
+function portsProblem(
+  https: Https,
+  listeners: readonly Listener[],
+  statsPort = 0,
+): string | undefined {
+  const { port: secure, http_port: plain, domains } = https;
+  if (new Set([secure, plain, statsPort]).size < 3)
+    return `https.port (${secure}), https.http_port (${plain}) and stats.port must differ: give each its own.`;
+  const web = listeners.filter(({ port }) => port === secure || port === plain);
+  if (web.some(({ port, mode, tls }) => port === plain && (mode === "tcp" || tls)))
+    return `Port ${plain} is https.http_port, which speaks plain HTTP: move its listener with "tcp" or tls to another port.`;
+  if (web.some(({ port, tls }) => port === secure && tls === false))
+    return `Port ${secure} is https.port, but its listener sets tls to false: remove that, or set another https.port.`;
+  if (web.length > 0 || (!domains && listeners.some(({ tls }) => tls))) return undefined;
+  return `No listener has port ${secure} or ${plain}: give one of them to a listener, or set https.port to the port that serves TLS.`;
+}
+
+function ofCertificates({ domains, certificates }: Https): Contradiction[] {
+  if (!domains && !certificates) {
+    const detail =
+      "https has no domains and no certificates: name the domains for which the cluster gets a certificate, or give your own.";
+    return [{ path: ["https"], summary: "HTTPS without a certificate", detail }];
+  }
+  return (certificates ?? []).flatMap((own, index) => {
+    const read = readOwnCertificate(own);
+    if ("pem" in read) return [];
+    const detail = `https.certificates[${index}].${read.attribute} ${read.problem}.`;
+    return [{ path: noLines, summary: "Unusable certificate", detail }];
+  });
 }

@@ -1,6 +1,21 @@
+import { balancerStatus } from "@covey/agent/contract";
 import { backendName } from "./backends";
-import { figuresPath, statusPath, statusPort, variables } from "./balancing";
-import type { Balancing, Form, Listener, Rule, Stats } from "./balancing";
+import { statusPath, statusPort, variables } from "./balancing";
+import type { Balancing, Listener, Stats } from "./balancing";
+import { addressLines } from "./config-words";
+import { guardLines } from "./guards";
+import { frontendsOf } from "./ports";
+import type { Frontend } from "./ports";
+import { matchLines, routeLines } from "./rules";
+import { challengeLine, redirectLine, tlsOptions, withCertificate } from "./tls";
+
+const { figuresPath } = balancerStatus;
+
+/** Other types are compressed already, or are streams that must not wait in a buffer. */
+const compressedTypes = [
+  ...["text/html", "text/plain", "text/css", "text/csv", "text/xml", "text/javascript"],
+  ...["application/javascript", "application/json", "application/xml", "image/svg+xml"],
+];
 
 /** Name of the backend for unmatched requests. Backends of services have a dot in their names. */
 const noRule = "no-rule";
@@ -8,20 +23,21 @@ const noRule = "no-rule";
 /**
  * Sections that accept connections: the listeners, Covey's health check and the statistics page.
  */
-export function frontendSections(balancing: Balancing, { figures }: Form): string[][] {
+export function frontendSections(balancing: Balancing): string[][] {
   const { address, listeners, stats, name } = balancing;
   // HAProxy expands environment variables only in double quotes.
   const host = address === "node" ? '"${HOST}"' : "*";
   return [
-    ...listeners.map((listener) => listenerSection(listener, host)),
+    ...frontendsOf(balancing).map((frontend) => frontendSection(balancing, frontend, host)),
     [
       `frontend ${statusPort}`,
       `  bind "\${HOST}:\${PORT_${statusPort.toUpperCase()}}"`,
       "  mode http",
       "  option dontlog-normal",
       `  monitor-uri ${statusPath}`,
-      ...(figures ? figuresLines : ["  http-request return status 404"]),
+      ...figuresLines,
     ],
+    figuresSection,
     ...(stats === null ? [] : [statsSection(stats, host)]),
     ...(listeners.some(({ service }) => service === null) ? [noRuleSection(name)] : []),
   ];
@@ -36,71 +52,77 @@ const figuresLines = [
   `  http-request set-var(txn.token) "str(Bearer \${${variables.statusToken}})"`,
   "  http-request deny deny_status 403 unless { req.hdr(authorization),secure_memcmp(txn.token) }",
   `  http-request set-uri "${figuresPath};csv;no-maint"`,
-  `  default_backend ${statusPort}`,
+  "  default_backend figures",
 ];
 
 /** Makes HAProxy's CSV of all its servers, with their addresses (`show-legends`). */
-export const figuresSection = [
-  `backend ${statusPort}`,
+const figuresSection = [
+  "backend figures",
   "  mode http",
   "  stats enable",
   `  stats uri ${figuresPath}`,
   "  stats show-legends",
 ];
 
-function listenerSection(listener: Listener, host: string): string[] {
-  const { port, mode, service } = listener;
-  const http = mode === "http";
+function frontendSection(balancing: Balancing, frontend: Frontend, host: string): string[] {
+  const { https, name } = balancing;
+  const { port, listener, kind } = frontend;
+  const bind = `${host}:${port}`;
+  const serving = servingLines(listener, balancing);
+  if (!https) return [...headLines(frontend, bind), ...serving];
+  if (kind === "tls") {
+    const head = headLines(frontend, `${bind} ${tlsOptions(https, listener.mode)}`);
+    return withCertificate(https, [...head, ...serving]);
+  }
+  const challenge = https.domains && port === https.http_port ? [challengeLine] : [];
+  const head = [...headLines(frontend, bind), ...challenge];
+  if (kind === "plain") return [...head, ...serving];
+  const none = `load balancer '${name}' has no certificate yet: see 'covey why ${name}'`;
+  // A site that has served plain HTTP stays up until its first certificate is there.
+  const meanwhile = listener.port === port ? serving : [answerLine(503, none)];
+  return [...head, ...withCertificate(https, [redirectLine(https)], meanwhile)];
+}
+
+function headLines({ port, kind, listener }: Frontend, bind: string): string[] {
+  const mode = kind === "redirect" ? "http" : listener.mode;
+  const { accept_proxy: proxies } = listener;
   return [
     `frontend port-${port}`,
-    `  bind ${host}:${port}`,
+    `  bind ${bind}`,
     `  mode ${mode}`,
     // On a connection that waits for its next request, HAProxy answers that request before closing,
     // also while it stops.
-    ...(http ? ["  option httplog", "  option idle-close-on-response"] : ["  option tcplog"]),
+    ...(mode === "http"
+      ? ["  option httplog", "  option idle-close-on-response"]
+      : ["  option tcplog"]),
     "  option dontlog-normal",
-    ...(listener.rules ?? []).flatMap((rule, index) => ruleLines(listener, rule, index)),
+    ...(proxies
+      ? [...addressLines("proxy", proxies), "  tcp-request connection expect-proxy layer4 if proxy"]
+      : []),
+  ];
+}
+
+function servingLines(listener: Listener, { name, https }: Balancing): string[] {
+  const { mode, service, rules, gzip } = listener;
+  return [
+    ...matchLines(rules ?? []),
+    ...guardLines(listener, name),
+    ...(https && mode === "http"
+      ? ["  http-request set-header x-forwarded-proto %[ssl_fc,iif(https,http)]"]
+      : []),
+    ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
+    ...routeLines(listener),
     `  default_backend ${service === null ? noRule : backendName(listener, service)}`,
   ];
 }
 
-/** `/api` matches `/api` and everything below it, but not `/apiary`. */
-function ruleLines(listener: Listener, rule: Rule, index: number): string[] {
-  const { host, path_prefix: path, service } = rule;
-  const [hostAcl, pathAcl] = [`rule-${index}-host`, `rule-${index}-path`];
-  const asked = "req.hdr(host),field(1,:),lower";
-  return [
-    ...(host === null
-      ? []
-      : [
-          host.startsWith("*.")
-            ? `  acl ${hostAcl} ${asked} -m end ${host.slice(1)}`
-            : `  acl ${hostAcl} ${asked} -m str ${host}`,
-        ]),
-    ...(path === null ? [] : pathLines(pathAcl, path)),
-    `  use_backend ${backendName(listener, service)} if ${condition(rule, index)}`,
-  ];
-}
-
-function pathLines(acl: string, path: string): string[] {
-  if (path.endsWith("/")) return [`  acl ${acl} path -m beg ${path}`];
-  return [`  acl ${acl} path -m str ${path}`, `  acl ${acl} path -m beg ${path}/`];
-}
-
-function condition({ host, path_prefix: path }: Rule, index: number): string {
-  return [
-    ...(host === null ? [] : [`rule-${index}-host`]),
-    ...(path === null ? [] : [`rule-${index}-path`]),
-  ].join(" ");
+function answerLine(status: number, text: string): string {
+  return `  http-request return status ${status} content-type text/plain string "${text}"`;
 }
 
 function noRuleSection(name: string): string[] {
   const said = `no rule of load balancer '${name}' takes this host and path`;
-  return [
-    `backend ${noRule}`,
-    "  mode http",
-    `  http-request return status 404 content-type text/plain string "${said}"`,
-  ];
+  return [`backend ${noRule}`, "  mode http", answerLine(404, said)];
 }
 
 function statsSection({ port, user }: Stats, host: string): string[] {

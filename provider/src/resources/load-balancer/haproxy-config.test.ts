@@ -18,7 +18,7 @@ const listener = (changes: Partial<Listener> = {}): Listener => ({
   ...changes,
 });
 
-function config(changes: Partial<Balancing> = {}, form = { figures: true }): string {
+function config(changes: Partial<Balancing> = {}): string {
   const balancing = {
     name: "front",
     cpus: 0.5,
@@ -35,7 +35,7 @@ function config(changes: Partial<Balancing> = {}, form = { figures: true }): str
     stats: null,
     ...changes,
   };
-  return haproxyConfig(balancing, form);
+  return haproxyConfig(balancing);
 }
 
 /** The lines of one section, without its head. */
@@ -143,7 +143,7 @@ describe("the configuration of HAProxy", () => {
       "backend web.http.roundrobin",
       "backend web.http.roundrobin.sticky",
       "backend web.tcp.source",
-      "backend status",
+      "backend figures",
     ]);
     expect(section(text, "backend web.http.roundrobin.sticky")).toEqual(
       expect.arrayContaining([
@@ -163,14 +163,13 @@ describe("the configuration of HAProxy", () => {
     );
   });
 
-  it("shows the figures of its servers to those who know the token, if it has them", () => {
+  it("shows the figures of its servers to those who know the token", () => {
     const lines = section(config(), "frontend status");
     const token = lines.findIndex((line) => line.includes("${COVEY_STATUS_TOKEN}"));
     const refusal = lines.findIndex((line) => line.startsWith("http-request deny"));
     expect(refusal).toBeGreaterThan(token);
-    expect(lines.at(-1)).toBe("default_backend status");
-    expect(section(config(), "backend status")).toContain("stats uri /covey/servers");
-    expect(config({}, { figures: false })).not.toMatch(/covey.servers|STATUS_TOKEN/);
+    expect(lines.at(-1)).toBe("default_backend figures");
+    expect(section(config(), "backend figures")).toContain("stats uri /covey/servers");
   });
 
   it("leaves the password of the stats page out of the text", () => {

@@ -1,14 +1,16 @@
 import { backendSections } from "./backends";
 import { lingersForMs } from "./balancing";
-import type { Balancing, Form } from "./balancing";
-import { figuresSection, frontendSections } from "./frontends";
+import type { Balancing } from "./balancing";
+import { frontendSections } from "./frontends";
+import { rateSections } from "./guards";
+import { tlsGlobalLines } from "./tls";
 
 /**
  * The text of `haproxy.cfg`. It depends only on the attributes, whose validators exclude characters
  * with a meaning in this file. Variables in braces come from the instance's environment (HAProxy
  * 2.6, configuration manual 2.3).
  */
-export function haproxyConfig(balancing: Balancing, form: Form): string {
+export function haproxyConfig(balancing: Balancing): string {
   const sections = [
     globalSection(balancing),
     resolversSection,
@@ -16,8 +18,8 @@ export function haproxyConfig(balancing: Balancing, form: Form): string {
     ...backendSections(balancing),
     // While it warms up, an instance looks for servers but does not listen.
     [".if !defined(COVEY_WARM_UP)"],
-    ...frontendSections(balancing, form),
-    ...(form.figures ? [figuresSection] : []),
+    ...frontendSections(balancing),
+    ...rateSections(balancing),
     [".endif"],
   ];
   return `${sections.map((lines) => lines.join("\n")).join("\n\n")}\n`;
@@ -36,6 +38,7 @@ function globalSection(balancing: Balancing): string[] {
     // The successor gets the listening sockets through it.
     '  stats socket "${COVEY_ADMIN_SOCKET}" mode 600 level admin expose-fd listeners',
     '  server-state-file "${COVEY_STATE_FILE}"',
+    ...(balancing.https ? tlsGlobalLines : []),
   ];
 }
 

@@ -1,3 +1,6 @@
+import { certificateSecrets, secretsDirectory } from "@covey/agent/contract";
+import { usersSecret, variables } from "./balancing";
+
 /**
  * The program of an instance. It runs HAProxy with the configuration in HAPROXY_CONFIG and takes
  * over the listening sockets of its
@@ -25,6 +28,12 @@ mkdir -p -m 700 "$hand_over"
 printf '%s\\n' "$HAPROXY_CONFIG" >"$work/haproxy.cfg"
 echo 1 >"$COVEY_STATE_FILE"
 
+cd ${secretsDirectory} 2>/dev/null || cd "$work"
+files="-f $work/haproxy.cfg"
+if [ -f ${usersSecret} ]; then files="$files -f $PWD/${usersSecret}"; fi
+if [ -f ${certificateSecrets.thumbprint} ]; then export ${variables.thumbprint}="$(cat ${certificateSecrets.thumbprint})"; fi
+if [ -f ${certificateSecrets.certificate} ]; then export ${variables.issued}="crt $PWD/${certificateSecrets.certificate}"; fi
+
 ask() { # SOCKET COMMAND
   perl -MIO::Socket::UNIX -e 'alarm 2; my ($path, $command) = @ARGV;
     my $socket = IO::Socket::UNIX->new(Peer => $path) or exit 1;
@@ -40,7 +49,7 @@ has_found_all() {
 
 warm_up() {
   # Not in the shared directory: it has no listeners to hand over.
-  COVEY_WARM_UP=1 COVEY_ADMIN_SOCKET="$work/warm.sock" haproxy -db -f "$work/haproxy.cfg" &
+  COVEY_WARM_UP=1 COVEY_ADMIN_SOCKET="$work/warm.sock" haproxy -db $files &
   warm=$!
   tenths=0
   while [ "$tenths" -lt 30 ] && kill -0 "$warm" 2>/dev/null; do
@@ -66,14 +75,14 @@ find_predecessor() {
   done
 }
 
-haproxy -c -q -f "$work/haproxy.cfg"
+haproxy -c -q $files
 warm_up
 find_predecessor
 if [ -n "$predecessor" ]; then
   echo "covey: takes over from $predecessor"
-  haproxy -db -f "$work/haproxy.cfg" -x "$predecessor" &
+  haproxy -db $files -x "$predecessor" &
 else
-  haproxy -db -f "$work/haproxy.cfg" &
+  haproxy -db $files &
 fi
 child=$!
 

@@ -1,11 +1,24 @@
-import { attributes, custom, oneOf, sizeBetween } from "../../plugin";
+import { isIP } from "node:net";
+import {
+  attributes,
+  custom,
+  eachElement,
+  eachKey,
+  eachValue,
+  oneOf,
+  sizeBetween,
+  stringMatches,
+  types,
+} from "../../plugin";
 import type { Validator } from "../../plugin";
 import { dnsLabel, whole } from "../validators";
 
-const { bool, listNested, number, string } = attributes;
+const { bool, list, listNested, map, number, single, string } = attributes;
 
 const listenersMax = 31;
 const rulesMax = 100;
+const networksMax = 200;
+const usersMax = 100;
 const hostRule =
   "a host name in lower case without a port, such as `shop.example.org`, or `*.example.org` for all subdomains";
 const pathRule = "a path of a-z, A-Z, 0-9 and `/ - . _ ~ % : @ + , = ! &`, beginning with `/`";
@@ -32,6 +45,64 @@ function pathPrefix(): Validator<string> {
   );
 }
 
+function networks(description: string) {
+  const rule = "an address or a network, such as `203.0.113.7` or `10.0.0.0/8`";
+  const network = custom<string>(rule, (value) => {
+    const [, address = "", bits = "0"] = /^([0-9a-f.:]+)(?:\/(\d{1,3}))?$/i.exec(value) ?? [];
+    const family = isIP(address);
+    return family !== 0 && Number(bits) <= (family === 4 ? 32 : 128)
+      ? undefined
+      : `${JSON.stringify(value)} is not ${rule}`;
+  });
+  const validators = [sizeBetween(1, networksMax), eachElement(network)];
+  return list(types.string, { optional: true, validators, description });
+}
+
+/** `byDefault` ends each description. */
+function guards(byDefault: string) {
+  const password = "1 to 128 characters without control characters";
+  return {
+    allow: networks(
+      `Addresses and networks of the clients that may connect. Others get 403, or with \`tcp\` no connection. ${byDefault}`,
+    ),
+    users: map(types.string, {
+      optional: true,
+      sensitive: true,
+      validators: [
+        sizeBetween(1, usersMax),
+        eachKey(stringMatches(/^[\w.@+-]{1,64}$/, "1 to 64 of letters, digits and `. _ @ + -`")),
+        eachValue(
+          custom<string>(password, (value) =>
+            /^\P{Cc}{1,128}$/u.test(value)
+              ? undefined
+              : `a password must have ${password}, so no line end`,
+          ),
+        ),
+      ],
+      description: `Passwords by user, for basic authentication. Other clients get 401. ${byDefault}`,
+    }),
+    rate_limit: single(
+      {
+        requests: number({
+          required: true,
+          validators: whole(1, 1_000_000),
+          description: "Requests of one client's address in `per_ms`.",
+        }),
+        per_ms: number({
+          optional: true,
+          default: 1000,
+          validators: whole(1000, 86_400_000),
+          description: "Length of the sliding window.",
+        }),
+      },
+      {
+        optional: true,
+        description: `Further requests get 429. Each instance counts for itself. ${byDefault}`,
+      },
+    ),
+  };
+}
+
 const rules = listNested(
   {
     host: string({
@@ -50,6 +121,7 @@ const rules = listNested(
       validators: [dnsLabel()],
       description: "Name of the service that gets the matching requests.",
     }),
+    ...guards("Default: as the listener."),
   },
   {
     optional: true,
@@ -91,6 +163,25 @@ export const listenersAttribute = listNested(
       description:
         "Keep each client at one instance, by the cookie `covey-SERVICE`. Only for `http`.",
     }),
+    tls: bool({
+      optional: true,
+      description:
+        "Clients connect with TLS, by the certificates of `https`. The listener on `https.port` needs no such setting.",
+    }),
+    gzip: bool({
+      optional: true,
+      description: "Compress text, JSON, XML and SVG for clients that accept it. Only for `http`.",
+    }),
+    accept_proxy: networks(
+      "Addresses and networks of proxies in front. Their connections must begin with a PROXY header (version 1 or 2), which names the client. Other clients connect as usual.",
+    ),
+    send_proxy: string({
+      optional: true,
+      validators: [oneOf("v1", "v2")],
+      description:
+        "Begin each connection to an instance with a PROXY header of this version, which names the client.",
+    }),
+    ...guards("Default: no restriction."),
   },
   {
     required: true,

@@ -1,3 +1,4 @@
+import { formatTime } from "@covey/agent/contract";
 import { isUnknown, PluginError, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, OperationContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
@@ -7,25 +8,26 @@ import type { ProviderData } from "../provider-data";
 import { deadlineOf, readService, service, settleService } from "../service/operations";
 import { warnWhereNoPlace } from "../service/foresee";
 import { asService, fromService } from "./as-service";
-import type { Balancing, Form } from "./balancing";
+import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
-import { formOf } from "./form";
 import { haproxyConfig } from "./haproxy-config";
+import { readOwnCertificate } from "./own-certificates";
 import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
 
 type Write = WriteContext<typeof loadBalancerSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut"> & {
-  readonly prior?: LoadBalancerModel;
-};
+type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics">;
 
 /** A load balancer is stored, refreshed and deleted as a service of the cluster. */
 export const loadBalancerResource = withProviderData<ProviderData>().resource({
   type: "covey_load_balancer",
   schema: loadBalancerSchema,
 
-  validate: (context, config) => reportContradictions(context, config),
+  // The ports of `https` have their defaults only in the plan, which checks again.
+  validate(context, config) {
+    if (config.https === null) reportContradictions(context, config);
+  },
 
   async create(context, plan) {
     const deadline = deadlineOf(context, plan, "create");
@@ -46,7 +48,7 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
   async update(context, plan, state) {
     const deadline = deadlineOf(context, plan, "update");
     await followCluster(service, context, { plan, state, deadline });
-    return settle(context, plan, { access: accessOf(plan.cluster), deadline, prior: state });
+    return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
   delete: (context, state) =>
@@ -63,9 +65,9 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
  */
 function reportContradictions(
   { diagnostics }: OperationContext,
-  { listeners, stats, constraints }: LoadBalancerPlan,
+  { listeners, stats, constraints, https }: LoadBalancerPlan,
 ): void {
-  const judged = { listeners, stats, constraints };
+  const judged = { listeners, stats, constraints, https };
   if (!allKnown(judged)) return;
   for (const { summary, detail, path } of contradictions(judged))
     diagnostics.error(summary, detail, path);
@@ -82,13 +84,10 @@ async function planLoadBalancer(
   const decided = { id: "", cluster: "", haproxy_config: "", version: "", healthy: 0 };
   const said = { ...planned, ...decided };
   const known = allKnown(said) ? said : undefined;
-  const config = known ? checkedConfig(known, formOf(known, prior)) : UNKNOWN;
+  const config = known ? checkedConfig(known) : UNKNOWN;
+  if (known) warnOfExpiry(context, known);
   if (known && !isUnknown(cluster))
-    await warnWhereNoPlace(
-      context,
-      asService({ ...known, cluster }, placeOnly),
-      prior && asService(prior, placeOnly),
-    );
+    await warnWhereNoPlace(context, asService({ ...known, cluster }), prior && asService(prior));
   const changes = prior === undefined || prior.haproxy_config !== config;
   return {
     ...planned,
@@ -98,12 +97,22 @@ async function planLoadBalancer(
   };
 }
 
-/** The form does not affect where an instance finds a place. */
-const placeOnly: Form = { figures: false };
+const expiryWarningMs = 14 * 86_400_000;
+
+function warnOfExpiry({ diagnostics }: OperationContext, { name, https }: Balancing): void {
+  for (const [index, own] of (https?.certificates ?? []).entries()) {
+    const read = readOwnCertificate(own);
+    if ("pem" in read && read.notAfterMs < Date.now() + expiryWarningMs)
+      diagnostics.warn(
+        `A certificate of load balancer '${name}' needs renewal`,
+        `https.certificates[${index}] is valid only until ${formatTime(read.notAfterMs)}: replace it, or let the cluster renew certificates by https.domains.`,
+      );
+  }
+}
 
 /** @throws PluginError if the configuration is longer than the cluster accepts */
-function checkedConfig(balancing: Balancing, form: Form): string {
-  const config = haproxyConfig(balancing, form);
+function checkedConfig(balancing: Balancing): string {
+  const config = haproxyConfig(balancing);
   const bytes = Buffer.byteLength(config);
   if (bytes <= configBytesMax) return config;
   throw new PluginError(
@@ -116,18 +125,18 @@ function checkedConfig(balancing: Balancing, form: Form): string {
 async function settle(
   context: Write,
   plan: LoadBalancerModel,
-  { prior, ...terms }: Settling,
+  terms: Settling,
 ): Promise<LoadBalancerModel> {
   const [wrong] = contradictions(plan);
   if (wrong) throw new PluginError(wrong.summary, wrong.detail, wrong.path);
-  const form = formOf(plan, prior);
   const made = {
     ...plan,
     id: declaredId(terms.access, plan.name),
-    haproxy_config: checkedConfig(plan, form),
+    haproxy_config: checkedConfig(plan),
   };
-  const view = await settleService(asService(made, form), {
+  const view = await settleService(asService(made), {
     ...terms,
+    diagnostics: context.diagnostics,
     wasPut: ({ version, healthy }) => context.saveState({ ...made, version, healthy }),
   });
   return { ...made, version: view.version, healthy: view.healthy };
@@ -166,6 +175,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   keep_alive_timeout_ms: 0,
   drain_ms: 0,
   stats: null,
+  https: null,
   constraints: null,
   timeouts: null,
   haproxy_config: null,

@@ -11,6 +11,7 @@ import type { Model, PlanModel } from "../../plugin";
 import { serviceSchema } from "../service/schema";
 import { serviceTimeouts } from "../timeouts";
 import { dnsLabel, whole } from "../validators";
+import { httpsAttribute } from "./https-schema";
 import { listenersAttribute } from "./listener-schema";
 
 const { bool, number, single, string } = attributes;
@@ -66,6 +67,7 @@ export const loadBalancerSchema = {
       description: "Memory limit of one instance, in MiB. 2000 connections take about 80 MiB.",
     }),
     listeners: listenersAttribute,
+    https: httpsAttribute,
     address: string({
       optional: true,
       default: "node",
@@ -133,7 +135,7 @@ export const loadBalancerSchema = {
                 : "it must have 1 to 128 printable ASCII characters",
             ),
           ],
-          description: "Password of `user`. It is sent unencrypted, because there is no TLS.",
+          description: "Password of `user`. It is sent unencrypted, because this page has no TLS.",
         }),
       },
       { optional: true, description: "HAProxy's own statistics page. Default: none." },

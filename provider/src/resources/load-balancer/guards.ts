@@ -1,0 +1,93 @@
+/** Allow lists, basic authentication and request limits. */
+import type { Balancing, Guards, Listener } from "./balancing";
+import { addressLines, word } from "./config-words";
+
+/** A request limit remembers this many clients, about 100 bytes each, and forgets the oldest. */
+const clientsKept = "50k";
+
+/** A listener or one of its rules. */
+interface Scope {
+  readonly name: string;
+  readonly guards: Guards;
+}
+
+export function isGuarded({ allow, users, rate_limit: limit }: Guards): boolean {
+  return Boolean(allow ?? users ?? limit);
+}
+
+function scopesOf(listener: Listener): [Scope, ...Scope[]] {
+  const name = `port-${listener.port}`;
+  const rules = (listener.rules ?? []).map((guards, index) => ({
+    name: `${name}-rule-${index}`,
+    guards,
+  }));
+  return [{ name, guards: listener }, ...rules];
+}
+
+/**
+ * The lines that refuse requests. `txn.rule` holds the number of the rule that matched. The limit
+ * comes before the login, so that it also slows down whoever guesses passwords.
+ */
+export function guardLines(listener: Listener, realm: string): string[] {
+  if (listener.mode === "tcp")
+    return listener.allow
+      ? [...addressLines("allowed", listener.allow), "  tcp-request session reject if !allowed"]
+      : [];
+  return [
+    ...linesOf(listener, "allow", (allow, name, applies) => [
+      ...addressLines(`${name}-allowed`, allow),
+      `  http-request deny deny_status 403 if ${applies} !${name}-allowed`,
+    ]),
+    ...linesOf(listener, "rate_limit", ({ requests, per_ms: perMs }, name, applies) => [
+      `  http-request track-sc0 src table ${name}-rate if ${applies}`,
+      `  http-request deny deny_status 429 content-type text/plain string "too many requests" hdr retry-after ${Math.ceil(perMs / 1000)} if ${applies} { sc_http_req_rate(0) gt ${requests} }`,
+    ]),
+    ...linesOf(listener, "users", (_, name, applies) => [
+      `  http-request auth realm ${realm} if ${applies} !{ http_auth(${name}) }`,
+    ]),
+  ];
+}
+
+/** The lines of one guard: for each rule that sets it, and the listener's for all other requests. */
+function linesOf<K extends keyof Guards>(
+  listener: Listener,
+  guard: K,
+  lines: (setting: NonNullable<Guards[K]>, scope: string, applies: string) => string[],
+): string[] {
+  const [whole, ...rules] = scopesOf(listener);
+  const usual = whole.guards[guard];
+  const ofRules = rules.flatMap(({ name, guards: { [guard]: setting } }, index) => {
+    if (!setting) return [];
+    const matched = `var(txn.rule) -m int ${index}`;
+    const exempt = usual ? [`  acl own-${guard} ${matched}`] : [];
+    return [...exempt, ...lines(setting, name, `{ ${matched} }`)];
+  });
+  const others = ofRules.length > 0 ? `!own-${guard}` : "TRUE";
+  return [...ofRules, ...(usual ? lines(usual, whole.name, others) : [])];
+}
+
+/** A table for each request limit. */
+export function rateSections({ listeners }: Balancing): string[][] {
+  return listeners.flatMap(scopesOf).flatMap(({ name, guards: { rate_limit: limit } }) => {
+    if (!limit) return [];
+    const { per_ms: perMs } = limit;
+    // Behind a proxy clients may have IPv6 addresses. Such a table takes IPv4, too.
+    const table = `type ipv6 size ${clientsKept} expire ${2 * perMs}ms store http_req_rate(${perMs}ms)`;
+    return [[`backend ${name}-rate`, `  stick-table ${table}`]];
+  });
+}
+
+/**
+ * The part of the configuration that holds passwords; empty if there are none. They are not hashed,
+ * because HAProxy would compute the hash again for every request.
+ */
+export function usersConfig({ listeners }: Balancing): string {
+  const lines = listeners.flatMap(scopesOf).flatMap(({ name, guards: { users } }) => {
+    if (!users) return [];
+    const logins = Object.entries(users).map(
+      ([user, password]) => `  user ${user} insecure-password ${word(Buffer.from(password))}`,
+    );
+    return [`userlist ${name}`, ...logins.sort()];
+  });
+  return lines.map((line) => `${line}\n`).join("");
+}

@@ -1,0 +1,63 @@
+import { serviceInputFields } from "@covey/agent/contract";
+import { attributes, sizeBetween } from "../../plugin";
+import { attributesOf } from "../defined/attributes";
+import { whole } from "../validators";
+
+const { listNested, number, single, string } = attributes;
+
+/** All of them stand in one line of the configuration, which has at most 64 words. */
+const certificatesMax = 16;
+
+const { fields } = serviceInputFields.certificate;
+/** As a service's `certificate`, but a load balancer with its own certificates needs no domains. */
+export const acmeFields = {
+  ...fields,
+  domains: {
+    ...fields.domains,
+    optional: true,
+    says: "The cluster gets one certificate for these domains and renews it. Their port 80 must lead to the load balancer. You thereby accept the authority's terms of service.",
+  },
+} as const;
+
+export const httpsAttribute = single(
+  {
+    ...attributesOf(acmeFields),
+    certificates: listNested(
+      {
+        certificate: string({
+          required: true,
+          // Many PEM files hold the key, too.
+          sensitive: true,
+          description: "The certificate and its chain, as PEM.",
+        }),
+        key: string({
+          required: true,
+          sensitive: true,
+          description: "Its private key, as PEM without a passphrase.",
+        }),
+      },
+      {
+        optional: true,
+        validators: [sizeBetween(1, certificatesMax)],
+        description: "Your own certificates. The host that a client asks for chooses among them.",
+      },
+    ),
+    port: number({
+      optional: true,
+      default: 443,
+      validators: whole(1, 65535),
+      description: "Port for HTTPS.",
+    }),
+    http_port: number({
+      optional: true,
+      default: 80,
+      validators: whole(1, 65535),
+      description: "Port for plain HTTP, which redirects and answers the authority.",
+    }),
+  },
+  {
+    optional: true,
+    description:
+      "Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or both.",
+  },
+);

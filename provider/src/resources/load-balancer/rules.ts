@@ -1,0 +1,75 @@
+/** How a listener's rules match requests. */
+import { backendName } from "./backends";
+import type { Listener, Rule } from "./balancing";
+import { word } from "./config-words";
+import { isGuarded } from "./guards";
+
+/** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the first that matches. */
+export function matchLines(rules: readonly Rule[]): string[] {
+  const acls = rules.flatMap((rule, index) => [
+    ...hostPatterns(rule).map((pattern) => `  acl rule-${index}-host ${pattern}`),
+    ...pathPatterns(rule).map((pattern) => `  acl rule-${index}-path ${pattern}`),
+  ]);
+  const guarded = rules.filter(isGuarded);
+  if (guarded.length === 0) return acls;
+  return [
+    ...acls,
+    ...(guarded.some(({ path_prefix: path }) => path !== null) ? decodedPathLines : []),
+    ...rules.map(
+      (rule, index) =>
+        `  http-request set-var(txn.rule,ifnotset) int(${index}) if ${condition(rule, index)}`,
+    ),
+  ];
+}
+
+export function routeLines(listener: Listener): string[] {
+  return (listener.rules ?? []).map(
+    (rule, index) =>
+      `  use_backend ${backendName(listener, rule.service)} if ${condition(rule, index)}`,
+  );
+}
+
+/**
+ * Servers take `//admin`, `/%61dmin`, `/ADMIN`, `/admin;x` or `/x/../admin` for `/admin`. A guard
+ * must not depend on the spelling, so guarded rules also match the path as such a server reads it.
+ * The request itself stays as it is.
+ */
+const decodedPathLines = [
+  String.raw`  http-request set-var(txn.path) 'path,url_dec,regsub("\x5c",/,g),regsub(";[^/]*",,g),regsub(/+,/,g)'`,
+  "  http-request deny deny_status 400 if !{ var(txn.path) -m found } || { path -m sub %00 }",
+  "  http-request deny deny_status 400 if { var(txn.path) -m reg '/[.][.]?(/|$)' }",
+];
+
+function hostPatterns(rule: Rule): string[] {
+  const { host } = rule;
+  if (host === null) return [];
+  const pattern = host.startsWith("*.") ? `-m end ${host.slice(1)}` : `-m str ${host}`;
+  // A host name means the same with a final dot.
+  const ends = isGuarded(rule) ? ["", "."] : [""];
+  return ends.map((end) => `req.hdr(host),field(1,:),lower ${pattern}${end}`);
+}
+
+function pathPatterns(rule: Rule): string[] {
+  const { path_prefix: path } = rule;
+  if (path === null) return [];
+  const decoded = isGuarded(rule) ? below("var(txn.path) -i", word(percentDecoded(path))) : [];
+  return [...below("path", path), ...decoded];
+}
+
+/** `/api` matches `/api` and everything below it, but not `/apiary`. */
+function below(sample: string, path: string): string[] {
+  if (path.endsWith("/")) return [`${sample} -m beg ${path}`];
+  return [`${sample} -m str ${path}`, `${sample} -m beg ${path}/`];
+}
+
+function percentDecoded(path: string): Buffer {
+  const byte = (_: string, hex: string): string => String.fromCharCode(parseInt(hex, 16));
+  return Buffer.from(path.replaceAll(/%(?!00)([0-9a-f]{2})/gi, byte), "latin1");
+}
+
+function condition({ host, path_prefix: path }: Rule, index: number): string {
+  return [
+    ...(host === null ? [] : [`rule-${index}-host`]),
+    ...(path === null ? [] : [`rule-${index}-path`]),
+  ].join(" ");
+}

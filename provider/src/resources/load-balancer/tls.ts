@@ -1,0 +1,49 @@
+/** The lines of HAProxy's configuration for HTTPS. */
+import { secretsDirectory } from "@covey/agent/contract";
+import { variables } from "./balancing";
+import type { Https } from "./balancing";
+import { ownCertificateSecret } from "./own-certificates";
+
+/** TLS 1.2 only with forward secrecy and authenticated encryption, as TLS 1.3 always has. */
+const ciphers = ["AES128-GCM-SHA256", "AES256-GCM-SHA384", "CHACHA20-POLY1305"].flatMap(
+  (cipher) => [`ECDHE-ECDSA-${cipher}`, `ECDHE-RSA-${cipher}`],
+);
+
+export const tlsGlobalLines = [
+  "  ssl-default-bind-options ssl-min-ver TLSv1.2",
+  `  ssl-default-bind-ciphers ${ciphers.join(":")}`,
+];
+
+/** Options of a `bind` line. The client's host name chooses the certificate, or else the first. */
+export function tlsOptions({ domains, certificates }: Https, mode: string): string {
+  const own = (certificates ?? []).map(
+    (_, index) => `crt ${secretsDirectory}/${ownCertificateSecret(index)}`,
+  );
+  const alpn = mode === "http" ? ["alpn h2,http/1.1"] : [];
+  // Last, because the line ends at an empty word.
+  const issued = domains ? [`"\${${variables.issued}[*]}"`] : [];
+  return ["ssl", ...alpn, ...own, ...issued].join(" ");
+}
+
+/** Chooses between lines when the instance starts. HAProxy refuses TLS without a certificate. */
+export function withCertificate(
+  { certificates }: Https,
+  lines: readonly string[],
+  otherwise: readonly string[] = [],
+): string[] {
+  if (certificates) return [...lines];
+  const rest = otherwise.length > 0 ? [".else", ...otherwise] : [];
+  return [`.if defined(${variables.issued})`, ...lines, ...rest, ".endif"];
+}
+
+/**
+ * Answers the authority's challenge (RFC 8555, 8.3). The answer follows from the path and the
+ * cluster's account, so every instance can give it without knowing of the order.
+ */
+export const challengeLine = `  http-request return status 200 content-type text/plain lf-string "%[path,field(-1,/)].\${${variables.thumbprint}}" if { path_reg '^/[.]well-known/acme-challenge/[-_A-Za-z0-9]+$' }`;
+
+/** 308 keeps the method and the body of the request. */
+export function redirectLine({ port }: Https): string {
+  const place = `%[req.hdr(host),field(1,:)]${port === 443 ? "" : `:${port}`}`;
+  return `  http-request redirect code 308 location https://${place}%[pathq]`;
+}

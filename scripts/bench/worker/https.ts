@@ -1,0 +1,141 @@
+import { tlsGlobalLines } from "../../../provider/src/resources/load-balancer/tls";
+import { run } from "../../command";
+import { ensureHaproxyImage } from "../../images/haproxy-image";
+import { haproxyImage } from "../../paths";
+import { selfSigned } from "../../self-signed";
+import type { Figure } from "../figure";
+import { balancerService } from "./balancer";
+import { withOneAgent, type OneAgent } from "./one-agent";
+import { readRequests } from "./wrk";
+
+const ports = { ours: 8443, plain: 8444, web: 29_100 };
+const seconds = 3;
+const lossGoalPercent = 5;
+const runHaproxy = 'echo "$PEM" > /c.pem; echo "$CONFIG" > /c.cfg; exec haproxy -db -f /c.cfg';
+
+/**
+ * A load balancer with HTTPS beside the same HAProxy, started by `docker run` with a short
+ * configuration and a fixed server. They take turns, so that changes of the machine's load hit both.
+ */
+export async function runHttpsBench(rounds: number): Promise<Figure[]> {
+  await ensureHaproxyImage((line) => console.error(line));
+  const own = selfSigned("bench.test");
+  const serve = async (node: OneAgent): Promise<Figure[]> => {
+    await runWeb(node);
+    const https = {
+      ...{ port: ports.ours, http_port: 8080, certificates: [own] },
+      ...{ domains: null, email: null, directory: null, directory_ca: null },
+    };
+    await node.run(balancerService(ports.ours, { https, cpus: 1 }));
+    const env = {
+      ...process.env,
+      PEM: own.certificate + own.key,
+      CONFIG: plainConfig(node.address),
+    };
+    const options = ["-d", "--network", "host", "-e", "PEM", "-e", "CONFIG"];
+    const plain = await run("docker", ["run", ...options, haproxyImage, "sh", "-c", runHaproxy], {
+      env,
+    });
+    try {
+      await node.wait("plain HAProxy", 100, () =>
+        requestsPerSecond(`${node.address}:${ports.plain}`),
+      );
+      return [
+        ...(await compare(node, rounds, "requests", requestsPerSecond)),
+        ...(await compare(node, rounds, "new handshakes", handshakesPerSecond)),
+      ];
+    } finally {
+      await run("docker", ["rm", "--force", plain.trim()]);
+    }
+  };
+  return withOneAgent("bench-https", serve, { dnsPort: 53 });
+}
+
+/** A server that costs less than a load balancer. */
+function runWeb(node: OneAgent): Promise<void> {
+  const CONFIG = `global
+  nbthread 1
+  maxconn 1000
+frontend web
+  mode http
+  timeout client 1m
+  bind ${node.address}:${ports.web}
+  http-request return status 200 content-type text/plain string hello`;
+  return node.run({
+    ...{ name: "web", image: haproxyImage, network: "host", cpus: 1, memMiB: 128 },
+    ...{ env: { CONFIG }, command: ["sh", "-c", runHaproxy] },
+    ports: [{ name: "http", containerPort: ports.web }],
+    health: { kind: "tcp", port: "http" },
+  });
+}
+
+/** The same TLS, headers, log and retries. */
+function plainConfig(address: string): string {
+  return `global
+  log stdout format raw local0 notice
+  nbthread 1
+  maxconn 2000
+${tlsGlobalLines.join("\n")}
+listen front
+  bind ${address}:${ports.plain} ssl alpn h2,http/1.1 crt /c.pem
+  mode http
+  log global
+  option httplog
+  option dontlog-normal
+  option dontlognull
+  option forwardfor
+  timeout connect 2s
+  timeout client 1m
+  timeout server 1m
+  retry-on conn-failure empty-response
+  http-request set-header x-forwarded-proto https
+  server web ${address}:${ports.web} check`;
+}
+
+async function compare(
+  { address, signal }: OneAgent,
+  rounds: number,
+  what: string,
+  rateAt: (endpoint: string) => Promise<number>,
+): Promise<Figure[]> {
+  const rates = { ours: [] as number[], plain: [] as number[] };
+  const turns = ["ours", "plain"] as const;
+  for (let round = 0; round < rounds; round++)
+    for (const who of round % 2 === 0 ? turns : turns.toReversed()) {
+      signal.throwIfAborted();
+      rates[who].push(await rateAt(`${address}:${ports[who]}`));
+    }
+  const losses = rates.ours.map((ours, round) => 100 * (1 - ours / (rates.plain[round] ?? NaN)));
+  const peer = { name: "plain HAProxy", samples: rates.plain };
+  return [
+    { name: `${what} a second`, unit: "", samples: rates.ours, peer },
+    {
+      name: `${what}: fewer than plain HAProxy`,
+      unit: "%",
+      samples: losses,
+      goal: lossGoalPercent,
+    },
+  ];
+}
+
+async function requestsPerSecond(endpoint: string): Promise<number> {
+  const printed = await run("wrk", ["-t1", "-c32", `-d${seconds}`, `https://${endpoint}/`]);
+  if (readRequests(printed).failed > 0) throw new Error(`requests failed:\n${printed}`);
+  return Number(/Requests\/sec:\s*([\d.]+)/.exec(printed)?.[1]);
+}
+
+/** By openssl, because wrk resumes its sessions. */
+async function handshakesPerSecond(endpoint: string): Promise<number> {
+  const startedMs = performance.now();
+  const printed = await run("openssl", [
+    "s_time",
+    "-connect",
+    endpoint,
+    "-new",
+    "-time",
+    `${seconds - 1}`,
+  ]);
+  return (
+    (1000 * Number(/(\d+) connections in/.exec(printed)?.[1])) / (performance.now() - startedMs)
+  );
+}

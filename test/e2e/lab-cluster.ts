@@ -1,0 +1,61 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Cluster, Host, Size } from "@covey/constructs";
+import { App, TerraformStack, Testing } from "cdktf";
+import { run } from "../../scripts/command";
+import { Lab } from "../../scripts/lab/lab";
+import { projectEnvironment } from "../../scripts/project-environment";
+import { expectDone, type Outcome, TerraformProject } from "./terraform-project";
+
+/** A cluster on a lab of its own, described by constructs. Its nodes have the hosts' names. */
+export class LabCluster {
+  readonly #folder = mkdtempSync(join(tmpdir(), "covey-lab-"));
+  readonly lab = new Lab(join(this.#folder, "lab"));
+  readonly project = new TerraformProject();
+
+  async up(hosts: number, images: readonly string[]): Promise<void> {
+    await this.lab.up({ hosts, diskMib: 8192 });
+    for (const image of images) await this.lab.push(image);
+    this.write(() => undefined);
+    expectDone(await this.project.init());
+  }
+
+  /** The image's name in the lab's registry. */
+  image(name: string): string {
+    return `${this.lab.state.registry}/${name}`;
+  }
+
+  write(program: (cluster: Cluster) => void): void {
+    const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
+    const cluster = new Cluster(stack, "c", { name: "lab", voters: 3, mesh: "lan" });
+    const { hosts, keyFile: privateKeyFile } = this.lab.state;
+    const resources = { cpus: 4, memory: Size.gibibytes(2) };
+    for (const { name, address, hostKey } of hosts)
+      cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
+        resources,
+      });
+    program(cluster);
+    const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };
+    this.project.write(resource);
+  }
+
+  deploy(program: (cluster: Cluster) => void): Promise<Outcome> {
+    this.write(program);
+    return this.project.apply();
+  }
+
+  covey(...words: string[]): Promise<string> {
+    return run("covey", words, {
+      cwd: this.project.dir,
+      env: projectEnvironment(),
+      deadlineMs: 300_000,
+    });
+  }
+
+  async down(): Promise<void> {
+    await this.lab.down();
+    this.project.remove();
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+}
