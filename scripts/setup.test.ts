@@ -122,6 +122,8 @@ function readyMachine(tools: Tools): Machine {
     "dig",
     "curl",
     "openssl",
+    "rsync",
+    "mkfs.btrfs",
     "ip",
     "gpg",
     "sshd",

@@ -4,7 +4,7 @@
  * the current seeds, and says how to continue. `--seed S` runs only that seed. Exits with 0 only if
  * no rule was broken; for a broken rule it shows the shortest sequence of faults. A seed's hash is
  * the same on every machine. With `--jobs`, each seed is a year of jobs, held against what their
- * definitions promise.
+ * definitions promise. With `--volumes`, the clusters have volumes, held against their rules.
  */
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -24,7 +24,8 @@ interface Options {
   readonly cores: number;
   /** Prints a line for each seed. */
   readonly each: boolean;
-  readonly jobs: boolean;
+  /** The program that runs the seeds. */
+  readonly program: string;
 }
 
 function parseOptions(): Options {
@@ -35,10 +36,12 @@ function parseOptions(): Options {
       seed: { type: "string" },
       cores: { type: "string", default: String(availableParallelism()) },
       each: { type: "boolean", default: false },
+      volumes: { type: "boolean", default: false },
       jobs: { type: "boolean", default: false },
     },
   });
-  const { seed, each, jobs } = values;
+  const { seed, each, jobs, volumes } = values;
+  const program = `simulated-${jobs ? "jobs" : volumes ? "volumes" : "seed"}.ts`;
   if (seed !== undefined && values["from-seed"] !== undefined)
     throw new Error("--seed is one seed alone, --from-seed the first of many: give one of them");
   const hours = Number(values.hours);
@@ -46,7 +49,14 @@ function parseOptions(): Options {
   const name = seed === undefined ? "--from-seed" : "--seed";
   const first = wholeNumber(name, seed ?? values["from-seed"] ?? "1", 0);
   const cores = wholeNumber("--cores", values.cores, 1);
-  return { hours, first, only: seed !== undefined, cores, each: each || seed !== undefined, jobs };
+  return {
+    hours,
+    first,
+    only: seed !== undefined,
+    cores,
+    each: each || seed !== undefined,
+    program,
+  };
 }
 
 function wholeNumber(option: string, text: string, least: number): number {
@@ -68,7 +78,7 @@ async function main(): Promise<number> {
       if (outcome.transcript !== undefined) console.log(outcome.transcript);
     };
     try {
-      await handOut(join(__dirname, options.jobs ? "simulated-jobs.ts" : "simulated-seed.ts"), {
+      await handOut(join(__dirname, options.program), {
         processes: options.only ? 1 : options.cores,
         next: () => seeds.take(),
         done: tell,

@@ -1,5 +1,5 @@
 /** Composition root of the agent's process: it lists the parts of an agent. */
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { PrincipalCache } from "./access/principal-cache";
 import { acmeAuthority } from "./adapters/acme/acme";
@@ -26,6 +26,9 @@ import { createProber } from "./adapters/system/prober";
 import { systemRandom } from "./adapters/system/random";
 import { systemResolver } from "./adapters/system/resolver";
 import { openMeshSockets } from "./adapters/udp/transport";
+import { LocalDriver } from "./adapters/volumes/local-driver";
+import { findNamedVolume } from "./adapters/docker/volumes/named-volumes";
+import { VolumeClient } from "./api/grpc/volume-service";
 import { CopyClient } from "./api/grpc/copy-client";
 import { createMasterDialer } from "./api/grpc/dialer";
 import { type GrpcServer, startGrpc } from "./api/grpc/gate";
@@ -55,6 +58,7 @@ import type { Metrics } from "./ports/metrics";
 import type { CopyKeeper, OutputArchive } from "./ports/output-copies";
 import type { TaskExec } from "./ports/task-exec";
 import type { TaskOutput } from "./ports/task-output";
+import { VolumeKeeper } from "./volumes/volume-keeper";
 import { version } from "./contract/version";
 
 const externalConsul =
@@ -104,6 +108,7 @@ async function startAgent(
   const control = (): Control => node.control();
   const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits });
   const copies = outputCopies(config, log, { grpc, containers, members: () => node.members() });
+  const volumes = volumesOf(config, log, { grpc, containers, node: () => node });
   const metrics = metricsOf(control, log);
   const doors = taskDoors(config, log);
   const mesos = mesosApis(config, log, doors.output);
@@ -124,8 +129,8 @@ async function startAgent(
     await transport.close();
     await (leave ? consul?.stop({ leave: true }) : consul?.detach());
   };
-  const node = new CoveyNode(
-    worldOf(config, log, { disk, transport, containers, gate: grpc.gate }),
+  const node: CoveyNode = new CoveyNode(
+    worldOf(config, log, { disk, transport, containers, gate: grpc.gate, ...volumes }),
     {
       ...nodeOptions(config, configHash),
       reported: ({ spec, status }) => copies.copier.heard(spec, status),
@@ -213,6 +218,44 @@ function outputCopies(
     client.close();
   };
   return { archive, copier, close };
+}
+
+/** The volumes on this node, and the way to those on others. */
+function volumesOf(
+  config: PlacedConfig,
+  log: Log,
+  parts: { readonly grpc: GrpcServer; readonly containers: Containers; node(): CoveyNode },
+): Pick<NodeWorld, "volumes" | "orderVolume"> {
+  const client = new VolumeClient({ tls: config.tls, log });
+  const endpointOf = (name: string): [string, number] => {
+    const { record } =
+      parts
+        .node()
+        .members()
+        .find((one) => one.record.name === name) ?? {};
+    if (!record) throw new Error(`the mesh does not know node '${name}'`);
+    return [record.host ?? record.mesh.address, record.grpcPort];
+  };
+  const driver = new LocalDriver({
+    // Beside the data directory, which is removed with the node.
+    root: `${resolve(config.dataDir)}.volumes`,
+    findNamed: (name) => findNamedVolume(dockerOptions(config, log), name),
+    dial: (from) => client.read(...endpointOf(from.node), from),
+  });
+  const { containers } = parts;
+  const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
+  keeper.start();
+  parts.grpc.volumes.serve({
+    obey: async (from, order) => {
+      if (from === parts.node().control().agent.master()?.view.name) return keeper.obey(order);
+      throw new Error(`it does not know '${from}' as the master`);
+    },
+    send: async (from, peer) => driver.send(await keeper.source(from), from.snapshot, peer),
+  });
+  return {
+    volumes: keeper.tasks,
+    orderVolume: async (node, order) => client.order(...endpointOf(node), order),
+  };
 }
 
 /** The API's access to the containers of this agent's tasks. */

@@ -17,6 +17,10 @@ import { Role } from "./role";
 import type { RoleProps } from "./role";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
+import { Postgres } from "./systems/postgres/postgres";
+import type { PostgresProps } from "./systems/postgres/postgres";
+import { DataVolume } from "./volume";
+import type { DataVolumeProps } from "./volume";
 
 /** An existing Consul whose agent every node can reach. */
 export interface ExternalConsul {
@@ -70,6 +74,7 @@ export class Cluster extends Construct {
   readonly resource: ClusterResource;
   private readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
+  private readonly allVolumes: DataVolume[] = [];
   private readonly allJobs: Job[] = [];
   private readonly allLoadBalancers: LoadBalancer[] = [];
   private readonly allRoles: Role[] = [];
@@ -184,6 +189,30 @@ export class Cluster extends Construct {
   }
 
   /**
+   * Adds a volume, which services and jobs mount by `volumes: [volume.at("/data")]`.
+   * @throws Error if the name is taken
+   */
+  addVolume(name: string, props: DataVolumeProps): DataVolume {
+    if (this.allVolumes.some((one) => one.name === name))
+      throw new Error(`cluster '${this.name}' already has a volume '${name}'; names must differ`);
+    const config = { ...props, name, accessKey: this.accessKey };
+    const volume = new DataVolume(this, idOf("volume", name, this.allVolumes), config);
+    this.allVolumes.push(volume);
+    for (const node of this.allNodes) volume.dependOn(node);
+    return volume;
+  }
+
+  /** Adds a replicated PostgreSQL: a volume and a service, both with this name. */
+  addPostgres(name: string, props: PostgresProps = {}): Postgres {
+    return new Postgres(this, name, props);
+  }
+
+  /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
+  secretFor(purpose: string): string {
+    return Fn.sha256(`${purpose}:${this.resource.token}`);
+  }
+
+  /**
    * Adds HAProxy on the nodes' own addresses, in front of services. It is deployed after them.
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
@@ -240,7 +269,14 @@ export class Cluster extends Construct {
 
   private afterNodes(): readonly { dependOn(node: Node): void }[] {
     const { allServices, allJobs, allLoadBalancers, allRoles, allFrameworks } = this;
-    return [...allServices, ...allJobs, ...allLoadBalancers, ...allRoles, ...allFrameworks];
+    return [
+      ...allServices,
+      ...allJobs,
+      ...this.allVolumes,
+      ...allLoadBalancers,
+      ...allRoles,
+      ...allFrameworks,
+    ];
   }
 
   /** A load balancer is a service, too, so their names must differ. */

@@ -45,4 +45,8 @@ export type { ServicePort } from "./ports";
 export type { ServiceProps, Update } from "./service";
 export { Size } from "./size";
 export type { SshOptions } from "./ssh";
+export { Postgres } from "./systems/postgres/postgres";
+export type { PostgresProps } from "./systems/postgres/postgres";
+export { DataVolume } from "./volume";
+export type { Backup, DataVolumeProps, Interval, Repository, VolumeMount } from "./volume";
 export type { Artifact, WorkloadProps } from "./workload";

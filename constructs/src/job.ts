@@ -137,6 +137,6 @@ function keepConfig({ runs, outputKiB }: NonNullable<JobProps["keep"]>): JobKeep
   };
 }
 
-function notifyConfig({ url, lateAfter }: NonNullable<JobProps["notify"]>): JobNotify {
+export function notifyConfig({ url, lateAfter }: NonNullable<JobProps["notify"]>): JobNotify {
   return { url, ...(lateAfter && { lateAfterMs: lateAfter.toMilliseconds() }) };
 }

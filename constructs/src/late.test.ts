@@ -4,6 +4,7 @@ import { Cluster, Constraint, Duration, Health, Host, Schedule, Size } from "./i
 import type {
   ClusterProps,
   ContainerOptions,
+  DataVolumeProps,
   DockerHostOptions,
   FrameworkProps,
   JobProps,
@@ -225,15 +226,16 @@ describe("whatever Terraform knows only later", () => {
       ...{ constraints: [Constraint.unique("node")], pull: "always", secrets: { A: "b" } },
       ...{ registryAuth: { username: "u", password: "p" } },
       ...{ secretAccess: { owner: "o", mode: "440" } },
+      volumes: [{ volume: "data", target: "/v", readOnly: true, snapshot: true }],
       artifacts: [{ url: "http://a/b", sha256: "0", path: "/p", extract: true, mode: "600" }],
     };
   };
 
   it("may be in a service", () => {
-    const sample: Named<Omit<ServiceProps, "port" | "health" | "readiness">> = {
+    const sample: Named<Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames">> = {
       ...{ ...workload(), name: "web", instances: 2, tags: ["v2"], exclusive: true },
       ...{ everywhere: false, beforeUpdate: "migrate", rollback: false, revision: "r" },
-      rebalance: false,
+      ...{ rebalance: false, consulToken: true, sharedPorts: [5432] },
       update: { atOnce: 2, pauseMs: 1, canary: 1, watchMs: 1, promote: "manual" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
@@ -257,6 +259,27 @@ describe("whatever Terraform knows only later", () => {
     });
     expectAllMayBeLate({ after: ["a", "b"] }, (scope, { after }) => {
       clusterIn(scope).addJob("report", { image: "i", after });
+    });
+  });
+
+  it("may be in a volume", () => {
+    const hour = Duration.hours(1);
+    const place = {
+      repository: "/r",
+      password: "p",
+      credentials: { A: "b" },
+      image: "i",
+      memory: MiB,
+    };
+    const sample: Named<DataVolumeProps> = {
+      ...{ name: "data", size: MiB, form: "image", access: "shared", members: 3, adopt: "old" },
+      ...{ replaceAfter: hour, deleteAfter: hour, onNodeGone: "restore", onDestroy: "delete" },
+      ...{ constraints: [Constraint.like("node", "n1")], snapshots: { every: hour, keep: 2 } },
+      backup: { ...place, every: hour, keep: 2, before: ["a"], after: ["b"], notify: { url: "u" } },
+      restoreFrom: { ...place, volume: "v", backup: "latest" },
+    };
+    expectAllMayBeLate(sample, (scope, { name, ...props }) => {
+      clusterIn(scope).addVolume(name, props);
     });
   });
 

@@ -81,6 +81,18 @@ export interface ServiceProps extends WorkloadProps {
   readonly update?: Update;
   /** Whether instances move to nodes that join or return. @default true */
   readonly rebalance?: boolean | Late;
+  /**
+   * Further names, `SERVICE--NAME.service.consul`, each for the instances that pass its check. These
+   * checks replace nothing and hold up no update.
+   */
+  readonly dnsNames?: Readonly<Record<string, Health>>;
+  /** Gives instances the secrets `consul-token`, `consul-prefix` and `consul-url`. @default false */
+  readonly consulToken?: boolean | Late;
+  /**
+   * With `network: "host"`: ports outside the nodes' range, such as a database's usual one. The first
+   * is the service's port in DNS.
+   */
+  readonly sharedPorts?: readonly number[];
 }
 
 /**
@@ -121,7 +133,8 @@ export class Service extends Workload {
     const service = {
       ...this.commonConfig(config.accessKey),
       ...(isCounted && { instances: this.instances }),
-      ...given(config, "rollback", "update", "rebalance"),
+      ...given(config, "rollback", "update", "rebalance", "consulToken", "sharedPorts"),
+      ...this.namesOf(config),
       ...this.optional(),
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
@@ -131,6 +144,23 @@ export class Service extends Workload {
   /** Deploys the service after `node`, and destroys it before. */
   dependOn(node: Node): void {
     dependOn(this.resource, node);
+  }
+
+  private namesOf({ dnsNames }: ServiceProps): Partial<ServiceResourceConfig> {
+    if (!dnsNames) return {};
+    const named = Object.entries(dnsNames).map(([name, health]) => {
+      const {
+        http: path,
+        grpc: service,
+        tcp: _,
+        ...rest
+      } = readinessOf(this.name, health, this.ports);
+      return {
+        name,
+        check: { kind: health.kind, ...given({ path, service }, "path", "service"), ...rest },
+      };
+    });
+    return { dnsNames: named };
   }
 
   private optional(): Partial<ServiceResourceConfig> {

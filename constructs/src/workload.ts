@@ -10,6 +10,7 @@ import { checkedName } from "./names";
 import { portsOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { Size } from "./size";
+import type { VolumeMount } from "./volume";
 
 /** A file that a node fetches before an instance starts. */
 export interface Artifact {
@@ -27,6 +28,8 @@ export interface Artifact {
 
 /** What services and jobs say about their containers. */
 export interface WorkloadProps {
+  /** Volumes of the cluster: `[data.at("/data")]`. @default none */
+  readonly volumes?: readonly VolumeMount[];
   /** Image of the containers, as Docker names it. */
   readonly image: string;
   /** Share of processors of each container. @default 0.1 */
@@ -89,6 +92,7 @@ export interface InCluster {
 type Common = Pick<
   ServiceResourceConfig,
   | "name"
+  | "volumes"
   | "cluster"
   | "image"
   | "cpus"
@@ -129,6 +133,7 @@ export abstract class Workload extends Construct {
   readonly secrets: Readonly<Record<string, string>>;
   readonly secretAccess: WorkloadProps["secretAccess"];
   readonly artifacts: readonly Artifact[];
+  readonly volumes: readonly VolumeMount[];
   /** In messages: `service 'web'`. */
   protected readonly title: string;
 
@@ -158,6 +163,7 @@ export abstract class Workload extends Construct {
     this.secrets = mapOf(config.secrets);
     this.secretAccess = config.secretAccess;
     this.artifacts = listOf(config.artifacts);
+    this.volumes = listOf(config.volumes);
   }
 
   protected commonConfig(accessKey: string): Common {
@@ -179,6 +185,7 @@ export abstract class Workload extends Construct {
       ...(holdsAny(this.labels) && { labels: this.labels }),
       ...(this.command && { command: listOf(this.command) }),
       ...(this.container && { container: containerConfig(this.title, this.container) }),
+      ...(holdsAny(this.volumes) && { volumes: itemsOf(this.volumes) }),
       ...constraintsConfig(this.constraints),
       ...this.provision(),
     };

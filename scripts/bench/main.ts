@@ -25,6 +25,7 @@ import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
 import { runHttpsBench } from "./worker/https";
 import { runRollingUpdateBench } from "./worker/rolling-update";
+import { runVolumesBench } from "./worker/volumes";
 
 interface Bench {
   readonly name: string;
@@ -103,6 +104,12 @@ const benches: readonly Bench[] = [
     about: "requests and new handshakes a second through a load balancer, beside plain HAProxy",
     defaultRounds: 15,
     run: runHttpsBench,
+  },
+  {
+    name: "volumes",
+    about: "the start of a task with a volume, and its synchronous writes, beside the plain disk",
+    defaultRounds: 7,
+    run: runVolumesBench,
   },
   {
     name: "kernel-failover",

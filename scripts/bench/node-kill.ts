@@ -2,6 +2,7 @@ import { Resolver } from "node:dns/promises";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../command";
+import { consulVoters } from "../lab/consul-voters";
 import { Lab } from "../lab/lab";
 import { synthesizeExample } from "../lab/lab-example";
 import type { LabHost } from "../lab/lab-host";
@@ -126,25 +127,6 @@ async function killAndBoot(
     (await consulVoters(server)) === 3 ? true : undefined,
   );
   return { goneMs, healthyMs, ...moved };
-}
-
-interface RaftServers {
-  readonly Servers: readonly { readonly Voter: boolean }[];
-}
-
-/**
- * Consul removes a dead server, and lets it vote again only about ten seconds after its return. If
- * another server died before that, the majority would be lost and DNS would keep its old answers.
- */
-async function consulVoters(server: LabHost): Promise<number> {
-  const { stdout } = await server.exec(["sh", "-c", "cat /var/lib/covey/lab/*/consul/consul.json"]);
-  const { acl } = JSON.parse(stdout) as { acl: { tokens: Readonly<Record<string, string>> } };
-  const [token = ""] = Object.values(acl.tokens);
-  const url = `http://${server.address}:8500/v1/operator/raft/configuration?stale=1`;
-  const signal = AbortSignal.timeout(3000);
-  const answer = await fetch(url, { headers: { "x-consul-token": token }, signal });
-  const { Servers } = (await answer.json()) as RaftServers;
-  return Servers.filter(({ Voter }) => Voter).length;
 }
 
 /**

@@ -47,6 +47,8 @@ const silentCatalog: Catalog = {
   listEntered: () => Promise.resolve([]),
   removeNode: () => Promise.resolve(0),
   listNodes: () => Promise.resolve([]),
+  grantKeys: () => Promise.reject(new Error("the bench has no Consul")),
+  revokeKeys: () => Promise.resolve(),
   ping: () => Promise.resolve(undefined),
 };
 

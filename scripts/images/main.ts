@@ -5,11 +5,18 @@
 import { errorMessage } from "../../agent/src/model/error-message";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
+import { ensurePostgresImage, ensureResticImage } from "./volume-images";
 
 const say = (line: string): void => void process.stdout.write(`images: ${line}\n`);
 
 async function main(): Promise<void> {
-  for (const ensure of [ensureNodeImage, ensureHaproxyImage]) say(`${await ensure(say)} is there`);
+  for (const ensure of [
+    ensureNodeImage,
+    ensureHaproxyImage,
+    ensureResticImage,
+    ensurePostgresImage,
+  ])
+    say(`${await ensure(say)} is there`);
 }
 
 main().catch((error: unknown) => {

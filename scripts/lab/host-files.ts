@@ -42,6 +42,7 @@ export function etcFiles(settings: HostSettings): Readonly<Record<string, string
       "AuthorizedKeysFile /etc/ssh/lab_authorized_keys",
       "PidFile none",
       "UsePAM no",
+      "Subsystem sftp internal-sftp",
       "PasswordAuthentication no",
       "KbdInteractiveAuthentication no",
       "PermitRootLogin prohibit-password",

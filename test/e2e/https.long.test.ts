@@ -85,13 +85,14 @@ beforeAll(async () => {
   await Promise.all([ensureCaddy(), ensureHaproxyImage(() => undefined)]);
   await place.up(3, [haproxyImage]);
   authority = new AcmeServer(lab.host("h1"));
+  await point(shop, "h3", "h2");
+  await point(www, "h1");
   root = await authority.start();
   writeFileSync(rootFile, root);
 });
 afterAll(() => place.down());
 
 it("names a domain that leads elsewhere, and serves plain HTTP meanwhile", async () => {
-  await point(www, "h1");
   const applied = await deploy(www);
   expectDone(applied);
   expect(applied.text).toContain(`${www} leads to ${lab.host("h1").address}, not to the node`);
@@ -100,7 +101,6 @@ it("names a domain that leads elsewhere, and serves plain HTTP meanwhile", async
 });
 
 it("serves HTTPS on all instances when the apply returns, and the next plan is empty", async () => {
-  await point(shop, "h3", "h2");
   const applied = await deploy(shop);
   expectDone(applied);
   expect(applied.text).not.toContain("Warning");

@@ -69,7 +69,11 @@ describeWith("Docker", engineProbe, "the output of a run", () => {
       const said = await waitFor({ what: "n4 to be dead", deadlineMs }, () =>
         outputAt("n2", run).catch(() => undefined),
       );
-      expect(said).toMatch(/^0\n1\n2\n[^]*\n\(the rest of the output was lost with node 'n4'\)\n$/);
+      // How many lines were copied depends on the moment of the kill.
+      const lines = said.trimEnd().split("\n");
+      expect(lines.pop()).toBe("(the rest of the output was lost with node 'n4')");
+      expect(lines[0]).toBe("0");
+      expect(lines).toEqual(lines.map((_, index) => String(index)));
     });
 
     /** The folders with a copy of the run, which only root may open. */

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Cluster, Host, Size } from "@covey/constructs";
+import { Cluster, Host, type Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { run } from "../../scripts/command";
 import { Lab } from "../../scripts/lab/lab";
@@ -24,6 +24,20 @@ export class LabCluster {
   /** The image's name in the lab's registry. */
   image(name: string): string {
     return `${this.lab.state.registry}/${name}`;
+  }
+
+  /** A repository for backups on the first host, reached by SFTP. */
+  repository(resticImage: string): Repository {
+    const { keyFile, hosts } = this.lab.state;
+    return {
+      repository: `sftp:root@${this.lab.host("h1").address}:/tmp/backups`,
+      image: this.image(resticImage),
+      password: "a password of one's own",
+      credentials: {
+        SSH_KEY: readFileSync(keyFile, "utf8"),
+        SSH_KNOWN_HOSTS: hosts.map(({ address, hostKey }) => `${address} ${hostKey}`).join("\n"),
+      },
+    };
   }
 
   write(program: (cluster: Cluster) => void): void {

@@ -24,6 +24,8 @@ import { topQuestion } from "./top";
 import { registerRollout } from "./rollout";
 import { registerVacate } from "./vacate";
 import { registerVoters } from "./voters";
+import { leaveNode, type Tell } from "./volumes/follow";
+import { registerVolumes } from "./volumes/volumes";
 import { whyQuestion } from "./why";
 import { processTerminal, type Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -66,14 +68,11 @@ export function registerCommands(
   addStatus(add, inquire);
   addServices(add, inquire);
   addTasks(add, inquire, { terminal, screen, fail });
+  registerVolumes(add("volumes", "list the volumes"), inquire, tellerOf(terminal));
   registerJobs(add, inquire);
   registerRun(add("run <job> [args...]", "run a job now, and show its output until it has ended"), {
     ...{ terminal, screen, fail },
   });
-  inquire(add("members", "list the members of the mesh as one agent sees them"), () => ({
-    ask: (client, call) => client.members(call),
-    show: showMembers,
-  }));
   inquire(
     add(
       "why <name>",
@@ -105,6 +104,11 @@ export function registerCommands(
   endWithCodes(program, terminal);
 }
 
+/** Remarks go to stderr, so that programs get only the answer. */
+function tellerOf(terminal: Terminal): Tell {
+  return (sentence) => terminal.error(`covey: ${sentence}\n`);
+}
+
 function addStatus(add: (name: string, text: string) => Command, inquire: Inquire): void {
   inquire(
     add("status", "show the cluster as one agent sees it: master, voters, Consul, Docker"),
@@ -116,6 +120,10 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
   inquire(add("nodes", "list the machines with their resources, usage and tasks"), () => ({
     ask: (client, call) => client.nodes(call),
     show: showNodes,
+  }));
+  inquire(add("members", "list the members of the mesh as one agent sees them"), () => ({
+    ask: (client, call) => client.members(call),
+    show: showMembers,
   }));
 }
 
@@ -145,8 +153,7 @@ function addTasks(
   const logs = addLogsOptions(
     add("logs <name>", "show the output of a task, of a job's newest run, or of JOB/RUN"),
   );
-  const tell = (sentence: string): void => world.terminal.error(`covey: ${sentence}\n`);
-  inquire(logs, ([name = ""]) => logsQuestion(name, logs.opts(), tell));
+  inquire(logs, ([name = ""]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));
   inquire(add("top [service]", "show how much CPU and memory running tasks use"), ([service]) =>
     topQuestion(service),
   );
@@ -168,17 +175,23 @@ function addTransfer(master: Command, inquire: Inquire): void {
 function addDrain(command: Command, terminal: Terminal): void {
   addCommonOptions(command)
     .option("--deadline <seconds>", "after this time the remaining tasks are killed", seconds, 30)
-    .action(async (node: string, options: CommonOptions & { deadline: number }) => {
-      const question: Question<object> = {
-        ask: async (client, call) => {
-          await client.drain(node, Math.round(options.deadline * 1000), call);
-          return { node, draining: true, deadlineMs: Math.round(options.deadline * 1000) };
-        },
-        show: () =>
-          `${node} is draining: its tasks move away within ${options.deadline} s; 'covey nodes' shows how many are left\n`,
-      };
-      await answer(question, options, terminal);
-    });
+    .option("--move-volumes", "first move its volumes to other nodes")
+    .action(
+      async (node: string, options: CommonOptions & { deadline: number; moveVolumes?: true }) => {
+        const question: Question<object> = {
+          ask: async (client, call) => {
+            const moves = options.moveVolumes === true;
+            await leaveNode(client, node, moves, tellerOf(terminal));
+            // Moves outlast --wait.
+            await client.drain(node, Math.round(options.deadline * 1000), moves ? {} : call);
+            return { node, draining: true, deadlineMs: Math.round(options.deadline * 1000) };
+          },
+          show: () =>
+            `${node} is draining: its tasks move away within ${options.deadline} s; 'covey nodes' shows how many are left\n`,
+        };
+        await answer(question, options, terminal);
+      },
+    );
 }
 
 function addDrainEnds(add: (name: string, text: string) => Command, inquire: Inquire): void {

@@ -15,7 +15,8 @@ export async function withTask<T>(
   try {
     return await use(name);
   } catch (error) {
-    if (!isMissing(error)) throw error;
+    // A task's id has dots, so it cannot be a service's name.
+    if (!isMissing(error) || name.includes(".")) throw error;
     const tasks = await client.tasks(name, call);
     const running = tasks.filter(({ state }) => state === "TASK_RUNNING");
     const [only, ...others] = running.length > 0 ? running : tasks;

@@ -3,6 +3,17 @@ import type { RuleProblem } from "./rule";
 /** These constraints compare nodes with each other, so not every node would get an instance. */
 const comparing: ReadonlySet<unknown> = new Set(["UNIQUE", "GROUP_BY", "MAX_PER"]);
 
+/** Whether the constraint judges each node by itself. */
+export function isFilter({
+  operator,
+  value,
+}: {
+  readonly operator: string;
+  readonly value?: unknown;
+}): boolean {
+  return !comparing.has(operator) && (operator !== "CLUSTER" || value !== undefined);
+}
+
 /** Contradictions to the rule that each node has one instance. */
 export function everywhereProblems({
   everywhere,
@@ -23,9 +34,10 @@ export function everywhereProblems({
     ...(instances === undefined ? [] : [{ path: ["instances"], message: number }]),
     ...(exclusive === true ? [{ path: ["exclusive"], message: once }] : []),
     ...constraints.flatMap(({ operator, value }, index) => {
-      const isFilter = !comparing.has(operator) && (operator !== "CLUSTER" || value !== undefined);
       const message = `${operator} spreads a number of instances, and everywhere runs one on each node: use LIKE, UNLIKE, or CLUSTER with a value`;
-      return isFilter ? [] : [{ path: ["constraints", index, "operator"], message }];
+      return isFilter({ operator, value })
+        ? []
+        : [{ path: ["constraints", index, "operator"], message }];
     }),
   ];
 }

@@ -106,3 +106,14 @@ export type {
   DryRunView,
   WhyView,
 } from "./views";
+export { jobsOf, volumeInputFields } from "../model/volume/volume";
+export type { VolumeInput } from "../model/volume/volume";
+export { volumeActionSchema, volumeSchema } from "./volume";
+export type {
+  ParsedVolume,
+  VolumeAction,
+  VolumeMemberView,
+  VolumeState,
+  VolumeView,
+} from "./volume";
+export { volumeProblems } from "./volume-rules";

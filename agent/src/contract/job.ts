@@ -18,6 +18,7 @@ import { secretsProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import type { DigestOf } from "./secret-digest";
+import { mountProblems } from "./volume-rules";
 
 export type { JobInput } from "../model/job";
 
@@ -35,6 +36,7 @@ export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
   ...within("container", containerProblems(job.container ?? {})),
   ...within("provision", secretsProblems(job.provision)),
   ...mountedTwice(job),
+  ...mountProblems(job),
 ]);
 
 function timeProblems({ name, schedule, timeZone, after = [] }: Parsed): RuleProblem[] {

@@ -2,6 +2,7 @@ import { secretsDirectory } from "../model/task/provision";
 import type { RuleProblem } from "./rule";
 
 interface Mounting {
+  readonly volumes?: readonly { readonly target: string }[] | undefined;
   readonly container?:
     | {
         readonly tmpfs?: readonly { readonly path: string }[] | undefined;
@@ -20,13 +21,14 @@ interface Mounting {
  * Reports two things at the same path of a container. `containerProblems` compares the container's
  * own mounts.
  */
-export function mountedTwice({ container = {}, provision = {} }: Mounting): RuleProblem[] {
+export function mountedTwice({ container = {}, provision = {}, ...task }: Mounting): RuleProblem[] {
   const { tmpfs = [], volumes = [] } = container;
   const { secrets = {}, artifacts = [] } = provision;
   const mounts = [...tmpfs.map(({ path }) => path), ...volumes.map(({ target }) => target)].map(
     bare,
   );
-  const paths = artifacts.map(({ path }) => bare(path));
+  const targets = targetsOf(task);
+  const paths = [...artifacts.map(({ path }) => bare(path)), ...targets];
   const secret = Object.keys(secrets).length > 0;
   if (secret && mounts.includes(secretsDirectory))
     return [
@@ -39,7 +41,11 @@ export function mountedTwice({ container = {}, provision = {} }: Mounting): Rule
   const twice = paths.find((path, index) => taken.includes(path) || paths.indexOf(path) !== index);
   if (twice === undefined) return [];
   const message = `something else has the path '${twice}' already: choose another`;
-  return [{ path: ["provision", "artifacts"], message }];
+  return [{ path: targets.includes(twice) ? ["volumes"] : ["provision", "artifacts"], message }];
+}
+
+function targetsOf({ volumes = [] }: Mounting): string[] {
+  return volumes.map(({ target }) => bare(target));
 }
 
 function bare(path: string): string {

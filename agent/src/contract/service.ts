@@ -15,6 +15,7 @@ import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import type { DigestOf } from "./secret-digest";
 import type { WhyView } from "./views";
+import { mountProblems } from "./volume-rules";
 
 export type { ServiceInput } from "../model/service";
 
@@ -44,6 +45,8 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...within("container", containerProblems(service.container ?? {})),
   ...within("provision", secretsProblems(service.provision)),
   ...mountedTwice(service),
+  ...mountProblems(service),
+  ...within("dnsNames", dnsNameProblems(service)),
 ]);
 
 const takenNames: Readonly<Record<string, string>> = {
@@ -56,6 +59,19 @@ function nameProblems({ name }: Parsed): RuleProblem[] {
   if (holder === undefined) return [];
   const message = `'${name}' is taken: the catalog shows ${holder} under it; choose another`;
   return [{ path: ["name"], message }];
+}
+
+function dnsNameProblems({ name: service, dnsNames = [], ports }: Parsed): RuleProblem[] {
+  const taken = [...ports, ...dnsNames].map(({ name }) => name);
+  return dnsNames.flatMap(({ name, check }, index) => {
+    const message = `'${service}--${name}' must have at most 63 characters, and differ from the other names and ports: choose another name`;
+    if (taken.indexOf(name) !== ports.length + index || `${service}--${name}`.length > 63)
+      return [{ path: [index, "name"], message }];
+    return checkProblems(check, ports).map((one) => ({
+      ...one,
+      path: [index, "check", ...one.path],
+    }));
+  });
 }
 
 /** Contradictions to the rule that one instance runs at a time. */

@@ -2,6 +2,7 @@ import type { Field, Fields } from "../model/definition/field";
 import { isOlder } from "../model/node/version-order";
 import { jobFields } from "../model/job";
 import { serviceFields } from "../model/service";
+import { volumeFields } from "../model/volume/volume";
 
 /**
  * The version that first knew each part of a stored value or of a task. While the cluster has an
@@ -16,6 +17,7 @@ import { serviceFields } from "../model/service";
 export const since: Readonly<Record<string, string | Dispensable>> = {
   ...definedSince("services", serviceFields),
   ...definedSince("jobs", jobFields),
+  ...definedSince("volumes", volumeFields),
 };
 
 function definedSince(path: string, fields: Fields): Record<string, string | Dispensable> {

@@ -13,6 +13,7 @@ import type { AgentGate } from "../ports/master-link";
 import type { Notifier } from "../ports/notifier";
 import type { Random } from "../ports/random";
 import type { Store } from "../ports/store";
+import type { OrderVolume } from "../ports/volumes";
 import {
   allocationsOf,
   inventoryOf,
@@ -47,6 +48,7 @@ export interface MasterDependencies extends CertificateWorld {
   readonly random: Random;
   readonly log: Log;
   readonly store: Store;
+  readonly orderVolume?: OrderVolume;
   readonly catalog: Catalog;
   readonly notifier: Notifier;
   readonly gate: AgentGate;

@@ -51,7 +51,14 @@ const notifyFields = {
   }),
 } as const;
 
-const { health: _health, readiness: _readiness, ...container } = templateFields;
+const {
+  health: _health,
+  readiness: _readiness,
+  member: _member,
+  dnsNames: _names,
+  consulToken: _token,
+  ...container
+} = templateFields;
 
 /** Work that starts, does something and ends, as it is stored. */
 export const jobFields = {

@@ -17,6 +17,7 @@ import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
 import type { Resolver } from "../ports/resolver";
 import type { Store } from "../ports/store";
+import type { OrderVolume, TaskVolumes } from "../ports/volumes";
 import { builtInFrameworks } from "../frameworks/built-in";
 import { CountedContainers } from "../worker/counted-containers";
 import { Worker } from "../worker/worker";
@@ -46,6 +47,8 @@ export interface NodeWorld extends CertificateWorld {
   readonly catalog: Catalog;
   readonly notifier: Notifier;
   readonly store: Store;
+  readonly volumes?: TaskVolumes;
+  readonly orderVolume?: OrderVolume;
   readonly gate: AgentGate;
   readonly dialer: MasterDialer;
   readonly resolver: Resolver;

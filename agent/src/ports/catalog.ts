@@ -46,6 +46,10 @@ export interface Catalog {
   removeNode(node: string): Promise<number>;
   /** Master only: nodes of this cluster that have entries, whether they are alive or not. */
   listNodes(): Promise<string[]>;
+  /** Gives a service a token for its own keys in Consul. Every node gets the same token. */
+  grantKeys(service: string): Promise<Record<"token" | "prefix" | "url", string>>;
+  /** Ends that token. The keys stay. */
+  revokeKeys(service: string): Promise<void>;
   /** undefined: Consul answers and has a leader. Otherwise the reason. */
   ping(): Promise<string | undefined>;
 }

@@ -14,6 +14,13 @@ export interface FoundContainer {
   readonly error: string;
 }
 
+export interface Mount {
+  /** A path on the node, or the name of a Docker volume. */
+  readonly source: string;
+  readonly target: string;
+  readonly readOnly: boolean;
+}
+
 export interface ContainerEnd {
   readonly containerId: string;
   readonly exitCode: number;
@@ -144,8 +151,10 @@ export interface Containers {
     told?: (progress: string) => void,
   ): Promise<PulledImage[]>;
   /** The container is named and labelled after the task. A second one throws `name-taken`. */
-  create(spec: TaskSpec): Promise<string>;
+  create(spec: TaskSpec, mounts?: readonly Mount[]): Promise<string>;
   start(id: string): Promise<void>;
+  /** Freezes or thaws its processes. Succeeds if that is so already, or if it does not run. */
+  pause(id: string, paused: boolean): Promise<void>;
   /** Sends TERM, and KILL after `graceMs`. Succeeds if the container has stopped already. */
   stop(id: string, graceMs: number): Promise<void>;
   /** Succeeds if the container does not exist. */

@@ -1,9 +1,11 @@
 import type { RunOutputQuery, Schema, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
+import type { TaskSpec } from "../model/task/task";
 import type { CertificateWorld } from "./authority";
 import type { Clock } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
+import type { JobDesk, MasterAccess } from "./master-access";
 import type { MetricDefinition, Sample } from "./metrics";
 import type { Random } from "./random";
 
@@ -109,6 +111,10 @@ export interface Framework<Commands extends object = object> {
    * before it starts its new version.
    */
   readonly steps?: StepRunner;
+  /** Present if the framework runs jobs. */
+  readonly jobs?: JobDesk;
+  /** Called when a task with volumes, of any framework, is launched or has a new status. */
+  mounting?(task: TaskSpec): void;
   /** Called at `deadlineMs` or later. */
   tick(at: Instant): SchedulerCall[];
   /** When it wants its next tick, monotonic; undefined: not before something happens. */
@@ -164,6 +170,8 @@ export const recordLimits = { changes: 60, bytes: 300_000 } as const;
 export interface FrameworkHost extends CertificateWorld {
   readonly clock: Clock;
   readonly random: Random;
+  /** Absent: the framework runs outside the master. */
+  readonly master?: MasterAccess;
   /** Why nodes are not offered to the framework, as in `GET /v1/frameworks/ID/why`. */
   refusals(): readonly Refusal[];
   /** The resources that the framework could have, as in `GET /v1/frameworks/ID/supply`. */

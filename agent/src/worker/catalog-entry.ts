@@ -26,6 +26,31 @@ export function catalogEntriesOf(spec: TaskSpec, place: CatalogPlace): CatalogEn
   return shownPorts(spec).map((shown) => ({ ...common, ...shown }));
 }
 
+/** An entry that does not follow the task's health. Without a check it passes while the task runs. */
+interface FurtherName {
+  readonly entry: CatalogEntry;
+  readonly check?: NonNullable<TaskSpec["dnsNames"]>[number]["check"];
+}
+
+/**
+ * The entries `NAME--NUMBER` of a member, by which members find each other before they are ready,
+ * and those of `dnsNames`.
+ */
+export function furtherNamesOf(spec: TaskSpec, place: CatalogPlace): FurtherName[] {
+  const { member, dnsNames = [] } = spec;
+  const names = [...(member === undefined ? [] : [{ name: String(member) }]), ...dnsNames];
+  const [main] = names.length > 0 ? catalogEntriesOf(spec, place) : [];
+  if (!main) return [];
+  return names.map(({ name, ...check }) => ({
+    ...check,
+    entry: {
+      ...main,
+      id: `${taskEntryPrefix}${name}:${spec.id}`,
+      service: `${main.service}--${name}`,
+    },
+  }));
+}
+
 export function catalogIdsOf(spec: TaskSpec): string[] {
   return shownPorts(spec).map(({ id }) => id);
 }

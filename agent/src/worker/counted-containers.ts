@@ -3,6 +3,7 @@ import type {
   ExecOutcome,
   FoundContainer,
   ImageWant,
+  Mount,
   PulledImage,
   Stock,
 } from "../ports/containers";
@@ -40,12 +41,16 @@ export class CountedContainers implements Containers {
     return this.counted("artifact", this.engine.ensureArtifacts(artifacts, told));
   }
 
-  create(spec: TaskSpec): Promise<string> {
-    return this.counted("create", this.engine.create(spec));
+  create(spec: TaskSpec, mounts?: readonly Mount[]): Promise<string> {
+    return this.counted("create", this.engine.create(spec, mounts));
   }
 
   start(id: string): Promise<void> {
     return this.counted("start", this.engine.start(id));
+  }
+
+  pause(id: string, paused: boolean): Promise<void> {
+    return this.engine.pause(id, paused);
   }
 
   stop(id: string, graceMs: number): Promise<void> {

@@ -1,8 +1,10 @@
 import type { TaskReason, TaskSpec } from "../model/task/task";
+import type { Catalog } from "../ports/catalog";
 import { withinMs } from "../ports/clock";
 import type { Clock } from "../ports/clock";
 import { ContainerError } from "../ports/containers";
-import type { Containers, ImageWant, PulledImage } from "../ports/containers";
+import type { Containers, ImageWant, Mount, PulledImage } from "../ports/containers";
+import type { TaskVolumes } from "../ports/volumes";
 import type { StepName, StepOf, TaskReport } from "../reconcile/step";
 import { isSentRequests } from "./catalog-entry";
 import type { Semaphore } from "../model/semaphore";
@@ -11,6 +13,8 @@ import type { Task } from "./task";
 /** The parts of the worker that executors use. */
 export interface TaskWorld {
   readonly containers: Containers;
+  readonly volumes: TaskVolumes | undefined;
+  readonly catalog: Pick<Catalog, "grantKeys">;
   readonly clock: Clock;
   /**
    * `engine` limits creating, starting and removing. `stop` limits stopping, which waits for the
@@ -48,12 +52,17 @@ const executors: Executors = {
   "ensure-image": async (_step, task, world) => {
     const present = makePresent(task, world);
     await endingOn(task, "image-not-found", Promise.race([present, task.endAsked]));
+    if (!task.spec.volumes || !world.volumes || task.ending) return;
+    const told = (said: string): void => world.progress(task, said);
+    const claimed = world.volumes.prepare(task.spec, told, task.endAsked);
+    await endingOn(task, "container-create-failed", Promise.race([claimed, task.endAsked]));
   },
   create: async (step, task, world) => {
-    const { containers, semaphores } = world;
+    const { containers } = world;
     await released(task, world);
+    const spec = step.spec.consulToken ? await withConsulToken(step.spec, world) : step.spec;
     task.createUnknown = true;
-    const created = semaphores.engine.run(() => containers.create(step.spec));
+    const created = withMounts(task, world, (mounts) => containers.create(spec, mounts));
     await endingOn(task, "container-create-failed", created, async (error) => {
       if (error.fault === "image-not-found" && !task.imageLost) {
         task.imageLost = true;
@@ -65,9 +74,9 @@ const executors: Executors = {
     });
     task.createUnknown = false;
   },
-  start: async (step, task, { containers, semaphores }) => {
+  start: async (step, task, world) => {
     task.startUnknown = true;
-    const started = semaphores.engine.run(() => containers.start(step.containerId));
+    const started = withMounts(task, world, () => world.containers.start(step.containerId));
     await endingOn(task, "container-start-failed", started);
     task.startUnknown = false;
   },
@@ -93,6 +102,26 @@ async function makePresent(task: Task, { containers, ...world }: TaskWorld): Pro
   if (artifacts.length > 0)
     for (const one of await containers.ensureArtifacts(artifacts, told)) world.pulled(one);
   task.imageReady = true;
+}
+
+/** Calls the engine, once the task's volumes are mounted. */
+function withMounts<T>(
+  { spec }: Task,
+  { volumes, semaphores }: TaskWorld,
+  call: (mounts: readonly Mount[]) => Promise<T>,
+): Promise<T> {
+  if (!spec.volumes) return semaphores.engine.run(() => call([]));
+  if (!volumes) return Promise.reject(new ContainerError("refused", "this node keeps no volumes"));
+  return volumes.mounts(spec).then((mounts) => semaphores.engine.run(() => call(mounts)));
+}
+
+async function withConsulToken(spec: TaskSpec, { catalog }: TaskWorld): Promise<TaskSpec> {
+  const granted = Object.entries(await catalog.grantKeys(spec.catalogName ?? spec.id));
+  const own = granted.map(([name, value]) => ({ name: `consul-${name}`, value, digest: "" }));
+  const others = spec.provision?.secrets?.filter(({ name }) =>
+    own.every((one) => one.name !== name),
+  );
+  return { ...spec, provision: { ...spec.provision, secrets: [...(others ?? []), ...own] } };
 }
 
 function wanted({ image, provision }: TaskSpec): ImageWant {

@@ -37,6 +37,15 @@ export function probeOf(
   return ask && (() => ask().catch(wrongBy));
 }
 
+/** A container that is paused for a snapshot cannot answer, so the probe has not run. */
+export function unlessPaused(probe: Probe, isPaused: () => boolean): Probe {
+  return async () => {
+    const wrong = isPaused() ? "paused" : await probe();
+    if (isPaused()) throw new Error("the container is paused");
+    return wrong;
+  };
+}
+
 /** If the container engine does not answer, the probe has not run. */
 function wrongBy(error: unknown): string {
   if (error instanceof ContainerError && error.fault === "unavailable") throw error;

@@ -1,16 +1,18 @@
+import type { HealthCheck } from "../model/task/health";
 import type { TaskSpec, TaskStatus } from "../model/task/task";
 import type { Clock } from "../ports/clock";
 import type { Containers } from "../ports/containers";
 import type { Log } from "../ports/log";
 import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
+import type { TaskVolumes } from "../ports/volumes";
 import type { TaskReport } from "../reconcile/step";
-import { catalogEntriesOf, catalogIdsOf } from "./catalog-entry";
+import { catalogEntriesOf, catalogIdsOf, furtherNamesOf } from "./catalog-entry";
 import type { CatalogSync } from "./catalog-sync";
-import { HealthWatch } from "./health-watch";
+import { type HealthListener, HealthWatch } from "./health-watch";
 import { Semaphore } from "../model/semaphore";
 import type { CompiledWorkerOptions } from "./options";
-import { probeOf } from "./probe";
+import { probeOf, unlessPaused } from "./probe";
 import type { StatusOutbox } from "./status-outbox";
 import type { CheckName, Task } from "./task";
 
@@ -19,6 +21,7 @@ interface ReporterDependencies {
   readonly outbox: StatusOutbox;
   readonly prober: Prober;
   readonly containers: Containers;
+  readonly volumes?: TaskVolumes | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -69,7 +72,10 @@ export class TaskReporter {
   /** Resolves when the task has left the catalog, or if the catalog does not answer. */
   async withdraw({ spec, ending, status }: Task): Promise<void> {
     const why = (ending ?? status).message;
-    await Promise.all(catalogIdsOf(spec).map((id) => this.deps.catalog.drop(id, why)));
+    const further = furtherNamesOf(spec, this.options.place).map(({ entry }) => entry.id);
+    await Promise.all(
+      [...catalogIdsOf(spec), ...further].map((id) => this.deps.catalog.drop(id, why)),
+    );
   }
 
   /**
@@ -96,6 +102,22 @@ export class TaskReporter {
     for (const entry of catalogEntriesOf(spec, this.options.place))
       this.deps.catalog.want(entry, checked ? undefined : { passing: true, note: "running" });
     this.watchAll(task);
+    this.watchNames(task);
+  }
+
+  private watchNames(task: Task): void {
+    const { catalog } = this.deps;
+    for (const { entry, check } of furtherNamesOf(task.spec, this.options.place)) {
+      catalog.want(entry, check ? undefined : { passing: true, note: "running" });
+      // A role such as a primary's ends at once, so one failure is enough by default.
+      const asked = check && { minFailures: 1, ...check, graceMs: 0, maxFailures: Infinity };
+      const watch = this.watchOf(task, asked, {
+        probed: (passing, note) => catalog.setHealth(entry.id, passing, note),
+        exhausted: () => undefined,
+      });
+      if (watch) task.nameWatches.push(watch);
+      void watch?.start(0);
+    }
   }
 
   /**
@@ -122,19 +144,26 @@ export class TaskReporter {
   }
 
   private watch(task: Task, name: CheckName, exhausted: (note: string) => void): void {
-    const check = task.spec[name];
-    if (!check) return;
-    const { prober, containers, clock } = this.deps;
-    const world = { prober, containers, commands: this.commands, address: this.options.address };
-    const probe = probeOf(task.spec, check, task.containerId, world);
-    if (!probe) return;
     const probed = (passing: boolean, note: string): void => this.probed(task, name, passing, note);
-    task.watches.push(
-      new HealthWatch(
-        { clock, ask: probe, overloaded: () => prober.overloaded?.() ?? false },
-        { ...check, ...this.options.probe },
-        { probed, exhausted },
-      ),
+    const watch = this.watchOf(task, task.spec[name], { probed, exhausted });
+    if (watch) task.watches.push(watch);
+  }
+
+  private watchOf(
+    { spec, containerId }: Task,
+    check: HealthCheck | undefined,
+    listener: HealthListener,
+  ): HealthWatch | undefined {
+    const { prober, containers, clock, volumes } = this.deps;
+    const world = { prober, containers, commands: this.commands, address: this.options.address };
+    const probe = check && probeOf(spec, check, containerId, world);
+    if (!probe) return undefined;
+    const isPaused = (): boolean => volumes?.isPaused(containerId ?? "") === true;
+    const ask = spec.volumes ? unlessPaused(probe, isPaused) : probe;
+    return new HealthWatch(
+      { clock, ask, overloaded: () => prober.overloaded?.() ?? false },
+      { ...check, ...this.options.probe },
+      listener,
     );
   }
 

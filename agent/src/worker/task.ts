@@ -29,6 +29,8 @@ export class Task implements TaskAim {
    */
   drainedAtMs: number | undefined;
   watches: HealthWatch[] = [];
+  /** The checks of its further DNS names, which say nothing about its health. */
+  readonly nameWatches: HealthWatch[] = [];
   /** The last result of each check. */
   readonly verdicts = new Map<CheckName, boolean>();
   /** Resolves when each check has run once. undefined: there are no checks. */
@@ -109,7 +111,7 @@ export class Task implements TaskAim {
 
   /** Stops the task's checks and retries. Its container is not touched. */
   stopChecks(): void {
-    for (const watch of this.watches.splice(0)) watch.stop();
+    for (const watch of [...this.watches.splice(0), ...this.nameWatches.splice(0)]) watch.stop();
     this.retry?.cancel();
   }
 }

@@ -11,6 +11,7 @@ import type { Log } from "../ports/log";
 import type { AgentMessage, WorkerCommand } from "../ports/master-link";
 import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
+import type { TaskVolumes } from "../ports/volumes";
 import { decideStrays } from "../reconcile/decide";
 import { isStrayEntry } from "./catalog-entry";
 import { CatalogSync } from "./catalog-sync";
@@ -31,6 +32,8 @@ export interface WorkerDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly disk: Disk;
+  /** Absent: this node keeps no volumes. */
+  readonly volumes?: TaskVolumes | undefined;
   readonly log: Log;
 }
 
@@ -77,6 +80,8 @@ export class Worker {
     this.loop = new TaskLoop(
       {
         containers,
+        volumes: deps.volumes,
+        catalog: deps.catalog,
         clock,
         log,
         semaphores: {

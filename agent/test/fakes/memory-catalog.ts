@@ -98,6 +98,14 @@ export class MemoryCatalog implements Catalog {
     return this.call(() => [...new Set(this.world.seen.map(({ node }) => node))]);
   }
 
+  grantKeys(service: string): ReturnType<Catalog["grantKeys"]> {
+    return Promise.resolve({ token: `token of ${service}`, prefix: `${service}/`, url: "" });
+  }
+
+  revokeKeys(): Promise<void> {
+    return Promise.resolve();
+  }
+
   ping(): Promise<string | undefined> {
     return Promise.resolve(this.down ? "the catalog is down" : undefined);
   }

@@ -7,6 +7,7 @@ import type {
   ExecOutcome,
   FoundContainer,
   ImageWant,
+  Mount,
   PulledImage,
   Stock,
 } from "../../src/ports/containers";
@@ -51,6 +52,11 @@ export class MemoryContainers implements Containers {
   /** Called after each requested change, before the caller hears of it. */
   afterChange: ((entry: string) => void) | undefined;
 
+  /** By task. */
+  readonly mounts = new Map<string, readonly Mount[]>();
+  /** Ids of containers. */
+  readonly paused = new Set<string>();
+
   private readonly held = new Map<string, Mutable<FoundContainer>>();
   /** Ids of containers that the engine reports as running although their process has ended. */
   readonly endedUnseen = new Set<string>();
@@ -87,11 +93,12 @@ export class MemoryContainers implements Containers {
     });
   }
 
-  create(spec: TaskSpec): Promise<string> {
+  create(spec: TaskSpec, mounts: readonly Mount[] = []): Promise<string> {
     return this.call("create", () => {
       if (this.ofTask(spec.id) !== undefined)
         throw new ContainerError("name-taken", `container covey-${spec.id} exists already`);
       const id = `container-${++this.created}`;
+      if (mounts.length > 0) this.mounts.set(spec.id, mounts);
       this.held.set(id, {
         id,
         spec,
@@ -129,6 +136,10 @@ export class MemoryContainers implements Containers {
       this.changed(`start ${container.spec.id}`);
       this.tell(container.spec.id);
     });
+  }
+
+  pause(id: string, paused: boolean): Promise<void> {
+    return this.call("pause", () => void this.paused[paused ? "add" : "delete"](id));
   }
 
   async stop(id: string, graceMs: number): Promise<void> {

@@ -5,7 +5,7 @@ import type { MeshTransport } from "../../src/ports/mesh-transport";
 import type { Store } from "../../src/ports/store";
 import type { Endpoint } from "../../src/model/mesh/endpoint";
 import type { NodeOptions } from "../../src/node/options";
-import { CoveyNode } from "../../src/node/node";
+import { CoveyNode, type NodeWorld } from "../../src/node/node";
 import { RecordedNotices } from "../fakes/recorded-notices";
 import type { SeededRandom } from "../fakes/seeded-random";
 import type { SimulatedNetwork } from "../fakes/simulated-network";
@@ -30,6 +30,8 @@ export interface Surroundings {
   resolve(host: string): string;
   readonly invariants: Pick<ClusterInvariants, "line" | "ran">;
   readonly options: NodeOptions;
+  /** Further parts of the node, for this process. */
+  more?(life: Life, clock: Clock): Partial<NodeWorld> | undefined;
 }
 
 /**
@@ -60,6 +62,7 @@ export class ClusterAgent {
     };
     this.node = new CoveyNode(
       {
+        ...around.more?.(life, this.clock),
         clock: this.clock,
         random: around.random,
         log: traceLog((level, message, fields) => invariants.line(name, level, message, fields)),

@@ -3,6 +3,7 @@ import type { FoundContainer } from "../../src/ports/containers";
 import type { Prober } from "../../src/ports/prober";
 import { MemoryContainers } from "../fakes/memory-containers";
 import { MemoryDisk } from "../fakes/memory-disk";
+import { MemoryVolumes } from "../fakes/memory-volumes";
 import { EpochClock } from "./cluster-process";
 import { MachineClock } from "./machine-clock";
 
@@ -26,6 +27,7 @@ const listensAfterMs = 300;
  */
 export class Machine {
   readonly disk: MemoryDisk;
+  readonly volumes = new MemoryVolumes();
   readonly engine: MemoryContainers;
   /** The clock of the agent and the engine. */
   readonly time: MachineClock;
@@ -46,6 +48,7 @@ export class Machine {
   powerOff(): void {
     this.up = false;
     this.disk.losePower();
+    this.volumes.mounted.clear();
     this.clock.cut();
   }
 

@@ -16,6 +16,7 @@ interface Place {
   readonly declared: readonly string[];
   /** Nodes are declared by DNS names. */
   readonly named: boolean;
+  readonly timing?: Pick<NodeOptions, "election" | "membership"> | undefined;
   readonly addressOf: (name: string) => string;
 }
 
@@ -49,6 +50,7 @@ export function nodeOptions(place: Place, left: () => void): NodeOptions {
     attributes: { rack: `r${(names.indexOf(name) % 3) + 1}` },
     membership: localMembership,
     election: defaultElection,
+    ...place.timing,
     configHash: "",
     pid: 1,
     recoverConsul: () => Promise.resolve("as it was"),

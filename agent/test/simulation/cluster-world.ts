@@ -2,6 +2,9 @@ import type { ServicesCommands } from "../../src/frameworks/services/commands";
 import { servicesOf } from "../benches/master-bench";
 import type { Control, MasterControl } from "../../src/ports/control";
 import type { ServiceSpec } from "../../src/model/service";
+import type { NodeWorld } from "../../src/node/node";
+import type { Clock } from "../../src/ports/clock";
+import type { NodeOptions } from "../../src/node/options";
 import { MemoryCatalog, MemoryCatalogWorld } from "../fakes/memory-catalog";
 import { MemoryStore } from "../fakes/memory-store";
 import { SeededRandom } from "../fakes/seeded-random";
@@ -13,6 +16,7 @@ import { ClusterInvariants } from "./cluster-invariants";
 import { ClusterLinks } from "./cluster-links";
 import { Machine } from "./cluster-machine";
 import { meshPort, nodeOptions } from "./cluster-options";
+import type { Life } from "./cluster-process";
 import { ClusterRoads } from "./cluster-roads";
 
 export interface ClusterOptions {
@@ -23,6 +27,7 @@ export interface ClusterOptions {
   readonly faults?: NetworkFaults;
   /** Declares nodes by DNS names; default: by addresses. */
   readonly named?: boolean;
+  readonly timing?: Pick<NodeOptions, "election" | "membership">;
 }
 
 /**
@@ -45,16 +50,18 @@ export class ClusterWorld {
    */
   declared: readonly string[];
   readonly machines = new Map<string, Machine>();
+  /** Gives each new agent further parts. */
+  equip: ((name: string, life: Life, clock: Clock) => Partial<NodeWorld>) | undefined;
   readonly left = new Set<string>();
   private readonly agents = new Map<string, ClusterAgent>();
   private readonly catalogs = new Map<string, MemoryCatalog>();
-  private readonly roads: ClusterRoads;
+  readonly roads: ClusterRoads;
   private readonly named: boolean;
   private readonly lives = new Map<string, number>();
   private runningNames: readonly string[] | undefined;
   private readonly check = (): void => this.invariants.check();
 
-  constructor(options: ClusterOptions) {
+  constructor(private readonly options: ClusterOptions) {
     this.random = new SeededRandom(options.seed);
     this.network = new SimulatedNetwork(
       this.clock,
@@ -106,6 +113,7 @@ export class ClusterWorld {
       store: (clock) => storeDoor(name, this.store, clock, () => this.storeAway(name)),
       resolve: (host) => this.roads.resolve(host),
       invariants: this.invariants,
+      more: (...process) => this.equip?.(name, ...process),
       options: nodeOptions(
         {
           name,
@@ -113,6 +121,7 @@ export class ClusterWorld {
           voters: this.voters,
           declared: this.declared,
           named: this.named,
+          timing: this.options.timing,
           addressOf: (one) => this.addressOf(one),
         },
         () => {

@@ -1,5 +1,5 @@
 /**
- * The provider's resources: clusters, nodes, services, jobs, load balancers, roles and frameworks,
+ * The provider's resources: clusters, nodes, services, jobs, volumes, load balancers, roles and frameworks,
  * one folder each.
  */
 export { clusterResource } from "./cluster/cluster";
@@ -14,5 +14,6 @@ export { defaultNodeTiming } from "./provider-data";
 export type { AgentBundle, ProviderData } from "./provider-data";
 export { roleResource } from "./role/role";
 export { serviceResource } from "./service/service";
+export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { reachAgentsBy } from "./way-to-agents";

@@ -15,6 +15,7 @@ import {
   nodeResource,
   roleResource,
   serviceResource,
+  volumeResource,
   Contacts,
   PlannedJobs,
 } from "../../src/resources";
@@ -116,6 +117,7 @@ export class Driver {
           nodeResource,
           roleResource,
           serviceResource,
+          volumeResource,
         ],
       }),
       { log: logTo(told) },

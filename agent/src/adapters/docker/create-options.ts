@@ -5,7 +5,7 @@ import { sandboxDirectory, secretsDirectory } from "../../model/task/provision";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { isVolumeName } from "./volumes/named-volumes";
-import type { Mount } from "./volumes/volume-directories";
+import type { Mount } from "../../ports/containers";
 import { encodeSpec, label } from "./spec-label";
 
 /** Settings that all containers of a node have in common. */
@@ -120,6 +120,7 @@ function environmentOf(spec: TaskSpec, place: NodePlace): Record<string, string>
     COVEY_TASK_ID: spec.id,
     COVEY_NODE: place.node,
     ...(service === undefined ? {} : { COVEY_SERVICE: service }),
+    ...(spec.member !== undefined && { COVEY_MEMBER: String(spec.member) }),
     MESOS_TASK_ID: spec.id,
     COVEY_ADDRESS: place.address,
     ...(spec.network === "host" && { HOST: place.address }),

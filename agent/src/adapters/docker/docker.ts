@@ -15,6 +15,7 @@ import type {
   FollowExits,
   FoundContainer,
   ImageWant,
+  Mount,
   PulledImage,
   Stock,
 } from "../../ports/containers";
@@ -141,14 +142,14 @@ class DockerContainers implements Containers {
     return fetched;
   }
 
-  async create(spec: TaskSpec): Promise<string> {
+  async create(spec: TaskSpec, mounts: readonly Mount[] = []): Promise<string> {
     if (!nameRule.test(spec.id))
       throw new ContainerError(
         "refused",
         `task id '${spec.id}' is no name for a container: 1 to 200 of A-Z, a-z, 0-9, '_', '.', '-', not starting with one of the last three`,
       );
     await ensureNamedVolumes(spec, this.engine, this.options);
-    const volumes = await this.volumes.mountsOf(spec);
+    const volumes = [...mounts, ...(await this.volumes.mountsOf(spec))];
     const artifacts = await this.artifacts.mountsOf(spec);
     const home = await this.sandboxes.homeOf(spec);
     const created = await this.gpus.with(spec.gpus, (gpus) =>
@@ -173,6 +174,18 @@ class DockerContainers implements Containers {
     await this.sandboxes.beforeStart(id);
     await this.engine.call(`starting container ${short(id)}`, (abortSignal) =>
       this.docker.getContainer(id).start({ abortSignal }).catch(fine(304)),
+    );
+  }
+
+  async pause(id: string, paused: boolean): Promise<void> {
+    const container = this.docker.getContainer(id);
+    await this.engine.call(
+      `${paused ? "pausing" : "resuming"} container ${short(id)}`,
+      async (abortSignal) => {
+        const found = await container.inspect({ abortSignal }).catch(fine(404));
+        if (!found?.State.Running || found.State.Paused === paused) return;
+        await container[paused ? "pause" : "unpause"]({ abortSignal });
+      },
     );
   }
 

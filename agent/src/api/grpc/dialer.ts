@@ -51,9 +51,15 @@ export function createMasterDialer(options: DialerOptions): MasterDialer {
   };
 }
 
-export function connect(options: DialerOptions, address: string, port: number): Client {
+export function connect(
+  options: DialerOptions,
+  address: string,
+  port: number,
+  more: object = {},
+): Client {
   return new Client(`${address}:${port}`, trust(options, address), {
     ...channelOptions(options),
+    ...more,
     "grpc.use_local_subchannel_pool": 1,
     "grpc.enable_retries": 0,
     "grpc.ssl_target_name_override": serverName,

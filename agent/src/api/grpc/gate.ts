@@ -19,6 +19,7 @@ import type {
 import { ArrivedStream } from "./arrived-stream";
 import { CopyDoor } from "./copy-door";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
+import { VolumeDoor } from "./volume-service";
 
 export interface GrpcOptions {
   readonly address: string;
@@ -38,6 +39,7 @@ export interface GrpcOptions {
 export interface GrpcServer {
   readonly gate: AgentGate;
   readonly copies: CopyDoor;
+  readonly volumes: VolumeDoor;
   readonly port: number;
   /** Ends all streams, then the server. */
   close(): Promise<void>;
@@ -70,8 +72,10 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
   });
   const copies = new CopyDoor();
   server.addService(copies.service, copies.handlers);
+  const volumes = new VolumeDoor();
+  server.addService(volumes.service, volumes.handlers);
   const port = await bind(server, options);
-  return { gate, copies, port, close: () => shutDown(server, gate) };
+  return { gate, copies, volumes, port, close: () => shutDown(server, gate) };
 }
 
 class Gate implements AgentGate {

@@ -20,6 +20,8 @@ import type {
   NodeView,
   RecoveryView,
 } from "../views";
+import type { VolumeInput } from "../../model/volume/volume";
+import type { VolumeAction, VolumeView } from "../volume";
 import type { LogsQuery, RunOutputQuery, TaskStatsView } from "../task";
 import type { DryRunView, KeysView, StatusView, TaskView, VotersView, WhyView } from "../views";
 import type { Call } from "./attempt";
@@ -265,6 +267,39 @@ export class ApiClient {
     return this.#change<DryRunView>("POST", path, service, call);
   }
 
+  volumes(call?: CallOptions): Promise<VolumeView[]> {
+    return this.#get("/v1/volumes", call, "master");
+  }
+
+  volume(name: string, call?: CallOptions): Promise<VolumeView> {
+    return this.#get(volumePath(name), call, "master");
+  }
+
+  findVolume(name: string, call?: CallOptions): Promise<VolumeView | undefined> {
+    return orUndefined(this.volume(name, call));
+  }
+
+  putVolume(volume: VolumeInput, call?: CallOptions): Promise<VolumeView> {
+    return this.#change("PUT", volumePath(volume.name), volume, call);
+  }
+
+  /** Its `onDestroy` decides about the data. */
+  async deleteVolume(name: string, call?: CallOptions): Promise<void> {
+    await this.#change("DELETE", volumePath(name), undefined, call);
+  }
+
+  /** Resolves when the wish is stored. */
+  actOnVolume(name: string, body: VolumeAction, call?: CallOptions): Promise<VolumeView> {
+    const request = {
+      method: "POST",
+      path: `${volumePath(name)}/actions`,
+      body,
+      of: "master",
+      once: true,
+    } as const;
+    return this.#rounds.call(request, call?.signal) as Promise<VolumeView>;
+  }
+
   jobs(call?: CallOptions): Promise<JobView[]> {
     return this.#get("/v1/jobs", call, "master");
   }
@@ -429,6 +464,10 @@ export class ApiClient {
     const request = { method, path, body, of: "master", once: false } as const;
     return this.#rounds.call(request, call?.signal) as Promise<T>;
   }
+}
+
+function volumePath(name: string): string {
+  return `/v1/volumes/${encodeURIComponent(name)}`;
 }
 
 function jobPath(name: string): string {

@@ -19,6 +19,7 @@ import type {
 } from "../../ports/framework";
 import { parseTime } from "../../schedule/time";
 import { StoredCollection } from "../kit/stored-items";
+import { storedVolumes } from "../kit/volume-places";
 import { type JobsCommands, routes, rules } from "./commands";
 import { findCycle } from "./cycles";
 import { Ledger } from "./ledger";
@@ -45,9 +46,11 @@ export const jobsFramework: BuiltInFramework<JobsCommands> = {
 class JobsFramework implements Framework<JobsCommands> {
   readonly commands: JobsCommands;
   readonly steps: StepRunner;
+  readonly jobs: JobsCommands;
   private readonly stored = new StoredCollection(frameworkName, (value) =>
     readStored(jobFields, value),
   );
+  private readonly volumes = storedVolumes();
   private readonly scheduler: JobsScheduler;
   private readonly ledger: Ledger;
   private readonly notices: NoticeSender;
@@ -83,6 +86,7 @@ class JobsFramework implements Framework<JobsCommands> {
       },
       figures: () => this.scheduler.figures(this.now()),
     };
+    this.jobs = this.commands;
     void this.load();
   }
 
@@ -92,6 +96,7 @@ class JobsFramework implements Framework<JobsCommands> {
    */
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     if (!authoritative) return [];
+    this.scheduler.setVolumes(this.volumes.in(state).items);
     return this.passOn(this.scheduler.desired(this.stored.in(state), at));
   }
 

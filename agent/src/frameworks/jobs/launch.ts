@@ -5,6 +5,7 @@ import type { Instant } from "../../ports/framework";
 import { launchedTask } from "../kit/known-task";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
 import { Placing } from "../kit/placement";
+import { VolumeNeed } from "../kit/volume-places";
 import { nextParts } from "./advance";
 import { type JobState, specOf } from "./job-state";
 import { addAttempt, liveAttempt, type Part, type Run } from "./run";
@@ -52,8 +53,10 @@ function launchPart(
   const spec = specOf(job, run);
   if (!spec) return false;
   const rooms = spec.everywhere ? pass.rooms.filter(({ node }) => node === part.key) : pass.rooms;
+  const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, Number(part.key));
   const placing = new Placing<OfferedRoom>({
     need: spec,
+    explainVolumes: volumes && ((room) => volumes.explainForJob(room)),
     rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     heldAgainst: (node) => heldAgainst(run, part, node),
@@ -61,10 +64,13 @@ function launchPart(
   const placement = placing.next();
   if (placement.kind === "refused") {
     job.refusals = placement.refusals;
-    return spec.everywhere === true;
+    return spec.everywhere === true || volumes?.isReplica === true;
   }
   const { room, ports, nextPort } = placement;
-  const task = pass.launch(room, taskOf({ spec, run, part, ports, nodes }, room));
+  const task = pass.launch(
+    room,
+    taskOf({ spec: { ...spec, volumes: volumes?.mounts }, run, part, ports, nodes }, room),
+  );
   placing.fill(taskResources(task));
   room.nextPort = nextPort;
   job.refusals = [];

@@ -7,6 +7,7 @@ import type { Instant, Step, StepState } from "../../ports/framework";
 import type { Random } from "../../ports/random";
 import { nextTimes } from "../../schedule/schedule";
 import type { StoredItems } from "../kit/stored-items";
+import type { Volumes } from "../kit/volume-places";
 import { advanceRuns } from "./advance";
 import { beginDueRuns, beginWanted, isOverdue } from "./begin";
 import { forget, stopRun } from "./end";
@@ -104,6 +105,10 @@ export class JobsScheduler {
     }
     const calls = this.take(event, at);
     return [...calls, ...this.decide(at)];
+  }
+
+  setVolumes(volumes: Volumes): void {
+    this.state.volumes = volumes;
   }
 
   node(

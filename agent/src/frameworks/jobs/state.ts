@@ -3,6 +3,7 @@ import type { Random } from "../../ports/random";
 import { Agenda } from "../kit/agenda";
 import type { KnownTask } from "../kit/known-task";
 import { KnownNodes } from "../kit/nodes";
+import type { Volumes } from "../kit/volume-places";
 import type { JobState } from "./job-state";
 import type { Part } from "./run";
 
@@ -32,6 +33,7 @@ export class JobsState {
   readonly tasks = new Map<string, LiveTask>();
   /** When the master was last asked about a task that nobody has reported, monotonic. */
   readonly askedMs = new Map<string, number>();
+  volumes: Volumes = new Map();
   readonly nodes = new KnownNodes();
   readonly agenda = new Agenda();
   /** Jobs with a part that seeks a node. */

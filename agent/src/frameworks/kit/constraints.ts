@@ -1,5 +1,5 @@
 import type { Constraint } from "../../model/service";
-import type { Spread } from "./spread";
+import { Spread } from "./spread";
 
 export interface ConstraintContext {
   /** The candidate's name and attributes. */
@@ -24,6 +24,15 @@ export function explainConstraint(
     return operator === "UNLIKE" ? undefined : `${rule}: the node has no attribute '${attribute}'`;
   const reason = checks[operator](value, constraint.value, () => context.spread(attribute));
   return reason === undefined ? undefined : `${rule}: ${reason}`;
+}
+
+/** As `explainConstraint`, for the first constraint that refuses the node even without any task. */
+export function explainNode(
+  constraints: readonly Constraint[],
+  { node, attributes }: Omit<ConstraintContext, "spread">,
+): string | undefined {
+  const context = { node, attributes, spread: () => new Spread([], []) };
+  return constraints.map((one) => explainConstraint(one, context)).find(Boolean);
 }
 
 type Check = (

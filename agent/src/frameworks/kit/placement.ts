@@ -67,6 +67,8 @@ export interface PlacingTerms<R extends Room> {
    * does.
    */
   readonly explainHeldPort?: ((node: string) => string | undefined) | undefined;
+  /** One sentence why the task's volumes keep it off this node; undefined: they do not. */
+  readonly explainVolumes?: ((node: Candidate) => string | undefined) | undefined;
 }
 
 export type Placement<R extends Room> =
@@ -166,7 +168,9 @@ export class Placing<R extends Room> {
   }
 
   private examine(room: Room): Verdict {
-    const { need, explainHeldPort } = this.terms;
+    const { need, explainHeldPort, explainVolumes } = this.terms;
+    const apart = explainVolumes?.(room);
+    if (apart !== undefined) return { kind: "refused", why: { rule: "volume", message: apart } };
     for (const constraint of need.constraints) {
       const message = explainConstraint(constraint, {
         node: room.node,

@@ -27,10 +27,11 @@ export class StoredCollection<Item> {
   /** Most changes of the state concern something else: then the answer is the same object. */
   in(state: DesiredState): StoredItems<Item> {
     const { last } = this;
-    const found =
+    const read =
       last && last.of.items === state.items && last.of.unread === state.unread
         ? last.found
         : this.readAll(state);
+    const found = last && isSame(last.found, read) ? last.found : read;
     this.last = { of: state, found };
     return found;
   }
@@ -77,4 +78,11 @@ export class StoredCollection<Item> {
   remove(name: string): DesiredChange {
     return { kind: "put-item", framework: this.framework, name, item: undefined };
   }
+}
+
+/** Another framework's items may have changed. */
+function isSame<Item>(a: StoredItems<Item>, b: StoredItems<Item>): boolean {
+  if (a === b) return true;
+  if (a.items.size !== b.items.size || a.unread.size + b.unread.size > 0) return false;
+  return [...a.items].every(([name, item]) => b.items.get(name) === item);
 }

@@ -1,9 +1,8 @@
 import { atOnceOf } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
-import { explainConstraint } from "../kit/constraints";
+import { explainNode } from "../kit/constraints";
 import { isDying, isLostSight, isReady } from "../kit/known-task";
 import type { KnownNodes } from "../kit/nodes";
-import { Spread } from "../kit/spread";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
 import { isSettled } from "./pace";
@@ -85,19 +84,12 @@ export function nodesFor(
   { fit, draining }: Pick<KnownNodes, "fit" | "draining">,
 ): string[] {
   return [...fit]
-    .filter(([node, attributes]) => !draining.has(node) && meets(spec, node, attributes))
+    .filter(
+      ([node, attributes]) =>
+        !draining.has(node) && !explainNode(spec.constraints, { node, attributes }),
+    )
     .map(([node]) => node)
     .sort();
-}
-
-/** The constraints compare a node with a value. The API refuses those that compare nodes. */
-function meets(
-  { constraints }: ServiceSpec,
-  node: string,
-  attributes: Readonly<Record<string, string>>,
-): boolean {
-  const context = { node, attributes, spread: () => new Spread([], []) };
-  return constraints.every((one) => explainConstraint(one, context) === undefined);
 }
 
 function presentOn({ counts, version }: EverywhereInput): Map<string, Present> {

@@ -25,6 +25,8 @@ export interface ViewInput {
   readonly everywhere?: EverywherePlan | undefined;
   /** As in `PlanInput`. */
   readonly canary?: number | undefined;
+  /** Why an instance does not get its volumes. */
+  readonly volumeProblem?: string | undefined;
   /** Why the master offers no more of each node. */
   readonly refusals: readonly Refusal[];
   /** The master has just changed, and not all instances are known yet. */
@@ -113,7 +115,7 @@ function phaseOf(input: ViewInput): ServicePhase {
   const struggles = service.backoff.rounds >= 2;
   if (isWhole(service, counts, input.everywhere) && !struggles) return "running";
   if (struggles) return "failing";
-  if (lostOnlyOne(input)) return "unplaceable";
+  if (lostOnlyOne(input) ?? input.volumeProblem) return "unplaceable";
   // Instances that are starting or ending may still leave room for the next.
   return service.unplaced && counts.good === counts.goodReady ? "unplaceable" : "deploying";
 }
@@ -140,6 +142,7 @@ function problemOf(input: ViewInput, phase: ServicePhase): string | undefined {
   const lost = lostOnlyOne(input);
   if (lost) return lostSentence(lost);
   if (phase === "unplaceable") {
+    if (input.volumeProblem) return input.volumeProblem;
     const refusals = mergeRefusals(service.refusals, input.refusals);
     return input.everywhere
       ? missingSentence(service.spec.name, refusalsOn(input.everywhere.launchOn, refusals))

@@ -25,6 +25,9 @@ export function killSurplus(
   service: ServiceState,
   at: Instant,
 ): SchedulerCall[] {
+  const members = state.membersPlan(service, at.nowMs);
+  if (members)
+    return members.kills.map(({ instance, reason }) => kill(state, instance, reason, at));
   const everywhere = state.everywherePlan(service, at.nowMs);
   if (everywhere) return killElsewhere(state, service, everywhere, at);
   const input = state.planInput(service, at);

@@ -1,6 +1,6 @@
 import type { Offer } from "../../model/sharing/offer";
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
-import { taskResources } from "../../model/task/task";
+import { taskResources, type TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import { leavingRefusal } from "../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
@@ -30,7 +30,10 @@ function seekers(state: SchedulerState, at: Instant): ServiceState[] {
 }
 
 /** Launches the next instance. undefined: it is launched; else why no node takes it. */
-type Launch = (placing: Placing<OfferedRoom>) => readonly Refusal[] | undefined;
+type Launch = (
+  placing: Placing<OfferedRoom>,
+  own?: Pick<TaskSpec, "member" | "volumes">,
+) => readonly Refusal[] | undefined;
 
 function launcherOf(
   state: SchedulerState,
@@ -39,11 +42,11 @@ function launcherOf(
   at: Instant,
 ): Launch {
   const task = taskBuilder(service);
-  return (placing) => {
+  return (placing, own) => {
     const placement = placing.next();
     if (placement.kind === "refused") return placement.refusals;
     const { room, ports, nextPort } = placement;
-    const spec = pass.launch(room, task(room, ports, state.random.hex(4)));
+    const spec = pass.launch(room, Object.assign(task(room, ports, state.random.hex(4)), own));
     placing.fill(taskResources(spec));
     room.nextPort = nextPort;
     state.add(launched(spec, room.node, at.nowMs));
@@ -62,6 +65,10 @@ function launchService(
   state.agenda.touch(name);
   const launch = launcherOf(state, service, pass, at);
   const wanted = state.launchable(service, at);
+  if (service.spec.volumes && wanted > 0) {
+    launchMembers(state, service, { rooms: pass.rooms, launch }, at);
+    return;
+  }
   const targets = state.everywherePlan(service, at.nowMs)?.launchOn;
   if (targets) {
     const rooms = wanted > 0 ? pass.rooms.filter(({ node }) => targets.has(node)) : [];
@@ -97,4 +104,28 @@ function launchOnEach(
     else left--;
   }
   state.change(need.name, { unplaced: left > 0 });
+}
+
+/** Launches each missing instance where its volumes are. One without a place does not stop the others. */
+function launchMembers(
+  state: SchedulerState,
+  service: ServiceState,
+  { rooms, launch }: { rooms: readonly OfferedRoom[]; launch: Launch },
+  at: Instant,
+): void {
+  const { name, sharedPorts } = service.spec;
+  let unplaced = false;
+  for (const [member, need] of state.membersPlan(service, at.nowMs)?.launch ?? []) {
+    const isTaken = (node: string): boolean =>
+      (need.isReplica || sharedPorts !== undefined) && state.counts(name).nodes.on(node) > 0;
+    const placing = new Placing({
+      ...state.placingTerms(service, rooms, at),
+      explainVolumes: (room) =>
+        need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
+    });
+    const refusals = launch(placing, { member, volumes: need.mounts });
+    for (const refusal of refusals ?? []) service.refusals.set(refusal.node, refusal);
+    unplaced ||= refusals !== undefined;
+  }
+  state.change(name, { unplaced });
 }

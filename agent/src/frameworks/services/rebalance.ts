@@ -50,10 +50,16 @@ function mayMove(state: SchedulerState, service: ServiceState, at: Instant): boo
   return isWhole(service, state.counts(spec.name));
 }
 
-function isBoundToNodes({ everywhere, exclusive, sharedPorts, container }: ServiceSpec): boolean {
+function isBoundToNodes({
+  everywhere,
+  exclusive,
+  sharedPorts,
+  container,
+  volumes,
+}: ServiceSpec): boolean {
   // The data would stay behind.
   const writesToNode = container?.volumes?.some(({ readOnly }) => !readOnly);
-  return [everywhere, exclusive, sharedPorts?.length, writesToNode].some(Boolean);
+  return [everywhere, exclusive, sharedPorts?.length, writesToNode, volumes].some(Boolean);
 }
 
 /** The newest instance on the node that has most of them, if another node has two fewer. */

@@ -10,6 +10,8 @@ import type { Instance } from "./instance";
 import { serviceOf } from "./instance";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
+import type { Volumes } from "../kit/volume-places";
+import { type MembersPlan, planMembers } from "./members";
 import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
 import { planService } from "./plan";
@@ -46,6 +48,7 @@ export class SchedulerState {
   readonly careful = new Set<string>();
   /** The instance that moves to a node with fewer of them. */
   move: { readonly instance: Instance; readonly sinceMs: number } | undefined;
+  private volumes: Volumes = new Map();
   /** For each service that is wanted or has instances. */
   private readonly countsByService = new Map<string, InstanceCounts>();
 
@@ -148,8 +151,8 @@ export class SchedulerState {
    * undefined: it may replace them.
    */
   canaryOf({ spec, version }: ServiceState): number | undefined {
-    const { name, update, exclusive } = spec;
-    if (update?.canary === undefined || exclusive || this.isPromoted(name, version))
+    const { name, update, exclusive, volumes } = spec;
+    if (update?.canary === undefined || exclusive || volumes || this.isPromoted(name, version))
       return undefined;
     const counts = this.counts(name);
     const isOld = (one: Instance): boolean => one.version !== version && counts.isAlive(one);
@@ -170,11 +173,33 @@ export class SchedulerState {
     return planEverywhere({ spec, version, counts: this.counts(spec.name), nodes, nowMs, canary });
   }
 
+  /** undefined: the service has no volumes. */
+  membersPlan(service: ServiceState, nowMs: number): MembersPlan | undefined {
+    return (
+      service.spec.volumes &&
+      planMembers(service, this.counts(service.spec.name), this.volumes, nowMs)
+    );
+  }
+
+  setVolumes(volumes: Volumes): void {
+    const before = this.volumes;
+    this.volumes = volumes;
+    if (volumes === before) return;
+    for (const [name, { spec }] of this.services) {
+      if (!spec.volumes?.some(({ volume }) => volumes.get(volume) !== before.get(volume))) continue;
+      // It asks for offers anew, because a node that it has declined may be the right one by now.
+      this.change(name, { sought: 0 });
+      this.agenda.touch(name);
+    }
+  }
+
   /** How many instances must be launched now; 0 during the back-off after failures. */
   launchable(service: ServiceState, at: Instant): number {
     const isHeldBack =
       service.backoff.untilMs > at.nowMs || this.isFrozen(service) || this.awaitsStep(service);
     if (isHeldBack) return 0;
+    const members = this.membersPlan(service, at.nowMs);
+    if (members) return members.launch.size;
     return this.everywherePlan(service, at.nowMs)?.launchOn.size ?? this.plan(service, at).launch;
   }
 

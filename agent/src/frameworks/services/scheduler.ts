@@ -11,6 +11,7 @@ import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state"
 import { dryRun } from "./dry-run";
 import { isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
+import type { Volumes } from "../kit/volume-places";
 import type { Instance } from "./instance";
 import { launched } from "./instance";
 import { killAgain, killOrphans, killSurplus } from "./kills";
@@ -92,6 +93,11 @@ export class ServicesScheduler {
       for (const call of this.want(spec, unread.get(name), at)) calls.push(call);
     for (const call of this.decide(at)) calls.push(call);
     return calls;
+  }
+
+  /** Call it before `desired`. */
+  setVolumes(volumes: Volumes): void {
+    this.state.setVolumes(volumes);
   }
 
   private want(spec: ServiceSpec, unread: UnreadService | undefined, at: Instant): SchedulerCall[] {
@@ -223,7 +229,15 @@ export class ServicesScheduler {
     // Only the plan's launches and kills depend on the time.
     const everywhere = state.everywherePlan(service, Infinity);
     const canary = state.canaryOf(service);
-    return { service, counts: state.counts(service.spec.name), everywhere, canary, ...kernel };
+    const volumeProblem = state.membersPlan(service, Infinity)?.problem;
+    return {
+      service,
+      counts: state.counts(service.spec.name),
+      everywhere,
+      canary,
+      volumeProblem,
+      ...kernel,
+    };
   }
 
   dryRun(spec: ServiceSpec, supply: Supply): DryRunView {

@@ -1,9 +1,11 @@
 import type { DryRunView, ServiceVersionView, ServiceView, WhyView } from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
+import { errorMessage } from "../../model/error-message";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
+import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
 import { Certificates, withoutOwn } from "./certificates/certificates";
 import { GoodVersions } from "./good-versions";
@@ -31,6 +33,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   private readonly scheduler: ServicesScheduler;
   private readonly versions: GoodVersions;
   private readonly history: History;
+  private readonly volumes = storedVolumes();
   private readonly canaries: CanaryWatch;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
@@ -90,6 +93,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
     this.certificates.desired(specs);
+    this.scheduler.setVolumes(this.volumes.in(state).items);
     return this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
   }
 
@@ -133,6 +137,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   /** Writes only what changes. */
   private async put(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     await this.host.settled();
+    this.refuseWrongVolumes(asked);
     const wanted = await this.certificates.equip(asked);
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
@@ -140,6 +145,13 @@ class ServicesFramework implements Framework<ServicesCommands> {
     return stored && sameSpec(stored, spec)
       ? this.view(spec.name)
       : this.commit({ before: stored, after: spec, by });
+  }
+
+  private refuseWrongVolumes({ name, volumes, instances }: ServiceSpec): void {
+    if (!volumes) return;
+    const { items } = this.volumes.in(this.host.desired());
+    const { mistake } = new VolumeNeed(items, volumes, Math.max(0, instances - 1));
+    if (mistake) throw new ControlError("conflict", `service '${name}' cannot run: ${mistake}`);
   }
 
   /** The service needs another certificate, which replaces its instances like any new version. */
@@ -240,6 +252,10 @@ class ServicesFramework implements Framework<ServicesCommands> {
     await this.host.settled();
     const desired = this.host.desired();
     if (!desired.services[name] && !isUnread(desired, name)) throw unknownService(name);
+    if (desired.services[name]?.consulToken)
+      await this.host.master?.revokeKeys(name).catch((error: unknown) => {
+        throw new ControlError("store-unavailable", errorMessage(error));
+      });
     await this.host.commit([{ kind: "delete-service", name }]);
     this.versions.forget(name);
     this.history.forget(name);

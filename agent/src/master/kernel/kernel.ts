@@ -187,6 +187,10 @@ export class Kernel {
     );
   }
 
+  task(id: string): Readonly<KernelTask> | undefined {
+    return this.state.tasks.get(id);
+  }
+
   history = (): TaskChanges => this.state.history.all(this.state.tasks);
 
   /** The node on which a task runs, or which has its log. */

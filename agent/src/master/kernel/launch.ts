@@ -47,7 +47,7 @@ export function planTask(
 
 function taskProblem(
   state: KernelState,
-  { id: framework }: KernelFramework,
+  { id: framework, builtIn }: KernelFramework,
   { task, rest, place: { node, role }, planned }: Asked,
   portions: readonly Portion[],
 ): string | undefined {
@@ -55,6 +55,8 @@ function taskProblem(
     return `task '${task.id}' names framework '${task.framework}', it is '${framework}'`;
   if (task.role !== undefined && task.role !== role)
     return `task '${task.id}' names role '${task.role}', the offer is for role '${role}'`;
+  if (!builtIn && (task.volumes ?? task.consulToken))
+    return `task '${task.id}' asks for the cluster's volumes or a Consul token, which only built-in frameworks get`;
   const clash = conflictOf(state, task, planned) ?? versionProblem(state, framework, task, node);
   if (clash !== undefined) return clash;
   const lack = explainLack(rest, portions);

@@ -1,8 +1,14 @@
 import { agentsOf, type Member } from "../../model/mesh/member";
 import type { CertificateWorld } from "../../ports/authority";
+import { isTerminal } from "../../model/task/task";
+import type { Catalog } from "../../ports/catalog";
+import { ControlError } from "../../ports/control";
+import type { MasterAccess } from "../../ports/master-access";
+import type { OrderVolume } from "../../ports/volumes";
+import type { ReservationRequests } from "./reservation-requests";
 import type { Clock } from "../../ports/clock";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
-import type { FrameworkHost, Instant, Step, StepState } from "../../ports/framework";
+import type { Framework, FrameworkHost, Instant, Step, StepState } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Random } from "../../ports/random";
 import type { DesiredWriter } from "./desired-writer";
@@ -12,6 +18,8 @@ import type { Kernel } from "../kernel/kernel";
 interface Term {
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
+  readonly reservations: ReservationRequests;
+  readonly frameworks: ReadonlyMap<string, Framework>;
   now(): Instant;
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void;
   step(step: Step, at: Instant): StepState;
@@ -21,6 +29,8 @@ interface World extends CertificateWorld {
   readonly clock: Clock;
   readonly random: Random;
   readonly notifier: Notifier;
+  readonly catalog: Catalog;
+  readonly orderVolume?: OrderVolume;
   members(): readonly Member[];
 }
 
@@ -31,6 +41,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
   return {
     clock,
     random,
+    master: accessOf(term, world),
     agents: () => new Map(agentsOf(world.members()).map(({ name, version }) => [name, version])),
     refusals: () => kernel.refusals(name, term.now()),
     supply: () => kernel.supply(name, term.now()),
@@ -47,6 +58,32 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     addressOf: (node) => agentsOf(world.members()).find((one) => one.name === node)?.mesh.address,
     authority,
     resolver,
+  };
+}
+
+function accessOf(term: Term, { orderVolume, catalog }: World): MasterAccess {
+  const { kernel } = term;
+  return {
+    task: (id) => {
+      const task = kernel.task(id);
+      if (!task || isTerminal(task.status.state)) return undefined;
+      return {
+        spec: task.spec,
+        status: task.status,
+        node: task.node,
+        isBeingKilled: task.kill !== undefined,
+      };
+    },
+    kill: ({ spec }, reason) =>
+      term.run(spec.framework, () => [{ kind: "kill", taskId: spec.id, reason, silent: true }]),
+    isAttached: (name) => kernel.nodes().get(name)?.attached === true,
+    reserve: (node, change) => term.reservations.change(node, change),
+    orderVolume: orderVolume ?? (() => Promise.reject(new Error("this master keeps no volumes"))),
+    jobs: () => {
+      for (const { jobs } of term.frameworks.values()) if (jobs) return jobs;
+      throw new ControlError("not-found", "this master runs no jobs");
+    },
+    revokeKeys: (service) => catalog.revokeKeys(service),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
+import type { TaskSpec } from "../../model/task/task";
 import type { CertificateWorld } from "../../ports/authority";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
@@ -10,6 +11,7 @@ import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
 import type { Random } from "../../ports/random";
 import type { Store } from "../../ports/store";
+import type { OrderVolume } from "../../ports/volumes";
 import { desiredEvent, goneOf } from "./unread-values";
 import { DesiredWriter } from "./desired-writer";
 import type { KernelEffect, KernelEvent } from "../kernel/events";
@@ -28,6 +30,7 @@ export interface TermWorld extends CertificateWorld {
   readonly random: Random;
   readonly log: Log;
   readonly store: Store;
+  readonly orderVolume?: OrderVolume;
   readonly catalog: Catalog;
   readonly notifier: Notifier;
   readonly frameworks: readonly BuiltInFramework[];
@@ -258,7 +261,7 @@ export class Term {
   private perform(effect: KernelEffect): void {
     switch (effect.kind) {
       case "to-agent":
-        this.links.send(effect.node, effect.message);
+        this.tellAgent(effect);
         return;
       case "to-framework":
         this.tellFramework(effect.framework, effect.event);
@@ -291,7 +294,17 @@ export class Term {
     }
   }
 
+  private tellAgent({ node, message }: Extract<KernelEffect, { kind: "to-agent" }>): void {
+    this.links.send(node, message);
+    if (message.kind === "launch") this.tellOfMounts(message.spec);
+  }
+
+  private tellOfMounts(task: TaskSpec): void {
+    if (task.volumes) for (const framework of this.frameworks.values()) framework.mounting?.(task);
+  }
+
   private tellFramework(id: string, event: SchedulerEvent): void {
+    if (event.kind === "update") this.tellOfMounts(event.spec);
     const framework = this.frameworks.get(id);
     if (framework) this.loop.add(() => this.applyCalls(id, framework.event(event, this.now())));
     else this.schedulers.deliver(id, event);

@@ -19,7 +19,7 @@ const checkKinds = ["http", "tcp", "grpc", "command"] as const;
  * update stops at the first.
  */
 export const askedFields = {
-  kind: choice({ wire: 1, words: checkKinds }),
+  kind: choice({ wire: 1, words: checkKinds, says: "How the instance is asked." }),
   /** The name of one of the task's ports; '' for kind `command`. */
   port: text({
     wire: 2,

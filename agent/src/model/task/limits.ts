@@ -7,6 +7,8 @@ export const taskLimits = {
   envValueBytes: 32 * 1024,
   commandWords: 256,
   memoryMiB: 16 * 1024 * 1024,
+  volumes: 8,
+  dnsNames: 8,
   labels: 64,
   labelBytes: 4096,
 } as const;

@@ -1,13 +1,24 @@
 import type { StoredOf } from "../definition/field";
-import { choice, command, decimal, map, object, text, whole } from "../definition/field";
+import {
+  choice,
+  command,
+  decimal,
+  flag,
+  list,
+  map,
+  object,
+  text,
+  whole,
+} from "../definition/field";
 import type { ItemSet } from "../sharing/item-set";
 import { noSets } from "../sharing/item-set";
 import type { Portion } from "../sharing/portion";
 import { portion } from "../sharing/portion";
 import type { Resources } from "../sharing/resources";
 import { normalisePorts, singlePort } from "../sharing/resources";
+import { mountFields } from "../volume/mount";
 import { containerFields, containerPatterns } from "./container";
-import { checkFields } from "./health";
+import { askedFields, checkFields } from "./health";
 import { taskLimits } from "./limits";
 import { provisionFields } from "./provision";
 
@@ -60,6 +71,18 @@ export const taskReasons = [
 export type TaskReason = (typeof taskReasons)[number];
 
 export const protocols = ["tcp", "udp"] as const;
+
+const dnsNameFields = {
+  name: text({
+    wire: 1,
+    pattern: {
+      regex: /^[a-z]([a-z0-9-]{0,13}[a-z0-9])?$/,
+      rule: "1 to 15 of a-z, 0-9 and '-', starting with a letter, not ending with '-'",
+    },
+    says: "Instances are found as `SERVICE--NAME.service.consul`.",
+  }),
+  check: object({ wire: 2, fields: askedFields, says: "Decides which instances have the name." }),
+} as const;
 
 /** Fields that a task takes over unchanged from the service, job or framework that launched it. */
 export const templateFields = {
@@ -159,6 +182,31 @@ export const templateFields = {
     of: text({ maxBytes: taskLimits.labelBytes }),
     max: taskLimits.labels,
     says: "Docker labels of the containers, for log shippers and other tools on the nodes.",
+  }),
+  volumes: list({
+    optional: true,
+    wire: 38,
+    since: "0.2.0",
+    of: object({ fields: mountFields }),
+    max: taskLimits.volumes,
+    says: "Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.",
+  }),
+  /** The number of an instance of a service with volumes, from 0. */
+  member: whole({ internal: true, optional: true, wire: 39, since: "0.2.0", min: 0, max: 10_000 }),
+  dnsNames: list({
+    optional: true,
+    wire: 40,
+    since: "0.2.0",
+    of: object({ fields: dnsNameFields }),
+    max: taskLimits.dnsNames,
+    says: "Further names in DNS, each for the instances that pass its check, such as a database's primary. These checks replace nothing and hold up no update.",
+  }),
+  consulToken: flag({
+    optional: true,
+    unless: false,
+    wire: 41,
+    since: "0.2.0",
+    says: "Instances get a token for Consul's sessions and for keys below a prefix of their own, in the secrets `consul-token`, `consul-prefix` and `consul-url`.",
   }),
   /** Absent if the task's container exists already. */
   provision: object({ optional: true, wire: 32, fields: provisionFields }),

@@ -144,6 +144,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   * How long the operations wait before they fail.
   */
   readonly timeouts?: JobTimeouts;
+  /**
+  * Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.
+  */
+  readonly volumes?: JobVolumes[] | cdktf.IResolvable;
 }
 export interface JobArtifacts {
   /**
@@ -2853,6 +2857,215 @@ export class JobTimeoutsOutputReference extends cdktf.ComplexObject {
     return this._delete;
   }
 }
+export interface JobVolumes {
+  /**
+  * The container can only read it.
+  */
+  readonly readOnly?: boolean | cdktf.IResolvable;
+  /**
+  * The container reads a snapshot that is taken for it, while another task may use the volume.
+  */
+  readonly snapshot?: boolean | cdktf.IResolvable;
+  /**
+  * The path in the container.
+  */
+  readonly target: string;
+  /**
+  * The name of a `covey_volume`.
+  */
+  readonly volume: string;
+}
+
+export function jobVolumesToTerraform(struct?: JobVolumes | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    read_only: cdktf.booleanToTerraform(struct!.readOnly),
+    snapshot: cdktf.booleanToTerraform(struct!.snapshot),
+    target: cdktf.stringToTerraform(struct!.target),
+    volume: cdktf.stringToTerraform(struct!.volume),
+  }
+}
+
+
+export function jobVolumesToHclTerraform(struct?: JobVolumes | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    read_only: {
+      value: cdktf.booleanToHclTerraform(struct!.readOnly),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    snapshot: {
+      value: cdktf.booleanToHclTerraform(struct!.snapshot),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    target: {
+      value: cdktf.stringToHclTerraform(struct!.target),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    volume: {
+      value: cdktf.stringToHclTerraform(struct!.volume),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class JobVolumesOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): JobVolumes | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._readOnly !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.readOnly = this._readOnly;
+    }
+    if (this._snapshot !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.snapshot = this._snapshot;
+    }
+    if (this._target !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.target = this._target;
+    }
+    if (this._volume !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.volume = this._volume;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: JobVolumes | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._readOnly = undefined;
+      this._snapshot = undefined;
+      this._target = undefined;
+      this._volume = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._readOnly = value.readOnly;
+      this._snapshot = value.snapshot;
+      this._target = value.target;
+      this._volume = value.volume;
+    }
+  }
+
+  // read_only - computed: false, optional: true, required: false
+  private _readOnly?: boolean | cdktf.IResolvable;
+  public get readOnly() {
+    return this.getBooleanAttribute('read_only');
+  }
+  public set readOnly(value: boolean | cdktf.IResolvable) {
+    this._readOnly = value;
+  }
+  public resetReadOnly() {
+    this._readOnly = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get readOnlyInput() {
+    return this._readOnly;
+  }
+
+  // snapshot - computed: false, optional: true, required: false
+  private _snapshot?: boolean | cdktf.IResolvable;
+  public get snapshot() {
+    return this.getBooleanAttribute('snapshot');
+  }
+  public set snapshot(value: boolean | cdktf.IResolvable) {
+    this._snapshot = value;
+  }
+  public resetSnapshot() {
+    this._snapshot = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get snapshotInput() {
+    return this._snapshot;
+  }
+
+  // target - computed: false, optional: false, required: true
+  private _target?: string;
+  public get target() {
+    return this.getStringAttribute('target');
+  }
+  public set target(value: string) {
+    this._target = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get targetInput() {
+    return this._target;
+  }
+
+  // volume - computed: false, optional: false, required: true
+  private _volume?: string;
+  public get volume() {
+    return this.getStringAttribute('volume');
+  }
+  public set volume(value: string) {
+    this._volume = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get volumeInput() {
+    return this._volume;
+  }
+}
+
+export class JobVolumesList extends cdktf.ComplexList {
+  public internalValue? : JobVolumes[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): JobVolumesOutputReference {
+    return new JobVolumesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
 
 /**
 * Represents a covey_job
@@ -2939,6 +3152,7 @@ export class Job extends cdktf.TerraformResource {
     this._timeZone = config.timeZone;
     this._timeoutMs = config.timeoutMs;
     this._timeouts.internalValue = config.timeouts;
+    this._volumes.internalValue = config.volumes;
   }
 
   // ==========
@@ -3490,6 +3704,22 @@ export class Job extends cdktf.TerraformResource {
     return this._timeouts.internalValue;
   }
 
+  // volumes - computed: false, optional: true, required: false
+  private _volumes = new JobVolumesList(this, "volumes", false);
+  public get volumes() {
+    return this._volumes;
+  }
+  public putVolumes(value: JobVolumes[] | cdktf.IResolvable) {
+    this._volumes.internalValue = value;
+  }
+  public resetVolumes() {
+    this._volumes.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get volumesInput() {
+    return this._volumes.internalValue;
+  }
+
   // =========
   // SYNTHESIS
   // =========
@@ -3530,6 +3760,7 @@ export class Job extends cdktf.TerraformResource {
       time_zone: cdktf.stringToTerraform(this._timeZone),
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
       timeouts: jobTimeoutsToTerraform(this._timeouts.internalValue),
+      volumes: cdktf.listMapper(jobVolumesToTerraform, false)(this._volumes.internalValue),
     };
   }
 
@@ -3738,6 +3969,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "JobTimeouts",
+      },
+      volumes: {
+        value: cdktf.listMapperHcl(jobVolumesToHclTerraform, false)(this._volumes.internalValue),
+        isBlock: true,
+        type: "list",
+        storageClassType: "JobVolumesList",
       },
     };
 

@@ -33,6 +33,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly constraints?: ServiceConstraints[] | cdktf.IResolvable;
   /**
+  * Instances get a token for Consul's sessions and for keys below a prefix of their own, in the secrets `consul-token`, `consul-prefix` and `consul-url`.
+  */
+  readonly consulToken?: boolean | cdktf.IResolvable;
+  /**
   * Options for Docker alone. Each has a default.
   */
   readonly container?: ServiceContainer;
@@ -40,6 +44,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * Processors for one instance; fractions are allowed.
   */
   readonly cpus?: number;
+  /**
+  * Further names in DNS, each for the instances that pass its check, such as a database's primary. These checks replace nothing and hold up no update.
+  */
+  readonly dnsNames?: ServiceDnsNames[] | cdktf.IResolvable;
   /**
   * Environment variables of the process.
   */
@@ -140,6 +148,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * How a new version takes the place of the one before.
   */
   readonly update?: ServiceUpdate;
+  /**
+  * Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.
+  */
+  readonly volumes?: ServiceVolumes[] | cdktf.IResolvable;
 }
 export interface ServiceArtifacts {
   /**
@@ -2237,6 +2249,537 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     return this._workdir;
   }
 }
+export interface ServiceDnsNamesCheck {
+  /**
+  * This command runs in the container, as a list of words, and must exit with 0.
+  */
+  readonly command?: string[];
+  /**
+  * With `http`: headers of the request, such as `Host` for a server that answers to its domain only. Whoever may see the service sees them.
+  */
+  readonly headers?: { [key: string]: string };
+  /**
+  * Time from one check to the next.
+  */
+  readonly intervalMs?: number;
+  /**
+  * How the instance is asked.
+  */
+  readonly kind: string;
+  /**
+  * Failures in a row after which the instance leaves DNS; if its port refuses connections, one is enough. Default: 3.
+  */
+  readonly minFailures?: number;
+  /**
+  * Successes in a row after which the instance is healthy (again). Default: 1.
+  */
+  readonly minSuccesses?: number;
+  /**
+  * An HTTP GET of this path must answer 2xx or 3xx.
+  */
+  readonly path?: string;
+  /**
+  * Name of the port to check; needed by all but `command`.
+  */
+  readonly port?: string;
+  /**
+  * This service of `grpc.health.v1.Health` must be serving; `""` is the server as a whole.
+  */
+  readonly service?: string;
+  /**
+  * A check without an answer in this time has failed.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function serviceDnsNamesCheckToTerraform(struct?: ServiceDnsNamesCheck | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    headers: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.headers),
+    interval_ms: cdktf.numberToTerraform(struct!.intervalMs),
+    kind: cdktf.stringToTerraform(struct!.kind),
+    min_failures: cdktf.numberToTerraform(struct!.minFailures),
+    min_successes: cdktf.numberToTerraform(struct!.minSuccesses),
+    path: cdktf.stringToTerraform(struct!.path),
+    port: cdktf.stringToTerraform(struct!.port),
+    service: cdktf.stringToTerraform(struct!.service),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function serviceDnsNamesCheckToHclTerraform(struct?: ServiceDnsNamesCheck | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    headers: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.headers),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
+    },
+    interval_ms: {
+      value: cdktf.numberToHclTerraform(struct!.intervalMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    kind: {
+      value: cdktf.stringToHclTerraform(struct!.kind),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    min_failures: {
+      value: cdktf.numberToHclTerraform(struct!.minFailures),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    min_successes: {
+      value: cdktf.numberToHclTerraform(struct!.minSuccesses),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    path: {
+      value: cdktf.stringToHclTerraform(struct!.path),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    port: {
+      value: cdktf.stringToHclTerraform(struct!.port),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    service: {
+      value: cdktf.stringToHclTerraform(struct!.service),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceDnsNamesCheckOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceDnsNamesCheck | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._headers !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.headers = this._headers;
+    }
+    if (this._intervalMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.intervalMs = this._intervalMs;
+    }
+    if (this._kind !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.kind = this._kind;
+    }
+    if (this._minFailures !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minFailures = this._minFailures;
+    }
+    if (this._minSuccesses !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minSuccesses = this._minSuccesses;
+    }
+    if (this._path !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.path = this._path;
+    }
+    if (this._port !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.port = this._port;
+    }
+    if (this._service !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.service = this._service;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceDnsNamesCheck | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._headers = undefined;
+      this._intervalMs = undefined;
+      this._kind = undefined;
+      this._minFailures = undefined;
+      this._minSuccesses = undefined;
+      this._path = undefined;
+      this._port = undefined;
+      this._service = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._headers = value.headers;
+      this._intervalMs = value.intervalMs;
+      this._kind = value.kind;
+      this._minFailures = value.minFailures;
+      this._minSuccesses = value.minSuccesses;
+      this._path = value.path;
+      this._port = value.port;
+      this._service = value.service;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: true, required: false
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  public resetCommand() {
+    this._command = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // headers - computed: false, optional: true, required: false
+  private _headers?: { [key: string]: string };
+  public get headers() {
+    return this.getStringMapAttribute('headers');
+  }
+  public set headers(value: { [key: string]: string }) {
+    this._headers = value;
+  }
+  public resetHeaders() {
+    this._headers = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get headersInput() {
+    return this._headers;
+  }
+
+  // interval_ms - computed: true, optional: true, required: false
+  private _intervalMs?: number;
+  public get intervalMs() {
+    return this.getNumberAttribute('interval_ms');
+  }
+  public set intervalMs(value: number) {
+    this._intervalMs = value;
+  }
+  public resetIntervalMs() {
+    this._intervalMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get intervalMsInput() {
+    return this._intervalMs;
+  }
+
+  // kind - computed: false, optional: false, required: true
+  private _kind?: string;
+  public get kind() {
+    return this.getStringAttribute('kind');
+  }
+  public set kind(value: string) {
+    this._kind = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get kindInput() {
+    return this._kind;
+  }
+
+  // min_failures - computed: false, optional: true, required: false
+  private _minFailures?: number;
+  public get minFailures() {
+    return this.getNumberAttribute('min_failures');
+  }
+  public set minFailures(value: number) {
+    this._minFailures = value;
+  }
+  public resetMinFailures() {
+    this._minFailures = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minFailuresInput() {
+    return this._minFailures;
+  }
+
+  // min_successes - computed: false, optional: true, required: false
+  private _minSuccesses?: number;
+  public get minSuccesses() {
+    return this.getNumberAttribute('min_successes');
+  }
+  public set minSuccesses(value: number) {
+    this._minSuccesses = value;
+  }
+  public resetMinSuccesses() {
+    this._minSuccesses = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minSuccessesInput() {
+    return this._minSuccesses;
+  }
+
+  // path - computed: true, optional: true, required: false
+  private _path?: string;
+  public get path() {
+    return this.getStringAttribute('path');
+  }
+  public set path(value: string) {
+    this._path = value;
+  }
+  public resetPath() {
+    this._path = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pathInput() {
+    return this._path;
+  }
+
+  // port - computed: true, optional: true, required: false
+  private _port?: string;
+  public get port() {
+    return this.getStringAttribute('port');
+  }
+  public set port(value: string) {
+    this._port = value;
+  }
+  public resetPort() {
+    this._port = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get portInput() {
+    return this._port;
+  }
+
+  // service - computed: false, optional: true, required: false
+  private _service?: string;
+  public get service() {
+    return this.getStringAttribute('service');
+  }
+  public set service(value: string) {
+    this._service = value;
+  }
+  public resetService() {
+    this._service = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get serviceInput() {
+    return this._service;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
+  }
+}
+export interface ServiceDnsNames {
+  /**
+  * Decides which instances have the name.
+  */
+  readonly check: ServiceDnsNamesCheck;
+  /**
+  * Instances are found as `SERVICE--NAME.service.consul`.
+  */
+  readonly name: string;
+}
+
+export function serviceDnsNamesToTerraform(struct?: ServiceDnsNames | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    check: serviceDnsNamesCheckToTerraform(struct!.check),
+    name: cdktf.stringToTerraform(struct!.name),
+  }
+}
+
+
+export function serviceDnsNamesToHclTerraform(struct?: ServiceDnsNames | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    check: {
+      value: serviceDnsNamesCheckToHclTerraform(struct!.check),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "ServiceDnsNamesCheck",
+    },
+    name: {
+      value: cdktf.stringToHclTerraform(struct!.name),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceDnsNamesOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): ServiceDnsNames | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._check?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.check = this._check?.internalValue;
+    }
+    if (this._name !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.name = this._name;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceDnsNames | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._check.internalValue = undefined;
+      this._name = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._check.internalValue = value.check;
+      this._name = value.name;
+    }
+  }
+
+  // check - computed: false, optional: false, required: true
+  private _check = new ServiceDnsNamesCheckOutputReference(this, "check");
+  public get check() {
+    return this._check;
+  }
+  public putCheck(value: ServiceDnsNamesCheck) {
+    this._check.internalValue = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get checkInput() {
+    return this._check.internalValue;
+  }
+
+  // name - computed: false, optional: false, required: true
+  private _name?: string;
+  public get name() {
+    return this.getStringAttribute('name');
+  }
+  public set name(value: string) {
+    this._name = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nameInput() {
+    return this._name;
+  }
+}
+
+export class ServiceDnsNamesList extends cdktf.ComplexList {
+  public internalValue? : ServiceDnsNames[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): ServiceDnsNamesOutputReference {
+    return new ServiceDnsNamesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
 export interface ServiceHealth {
   /**
   * This command runs in the container, as a list of words, and must exit with 0.
@@ -3928,6 +4471,215 @@ export class ServiceUpdateOutputReference extends cdktf.ComplexObject {
     return this._watchMs;
   }
 }
+export interface ServiceVolumes {
+  /**
+  * The container can only read it.
+  */
+  readonly readOnly?: boolean | cdktf.IResolvable;
+  /**
+  * The container reads a snapshot that is taken for it, while another task may use the volume.
+  */
+  readonly snapshot?: boolean | cdktf.IResolvable;
+  /**
+  * The path in the container.
+  */
+  readonly target: string;
+  /**
+  * The name of a `covey_volume`.
+  */
+  readonly volume: string;
+}
+
+export function serviceVolumesToTerraform(struct?: ServiceVolumes | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    read_only: cdktf.booleanToTerraform(struct!.readOnly),
+    snapshot: cdktf.booleanToTerraform(struct!.snapshot),
+    target: cdktf.stringToTerraform(struct!.target),
+    volume: cdktf.stringToTerraform(struct!.volume),
+  }
+}
+
+
+export function serviceVolumesToHclTerraform(struct?: ServiceVolumes | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    read_only: {
+      value: cdktf.booleanToHclTerraform(struct!.readOnly),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    snapshot: {
+      value: cdktf.booleanToHclTerraform(struct!.snapshot),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    target: {
+      value: cdktf.stringToHclTerraform(struct!.target),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    volume: {
+      value: cdktf.stringToHclTerraform(struct!.volume),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceVolumesOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): ServiceVolumes | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._readOnly !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.readOnly = this._readOnly;
+    }
+    if (this._snapshot !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.snapshot = this._snapshot;
+    }
+    if (this._target !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.target = this._target;
+    }
+    if (this._volume !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.volume = this._volume;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceVolumes | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._readOnly = undefined;
+      this._snapshot = undefined;
+      this._target = undefined;
+      this._volume = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._readOnly = value.readOnly;
+      this._snapshot = value.snapshot;
+      this._target = value.target;
+      this._volume = value.volume;
+    }
+  }
+
+  // read_only - computed: false, optional: true, required: false
+  private _readOnly?: boolean | cdktf.IResolvable;
+  public get readOnly() {
+    return this.getBooleanAttribute('read_only');
+  }
+  public set readOnly(value: boolean | cdktf.IResolvable) {
+    this._readOnly = value;
+  }
+  public resetReadOnly() {
+    this._readOnly = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get readOnlyInput() {
+    return this._readOnly;
+  }
+
+  // snapshot - computed: false, optional: true, required: false
+  private _snapshot?: boolean | cdktf.IResolvable;
+  public get snapshot() {
+    return this.getBooleanAttribute('snapshot');
+  }
+  public set snapshot(value: boolean | cdktf.IResolvable) {
+    this._snapshot = value;
+  }
+  public resetSnapshot() {
+    this._snapshot = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get snapshotInput() {
+    return this._snapshot;
+  }
+
+  // target - computed: false, optional: false, required: true
+  private _target?: string;
+  public get target() {
+    return this.getStringAttribute('target');
+  }
+  public set target(value: string) {
+    this._target = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get targetInput() {
+    return this._target;
+  }
+
+  // volume - computed: false, optional: false, required: true
+  private _volume?: string;
+  public get volume() {
+    return this.getStringAttribute('volume');
+  }
+  public set volume(value: string) {
+    this._volume = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get volumeInput() {
+    return this._volume;
+  }
+}
+
+export class ServiceVolumesList extends cdktf.ComplexList {
+  public internalValue? : ServiceVolumes[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): ServiceVolumesOutputReference {
+    return new ServiceVolumesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
 
 /**
 * Represents a covey_service
@@ -3986,8 +4738,10 @@ export class Service extends cdktf.TerraformResource {
     this._cluster = config.cluster;
     this._command = config.command;
     this._constraints.internalValue = config.constraints;
+    this._consulToken = config.consulToken;
     this._container.internalValue = config.container;
     this._cpus = config.cpus;
+    this._dnsNames.internalValue = config.dnsNames;
     this._env = config.env;
     this._everywhere = config.everywhere;
     this._exclusive = config.exclusive;
@@ -4013,6 +4767,7 @@ export class Service extends cdktf.TerraformResource {
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
     this._update.internalValue = config.update;
+    this._volumes.internalValue = config.volumes;
   }
 
   // ==========
@@ -4112,6 +4867,22 @@ export class Service extends cdktf.TerraformResource {
     return this._constraints.internalValue;
   }
 
+  // consul_token - computed: false, optional: true, required: false
+  private _consulToken?: boolean | cdktf.IResolvable;
+  public get consulToken() {
+    return this.getBooleanAttribute('consul_token');
+  }
+  public set consulToken(value: boolean | cdktf.IResolvable) {
+    this._consulToken = value;
+  }
+  public resetConsulToken() {
+    this._consulToken = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get consulTokenInput() {
+    return this._consulToken;
+  }
+
   // container - computed: false, optional: true, required: false
   private _container = new ServiceContainerOutputReference(this, "container");
   public get container() {
@@ -4142,6 +4913,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get cpusInput() {
     return this._cpus;
+  }
+
+  // dns_names - computed: false, optional: true, required: false
+  private _dnsNames = new ServiceDnsNamesList(this, "dns_names", false);
+  public get dnsNames() {
+    return this._dnsNames;
+  }
+  public putDnsNames(value: ServiceDnsNames[] | cdktf.IResolvable) {
+    this._dnsNames.internalValue = value;
+  }
+  public resetDnsNames() {
+    this._dnsNames.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get dnsNamesInput() {
+    return this._dnsNames.internalValue;
   }
 
   // effect - computed: true, optional: false, required: false
@@ -4558,6 +5345,22 @@ export class Service extends cdktf.TerraformResource {
     return this.getStringAttribute('version');
   }
 
+  // volumes - computed: false, optional: true, required: false
+  private _volumes = new ServiceVolumesList(this, "volumes", false);
+  public get volumes() {
+    return this._volumes;
+  }
+  public putVolumes(value: ServiceVolumes[] | cdktf.IResolvable) {
+    this._volumes.internalValue = value;
+  }
+  public resetVolumes() {
+    this._volumes.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get volumesInput() {
+    return this._volumes.internalValue;
+  }
+
   // =========
   // SYNTHESIS
   // =========
@@ -4570,8 +5373,10 @@ export class Service extends cdktf.TerraformResource {
       cluster: cdktf.stringToTerraform(this._cluster),
       command: cdktf.listMapper(cdktf.stringToTerraform, false)(this._command),
       constraints: cdktf.listMapper(serviceConstraintsToTerraform, false)(this._constraints.internalValue),
+      consul_token: cdktf.booleanToTerraform(this._consulToken),
       container: serviceContainerToTerraform(this._container.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
+      dns_names: cdktf.listMapper(serviceDnsNamesToTerraform, false)(this._dnsNames.internalValue),
       env: cdktf.hashMapper(cdktf.stringToTerraform)(this._env),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       exclusive: cdktf.booleanToTerraform(this._exclusive),
@@ -4597,6 +5402,7 @@ export class Service extends cdktf.TerraformResource {
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
       update: serviceUpdateToTerraform(this._update.internalValue),
+      volumes: cdktf.listMapper(serviceVolumesToTerraform, false)(this._volumes.internalValue),
     };
   }
 
@@ -4638,6 +5444,12 @@ export class Service extends cdktf.TerraformResource {
         type: "list",
         storageClassType: "ServiceConstraintsList",
       },
+      consul_token: {
+        value: cdktf.booleanToHclTerraform(this._consulToken),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
       container: {
         value: serviceContainerToHclTerraform(this._container.internalValue),
         isBlock: true,
@@ -4649,6 +5461,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      dns_names: {
+        value: cdktf.listMapperHcl(serviceDnsNamesToHclTerraform, false)(this._dnsNames.internalValue),
+        isBlock: true,
+        type: "list",
+        storageClassType: "ServiceDnsNamesList",
       },
       env: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._env),
@@ -4799,6 +5617,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceUpdate",
+      },
+      volumes: {
+        value: cdktf.listMapperHcl(serviceVolumesToHclTerraform, false)(this._volumes.internalValue),
+        isBlock: true,
+        type: "list",
+        storageClassType: "ServiceVolumesList",
       },
     };
 

@@ -38,10 +38,10 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
     : "nothing restarts";
 }
 
-function howReplaced({ exclusive, everywhere, ports, update }: ServiceModel): string {
+function howReplaced({ exclusive, everywhere, ports, update, volumes }: ServiceModel): string {
   // A fixed port of the node is free for the next instance only when the old one has ended.
   const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  if (exclusive === true || (everywhere === true && hasFixedPort))
+  if ([exclusive, volumes?.length, everywhere && hasFixedPort].some(Boolean))
     return "each instance ends first, then starts";
   const { at_once: atOnce, canary } = update ?? {};
   const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";

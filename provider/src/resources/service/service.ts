@@ -3,6 +3,7 @@ import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin"
 import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } from "../declared";
 import type { ProviderData } from "../provider-data";
+import { warnOfDatabase } from "../volume/plan";
 import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { deadlineOf, readService, service, settleService } from "./operations";
@@ -59,6 +60,7 @@ async function planService(
 ): Promise<ServicePlan> {
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
+  warnOfDatabase(context, planned);
   await warnWhereNoPlace(context, planned, prior);
   return { ...planned, id, effect: plannedEffect(planned, prior) };
 }

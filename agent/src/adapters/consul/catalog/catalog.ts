@@ -12,6 +12,7 @@ import {
   parseAnswer,
 } from "../http";
 import { atOnce } from "./at-once";
+import { ServiceKeys } from "./service-keys";
 
 /** `address` is that of this node's Consul agent. */
 export interface ConsulCatalogOptions extends ConsulAccess {
@@ -61,6 +62,14 @@ class ConsulCatalog implements Catalog {
     this.client = createClient(options, callDeadlineMs);
     this.call = createConsulCall(options);
     this.tell = createBurstCall(options);
+  }
+
+  grantKeys(service: string): ReturnType<Catalog["grantKeys"]> {
+    return new ServiceKeys(this.call, this.options).grant(service);
+  }
+
+  revokeKeys(service: string): Promise<void> {
+    return new ServiceKeys(this.call, this.options).revoke(service);
   }
 
   async register(entry: CatalogEntry): Promise<void> {

@@ -10,7 +10,7 @@ import { Semaphore } from "../../../model/semaphore";
 import { type Artifact, artifactId, artifactName } from "../../../model/task/provision";
 import type { TaskSpec } from "../../../model/task/task";
 import { ContainerError } from "../../../ports/containers";
-import type { Mount } from "../volumes/volume-directories";
+import type { Mount } from "../../../ports/containers";
 import { unpack, type UnpackLimits } from "./unpack";
 
 export interface ArtifactOptions {

@@ -1,6 +1,7 @@
 import type { TaskSpec } from "../../../model/task/task";
 import { ContainerError } from "../../../ports/containers";
-import type { EngineCalls } from "../engine/engine-calls";
+import { fine } from "../engine/docker-fault";
+import { connectEngine, type EngineCalls } from "../engine/engine-calls";
 import { label } from "../spec-label";
 
 /** A volume's source is Docker's volume name, or else a path on the node. */
@@ -33,4 +34,27 @@ export async function ensureNamedVolumes(
         `hand, create it with the cluster's label (\`docker volume create --label ${label.cluster}=${cluster} ${name}\`)`,
     );
   }
+}
+
+/** The folder of one of the cluster's Docker volumes. undefined: the node has no such volume. */
+export async function findNamedVolume(
+  options: { readonly socket: string; readonly cluster: string; readonly node: string },
+  name: string,
+): Promise<string | undefined> {
+  const { docker, engine } = connectEngine(options);
+  const found = (await engine.call(`inspecting volume ${name}`, (abortSignal) =>
+    docker.getVolume(name).inspect({ abortSignal }).catch(fine(404)),
+  )) as NamedVolume | undefined;
+  // With another driver or with options, the folder is empty while no container mounts it.
+  const isPlain = found?.Driver === "local" && Object.keys(found.Options ?? {}).length === 0;
+  return isPlain && found.Labels?.[label.cluster] === options.cluster
+    ? found.Mountpoint
+    : undefined;
+}
+
+interface NamedVolume {
+  readonly Driver: string;
+  readonly Mountpoint: string;
+  readonly Options: object | null;
+  readonly Labels: Readonly<Record<string, string>> | null;
 }

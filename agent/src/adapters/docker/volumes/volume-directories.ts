@@ -4,7 +4,7 @@ import type { Portion } from "../../../model/sharing/portion";
 import { sandboxDirectory } from "../../../model/task/provision";
 import { taskPortions } from "../../../model/task/task";
 import type { TaskSpec } from "../../../model/task/task";
-import { ContainerError } from "../../../ports/containers";
+import { ContainerError, type Mount } from "../../../ports/containers";
 
 /**
  * The form of the names that the master makes up. Any other name could lead out of the directory of
@@ -53,10 +53,4 @@ export class VolumeDirectories {
     const made = await mkdir(path, { recursive: true });
     if (made !== undefined) await chmod(path, 0o777);
   }
-}
-
-export interface Mount {
-  readonly source: string;
-  readonly target: string;
-  readonly readOnly: boolean;
 }

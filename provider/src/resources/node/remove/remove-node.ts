@@ -3,6 +3,7 @@ import type { Connection, NodePaths } from "../../../connection";
 import type { Deadline } from "../../waiting";
 import { drainNode } from "./drain-node";
 import { forgetNode } from "./forget-node";
+import { refuseWithVolumes } from "./kept-volumes";
 import { askAgent, ownClient, readAccess } from "../node-access";
 import type { NodeAccess } from "../node-access";
 import type { Removal } from "./removal";
@@ -42,6 +43,7 @@ export async function removeNode(options: RemoveOptions): Promise<void> {
     throw new Error(
       `${paths.directory} now belongs to node '${access.node}' of cluster '${access.cluster}'; nothing was removed from it`,
     );
+  await refuseWithVolumes(access);
   const deadline = options.deadline();
   if (access && agent) await drainNode({ ...options, deadline, access }, agent.tasks);
   deadline.throwIfInterrupted();
@@ -79,6 +81,7 @@ export async function removeLostNode(
   options: Omit<RemoveOptions, "connection" | "paths">,
   access: NodeAccess | undefined,
 ): Promise<void> {
+  await refuseWithVolumes(access);
   options.deadline().throwIfInterrupted();
   options.commit();
   await options.takeOff();

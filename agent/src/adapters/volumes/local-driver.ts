@@ -1,0 +1,217 @@
+import { createHash } from "node:crypto";
+import { mkdir, open, readdir, readFile, rename, rmdir, stat } from "node:fs/promises";
+import { join } from "node:path";
+import type { Duplex } from "node:stream";
+import { readStored } from "../../model/definition/read";
+import { Semaphore } from "../../model/semaphore";
+import {
+  type DataSource,
+  type LocalCopy,
+  localFields,
+  type MakeOrder,
+} from "../../model/volume/order";
+import type { VolumeForm } from "../../model/volume/volume";
+import type { VolumeDriver } from "../../ports/volumes";
+import { countMiB, forms, needRoom, removeSubvolumes, unmount } from "./forms";
+import { removeTree, succeeds } from "./program";
+import { copyStill, flush, receive, send } from "./rsync";
+
+const recordFile = "copy.json";
+const idRule = /^[0-9a-f]{16}$/;
+/** Counting files reads all folders of a volume. */
+const countEveryMs = 300_000;
+
+interface Options {
+  /** Each copy has a folder here. It exists only while there are copies. */
+  readonly root: string;
+  /** The folder of a Docker volume of the cluster. undefined: there is none. */
+  findNamed(name: string): Promise<string | undefined>;
+  /** A stream to `send` on the source's node. */
+  dial(from: DataSource): Duplex;
+}
+
+/** Volumes on the node's own disk: directories, image files and btrfs subvolumes. */
+export class LocalDriver implements VolumeDriver {
+  private readonly turns = new Map<string, Semaphore>();
+  private readonly counted = new Map<string, { atMs: number; usedMiB?: number | undefined }>();
+
+  constructor(private readonly options: Options) {}
+
+  async list(): Promise<LocalCopy[]> {
+    const ids = (await readdir(this.options.root).catch(unlessMissing)) ?? [];
+    const copies: LocalCopy[] = [];
+    for (const id of ids.filter((one) => idRule.test(one))) {
+      const file = join(this.folderOf(id), recordFile);
+      const text = await readFile(file, "utf8").catch(unlessMissing);
+      try {
+        if (text !== undefined) copies.push(readStored(localFields, JSON.parse(text)));
+      } catch (cause) {
+        throw new Error(`${file} is damaged: repair it, or move its folder away`, { cause });
+      }
+    }
+    return copies;
+  }
+
+  async save(copy: LocalCopy): Promise<void> {
+    const folder = this.folderOf(copy.id);
+    const next = join(folder, `${recordFile}.new`);
+    await synced(next, JSON.stringify(copy));
+    await rename(next, join(folder, recordFile));
+    await synced(folder);
+  }
+
+  async canAdopt(name: string): Promise<boolean> {
+    return (await this.options.findNamed(name)) !== undefined;
+  }
+
+  async make(id: string, { form: wanted, sizeMiB, adopted }: MakeOrder): Promise<VolumeForm> {
+    const folder = this.folderOf(id);
+    // Remains of an interrupted attempt.
+    await this.clear(folder);
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    await synced(this.options.root);
+    if (adopted !== undefined) return "directory";
+    const form = await chooseForm(wanted, folder);
+    await forms[form].make(folder, sizeMiB);
+    await synced(await forms[form].mount(folder));
+    return form;
+  }
+
+  async mount(copy: LocalCopy, snapshot?: string): Promise<string> {
+    const path = await this.pathOf(copy, snapshot);
+    // By name, so that Docker knows that the volume is in use.
+    return snapshot === undefined ? (copy.adopted ?? path) : path;
+  }
+
+  unmount({ id }: LocalCopy): Promise<void> {
+    return this.inTurn(id, unmount);
+  }
+
+  async usedMiB(copy: LocalCopy): Promise<number | undefined> {
+    const [form, data] = [forms[copy.form], await this.pathOf(copy)];
+    if (form.usedMiB) return form.usedMiB(data);
+    const last = this.counted.get(copy.id) ?? { atMs: -Infinity };
+    this.counted.set(copy.id, last);
+    if (performance.now() - last.atMs > countEveryMs) {
+      last.atMs = Infinity;
+      void countMiB(data)
+        .catch(() => undefined)
+        .then((usedMiB) => Object.assign(last, { usedMiB, atMs: performance.now() }));
+    }
+    return last.usedMiB;
+  }
+
+  async grow(copy: LocalCopy, sizeMiB: number, isIdle: boolean): Promise<void> {
+    await this.pathOf(copy);
+    await this.inTurn(copy.id, (folder) => forms[copy.form].grow(folder, sizeMiB, isIdle));
+  }
+
+  async snapshot(...[copy, name, still]: Parameters<VolumeDriver["snapshot"]>): Promise<void> {
+    const [form, target] = [forms[copy.form], this.snapshotOf(copy, name)];
+    if (await succeeds(stat(target))) return;
+    const data = await this.pathOf(copy);
+    if (form.snapshot) {
+      await form.snapshot(data, target);
+      return;
+    }
+    const unfinished = join(this.folderOf(copy.id), "unfinished");
+    await removeTree(unfinished);
+    await needRoom(this.options.root, await countMiB(data));
+    try {
+      await copyStill(data, unfinished, still);
+      await rename(unfinished, target);
+      await flush(target);
+    } finally {
+      await removeTree(unfinished);
+    }
+  }
+
+  dropSnapshot(copy: LocalCopy, name: string): Promise<void> {
+    const path = this.snapshotOf(copy, name);
+    return removeSubvolumes(path).then(() => removeTree(path));
+  }
+
+  async pull(...[copy, from, pass]: Parameters<VolumeDriver["pull"]>): Promise<void> {
+    await receive(await this.pathOf(copy), () => this.options.dial(from), pass);
+  }
+
+  /** The other end of `pull`. */
+  async send(copy: LocalCopy, snapshot: string | undefined, peer: Duplex): Promise<void> {
+    await send(await this.pathOf(copy, snapshot), join(this.folderOf(copy.id), "rsync.conf"), peer);
+  }
+
+  /** An adopted Docker volume stays, as all Docker volumes do. */
+  async remove(id: string): Promise<void> {
+    await this.clear(this.folderOf(id));
+    this.counted.delete(id);
+    this.turns.delete(id);
+    await succeeds(rmdir(this.options.root));
+  }
+
+  private async clear(folder: string): Promise<void> {
+    if (!(await succeeds(stat(folder)))) return;
+    await unmount(folder);
+    await removeSubvolumes(folder);
+    await removeTree(folder);
+  }
+
+  /** Mounts the data if necessary. It is never created here. */
+  private async pathOf(copy: LocalCopy, snapshot?: string): Promise<string> {
+    const path = snapshot === undefined ? await this.dataOf(copy) : this.snapshotOf(copy, snapshot);
+    if (path !== undefined && (await succeeds(stat(path)))) return path;
+    throw new Error(
+      `its data (${path ?? copy.adopted ?? ""}) is missing: bring it back, or see 'covey volumes restore --help'`,
+    );
+  }
+
+  private dataOf({ id, form, adopted }: LocalCopy): Promise<string | undefined> {
+    if (adopted !== undefined) return this.options.findNamed(adopted);
+    return this.inTurn(id, (folder) => forms[form].mount(folder));
+  }
+
+  /** Mounting, unmounting and growing of one copy exclude each other. */
+  private inTurn<T>(id: string, work: (folder: string) => Promise<T>): Promise<T> {
+    const turn = this.turns.get(id) ?? new Semaphore(1);
+    this.turns.set(id, turn);
+    return turn.run(() => work(this.folderOf(id)));
+  }
+
+  /** By a hash, so that no name from outside becomes a path. */
+  private snapshotOf({ id }: LocalCopy, name: string): string {
+    return join(
+      this.folderOf(id),
+      `snapshot-${createHash("sha256").update(name).digest("hex").slice(0, 16)}`,
+    );
+  }
+
+  private folderOf(id: string): string {
+    if (!idRule.test(id)) throw new Error(`'${id}' is not the id of a copy`);
+    return join(this.options.root, id);
+  }
+}
+
+async function chooseForm(wanted: MakeOrder["form"], folder: string): Promise<VolumeForm> {
+  let lack: string | undefined;
+  for (const form of wanted === "auto" ? (Object.keys(forms) as VolumeForm[]) : [wanted]) {
+    lack = await forms[form].lack(folder);
+    if (lack === undefined) return form;
+  }
+  throw new Error(
+    `the form '${wanted}' is not possible there (${lack ?? ""}): choose another form or node`,
+  );
+}
+
+/** Writes the text, if there is one, and waits until the file or folder is on the disk. */
+async function synced(path: string, text?: string): Promise<void> {
+  const file = await open(path, text === undefined ? "r" : "w", 0o600);
+  try {
+    if (text !== undefined) await file.writeFile(text);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+function unlessMissing(error: unknown): undefined {
+  if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+}

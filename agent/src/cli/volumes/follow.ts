@@ -1,0 +1,73 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import {
+  type ApiClient,
+  isMissing,
+  type VolumeAction,
+  type VolumeMemberView,
+  type VolumeView,
+} from "../../contract/index";
+import { nameOf, sentenceOf } from "./show";
+
+const everyMs = 250;
+/** Enough for the election of a master and the return of its store. */
+const patienceMs = 60_000;
+
+export type Tell = (sentence: string) => void;
+
+/**
+ * Asks for an action and tells its progress until it is over. The cluster goes on if this is
+ * interrupted. Throws Error if the cluster gives up.
+ */
+export async function follow(
+  client: ApiClient,
+  name: string,
+  action: VolumeAction,
+  tell: Tell,
+): Promise<VolumeView> {
+  let [volume, told] = [await client.actOnVolume(name, action), ""];
+  for (;;) {
+    const member = volume.members[action.member ?? 0];
+    if (!member || !isUnderWay(member)) {
+      if (told !== "" && member?.givenUp)
+        throw new Error(`${nameOf(volume, member.member)}: ${member.givenUp}`);
+      return volume;
+    }
+    const sentence = [sentenceOf(volume, member), member.problem ?? []].flat().join("; ");
+    if (sentence !== told) tell((told = sentence));
+    await sleep(everyMs);
+    volume = await client.volume(name, { signal: AbortSignal.timeout(patienceMs) });
+  }
+}
+
+function isUnderWay({ move, snapshots }: VolumeMemberView): boolean {
+  return move !== undefined || snapshots.some(({ taken }) => !taken);
+}
+
+/** Before a drain: moves the node's volumes one after the other, or says that they stay. */
+export async function leaveNode(
+  client: ApiClient,
+  node: string,
+  moves: boolean,
+  tell: Tell,
+): Promise<void> {
+  for (;;) {
+    const volumes = await client.volumes().catch((error: unknown) => {
+      // A plain drain does not depend on the answer, and an older master has no volumes.
+      if (moves && !isMissing(error)) throw error;
+      return [];
+    });
+    const here = volumes.flatMap((volume) =>
+      volume.members.filter((one) => one.node === node).map(({ member }) => ({ volume, member })),
+    );
+    const [first] = here;
+    if (!first) return;
+    if (!moves) {
+      const names = here.map(({ volume, member }) => nameOf(volume, member)).join(", ");
+      tell(
+        `the volumes ${names} stay on ${node}, so their tasks wait for it; --move-volumes moves them`,
+      );
+      return;
+    }
+    await follow(client, first.volume.spec.name, { action: "move", member: first.member }, tell);
+  }
+}

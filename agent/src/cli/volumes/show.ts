@@ -1,0 +1,52 @@
+import { jobsOf, type VolumeMemberView, type VolumeView } from "../../contract/index";
+import { cell, table } from "../table";
+import { fromNow } from "../time-words";
+
+export function nameOf({ spec, members }: VolumeView, member: number): string {
+  return members.length > 1 ? `${spec.name}/${member}` : spec.name;
+}
+
+export function showVolumes(volumes: readonly VolumeView[]): string {
+  const rows = volumes.flatMap((volume) =>
+    volume.members.map(({ member, state, node, form, usedMiB, problem }) => [
+      ...[nameOf(volume, member), state, cell(node), cell(form), `${volume.spec.sizeMiB} MiB`],
+      ...[usedMiB === undefined ? "-" : `${usedMiB} MiB`, backupWords(volume), cell(problem)],
+    ]),
+  );
+  return table(["VOLUME", "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"], rows);
+}
+
+function backupWords({ spec, lastBackupMs, backupError }: VolumeView): string {
+  if (!spec.backup) return "-";
+  const last = lastBackupMs === undefined ? "none yet" : fromNow(lastBackupMs);
+  return backupError === undefined ? last : `FAILING; ${last}`;
+}
+
+export function showWhy(volume: VolumeView): string {
+  const { spec, members, backupError } = volume;
+  const error = backupError === undefined ? "" : `: ${cell(backupError)}`;
+  const backup = `last backup: ${backupWords(volume)}${error}; see 'covey logs ${jobsOf(spec.name).backup}'`;
+  const lines = members.flatMap((one) => [
+    sentenceOf(volume, one),
+    ...detailsOf(one).map((line) => `  ${cell(line)}`),
+  ]);
+  return [...lines, ...(spec.backup ? [backup] : []), ""].join("\n");
+}
+
+export function sentenceOf(
+  volume: VolumeView,
+  { member, state, node, summary }: VolumeMemberView,
+): string {
+  return `${nameOf(volume, member)} is ${state}${node === undefined ? "" : ` on ${node}`}: ${summary}`;
+}
+
+function detailsOf({ problem, givenUp, form, snapshots, oldCopies }: VolumeMemberView): string[] {
+  return [
+    ...[problem ?? [], givenUp ?? []].flat(),
+    ...(form === "directory" ? ["it is a directory, so its size is not enforced"] : []),
+    ...snapshots.map(
+      ({ id, atMs, taken }) => `snapshot ${id}: ${taken ? fromNow(atMs) : "being taken"}`,
+    ),
+    ...oldCopies.map(({ id, node }) => `old copy ${id} on ${node}`),
+  ];
+}

@@ -1,0 +1,88 @@
+import { randomBytes } from "node:crypto";
+import type { Command } from "commander";
+import { jobsOf, type VolumeAction } from "../../contract/index";
+import type { Question } from "../question";
+import { UsageError } from "../usage-error";
+import { follow, type Tell } from "./follow";
+import { showVolumes, showWhy } from "./show";
+
+type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
+type Options = Partial<Record<"member" | "to" | "snapshot" | "backup" | "copy", string>>;
+
+/** `covey volumes` and its subcommands. */
+export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell): void {
+  const add = (usage: string, text: string): Command => volumes.command(usage).description(text);
+  const acting = (command: Command, actionOf: (options: Options) => VolumeAction): void => {
+    command.option("--member <number>", "which member, if the volume has several");
+    inquire(command, ([typed = ""]) => ({
+      ask: (client) => {
+        const options = command.opts<Options>();
+        // The list shows a member as NAME/NUMBER.
+        const [name = "", member = options.member] = typed.split("/");
+        return follow(client, name, { ...actionOf(options), member: numberOf(member) }, tell);
+      },
+      show: showWhy,
+    }));
+  };
+  inquire(volumes, () => ({ ask: (client, call) => client.volumes(call), show: showVolumes }));
+  inquire(
+    add("why <name>", "say what a volume waits for, and list its snapshots and old copies"),
+    ([typed = ""]) => ({
+      ask: (client, call) => client.volume(typed.replace(/\/\d+$/, ""), call),
+      show: showWhy,
+    }),
+  );
+  inquire(add("backup <name>", "start a backup now"), ([name = ""]) => ({
+    ask: (client, call) =>
+      client.startRun(jobsOf(name).backup, { key: randomBytes(4).toString("hex") }, call),
+    show: ({ job }) => `the backup has begun: 'covey logs --follow ${job}' shows it\n`,
+  }));
+  acting(
+    add("move <name>", "move a volume with its tasks, and wait until they are healthy").option(
+      "--to <node>",
+      "default: the node with the most free disk; its own node ends a move",
+    ),
+    ({ to }) => ({ action: "move", to }),
+  );
+  acting(add("snapshot <name>", "take a snapshot on the volume's node"), () => ({
+    action: "snapshot",
+  }));
+  acting(add("replace <name>", "let a member start empty; its data stays as an old copy"), () => ({
+    action: "replace",
+  }));
+  acting(
+    add(
+      "restore <name>",
+      "restart its tasks with earlier data; the present data stays as an old copy",
+    )
+      .option("--backup <id>", "'latest', or an id from the log of its backup job")
+      .option("--snapshot <id>", "a snapshot that 'covey volumes why' lists")
+      .option("--copy <id>", "an old copy that 'covey volumes why' lists"),
+    restoreAction,
+  );
+  acting(
+    add("rm <name>", "delete the data of a volume that is not declared any more").option(
+      "--copy <id>",
+      "delete only this old copy, at once",
+    ),
+    ({ copy }) =>
+      copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },
+  );
+}
+
+function restoreAction(options: Options): VolumeAction {
+  const [source, other] = (["backup", "snapshot", "copy"] as const).filter(
+    (one) => options[one] !== undefined,
+  );
+  if (source === undefined || other !== undefined)
+    throw new UsageError(
+      "say what to restore, by one of --backup latest, --snapshot ID and --copy ID",
+    );
+  return { action: `restore-${source}`, id: options[source] ?? "" };
+}
+
+function numberOf(member: string | undefined): number | undefined {
+  if (member === undefined) return undefined;
+  if (/^\d+$/.test(member)) return Number(member);
+  throw new UsageError(`member '${member}' must be a number, from 0`);
+}

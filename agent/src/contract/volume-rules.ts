@@ -1,0 +1,67 @@
+import type { VolumeMount } from "../model/volume/mount";
+import type { VolumeInput } from "../model/volume/volume";
+import { scheduleProblem } from "../schedule/schedule";
+import { isFilter } from "./everywhere";
+import { type RuleProblem, within } from "./rule";
+
+function problemIf(isWrong: unknown, field: string, message: string): RuleProblem[] {
+  return isWrong ? [{ path: [field], message }] : [];
+}
+
+/** Contradictions in a volume. The plan and the API both check them. */
+export function volumeProblems(volume: VolumeInput): RuleProblem[] {
+  const { members = 1, adopt, restoreFrom, backup, onNodeGone, constraints = [] } = volume;
+  const restores = onNodeGone === "restore";
+  return [
+    ...problemIf(
+      members > 1 && [adopt, restoreFrom, restores].some(Boolean),
+      "members",
+      "members get their data from each other: adopt or restore with one member, and add the others afterwards",
+    ),
+    ...problemIf(adopt && restoreFrom, "adopt", "contradicts a restore: leave out one of the two"),
+    ...problemIf(
+      restores && !backup,
+      "backup",
+      "is needed to restore the volume when its node is gone",
+    ),
+    ...problemIf(
+      !constraints.every(isFilter),
+      "constraints",
+      "take only LIKE, UNLIKE, or CLUSTER with a value: spread members by the constraints of their service",
+    ),
+    ...within("backup", [...sftpProblems(backup), ...timeProblems(backup)]),
+    ...within("restoreFrom", sftpProblems(restoreFrom)),
+  ];
+}
+
+function timeProblems(backup: VolumeInput["backup"]): RuleProblem[] {
+  const { schedule, timeZone } = backup ?? {};
+  const problem = schedule === undefined ? undefined : scheduleProblem({ schedule, timeZone });
+  return problem ? [{ path: [problem.field], message: problem.message }] : [];
+}
+
+function sftpProblems(place: VolumeInput["restoreFrom"]): RuleProblem[] {
+  const { SSH_KEY: key, SSH_KNOWN_HOSTS: hosts } = place?.credentials ?? {};
+  return problemIf(
+    place?.repository.startsWith("sftp:") && !(key && hosts),
+    "credentials",
+    "SFTP needs SSH_KEY, a private key, and SSH_KNOWN_HOSTS, as 'ssh-keyscan HOST' prints it",
+  );
+}
+
+/** Contradictions in the `volumes` of a service or job. */
+export function mountProblems(task: {
+  readonly volumes?: readonly VolumeMount[] | undefined;
+  readonly everywhere?: boolean | undefined;
+}): RuleProblem[] {
+  const names = (task.volumes ?? []).map(({ volume }) => volume);
+  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  return [
+    ...problemIf(twice, "volumes", `'${twice ?? ""}' is mounted twice: name each volume once`),
+    ...problemIf(
+      task.everywhere && names.length > 0,
+      "volumes",
+      "contradict everywhere, because a volume lies on one node: use container.volumes",
+    ),
+  ];
+}

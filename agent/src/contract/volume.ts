@@ -1,0 +1,69 @@
+import * as z from "zod";
+import { membersMax } from "../model/volume/mount";
+import type { Copy, Move } from "../model/volume/record";
+import { backupPattern, volumeInputFields, type VolumeSpec } from "../model/volume/volume";
+import { type ParsedOf, schemaOf } from "./from-definition";
+import { withRule } from "./rule";
+import { volumeProblems } from "./volume-rules";
+
+export type ParsedVolume = ParsedOf<typeof volumeInputFields>;
+
+/** `PUT /v1/volumes/NAME`: the whole volume, idempotent. */
+export const volumeSchema = withRule(schemaOf(volumeInputFields), volumeProblems);
+
+const word = z.string().min(1).max(64);
+const member = z.int().min(0).max(membersMax).optional();
+
+/** `POST /v1/volumes/NAME/actions`. `member` may be left out if there is only one. */
+export const volumeActionSchema = z.discriminatedUnion("action", [
+  /** Without `to`, the node with the most free disk. */
+  z.strictObject({ action: z.literal("move"), member, to: word.optional() }),
+  z.strictObject({ action: z.literal("snapshot"), member }),
+  z.strictObject({ action: z.literal("replace"), member }),
+  z.strictObject({ action: z.literal("restore-snapshot"), member, id: word }),
+  z.strictObject({ action: z.literal("restore-copy"), member, id: word }),
+  z.strictObject({
+    ...{ action: z.literal("restore-backup"), member },
+    id: z.string().regex(backupPattern.regex, `must be ${backupPattern.rule}`),
+  }),
+  z.strictObject({ action: z.literal("delete-copy"), member, id: word }),
+  /** Of a volume that is not declared any more. */
+  z.strictObject({ action: z.literal("delete-data"), member }),
+]);
+export type VolumeAction = z.output<typeof volumeActionSchema>;
+
+export type VolumeState =
+  | ("pending" | "making" | "restoring" | "free" | "claimed" | "releasing" | "moving")
+  | ("unreachable" | "lost" | "kept" | "removing");
+
+export interface VolumeMemberView {
+  readonly member: number;
+  readonly state: VolumeState;
+  /** One sentence: what it waits for, and what ends the wait. */
+  readonly summary: string;
+  readonly node: string | undefined;
+  readonly epoch: number;
+  readonly form: Copy["form"];
+  readonly usedMiB: number | undefined;
+  readonly tasks: readonly string[];
+  readonly move: Move["phase"] | undefined;
+  /** Why its next step fails. */
+  readonly problem: string | undefined;
+  /** Why the last move or snapshot was given up. */
+  readonly givenUp: string | undefined;
+  readonly snapshots: Copy["snapshots"];
+  readonly oldCopies: readonly Pick<Copy, "id" | "node">[];
+}
+
+/** `GET /v1/volumes`, `GET /v1/volumes/NAME`. */
+export interface VolumeView {
+  readonly spec: VolumeSpec;
+  readonly uid: string;
+  /** false: it was destroyed, but its data is still there. */
+  readonly declared: boolean;
+  readonly members: readonly VolumeMemberView[];
+  /** When the last backup was read back, calendar time. */
+  readonly lastBackupMs: number | undefined;
+  /** undefined: no backup has failed since then. */
+  readonly backupError: string | undefined;
+}

@@ -1,0 +1,127 @@
+/** Where and when tasks with volumes can start, as schedulers read it from the stored volumes. */
+import { readStored } from "../../model/definition/read";
+import type { VolumeMount } from "../../model/volume/mount";
+import {
+  isStopped,
+  type Member,
+  recordFields,
+  titleOf,
+  type Volume,
+} from "../../model/volume/record";
+import { volumesRole } from "../../model/volume/volume";
+import { explainNode } from "./constraints";
+import type { Candidate } from "./placement";
+import { StoredCollection } from "./stored-items";
+
+export type Volumes = ReadonlyMap<string, Volume>;
+
+export function storedVolumes(): StoredCollection<Volume> {
+  return new StoredCollection(volumesRole, (value) => readStored(recordFields, value));
+}
+
+/** Why this member's copy cannot be made on the node, apart from room. undefined: it can. */
+export function explainHome(
+  volume: Volume,
+  number: number,
+  candidate: Pick<Candidate, "node" | "attributes">,
+): string | undefined {
+  const sibling = volume.states.findIndex(
+    ({ copy, move }, index) =>
+      index !== number && [copy?.node, move?.other.node].includes(candidate.node),
+  );
+  if (sibling !== -1) return `${titleOf(volume, sibling)} lies here`;
+  const refused = explainNode(volume.constraints, candidate);
+  return refused && `volume '${volume.name}' has the constraint ${refused}`;
+}
+
+interface Use {
+  readonly volume: Volume;
+  readonly number: number;
+  readonly member: Member;
+  readonly mount: VolumeMount;
+}
+
+/** The volumes of one task. Task N uses member N of a volume that has several. */
+export class VolumeNeed {
+  /** For the task's specification. */
+  readonly mounts: VolumeMount[] = [];
+  private readonly uses: Use[] = [];
+  private missing: string | undefined;
+
+  constructor(
+    volumes: Volumes,
+    wanted: readonly VolumeMount[],
+    private readonly task: number,
+  ) {
+    for (const mount of wanted) {
+      const volume = volumes.get(mount.volume);
+      const number = volume && volume.members > 1 ? task : 0;
+      const member = volume?.states[number];
+      this.mounts.push({ ...mount, member: number });
+      if (!volume || volume.removed)
+        this.missing ??= `there is no volume '${mount.volume}': declare it, or do not mount it`;
+      else if (!member || number >= volume.members) this.missing ??= tooFew(volume);
+      else this.uses.push({ volume, number, member, mount });
+    }
+  }
+
+  /** Whether the task must have a node of its own. */
+  get isReplica(): boolean {
+    return this.uses.some(({ volume }) => volume.members > 1);
+  }
+
+  /** Whether a move keeps the task from starting for the moment. */
+  get isStopped(): boolean {
+    return this.uses.some(({ member }) => isStopped(member));
+  }
+
+  /** Why an instance of a service could never start. Runs of a job take turns instead. */
+  get mistake(): string | undefined {
+    const single = this.uses.find(
+      ({ volume, number, mount }) =>
+        volume.access === "single" && number !== this.task && !mount.snapshot,
+    );
+    return this.missing ?? (single && tooFew(single.volume));
+  }
+
+  /** Why a task that was launched does not get its volumes. */
+  get problem(): string | undefined {
+    const use = this.uses.find(({ member }) => member.problem !== undefined);
+    return use && `${titleOf(use.volume, use.number)}: ${use.member.problem ?? ""}`;
+  }
+
+  /** A move waits for running jobs, so no further one starts when it is ready to finish. */
+  explainForJob(candidate: Candidate): string | undefined {
+    const use = this.uses.find(
+      ({ member }) => isStopped(member) || member.move?.phase === "copied",
+    );
+    return use ? `${titleOf(use.volume, use.number)} is moving` : this.explain(candidate);
+  }
+
+  /** Why the task cannot run on this node. undefined: it can. */
+  explain(candidate: Candidate): string | undefined {
+    const refused =
+      this.missing ?? this.uses.map((use) => explainUse(use, candidate)).find(Boolean);
+    if (refused !== undefined) return refused;
+    const newMiB = this.uses.reduce(
+      (sum, { volume, member }) => sum + (member.copy ? 0 : volume.sizeMiB),
+      0,
+    );
+    const freeMiB = Math.floor(candidate.free.diskMiB);
+    return newMiB > freeMiB ? `its volumes need ${newMiB} MiB of disk, ${freeMiB} free` : undefined;
+  }
+}
+
+function explainUse(
+  { volume, number, member: { copy, fresh }, mount }: Use,
+  candidate: Candidate,
+): string | undefined {
+  const title = titleOf(volume, number);
+  if (copy) return copy.node === candidate.node ? undefined : `${title} lies on node ${copy.node}`;
+  if (!fresh) return `${title} is lost`;
+  return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);
+}
+
+function tooFew({ name, members }: Volume): string {
+  return `volume '${name}' serves ${members === 1 ? "one task" : `${members} tasks`}: run fewer, or change its 'members' or 'access'`;
+}

@@ -1,0 +1,139 @@
+/** Which tasks may mount a member. No timer ends a claim: only the node's report does. */
+import { taskLabels } from "../../model/task/task-labels";
+import { mountOf } from "../../model/volume/mount";
+import type { HoldOrder } from "../../model/volume/order";
+import { advanced, isStopped, type Member, runKeyOf, titleOf } from "../../model/volume/record";
+import { jobsOf, ownerVariable } from "../../model/volume/volume";
+import type { LiveTask } from "../../ports/master-access";
+import { explainHome } from "../kit/volume-places";
+import type { Pass, Step } from "./pass";
+import { newerOnNodes } from "./search";
+
+/** Tells the node the claims, and hears which containers use the copy. */
+export const hold: Step = async (pass) => {
+  const { member, memory } = pass;
+  if (!member.copy?.mark || !pass.isThere(member.copy)) return undefined;
+  const order = holdOrder(pass);
+  try {
+    pass.report = await pass.order(member.copy, order);
+  } catch (error) {
+    const newer = await newerOnNodes(pass);
+    if (newer) return newer;
+    throw error;
+  }
+  Object.assign(memory, { usedMiB: pass.report?.usedMiB, isClosed: order.close });
+  return undefined;
+};
+
+function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder {
+  const { before, after } = volume.backup ?? {};
+  return {
+    ...{ kind: "hold", claims, hooks: { before, after } },
+    role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
+    readOnly: volume.access === "read_only" && !fresh,
+    close: volume.removed !== undefined && claims.length === 0 && !move,
+  };
+}
+
+/** Kills the tasks that must not have the member, or can never get it where they are. */
+export const evict: Step = (pass) => {
+  for (const task of pass.tasks) {
+    const why = task.isBeingKilled ? undefined : (misplaced(pass, task) ?? unentitled(pass, task));
+    if (why) pass.registry.master.kill(task, `${titleOf(pass.volume, pass.number)} ${why}`);
+  }
+  return undefined;
+};
+
+function misplaced({ volume, number, member }: Pass, { node, spec }: LiveTask): string | undefined {
+  const { copy, old } = member;
+  if (isStopped(member)) return "is moving";
+  if (old.some(({ evicted }) => evicted.includes(spec.id))) return "was replaced";
+  if (copy) return copy.node === node ? undefined : `lies on node ${copy.node}`;
+  const isTaken = explainHome({ ...volume, constraints: [] }, number, { node, attributes: {} });
+  return isTaken && "needs a node of its own";
+}
+
+function unentitled(
+  { volume, member, report }: Pass,
+  { spec, status }: LiveTask,
+): string | undefined {
+  const claim = member.claims.find(({ task }) => task === spec.id);
+  if (claim) return claim.releasing ? "was released" : undefined;
+  const { restore, seed } = jobsOf(volume.name);
+  const job = spec.labels[taskLabels.job];
+  // These jobs empty the volume first.
+  if ((job === restore || job === seed) && ownerVariable in spec.env && !isRestoring(member, spec))
+    return "is not being restored: use 'covey volumes restore'";
+  return report && status.state !== "TASK_STAGING" ? "is not claimed for this task" : undefined;
+}
+
+function isRestoring(member: Member, { labels }: LiveTask["spec"]): boolean {
+  return (
+    member.restore !== undefined &&
+    labels[taskLabels.run]?.endsWith(`-${runKeyOf(member)}`) === true
+  );
+}
+
+export const release: Step = (pass) => {
+  const { member, registry } = pass;
+  const { users } = pass.report ?? {};
+  if (!users) return undefined;
+  const kept = member.claims.filter(({ task, releasing }) => !releasing || users.includes(task));
+  if (kept.length < member.claims.length) return advanced(member, { claims: kept });
+  pass.isBusy ||= kept.some(({ releasing }) => releasing);
+  const ended = kept.filter(({ task, releasing }) => !releasing && !registry.master.task(task));
+  if (ended.length === 0) return undefined;
+  return advanced(member, {
+    claims: kept.map((one) => (ended.includes(one) ? { ...one, releasing: true } : one)),
+  });
+};
+
+export const claim: Step = (pass) => {
+  const { member, report } = pass;
+  const waiting = waitingTasks(pass);
+  pass.isBusy ||= waiting.length > 0;
+  // Some images grow only between two tasks.
+  const next = report && !pass.isWorking && waiting.find((task) => mayClaim(pass, task));
+  if (!next) return undefined;
+  const snapshot = readsSnapshot(pass, next);
+  const { move } = member;
+  return advanced(member, {
+    claims: [...member.claims, { task: next.spec.id, snapshot }],
+    ...(move?.phase === "switched" && !snapshot && { move: { ...move, phase: "started" } }),
+  });
+};
+
+/** Tasks that are in the right place and have no claim yet, the earliest first. */
+export function waitingTasks(pass: Pass): LiveTask[] {
+  return pass.tasks.filter(
+    (task) =>
+      task.status.state === "TASK_STAGING" &&
+      !task.isBeingKilled &&
+      !pass.member.claims.some((one) => one.task === task.spec.id) &&
+      !misplaced(pass, task) &&
+      !unentitled(pass, task),
+  );
+}
+
+function readsSnapshot({ volume, number }: Pass, { spec }: LiveTask): boolean {
+  return mountOf(spec, volume.name, number)?.snapshot === true;
+}
+
+function mayClaim(pass: Pass, task: LiveTask): boolean {
+  const { volume, member, report } = pass;
+  const { claims, fresh } = member;
+  if (fresh && !isRestoring(member, task.spec)) return false;
+  if (!holdsEarlierVolumes(pass, task)) return false;
+  if (readsSnapshot(pass, task) || volume.access !== "single") return true;
+  const isClaimed = (user: string): boolean => claims.some((one) => one.task === user);
+  return claims.every(({ snapshot }) => snapshot) && report?.users?.every(isClaimed) === true;
+}
+
+/** All tasks claim their volumes in the order of the names, so that no two wait for each other. */
+function holdsEarlierVolumes({ registry, volume: own }: Pass, { spec }: LiveTask): boolean {
+  return (spec.volumes ?? []).every(
+    ({ volume, member = 0 }) =>
+      volume >= own.name ||
+      registry.volumes.get(volume)?.states[member]?.claims.some(({ task }) => task === spec.id),
+  );
+}

@@ -1,0 +1,51 @@
+import {
+  type VolumeAction,
+  volumeActionSchema,
+  volumeSchema,
+  type VolumeView,
+} from "../../contract/index";
+import { readStored } from "../../model/definition/read";
+import type { JobSpec } from "../../model/job";
+import { volumeFields, type VolumeSpec } from "../../model/volume/volume";
+import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
+import { backupJobs } from "./backup-jobs";
+
+/** The commands for users. Each throws ControlError. */
+export interface VolumesCommands {
+  volumes(): VolumeView[];
+  volume(name: string): VolumeView;
+  /** `jobs` hold the secrets of its repositories. */
+  putVolume(spec: VolumeSpec, jobs: readonly JobSpec[]): Promise<VolumeView>;
+  deleteVolume(name: string): Promise<void>;
+  /** Resolves when the wish is stored. */
+  actOnVolume(name: string, action: VolumeAction): Promise<VolumeView>;
+}
+
+export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
+  volumes: { right: "read", doing: () => "see volumes", unseen: () => [] },
+  volume: { right: "read", doing: (name) => `see volume '${name}'` },
+  putVolume: { right: "launch", doing: ({ name }) => `change volume '${name}'` },
+  deleteVolume: { right: "launch", doing: (name) => `remove volume '${name}'` },
+  actOnVolume: { right: "launch", doing: (name) => `change volume '${name}'` },
+};
+
+const url = "/v1/volumes/:name";
+
+export const routes: readonly FrameworkRoute<VolumesCommands>[] = [
+  { method: "GET", url: "/v1/volumes", answer: (volumes) => volumes.volumes() },
+  { method: "GET", url, answer: (volumes, request) => volumes.volume(request.name()) },
+  { method: "PUT", url, answer: put },
+  { method: "DELETE", url, answer: (volumes, request) => volumes.deleteVolume(request.name()) },
+  {
+    method: "POST",
+    url: `${url}/actions`,
+    answer: (volumes, request) =>
+      volumes.actOnVolume(request.name(), request.body(volumeActionSchema, "the action")),
+  },
+];
+
+function put(volumes: VolumesCommands, request: FrameworkRequest): Promise<VolumeView> {
+  const asked = request.named(volumeSchema, "volume");
+  const jobs = backupJobs(asked, (text) => request.digest(text));
+  return volumes.putVolume(readStored(volumeFields, asked), jobs);
+}

@@ -1,0 +1,151 @@
+/** The life of a member's copies: made, filled, grown, replaced, and removed. */
+import {
+  advanced,
+  type Member,
+  type OldCopy,
+  runKeyOf,
+  type Volume,
+  withoutCopy,
+} from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
+import { waitingTasks } from "./claims";
+import type { Pass, Step } from "./pass";
+import type { Registry } from "./registry";
+
+/** A copy without data waits this long for its node. */
+const freshPatienceMs = 30_000;
+const restoreAgainMs = 60_000;
+
+/** The first task decides the node. */
+export const place: Step = (pass) => {
+  const { member, registry, volume } = pass;
+  const { copy, fresh } = member;
+  const isAway = pass.hasLasted(
+    "fresh and away",
+    !!fresh && !!copy && !pass.isThere(copy),
+    freshPatienceMs,
+  );
+  if (!fresh) return undefined;
+  const [first] = waitingTasks(pass);
+  if (!copy) return first && advanced(member, { copy: registry.newCopy(volume, first.node) });
+  return isAway || (!copy.mark && !first) ? withoutCopy(member) : undefined;
+};
+
+export const make: Step = async (pass) => {
+  const { member } = pass;
+  if (!member.copy || member.copy.mark || !pass.isThere(member.copy)) return undefined;
+  const copy = await pass.make(member.copy);
+  return copy && advanced(member, { copy, fresh: member.restore !== undefined });
+};
+
+/** Runs the job that fills a fresh copy. A failed restore never leaves an empty volume to a task. */
+export const fill: Step = async (pass) => {
+  const { member, registry } = pass;
+  const { restore } = member;
+  if (!restore || !pass.report || pass.volume.removed) return undefined;
+  const { job, backup } = restore;
+  const run = await registry.master
+    .jobs()
+    .startRun(job, { key: runKeyOf(member), args: [], env: { BACKUP: backup } });
+  if (run.state === "succeeded") return advanced(member, { fresh: false, restore: undefined });
+  const hasFailed = ["failed", "stopped", "skipped"].includes(run.state);
+  if (pass.hasLasted("restore failed", hasFailed, restoreAgainMs))
+    return { ...member, restore: { ...restore, key: registry.host.random.hex(8) } };
+  if (hasFailed) throw new Error(`its restore failed (${run.message}): see 'covey logs ${job}'`);
+  pass.isBusy = true;
+  return undefined;
+};
+
+export const grow: Step = async (pass) => {
+  const { member, volume, report } = pass;
+  const { copy } = member;
+  if (!copy || !report?.copy || member.move) return undefined;
+  if (copy.sizeMiB < volume.sizeMiB)
+    return { ...member, copy: { ...copy, sizeMiB: volume.sizeMiB } };
+  if (report.copy.sizeMiB >= copy.sizeMiB || copy.snapshots.some(({ taken }) => !taken))
+    return undefined;
+  await pass.account.settle(copy.node);
+  await pass.order(copy, {
+    kind: "grow",
+    sizeMiB: copy.sizeMiB,
+    isIdle: member.claims.length === 0,
+  });
+  return undefined;
+};
+
+/** The member starts anew: with a backup, or else empty. Its data stays as an old copy. */
+export function renewed(
+  { host }: Registry,
+  { name }: Volume,
+  member: Member,
+  backup?: string,
+): Member {
+  const restore =
+    backup === undefined
+      ? undefined
+      : { job: jobsOf(name).restore, backup, key: host.random.hex(8) };
+  return advanced(withoutCopy(member), { fresh: true, restore });
+}
+
+/** Only a member that others replicate is replaced after a time. Any other volume waits for its node. */
+export const replace: Step = (pass) => {
+  const { member, volume, number, registry } = pass;
+  const { copy, fresh } = member;
+  const isAway = !fresh && !(copy && pass.isThere(copy));
+  const isOverdue = pass.hasLasted("away", isAway, volume.replaceAfterMs);
+  if (!isAway || !isWanted(pass)) return undefined;
+  const isGone = copy !== undefined && registry.isGone(copy.node);
+  if (isGone && volume.onNodeGone === "restore") return renewed(registry, volume, member, "latest");
+  return (isGone || isOverdue) && registry.canSpare(volume, number)
+    ? renewed(registry, volume, member)
+    : undefined;
+};
+
+function isWanted({ volume, number }: Pass): boolean {
+  return !volume.removed && number < volume.members;
+}
+
+/** Data is deleted on an explicit word, after its grace period, and never while a task may use it. */
+export const destroy: Step = (pass) => {
+  const { member, volume, registry } = pass;
+  const isDue = pass.hasLasted("deleted", volume.removed === "delete", volume.deleteAfterMs);
+  const { copy, claims } = member;
+  if (!isDue || (claims.length > 0 && !registry.isGone(copy?.node ?? ""))) return undefined;
+  if (!copy && member.old.every(({ discard }) => discard)) return undefined;
+  const rest = withoutCopy(member);
+  return advanced(rest, { old: rest.old.map((one) => ({ ...one, discard: true })) });
+};
+
+/** Seals old copies when their node is there, and removes those that are not needed. */
+export const clearOld: Step = async (pass) => {
+  const { member } = pass;
+  for (const [index, one] of member.old.entries()) {
+    const next = await nextOld(pass, one);
+    if (next !== one)
+      return { ...member, old: member.old.toSpliced(index, 1, ...(next ? [next] : [])) };
+  }
+  return undefined;
+};
+
+/** undefined: it is removed. */
+async function nextOld(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
+  if (!pass.isThere(old)) return old.discard && pass.registry.isGone(old.node) ? undefined : old;
+  if (old.mark && !old.sealed)
+    return (await seal(pass, old)) ? { ...old, sealed: true, evicted: [] } : old;
+  return old.discard && (await pass.order(old, { kind: "remove" })) ? undefined : old;
+}
+
+async function seal(pass: Pass, old: OldCopy): Promise<boolean> {
+  const { registry, volume } = pass;
+  const found = await registry.order(old.node, { kind: "find", volume: volume.name });
+  const exists =
+    found.kind === "found" &&
+    found.copies.some(({ id, mark }) => id === old.id && mark === old.mark);
+  const claims = old.evicted.map((task) => ({ task, releasing: true }));
+  const role = old.discard ? "partial" : "sealed";
+  const report = exists
+    ? await pass.order(old, { kind: "hold", role, claims, close: true })
+    : { users: [] };
+  pass.isBusy = true;
+  return report?.users?.length === 0 && !old.evicted.some((task) => registry.master.task(task));
+}

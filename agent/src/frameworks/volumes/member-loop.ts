@@ -1,0 +1,115 @@
+import { errorMessage } from "../../model/error-message";
+import type { Member } from "../../model/volume/record";
+import { backOffMs, type Timer } from "../../ports/clock";
+import { afterInTerm } from "../kit/term-timer";
+import { claim, evict, hold, release } from "./claims";
+import { clearOld, destroy, fill, grow, make, place, replace } from "./copies";
+import type { DiskAccount } from "./disk-account";
+import { move } from "./move";
+import { type Memory, Pass, type Step } from "./pass";
+import { type Registry, withMember } from "./registry";
+import { snapshot } from "./snapshots";
+
+/** The first step that has something to store ends the pass. One that fails does not stop the others. */
+const steps: readonly Step[] = [
+  ...[replace, destroy, place, make, hold, evict, release, grow, claim],
+  ...[fill, move, snapshot, clearOld],
+];
+
+const busyPause = { firstMs: 25, maxMs: 500 };
+const failedPause = { firstMs: 250, maxMs: 10_000 };
+/** An idle copy is still asked how full it is, and whether it is there. */
+const idleMs = 30_000;
+
+/** Brings one member to the state that its record asks for, one step at a time. */
+export class MemberLoop {
+  readonly memory: Memory = { since: new Map() };
+  private timer: Timer | undefined;
+  private state: "waiting" | "running" | "woken" = "waiting";
+  /** Passes since the last event. */
+  private passes = 0;
+
+  constructor(
+    private readonly registry: Registry,
+    private readonly account: DiskAccount,
+    private readonly name: string,
+    private readonly number: number,
+  ) {}
+
+  /** Its record, its tasks or its nodes have changed. */
+  wake(): void {
+    this.passes = 0;
+    if (this.state === "waiting") this.runAfter(0);
+    else this.state = "woken";
+  }
+
+  stop(): void {
+    this.timer?.cancel();
+  }
+
+  private runAfter(pauseMs: number): void {
+    this.stop();
+    this.timer = afterInTerm(this.registry.host, pauseMs, () => {
+      if (this.state !== "waiting") return;
+      this.state = "running";
+      void this.pass()
+        // The store is away.
+        .catch(() => backOffMs(failedPause, this.passes))
+        .then((nextMs) => this.passed(nextMs));
+    });
+  }
+
+  private passed(nextMs: number): void {
+    const pauseMs = this.state === "woken" ? 0 : nextMs;
+    this.state = "waiting";
+    this.passes++;
+    if (pauseMs < Infinity) this.runAfter(pauseMs);
+  }
+
+  /** Resolves to the pause before the next pass. */
+  private async pass(): Promise<number> {
+    const { registry, name, number } = this;
+    await registry.host.settled();
+    if (registry.host.recovering()) return busyPause.maxMs;
+    const volume = registry.volumes.get(name);
+    const member = volume?.states[number];
+    if (!member) return Infinity;
+    const pass = new Pass(registry, this.account, this.memory, { volume, number, member });
+    const { next, problem } = await takeSteps(pass);
+    // A step that is being tried again has not succeeded yet.
+    const isNews =
+      problem === undefined ? member.problem && !pass.isWorking : this.isNew(problem, member);
+    if (next ?? isNews) await this.store(pass, { ...(next ?? member), problem });
+    return next ? 0 : this.pauseAfter(pass, problem);
+  }
+
+  /** Storing wakes the loop, so a message that differs each time must not be stored each time. */
+  private isNew(problem: string, { problem: stored }: Member): boolean {
+    return stored === undefined || (problem !== stored && this.passes > 3);
+  }
+
+  private pauseAfter({ isBusy, dueInMs }: Pass, problem: string | undefined): number {
+    const pause = problem === undefined ? isBusy && busyPause : failedPause;
+    return Math.min(dueInMs, pause ? backOffMs(pause, this.passes) : idleMs);
+  }
+
+  /** Only if the volume is still as the pass saw it. Otherwise the next pass decides again. */
+  private store({ volume }: Pass, next: Member): Promise<void> {
+    const { registry, name, number } = this;
+    return registry.update(() =>
+      registry.volumes.get(name) === volume ? [withMember(volume, number, next)] : [],
+    );
+  }
+}
+
+async function takeSteps(pass: Pass): Promise<{ next?: Member; problem: string | undefined }> {
+  let problem: string | undefined;
+  for (const step of steps)
+    try {
+      const next = await step(pass);
+      if (next) return { next, problem };
+    } catch (error) {
+      problem ??= errorMessage(error);
+    }
+  return { problem };
+}

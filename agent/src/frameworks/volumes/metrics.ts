@@ -1,0 +1,70 @@
+import type { VolumeMemberView, VolumeView } from "../../contract/index";
+import { ControlError } from "../../ports/control";
+import type { FrameworkMetrics } from "../../ports/framework";
+import type { VolumesCommands } from "./commands";
+
+const mebibyte = 1024 * 1024;
+
+const metrics: readonly {
+  readonly name: string;
+  readonly help: string;
+  readonly read: (volume: VolumeView, member: VolumeMemberView) => number | undefined;
+}[] = [
+  {
+    name: "covey_volume_size_bytes",
+    help: "Its declared size.",
+    read: ({ spec }) => spec.sizeMiB * mebibyte,
+  },
+  {
+    name: "covey_volume_used_bytes",
+    help: "What its files take.",
+    read: (_, { usedMiB }) => usedMiB && usedMiB * mebibyte,
+  },
+  {
+    name: "covey_volume_trouble",
+    help: "1 if its node is away or a step fails.",
+    read: (_, { state, problem }) =>
+      Number(state === "lost" || state === "unreachable" || problem !== undefined),
+  },
+  {
+    name: "covey_volume_last_backup_timestamp_seconds",
+    help: "When its last backup was read back; 0 before the first.",
+    read: ({ spec, lastBackupMs = 0 }) => spec.backup && Math.round(lastBackupMs / 1000),
+  },
+  {
+    name: "covey_volume_backup_failing",
+    help: "1 if a backup has failed since the last good one.",
+    read: ({ spec, backupError }) => spec.backup && Number(backupError !== undefined),
+  },
+];
+
+export const volumeMetrics: FrameworkMetrics<VolumesCommands> = {
+  definitions: metrics.map(({ name, help }) => ({
+    name,
+    help,
+    kind: "gauge",
+    labels: ["volume", "member"],
+  })),
+  samples(commands) {
+    const members = known(commands).flatMap((volume) =>
+      volume.members.map((one) => [volume, one] as const),
+    );
+    return metrics.flatMap(({ name, read }) =>
+      members.flatMap(([volume, one]) => {
+        const value = read(volume, one);
+        const labels = { volume: volume.spec.name, member: String(one.member) };
+        return value === undefined ? [] : { name, labels, value };
+      }),
+    );
+  },
+};
+
+/** Empty while a new master reads the store. */
+function known(commands: VolumesCommands): VolumeView[] {
+  try {
+    return commands.volumes();
+  } catch (error) {
+    if (error instanceof ControlError) return [];
+    throw error;
+  }
+}

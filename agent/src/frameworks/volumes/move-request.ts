@@ -1,0 +1,97 @@
+/** Chooses where a member moves, and which other volumes must move along. */
+import { explainShortage, noResources } from "../../model/sharing/resources";
+import { advanced, isSwitched, titleOf, type Volume, withoutMove } from "../../model/volume/record";
+import { ControlError } from "../../ports/control";
+import { explainNode } from "../kit/constraints";
+import { listRefusals } from "../kit/refusals";
+import { explainHome } from "../kit/volume-places";
+import type { DiskAccount } from "./disk-account";
+import { type Registry, withMember } from "./registry";
+
+interface Request {
+  readonly volume: Volume;
+  readonly number: number;
+  /** The node where the member lies. */
+  readonly from: string;
+  readonly to: string | undefined;
+}
+
+/** The changed records. A move to the member's own node ends a move that has not switched yet. */
+export function requestMove(registry: Registry, account: DiskAccount, request: Request): Volume[] {
+  const { volume, number, from, to } = request;
+  const { move } = volume.states[number] ?? {};
+  if (move && !isSwitched(move) && (to ?? move.other.node) === move.other.node) return [];
+  const { volumes, services } = companionsOf(registry, volume);
+  const target = to === from ? undefined : chooseTarget(account, request, { volumes, services });
+  const group = registry.host.random.hex(4);
+  return volumes.flatMap((one) => {
+    const before = one.states[number];
+    if (before?.copy?.node !== from || before.fresh) return [];
+    if (target === undefined && (!before.move || isSwitched(before.move))) return [];
+    const next =
+      target === undefined
+        ? undefined
+        : ({ phase: "copying", group, other: registry.newCopy(one, target) } as const);
+    return withMember(
+      one,
+      number,
+      advanced(withoutMove(before), { move: next, givenUp: undefined }),
+    );
+  });
+}
+
+/** The volumes that services mount together with this one, and those services. */
+function companionsOf(registry: Registry, { name }: Volume) {
+  const all = Object.values(registry.host.desired().services);
+  const names = new Set([name]);
+  const mounting = () =>
+    all.filter(({ volumes }) => volumes?.some(({ volume }) => names.has(volume)));
+  for (let known = 0; known < names.size;) {
+    known = names.size;
+    for (const { volumes = [] } of mounting()) for (const { volume } of volumes) names.add(volume);
+  }
+  return {
+    volumes: [...names].flatMap((one) => registry.volumes.get(one) ?? []),
+    services: mounting(),
+  };
+}
+
+function chooseTarget(
+  account: DiskAccount,
+  { volume, number, from, to }: Request,
+  { volumes, services }: ReturnType<typeof companionsOf>,
+): string {
+  const title = titleOf(volume, number);
+  if (volume.states.some(({ move }, index) => move && index !== number))
+    throw new ControlError(
+      "conflict",
+      `${title} cannot move while another member does: try again afterwards`,
+    );
+  const sum = (amounts: number[]): number => amounts.reduce((a, b) => a + b, 0);
+  const need = {
+    ...noResources,
+    cpus: sum(services.map(({ cpus }) => cpus)),
+    memMiB: sum(services.map(({ memMiB }) => memMiB)),
+    diskMiB: sum(volumes.map(({ sizeMiB }) => sizeMiB)),
+  };
+  const judged = account
+    .free()
+    .filter(({ node }) => node !== from && node === (to ?? node))
+    .sort((a, b) => b.free.diskMiB - a.free.diskMiB)
+    .map((one) => {
+      const reasons = [
+        ...volumes.map((moved) => explainHome(moved, number, one)),
+        ...services.map(({ constraints }) => explainNode(constraints, one)),
+        explainShortage(one.free, need),
+      ];
+      return { node: one.node, rule: "volume", message: reasons.find(Boolean) ?? "" };
+    });
+  const best = judged.find(({ message }) => message === "");
+  if (best) return best.node;
+  const why =
+    listRefusals(judged) || `no ${to === undefined ? "other node" : `node '${to}'`} takes tasks`;
+  throw new ControlError(
+    "conflict",
+    `${title} cannot move (${why}): choose another of 'covey nodes', or make room`,
+  );
+}

@@ -1,0 +1,134 @@
+/** Moves a member to another copy. Until the switch the source is the truth, so a move can go back. */
+import { errorMessage } from "../../model/error-message";
+import {
+  advanced,
+  type Copy,
+  isSwitched,
+  type Member,
+  type Move,
+  retired,
+  withoutMove,
+} from "../../model/volume/record";
+import { provenAfterMs } from "../kit/backoff";
+import type { Pass, Step } from "./pass";
+import { isInstance } from "./registry";
+
+/** How long a node may be away, or a step may fail, before the move goes back. */
+const patienceMs = 30_000;
+/** How long the service may find no place on the target. */
+const startWithinMs = 60_000;
+
+export const move: Step = async (pass) => {
+  const { member, memory } = pass;
+  const { move, copy } = member;
+  if (!move || !copy) return undefined;
+  pass.isBusy = true;
+  try {
+    const away = isSwitched(move)
+      ? undefined
+      : [copy, move.other].find((one) => !pass.isThere(one));
+    if (away) throw new Error(`node ${away.node} is away`);
+    const next = await phases[move.phase](pass, move, copy);
+    if (next) memory.since.clear();
+    return next;
+  } catch (error) {
+    if (!pass.hasLasted(`failing ${move.other.id}`, true, patienceMs)) throw error;
+    memory.since.clear();
+    return givenUp(member, errorMessage(error));
+  }
+};
+
+function givenUp(member: Member, why: string): Member {
+  return {
+    ...withoutMove(member),
+    givenUp: `the move to ${member.move?.other.node ?? ""} went back: ${why}`,
+  };
+}
+
+type Phase = (pass: Pass, move: Move, copy: Copy) => ReturnType<Step>;
+
+const phases: Record<Move["phase"], Phase> = {
+  async copying(pass, move, copy) {
+    if (move.other.mark) return (await pull(pass, move, copy)) && enter(pass, move, "copied");
+    const other = await pass.make(move.other);
+    return other && { ...pass.member, move: { ...move, other } };
+  },
+  copied: (pass, move) => (mayStop(pass) ? enter(pass, move, "stopping") : undefined),
+  stopping: (pass, move) => (isUnused(pass) ? enter(pass, move, "finishing") : undefined),
+  async finishing(pass, move, copy) {
+    if (!isUnused(pass) || !(await pull(pass, move, copy))) return undefined;
+    return advanced(pass.member, {
+      copy: move.other,
+      move: { ...move, phase: "switched", other: copy },
+    });
+  },
+  switched(pass, move, copy) {
+    const { member, tasks } = pass;
+    if (!hasService(pass)) return pass.report && finished(member, move);
+    const isIdle =
+      tasks.length === 0 && member.claims.length === 0 && !isAnyIn(pass, "stopping", "finishing");
+    if (!pass.hasLasted(`idle ${copy.id}`, isIdle, startWithinMs)) return undefined;
+    const back: Member = {
+      ...member,
+      copy: move.other,
+      move: { ...move, phase: "copying", other: copy },
+    };
+    return givenUp(back, "its service did not start there");
+  },
+  started(pass, move, copy) {
+    const works = hasService(pass)
+      ? pass.registry.isServed(pass.member)
+      : pass.report !== undefined;
+    return pass.hasLasted(`works ${copy.id}`, works, provenAfterMs)
+      ? finished(pass.member, move)
+      : undefined;
+  },
+};
+
+function enter({ member }: Pass, move: Move, phase: Move["phase"]): Member {
+  return advanced(member, { move: { ...move, phase } });
+}
+
+function pull(pass: Pass, { other, phase, snapshot }: Move, { id, node, mark = "" }: Copy) {
+  return pass.order(other, {
+    kind: "pull",
+    from: { node, copy: id, mark, snapshot },
+    last: phase === "finishing",
+  });
+}
+
+function isUnused({ member, report }: Pass): boolean {
+  if (!report?.users) throw new Error("the source does not say who uses it");
+  return member.claims.length + report.users.length === 0;
+}
+
+/** After a restore from a snapshot, the source has data that the target lacks. */
+function finished(member: Member, { other, snapshot }: Move): Member {
+  return advanced(member, {
+    move: undefined,
+    old: [...member.old, retired(other, snapshot === undefined)],
+  });
+}
+
+function hasService({ registry, volume, number }: Pass): boolean {
+  return Object.values(registry.host.desired().services).some(
+    ({ instances, volumes }) =>
+      instances > number && volumes?.some((one) => one.volume === volume.name && !one.snapshot),
+  );
+}
+
+/** Jobs run to their end first, and volumes that move together stop together. */
+function mayStop(pass: Pass): boolean {
+  const { tasks, member } = pass;
+  const holders = tasks.filter(({ spec }) => member.claims.some(({ task }) => task === spec.id));
+  return holders.every(isInstance) && !isAnyIn(pass, "copying");
+}
+
+/** Whether a volume that moves along with this one is in one of these phases. */
+function isAnyIn({ registry, member }: Pass, ...wanted: Move["phase"][]): boolean {
+  return [...registry.volumes.values()].some(({ states }) =>
+    states.some(
+      ({ move }) => move && move.group === member.move?.group && wanted.includes(move.phase),
+    ),
+  );
+}

@@ -1,0 +1,87 @@
+import type { CopyOrder, CopyReport } from "../../model/volume/order";
+import type { Copy, Member, Volume } from "../../model/volume/record";
+import type { LiveTask } from "../../ports/master-access";
+import type { DiskAccount } from "./disk-account";
+import type { Registry } from "./registry";
+
+/** What the master remembers of a member between passes. A new master starts without it. */
+export interface Memory {
+  /** Since when conditions have held, monotonic. */
+  readonly since: Map<string, number>;
+  usedMiB?: number | undefined;
+  /** Its copy is unmounted, because nobody declares the volume. */
+  isClosed?: boolean;
+}
+
+/** One concern of a member. It returns the record to store next; undefined: it has nothing to store. */
+export type Step = (pass: Pass) => Promise<Member | undefined> | Member | undefined;
+
+/** One look at one member, as it is stored. Steps give only such orders as follow from that record. */
+export class Pass {
+  readonly volume: Volume;
+  readonly number: number;
+  readonly member: Member;
+  readonly tasks: readonly LiveTask[];
+  /** The node's answer to `hold` in this pass. undefined: it has not confirmed the record. */
+  report: CopyReport | undefined;
+  /** Something is under way, so the next pass comes soon. */
+  isBusy = false;
+  /** A node is still working on an order. */
+  isWorking = false;
+  /** The time until a condition has lasted long enough. */
+  dueInMs = Infinity;
+
+  constructor(
+    readonly registry: Registry,
+    readonly account: DiskAccount,
+    readonly memory: Memory,
+    seen: Pick<Pass, "volume" | "number" | "member">,
+  ) {
+    ({ volume: this.volume, number: this.number, member: this.member } = seen);
+    this.tasks = registry.tasksOf(this.volume.name, this.number);
+  }
+
+  isThere({ node }: Copy): boolean {
+    return this.registry.master.isAttached(node);
+  }
+
+  /** Whether the condition has held for this long, at every pass that asked. */
+  hasLasted(name: string, holds: boolean, forMs: number): boolean {
+    const { since } = this.memory;
+    const nowMs = this.registry.host.clock.nowMs();
+    if (!holds) since.delete(name);
+    else if (!since.has(name)) since.set(name, nowMs);
+    const leftMs = (since.get(name) ?? Infinity) + forMs - nowMs;
+    if (leftMs > 0) this.dueInMs = Math.min(this.dueInMs, leftMs);
+    return leftMs <= 0;
+  }
+
+  /** undefined: the node is still working on it. */
+  async order({ id, node, mark }: Copy, order: CopyOrder): Promise<CopyReport | undefined> {
+    const answer = await this.registry.order(node, {
+      ...order,
+      copy: id,
+      mark,
+      epoch: this.member.epoch,
+    });
+    if (answer.kind === "done") return answer;
+    this.isBusy = this.isWorking = true;
+    return undefined;
+  }
+
+  /** Reserves the disk and makes the copy. undefined: it is not made yet. */
+  async make(copy: Copy): Promise<Copy | undefined> {
+    const { name: volume, uid, form } = this.volume;
+    await this.account.settle(copy.node);
+    const wish = {
+      volume,
+      uid,
+      form,
+      adopted: copy.adopted,
+      member: this.number,
+      sizeMiB: copy.sizeMiB,
+    };
+    const made = (await this.order(copy, { kind: "make", ...wish }))?.copy;
+    return made && { ...copy, mark: made.mark, form: made.form };
+  }
+}

@@ -1,0 +1,126 @@
+import { readStored } from "../../model/definition/read";
+import { errorMessage } from "../../model/error-message";
+import { Semaphore } from "../../model/semaphore";
+import { taskLabels } from "../../model/task/task-labels";
+import type { TaskSpec } from "../../model/task/task";
+import { mountOf } from "../../model/volume/mount";
+import type { VolumeAnswer, VolumeOrder } from "../../model/volume/order";
+import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
+import { ControlError } from "../../ports/control";
+import type { FrameworkHost } from "../../ports/framework";
+import type { LiveTask, MasterAccess } from "../../ports/master-access";
+import { isReady } from "../kit/known-task";
+import { storedVolumes, type Volumes } from "../kit/volume-places";
+
+/** The stored volumes, the tasks that mount them, and the way to their nodes, during one term. */
+export class Registry {
+  private readonly stored = storedVolumes();
+  private readonly writing = new Semaphore(1);
+  /** Ids of tasks, by volume, in the order of their arrival. */
+  private readonly mounting = new Map<string, Set<string>>();
+
+  constructor(
+    readonly host: FrameworkHost,
+    readonly master: MasterAccess,
+  ) {}
+
+  get volumes(): Volumes {
+    return this.stored.in(this.host.desired()).items;
+  }
+
+  get hasUnread(): boolean {
+    return this.stored.in(this.host.desired()).unread.size > 0;
+  }
+
+  /** Throws ControlError for a record that this version cannot read: it must not be overwritten. */
+  find(name: string): Volume | undefined {
+    const why = this.stored.in(this.host.desired()).unread.get(name);
+    if (why === undefined) return this.volumes.get(name);
+    throw new ControlError(
+      "conflict",
+      `the record of volume '${name}' cannot be read (${why}): upgrade the agents, or repair it in Consul`,
+    );
+  }
+
+  get(name: string): Volume {
+    const volume = this.find(name);
+    if (volume) return volume;
+    throw new ControlError("not-found", `there is no volume '${name}': 'covey volumes' lists them`);
+  }
+
+  /** Stores the results of `change` together. It sees all earlier changes. A name deletes its record. */
+  update(change: () => readonly (Volume | string)[]): Promise<void> {
+    return this.writing.run(async () => {
+      await this.host.settled();
+      await this.host.commit(
+        change().map((one) =>
+          typeof one === "string"
+            ? this.stored.remove(one)
+            : this.stored.put(one.name, readStored(recordFields, one)),
+        ),
+      );
+    });
+  }
+
+  note({ id, volumes = [] }: TaskSpec): void {
+    for (const { volume } of volumes) {
+      const ids = this.mounting.get(volume) ?? new Set();
+      if (this.master.task(id)) ids.add(id);
+      else ids.delete(id);
+      if (ids.size > 0) this.mounting.set(volume, ids);
+      else this.mounting.delete(volume);
+    }
+  }
+
+  /** The tasks on attached nodes that mount this member or wait for it. */
+  tasksOf(volume: string, member: number): LiveTask[] {
+    return [...(this.mounting.get(volume) ?? [])]
+      .flatMap((id) => this.master.task(id) ?? [])
+      .filter(({ spec, node }) => mountOf(spec, volume, member) && this.master.isAttached(node));
+  }
+
+  /** Whether an instance of a service holds the member and is healthy. */
+  isServed({ claims }: Member): boolean {
+    return claims.some(({ task: id, snapshot }) => {
+      const task = this.master.task(id);
+      if (!task || snapshot || !isInstance(task) || task.isBeingKilled) return false;
+      return this.master.isAttached(task.node) && isReady({ ...task.status, spec: task.spec });
+    });
+  }
+
+  /** Whether the other members alone are a healthy majority. */
+  canSpare({ members, states }: Volume, number: number): boolean {
+    const others = states.filter(
+      (one, index) => index !== number && index < members && this.isServed(one),
+    );
+    return others.length > members / 2;
+  }
+
+  isGone(node: string): boolean {
+    return this.host.desired().gone?.[node] !== undefined;
+  }
+
+  newCopy({ sizeMiB }: Volume, node: string): Copy {
+    return { id: this.host.random.hex(8), node, sizeMiB, snapshots: [] };
+  }
+
+  /** Throws ControlError `conflict` if the node refuses or does not answer. */
+  async order(
+    node: string,
+    order: VolumeOrder,
+  ): Promise<Exclude<VolumeAnswer, { kind: "failed" }>> {
+    const answer = await this.master
+      .orderVolume(node, order)
+      .catch((error: unknown) => ({ kind: "failed", message: errorMessage(error) }) as const);
+    if (answer.kind !== "failed") return answer;
+    throw new ControlError("conflict", `node ${node}: ${answer.message}`);
+  }
+}
+
+export function isInstance({ spec }: LiveTask): boolean {
+  return taskLabels.service in spec.labels;
+}
+
+export function withMember(volume: Volume, number: number, member: Member): Volume {
+  return { ...volume, states: volume.states.with(number, member) };
+}

@@ -1,0 +1,115 @@
+import type { VolumeMemberView, VolumeState, VolumeView } from "../../contract/index";
+import {
+  type Copy,
+  isSwitched,
+  type Member,
+  type Move,
+  type Volume,
+} from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
+import { findJob } from "./declaration";
+import type { Memory } from "./pass";
+import type { Registry } from "./registry";
+
+interface Seen {
+  readonly registry: Registry;
+  readonly volume: Volume;
+  readonly number: number;
+  readonly member: Member;
+  readonly memory: Memory | undefined;
+}
+
+export function viewVolume(
+  registry: Registry,
+  volume: Volume,
+  memories: readonly Memory[],
+): VolumeView {
+  const { uid, removed, states, ...spec } = volume;
+  const job = spec.backup && findJob(registry, jobsOf(spec.name).backup);
+  const { lastSuccessMs, failures = 0, lastEnded } = job ?? {};
+  return {
+    ...{ spec, uid, declared: removed === undefined },
+    members: states.map((member, number) =>
+      viewMember({ registry, volume, number, member, memory: memories[number] }),
+    ),
+    lastBackupMs: lastSuccessMs,
+    backupError: failures > 0 ? lastEnded?.message : undefined,
+  };
+}
+
+function viewMember(seen: Seen): VolumeMemberView {
+  const { epoch, copy, claims, move, old, problem, givenUp } = seen.member;
+  const [state, summary] = stateOf(seen);
+  const source = move && isSwitched(move) ? [move.other] : [];
+  return {
+    ...{ member: seen.number, state, summary, epoch, problem, givenUp },
+    ...{ node: copy?.node, form: copy?.form, snapshots: copy?.snapshots ?? [] },
+    usedMiB: copy && seen.memory?.usedMiB,
+    tasks: claims.map(({ task }) => task),
+    move: move?.phase,
+    oldCopies: [...old.filter(({ discard }) => !discard), ...source].map(({ id, node }) => ({
+      id,
+      node,
+    })),
+  };
+}
+
+type Said = [VolumeState, string];
+
+function stateOf(seen: Seen): Said {
+  const { registry, volume, member } = seen;
+  const { copy, fresh, restore, move } = member;
+  if (!copy && volume.removed === "delete") return ["removing", "its data is being deleted"];
+  if (!copy)
+    return fresh
+      ? ["pending", "it is made where its first task starts"]
+      : ["lost", `no node has its current data: ${waysOut(seen)}`];
+  if (!registry.master.isAttached(copy.node)) return awayState(seen, copy);
+  if (!copy.mark) return ["making", `it is being made on node ${copy.node}`];
+  if (restore && !volume.removed) return ["restoring", `job '${restore.job}' fills it`];
+  return move ? ["moving", moveSentences[move.phase](move.other.node)] : useState(seen);
+}
+
+function awayState(seen: Seen, { node }: Copy): Said {
+  return seen.registry.isGone(node)
+    ? ["lost", `node ${node} was declared gone: bring it back, or ${waysOut(seen)}`]
+    : ["unreachable", `it waits for node ${node}: bring that back, or ${waysOut(seen)}`];
+}
+
+function waysOut({ volume: { name, members, replaceAfterMs }, number }: Seen): string {
+  if (members < 3)
+    return `give up its present data by 'covey volumes restore ${name}', from a backup or an old copy`;
+  return `let it start empty elsewhere while most members are healthy, after ${replaceAfterMs / 1000} s or by 'covey volumes replace ${name} --member ${number}'`;
+}
+
+const moveSentences: Record<Move["phase"], (other: string) => string> = {
+  copying: (to) => `it is copied to node ${to} while its tasks run`,
+  copied: (to) =>
+    `it is copied to node ${to}, and waits for running jobs and for volumes that move along`,
+  stopping: () => "its tasks are stopping",
+  finishing: (to) => `the rest is copied to node ${to} and compared`,
+  switched: (from) => `its service starts; the data on node ${from} is kept meanwhile`,
+  started: (from) => `the data on node ${from} is kept until its service has proved healthy`,
+};
+
+function useState({ registry, volume, number, member: { claims }, memory }: Seen): Said {
+  const ending = claims.find(({ releasing }) => releasing);
+  if (ending) return ["releasing", `it waits until the container of ${ending.task} has ended`];
+  const holders = claims.map(({ task }) => task);
+  const waiting = registry
+    .tasksOf(volume.name, number)
+    .filter(({ spec }) => !holders.includes(spec.id));
+  const queue =
+    waiting.length > 0 ? `; waiting: ${waiting.map(({ spec }) => spec.id).join(", ")}` : "";
+  if (holders.length > 0) return ["claimed", `it is used by ${holders.join(", ")}${queue}`];
+  if (!volume.removed || !memory?.isClosed) return ["free", `no task uses it${queue}`];
+  return volume.removed === "keep"
+    ? [
+        "kept",
+        `declare it again to use its data, or delete that by 'covey volumes rm ${volume.name}'`,
+      ]
+    : [
+        "kept",
+        `its data is deleted after ${volume.deleteAfterMs / 1000} s, unless you declare it again`,
+      ];
+}

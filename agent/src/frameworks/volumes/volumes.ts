@@ -1,0 +1,154 @@
+import type { VolumeView } from "../../contract/index";
+import type { DesiredState } from "../../model/desired-state";
+import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
+import type { TaskSpec } from "../../model/task/task";
+import { copiesOf, type Volume } from "../../model/volume/record";
+import { volumesRole } from "../../model/volume/volume";
+import type { Timer } from "../../ports/clock";
+import { stillRecovering } from "../../ports/control";
+import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import { afterInTerm } from "../kit/term-timer";
+import type { Volumes } from "../kit/volume-places";
+import { act } from "./actions";
+import { routes, rules, type VolumesCommands } from "./commands";
+import { declare, undeclare } from "./declaration";
+import { DiskAccount } from "./disk-account";
+import { MemberLoop } from "./member-loop";
+import { volumeMetrics } from "./metrics";
+import { Registry } from "./registry";
+import { viewVolume } from "./views";
+
+const tidyAfterMs = 200;
+
+export const volumesFramework: BuiltInFramework<VolumesCommands> = {
+  ...{ name: volumesRole, rules, routes, metrics: volumeMetrics },
+  begin: (host) => new VolumesFramework(host),
+};
+
+/**
+ * Keeps the cluster's volumes. It launches nothing: schedulers place their tasks where the volumes
+ * are, and each task waits on its node until this framework has stored its claim.
+ */
+class VolumesFramework implements Framework<VolumesCommands> {
+  readonly commands: VolumesCommands;
+  private readonly registry: Registry;
+  private readonly account: DiskAccount;
+  /** By volume and member. */
+  private readonly loops = new Map<string, MemberLoop[]>();
+  private known: Volumes = new Map();
+  private gone: DesiredState["gone"];
+  private tidying: Timer | undefined;
+
+  constructor(private readonly host: FrameworkHost) {
+    if (!host.master) throw new Error("only the master keeps volumes");
+    const registry = new Registry(host, host.master);
+    this.registry = registry;
+    this.account = new DiskAccount(registry);
+    this.commands = {
+      volumes: () => [...this.read().volumes.keys()].sort().map((name) => this.view(name)),
+      volume: (name) => this.view(name),
+      putVolume: (spec, jobs) =>
+        declare(registry, this.account, spec, jobs).then(() => this.view(spec.name)),
+      deleteVolume: (name) => undeclare(registry, name),
+      actOnVolume: async (name, action) => {
+        // A new master cannot answer yet. That must be found out before anything is stored.
+        this.view(name);
+        await registry.update(() => act(registry, this.account, name, action));
+        return this.view(name);
+      },
+    };
+  }
+
+  desired({ gone }: DesiredState, authoritative: boolean): SchedulerCall[] {
+    if (!authoritative) return [];
+    const { volumes } = this.registry;
+    for (const [name, loops] of this.loops) {
+      if (volumes.has(name)) continue;
+      for (const loop of loops) loop.stop();
+      this.loops.delete(name);
+    }
+    for (const [name, volume] of volumes)
+      if (volume !== this.known.get(name) || gone !== this.gone) this.wake(volume);
+    this.tidySoon();
+    [this.known, this.gone] = [volumes, gone];
+    return [];
+  }
+
+  mounting(task: TaskSpec): void {
+    this.registry.note(task);
+    for (const { volume } of task.volumes ?? [])
+      for (const loop of this.loops.get(volume) ?? []) loop.wake();
+  }
+
+  node(name: string): SchedulerCall[] {
+    for (const volume of this.known.values())
+      if (volume.states.flatMap(copiesOf).some(({ node }) => node === name)) this.wake(volume);
+    this.tidySoon();
+    return [];
+  }
+
+  event(event: SchedulerEvent): SchedulerCall[] {
+    if (event.kind === "offers")
+      return [
+        { kind: "suppress" },
+        { kind: "decline", offerIds: event.offers.map(({ id }) => id), refuseMs: 0 },
+      ];
+    return event.kind === "subscribed" ? [{ kind: "suppress" }] : [];
+  }
+
+  tick(): SchedulerCall[] {
+    return [];
+  }
+
+  deadlineMs(): undefined {
+    return undefined;
+  }
+
+  private wake({ name, states }: Volume): void {
+    const before = this.loops.get(name) ?? [];
+    const loops = states.map(
+      (_, number) => before[number] ?? new MemberLoop(this.registry, this.account, name, number),
+    );
+    this.loops.set(name, loops);
+    for (const loop of loops) loop.wake();
+  }
+
+  /** If it fails, the next change of a volume or a node, or the store's return, tries again. */
+  private tidySoon(): void {
+    if (this.tidying ?? this.host.unread()) return;
+    if (this.registry.volumes.size === 0 && this.account.lacks().size === 0) return;
+    this.tidying = afterInTerm(this.host, tidyAfterMs, () => {
+      this.tidying = undefined;
+      void this.tidy();
+    });
+  }
+
+  /** Gives back the disk of removed copies, and forgets removed volumes that have none left. */
+  private async tidy(): Promise<void> {
+    const { registry, account } = this;
+    const unsettled = [...account.lacks()].filter(
+      ([node, mib]) => mib !== 0 && registry.master.isAttached(node),
+    );
+    await Promise.allSettled(unsettled.map(([node]) => account.settle(node)));
+    const isSpent = ({ removed, states }: Volume): boolean =>
+      removed !== undefined && states.flatMap(copiesOf).length === 0;
+    const spent = (): string[] =>
+      [...registry.volumes.values()]
+        .filter(isSpent)
+        .slice(0, 20)
+        .map(({ name }) => name);
+    if (spent().length > 0) await registry.update(spent).catch(() => undefined);
+  }
+
+  /** Until the agents have returned to a new master, every volume would look unreachable. */
+  private read(): Registry {
+    const reason = this.host.unread() ?? (this.host.recovering() && stillRecovering());
+    if (reason) throw reason;
+    return this.registry;
+  }
+
+  private view(name: string): VolumeView {
+    const memories = (this.loops.get(name) ?? []).map(({ memory }) => memory);
+    return viewVolume(this.registry, this.read().get(name), memories);
+  }
+}

@@ -1,0 +1,94 @@
+/** What the master asks of the node that holds a copy. Every order may be repeated. */
+import type { StoredOf } from "../definition/field";
+import { choice, flag, list, object, text } from "../definition/field";
+import { type Claim, claimFields, count } from "./record";
+import { hookFields, type Hooks, volumeForms, type VolumeSpec } from "./volume";
+
+/** What a node keeps beside the data of a copy. */
+export const localFields = {
+  id: text({}),
+  volume: text({}),
+  uid: text({}),
+  member: count,
+  mark: text({}),
+  form: choice({ words: volumeForms }),
+  sizeMiB: count,
+  /** The data is in this Docker volume. */
+  adopted: text({ optional: true }),
+  /** The highest that an order has named. */
+  epoch: count,
+  /** partial: it is being filled. sealed: another copy takes its place. */
+  role: choice({ words: ["partial", "current", "sealed"] }),
+  claims: list({ default: [], max: Infinity, of: object({ fields: claimFields }) }),
+  readOnly: flag({ optional: true, unless: false }),
+  hooks: object({ default: {}, fields: hookFields }),
+  /** The last pass of its move has ended. */
+  pulled: flag({ optional: true, unless: false }),
+  /** Containers that are paused for a snapshot. An agent that starts lets them go on. */
+  paused: list({ default: [], max: Infinity, of: text({}) }),
+} as const;
+
+export type LocalCopy = StoredOf<typeof localFields>;
+
+export interface MakeOrder extends Pick<
+  LocalCopy,
+  "volume" | "uid" | "member" | "sizeMiB" | "adopted"
+> {
+  readonly kind: "make";
+  readonly form: VolumeSpec["form"];
+}
+
+/** Says which tasks may mount the copy. */
+export interface HoldOrder {
+  readonly kind: "hold";
+  readonly role: LocalCopy["role"];
+  readonly claims: readonly Claim[];
+  readonly readOnly?: boolean;
+  readonly hooks?: Hooks;
+  /** Unmount it as soon as the tasks in `claims` have ended. */
+  readonly close?: boolean;
+}
+
+/** The data of a copy, or of one of its snapshots. */
+export interface DataSource {
+  readonly node: string;
+  readonly copy: string;
+  readonly mark: string;
+  readonly snapshot?: string | undefined;
+}
+
+export type CopyOrder =
+  | MakeOrder
+  | HoldOrder
+  | { readonly kind: "grow"; readonly sizeMiB: number; readonly isIdle: boolean }
+  /** `last`: the source does not change any more. */
+  | { readonly kind: "pull"; readonly from: DataSource; readonly last: boolean }
+  | { readonly kind: "snapshot" | "drop-snapshot"; readonly snapshot: string }
+  | { readonly kind: "remove" };
+
+export interface Addressed {
+  readonly copy: string;
+  readonly mark: string | undefined;
+  readonly epoch: number;
+}
+
+export type VolumeOrder =
+  | (CopyOrder & Addressed)
+  /** Asks for the node's copies of a volume, and whether it has this Docker volume. */
+  | { readonly kind: "find"; readonly volume: string; readonly adopt?: string | undefined };
+
+export interface CopyReport {
+  readonly kind: "done";
+  /** undefined: it is removed. */
+  readonly copy?: LocalCopy | undefined;
+  /** After `hold`: tasks whose containers mount it, as the engine says. */
+  readonly users?: readonly string[];
+  readonly usedMiB?: number | undefined;
+}
+
+export type VolumeAnswer =
+  | CopyReport
+  | { readonly kind: "found"; readonly copies: readonly LocalCopy[]; readonly adoptable: boolean }
+  /** The work goes on. The same order asks for its result. */
+  | { readonly kind: "working" }
+  | { readonly kind: "failed"; readonly message: string };

@@ -1,0 +1,198 @@
+import type { InputOf, StoredOf } from "../definition/field";
+import { choice, command, list, map, object, text, whole } from "../definition/field";
+import { jobFields, jobLimits } from "../job";
+import { serviceFields } from "../service";
+import { taskLimits } from "../task/limits";
+import { membersMax, volumePattern } from "./mount";
+
+/** The framework that keeps volumes, and the role for which their disk is reserved. */
+export const volumesRole = "volumes";
+
+export const volumeForms = ["directory", "image", "btrfs"] as const;
+export type VolumeForm = (typeof volumeForms)[number];
+
+export const snapshotsMax = 50;
+const longest = jobLimits.longestMs;
+
+export const backupPattern = {
+  regex: /^(latest|[0-9a-f]{8,64})$/,
+  rule: "'latest', or the id of a snapshot in restic",
+} as const;
+
+const repositoryFields = {
+  repository: text({
+    max: 1024,
+    pattern: {
+      regex: /^(?!.*\/\/[^/]*:[^/]*@)(?!.*\/\.\.(\/|$))(\/|(s3|sftp|rest):)[^\0\n]+$/,
+      rule: "an absolute path, sftp:USER@HOST:PATH, s3:HOST/BUCKET or rest:URL, without a password",
+    },
+    says: "A restic repository: a folder that exists on the nodes, `sftp:USER@HOST:PATH`, `s3:HOST/BUCKET` or `rest:URL`.",
+  }),
+  image: text({
+    default: "restic/restic:0.18.0",
+    min: 1,
+    max: 512,
+    says: "An image with `sh`, `ssh` and restic 0.14 or later.",
+  }),
+  memMiB: whole({ ...jobFields.memMiB, default: 512, says: "Memory for restic." }),
+} as const;
+
+/** They go into the secrets of the volume's jobs. No answer shows them. */
+const credentialFields = {
+  password: text({
+    min: 1,
+    max: 1024,
+    sensitive: true,
+    says: "Encrypts the repository. Keep it outside the cluster: no backup can be read without it.",
+  }),
+  credentials: map({
+    optional: true,
+    sensitive: true,
+    keys: { regex: /^[A-Z][A-Z0-9_]{0,63}$/, rule: "a variable's name in capitals" },
+    of: text({ maxBytes: 8192 }),
+    max: 12,
+    says: "Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`.",
+  }),
+} as const;
+
+export const hookFields = {
+  before: command({
+    optional: true,
+    max: taskLimits.commandWords,
+    says: "Runs in the task that uses the volume before each snapshot, such as a database's dump. If it fails, so does the backup.",
+  }),
+  after: command({
+    optional: true,
+    max: taskLimits.commandWords,
+    says: "Runs there after the snapshot, even a failed one, and before the upload.",
+  }),
+} as const;
+
+const backupFields = {
+  ...repositoryFields,
+  ...hookFields,
+  schedule: text({
+    default: "@daily",
+    min: 1,
+    max: 256,
+    says: "When a backup is made, written as a job's schedule.",
+  }),
+  timeZone: jobFields.timeZone,
+  keep: whole({ default: 28, min: 1, max: 10_000, says: "How many backups are kept." }),
+} as const;
+
+const restoreFields = {
+  ...repositoryFields,
+  volume: text({
+    optional: true,
+    pattern: volumePattern,
+    says: "The volume that was backed up. Default: this one's name.",
+  }),
+  backup: text({ default: "latest", pattern: backupPattern, says: "Which of its backups." }),
+} as const;
+
+/** A named piece of storage that outlives the tasks which mount it. */
+export const volumeFields = {
+  name: text({
+    pattern: volumePattern,
+    since: "0.2.0",
+    says: "Services and jobs mount it by this name.",
+  }),
+  sizeMiB: whole({
+    attribute: "size_mib",
+    min: 16,
+    max: 16 * 1024 * 1024,
+    says: "Reserved on its node, for each member. It can grow, but not shrink.",
+  }),
+  form: choice({
+    words: ["auto", ...volumeForms],
+    default: "auto",
+    says: "`image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`. A change applies from the next move.",
+  }),
+  access: choice({
+    words: ["single", "shared", "read_only"],
+    default: "single",
+    says: "`single`: one task at a time. `shared`: several tasks, all on its node. `read_only`: the same, and none writes.",
+  }),
+  members: whole({
+    default: 1,
+    min: 1,
+    max: membersMax,
+    says: "Numbered volumes on different nodes, one for each instance. Only for programs that replicate their data, because a lost member starts empty.",
+  }),
+  replaceAfterMs: whole({
+    default: 600_000,
+    min: 1000,
+    max: longest,
+    says: "A member whose node is away for this long gets a new volume elsewhere, if most members are healthy.",
+  }),
+  constraints: list({
+    ...serviceFields.constraints,
+    says: "Which nodes may hold it. Among them its first task decides.",
+  }),
+  adopt: text({
+    optional: true,
+    pattern: { regex: /^[A-Za-z0-9][A-Za-z0-9_.-]{1,127}$/, rule: "the name of a Docker volume" },
+    says: "A new volume takes over this Docker volume of the cluster, without copying it.",
+  }),
+  snapshots: object({
+    optional: true,
+    fields: {
+      everyMs: whole({ min: 60_000, max: longest, says: "Time from one snapshot to the next." }),
+      keep: whole({ min: 1, max: snapshotsMax, says: "How many are kept." }),
+    },
+    says: "Regular snapshots on the volume's own node. They undo mistakes, but are lost with the node.",
+  }),
+  backup: object({
+    optional: true,
+    fields: backupFields,
+    says: "Regular backups by restic, as the job `backup-NAME`.",
+  }),
+  restoreFrom: object({
+    optional: true,
+    fields: restoreFields,
+    says: "A new volume starts with this backup, which may come from another cluster.",
+  }),
+  onNodeGone: choice({
+    words: ["wait", "restore"],
+    default: "wait",
+    says: "`restore`: when its node is declared gone, the volume starts elsewhere with its newest backup.",
+  }),
+  onDestroy: choice({
+    words: ["keep", "delete"],
+    default: "keep",
+    says: "`keep`: the data stays on its node, and a volume of the same name finds it again.",
+  }),
+  deleteAfterMs: whole({
+    default: 3_600_000,
+    min: 0,
+    max: longest,
+    says: "How long deleted data stays, so that a mistake can be undone by declaring the volume again.",
+  }),
+} as const;
+
+export type VolumeSpec = StoredOf<typeof volumeFields>;
+export type Hooks = StoredOf<typeof hookFields>;
+
+/** The fields as the API takes them: with their secrets. */
+export const volumeInputFields = {
+  ...volumeFields,
+  backup: object({
+    ...volumeFields.backup,
+    fields: { ...backupFields, ...credentialFields, notify: jobFields.notify },
+  }),
+  restoreFrom: object({
+    ...volumeFields.restoreFrom,
+    fields: { ...restoreFields, ...credentialFields },
+  }),
+} as const;
+
+export type VolumeInput = InputOf<typeof volumeInputFields>;
+
+/** `restore` reads the volume's own backups, `seed` those of `restoreFrom`. */
+export function jobsOf(volume: string): Record<"backup" | "restore" | "seed", string> {
+  return { backup: `backup-${volume}`, restore: `restore-${volume}`, seed: `seed-${volume}` };
+}
+
+/** Tells the jobs of a volume from a user's own with such a name. It holds the volume's name. */
+export const ownerVariable = "COVEY_VOLUME";

@@ -1,0 +1,34 @@
+import type { JobView, RunRequest, RunView } from "../contract/index";
+import type { JobSpec } from "../model/job";
+import type { ReservationChange } from "../model/sharing/reservations";
+import type { TaskRecord } from "../model/task/task";
+import type { OrderVolume } from "./volumes";
+
+/** Jobs that another framework keeps for its own work. Throws ControlError. */
+export interface JobDesk {
+  job(name: string): JobView;
+  putJob(spec: JobSpec): Promise<JobView>;
+  deleteJob(name: string): Promise<void>;
+  startRun(job: string, request: RunRequest): Promise<RunView>;
+}
+
+export interface LiveTask extends TaskRecord {
+  readonly node: string;
+  readonly isBeingKilled: boolean;
+}
+
+/** What only a framework inside the master can see and do, beyond the scheduler interface. */
+export interface MasterAccess {
+  /** A task of any framework. undefined: it has ended, or no attached agent has reported it. */
+  task(id: string): LiveTask | undefined;
+  /** Kills a task of any framework. */
+  kill(task: LiveTask, reason: string): void;
+  /** Whether the node's agent is connected, so that all of its tasks are known. */
+  isAttached(node: string): boolean;
+  /** As an operator does it. Throws ControlError. */
+  reserve(node: string, change: ReservationChange): Promise<void>;
+  readonly orderVolume: OrderVolume;
+  jobs(): JobDesk;
+  /** As `Catalog.revokeKeys`. */
+  revokeKeys(service: string): Promise<void>;
+}

@@ -1,0 +1,59 @@
+import type { TaskSpec } from "../model/task/task";
+import type {
+  DataSource,
+  LocalCopy,
+  MakeOrder,
+  VolumeAnswer,
+  VolumeOrder,
+} from "../model/volume/order";
+import type { VolumeForm } from "../model/volume/volume";
+import type { Mount } from "./containers";
+
+/** Sends an order to a node. Rejects if there is no answer within some seconds. */
+export type OrderVolume = (node: string, order: VolumeOrder) => Promise<VolumeAnswer>;
+
+/**
+ * Makes, mounts and copies the data of volumes on one node. Every call may be repeated, has a
+ * deadline, and rejects with an Error that names the cause.
+ */
+export interface VolumeDriver {
+  /** The records of all copies on this node. */
+  list(): Promise<LocalCopy[]>;
+  /** The record is durable when this resolves. */
+  save(copy: LocalCopy): Promise<void>;
+  /** Whether the node has a Docker volume of the cluster with this name. */
+  canAdopt(name: string): Promise<boolean>;
+  make(id: string, order: MakeOrder): Promise<VolumeForm>;
+  /** Resolves to the source for a container's mount. Rejects if the data is missing. */
+  mount(copy: LocalCopy, snapshot?: string): Promise<string>;
+  unmount(copy: LocalCopy): Promise<void>;
+  /** undefined: it is still being measured. */
+  usedMiB(copy: LocalCopy): Promise<number | undefined>;
+  /** `isIdle`: no task has the copy, so it may be unmounted. */
+  grow(copy: LocalCopy, sizeMiB: number, isIdle: boolean): Promise<void>;
+  /** `still` runs its work while no task writes. A form with atomic snapshots does not need it. */
+  snapshot(
+    copy: LocalCopy,
+    name: string,
+    still: (work: () => Promise<void>) => Promise<void>,
+  ): Promise<void>;
+  dropSnapshot(copy: LocalCopy, name: string): Promise<void>;
+  /** Makes the copy equal to the source, durably. The last pass compares all contents. */
+  pull(
+    copy: LocalCopy,
+    from: DataSource,
+    pass: { readonly last: boolean; readonly signal: AbortSignal },
+  ): Promise<void>;
+  /** Removes data, snapshots and record. */
+  remove(id: string): Promise<void>;
+}
+
+/** What the worker asks about the volumes of its tasks. Throws ContainerError `refused`. */
+export interface TaskVolumes {
+  /** Waits for the task's claims, or for its end, and takes the snapshots that it reads. */
+  prepare(task: TaskSpec, told: (progress: string) => void, ended: Promise<void>): Promise<void>;
+  /** Checks the claims and mounts the data: before a container is created, and before it starts. */
+  mounts(task: TaskSpec): Promise<Mount[]>;
+  /** Whether the container is paused for a snapshot, so that its checks say nothing. */
+  isPaused(containerId: string): boolean;
+}

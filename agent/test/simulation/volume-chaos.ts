@@ -1,0 +1,98 @@
+/** Volumes under all faults of the cluster's simulation, while people move, update and drain. */
+import { applyFault, type Fault, mend, planFaults } from "./chaos-faults";
+import type { ChaosOutcome } from "./chaos-run";
+import { mounting, VolumeCluster } from "./volume-cluster";
+
+const rounds = 4;
+const faultsPerRound = 12;
+
+/** One with two volumes, one with members. Two jobs take turns with a fourth volume. */
+const services = [mounting("db", ["data", "log"]), mounting("trio", ["trio"], { instances: 3 })];
+
+type Wish = (cluster: VolumeCluster, fault: Fault) => Promise<unknown>;
+
+const wishes: readonly Wish[] = [
+  ({ volumes }, { node }) => volumes.actOnVolume("data", { action: "move", to: node }),
+  ({ volumes }, { node }) => volumes.actOnVolume("spool", { action: "move", to: node }),
+  ({ volumes }, { side }) =>
+    volumes.actOnVolume("trio", { action: "move", member: side.length % 3 }),
+  ({ volumes }) => volumes.actOnVolume("log", { action: "snapshot" }),
+  ...["backup-data", "fill", "empty"].map(
+    (job): Wish =>
+      ({ jobs }) =>
+        jobs.startRun(job, { args: [], env: {} }),
+  ),
+  ...services.map(
+    (spec): Wish =>
+      ({ world }, { node }) =>
+        world.services().putService({ ...spec, image: node }),
+  ),
+  ({ world }, { node }) => world.masterControl().drain(node, 3000),
+];
+
+export async function runVolumeChaos(
+  seed: number | string,
+): Promise<Omit<ChaosOutcome, "story"> & { faults: number }> {
+  const cluster = new VolumeCluster(seed);
+  const { world } = cluster;
+  let broken: string | undefined;
+  try {
+    await deploy(await cluster.start());
+    cluster.repeated = 0.1;
+    for (let round = 0; round < rounds; round++) await troubles(cluster, `${seed}/${round}`);
+  } catch (error) {
+    broken = `${String(error)}\n${world.invariants.story()}\nreplay: npm run simulate -- --volumes --seed ${seed}`;
+  }
+  return {
+    broken,
+    simulatedMs: world.clock.nowMs(),
+    faults: rounds * faultsPerRound,
+    hash: world.invariants.hash(),
+  };
+}
+
+async function deploy(cluster: VolumeCluster): Promise<void> {
+  await cluster.declare("data", { backup: { repository: "/backups", password: "p", memMiB: 64 } });
+  await cluster.declare("log");
+  await cluster.declare("spool");
+  await cluster.declare("trio", { members: 3, replaceAfterMs: 10_000 });
+  for (const name of ["fill", "empty"])
+    await cluster.putJob({
+      name,
+      image: "job:1",
+      volumes: [{ volume: "spool", target: "/spool" }],
+    });
+  for (const spec of services) await cluster.world.put(spec);
+}
+
+async function troubles(cluster: VolumeCluster, seed: string): Promise<void> {
+  const { world } = cluster;
+  const random = world.random.fork(seed);
+  for (const fault of planFaults(seed, faultsPerRound, world.names)) {
+    const wish = async (): Promise<unknown> =>
+      random.pick(wishes)(cluster, { ...fault, node: random.pick(world.names) });
+    wish().catch((error: unknown) => world.invariants.note(`refused: ${String(error)}`));
+    await cluster.pass(random.between(0, 5000));
+    if (fault.kind !== "service changed") applyFault(world, fault);
+    // Some faults outlast every timeout and back-off.
+    await cluster.pass(fault.thenMs * (random.chance(0.2) ? random.pick([20, 300]) : 1));
+    if (random.chance(0.3)) mend(world);
+  }
+  mend(world);
+  await cluster.until("the end of all drains", () => {
+    const drained = world
+      .masterControl()
+      .nodes()
+      .filter(({ draining }) => draining);
+    for (const { name } of drained)
+      world
+        .masterControl()
+        .undrain(name)
+        .catch(() => undefined);
+    return (
+      drained.length === 0 &&
+      Object.values(world.store.state.nodes).every(({ draining }) => !draining)
+    );
+  });
+  await cluster.settled(400_000);
+}

@@ -1,0 +1,199 @@
+/**
+ * The rules of volumes, by their numbers in docs/decisions/0048. They are held against what containers
+ * and disks do, not against what the master believes. Each container writes rows, so missing data shows.
+ */
+import { storedVolumes } from "../../src/frameworks/kit/volume-places";
+import { taskLabels } from "../../src/model/task/task-labels";
+import type { VolumeOrder } from "../../src/model/volume/order";
+import { copiesOf } from "../../src/model/volume/record";
+import type { Machine } from "./cluster-machine";
+import type { ClusterWorld } from "./cluster-world";
+
+const writeEveryMs = 1400;
+const jobTakesMs = 2000;
+
+/** One mount of a running container. */
+interface Use extends Record<"volume" | "task" | "key" | "source", string> {
+  readonly machine: Machine;
+  readonly snapshot: boolean | undefined;
+  readonly job: string | undefined;
+  readonly isPaused: boolean;
+}
+
+export class VolumeRules {
+  readonly broken: string[] = [];
+  /** By `VOLUME/MEMBER`: the rows that were confirmed, and the copy that got them. */
+  readonly confirmed = new Map<string, { rows: number; readonly source: string }>();
+  /** By volume: the rows in its last backup. */
+  readonly backups = new Map<string, number>();
+  /** Volumes whose present data an operator has given up. */
+  readonly givenUp = new Set<string>();
+  private readonly claimed = new Set<string>();
+  private readonly stored = storedVolumes();
+
+  constructor(private readonly world: ClusterWorld) {
+    for (const machine of world.machines.values()) {
+      const { afterChange } = machine.engine;
+      machine.engine.afterChange = (entry) => {
+        afterChange?.(entry);
+        const [verb, task = ""] = entry.split(" ");
+        if (verb === "start") this.started(machine, task);
+        if (verb === "start" || verb === "stop") this.write();
+      };
+      machine.volumes.touching = (what, id) => this.touching(what, id);
+    }
+    const tick = (): void => {
+      this.write();
+      world.clock.after(writeEveryMs, tick);
+    };
+    tick();
+  }
+
+  check(): void {
+    if (this.broken.length > 0) throw new Error(this.broken[0]);
+  }
+
+  /** A late order of an earlier epoch is no new act. */
+  ordered(order: VolumeOrder): void {
+    if (order.kind !== "hold") return;
+    const member = this.members().find((one) => copiesOf(one).some(({ id }) => id === order.copy));
+    for (const { task } of order.claims.filter(({ releasing }) => !releasing)) {
+      const isStored =
+        !member || member.epoch > order.epoch || member.claims.some((one) => one.task === task);
+      if (!isStored) this.broken.push(`rule 1: the claim of ${task} is sent before it is stored`);
+      this.claimed.add(`${task} ${order.copy}`);
+    }
+  }
+
+  /** What must be gone when the cluster is at rest: rules 2 and 14, and the account of the disk. */
+  remains(): string[] {
+    const [members, uses] = [this.members(), this.uses()];
+    const stuck = members
+      .flatMap(({ claims }) => claims)
+      .filter(({ task }) => !uses.some((one) => one.task === task));
+    const ofNodes = [...this.world.machines.values()].flatMap(({ name, up, engine, volumes }) => {
+      const copies = members.flatMap(copiesOf).filter(({ node }) => node === name);
+      const reservedMiB = this.world.store.state.reserved?.[name]?.portions[0]?.diskMiB ?? 0;
+      const stray = [...volumes.records.keys()].filter(
+        (id) => !copies.some((one) => one.id === id),
+      );
+      const found = [
+        ...stray.map((id) => `the unknown copy ${id}`),
+        ...(engine.paused.size > 0 ? ["a paused container"] : []),
+        ...(reservedMiB === copies.reduce((sum, one) => sum + one.sizeMiB, 0)
+          ? []
+          : ["a wrong reservation"]),
+      ];
+      return up ? found.map((one) => `${name} has ${one}`) : [];
+    });
+    const discarded = members
+      .flatMap(({ old }) => old)
+      .filter(({ discard, node }) => discard && this.world.machine(node).up);
+    return [
+      ...stuck.map(({ task }) => `the claim of ${task}`),
+      ...ofNodes,
+      ...discarded.map(({ id }) => `the discarded ${id}`),
+    ];
+  }
+
+  /** The mounts of all running containers. */
+  uses(): Use[] {
+    return [...this.world.machines.values()].flatMap((machine) =>
+      (machine.up ? machine.running() : []).flatMap(({ id, spec }) =>
+        (spec.volumes ?? []).map(({ volume, member, snapshot }, index) => ({
+          ...{ machine, volume, snapshot, task: spec.id, key: `${volume}/${member}` },
+          ...{ job: spec.labels[taskLabels.job], isPaused: machine.engine.paused.has(id) },
+          source: machine.engine.mounts.get(spec.id)?.[index]?.source ?? "",
+        })),
+      ),
+    );
+  }
+
+  private volumes() {
+    return this.stored.in(this.world.store.state).items;
+  }
+
+  private members() {
+    return [...this.volumes().values()].flatMap(({ states }) => states);
+  }
+
+  private started(machine: Machine, task: string): void {
+    const own = this.uses().filter((one) => one.task === task);
+    for (const use of own) {
+      if (!machine.volumes.mounted.has(use.source))
+        this.broken.push(`rule 4: ${task} starts without its mount`);
+      if (!this.claimed.has(`${task} ${use.source.split("/")[0]}`))
+        this.broken.push(`rule 9: ${task} starts without a claim`);
+      if (!use.snapshot) this.writerStarted(use);
+    }
+    const [first] = own;
+    if (first?.job) this.world.clock.after(jobTakesMs, () => this.jobEnds(first));
+  }
+
+  private writerStarted({ machine, task, volume, key, source }: Use): void {
+    const { members = 1, access } = this.volumes().get(volume) ?? {};
+    const mayFork = members > 1 || this.givenUp.has(volume);
+    const other = this.uses().find(
+      (one) =>
+        one.task !== task && !one.snapshot && (mayFork ? one.source === source : one.key === key),
+    );
+    if (other && access === "single")
+      this.broken.push(`rules 5, 8 and 10: ${task} and ${other.task} both write ${key}`);
+    const [rows = NaN, before] = [machine.volumes.data.get(source), this.confirmed.get(key)];
+    if (before && rows !== before.rows && !this.mayLose(volume, before.source))
+      this.broken.push(
+        `rules 6, 7 and 12: ${task} finds ${rows} of the ${before.rows} rows of ${key}`,
+      );
+    if (!this.isOld(source)) this.confirmed.set(key, { rows, source });
+  }
+
+  /** A member may be replaced, but its old copy stays. */
+  private mayLose(volume: string, source: string): boolean {
+    return (
+      this.givenUp.has(volume) ||
+      ((this.volumes().get(volume)?.members ?? 1) > 1 && this.isOld(source))
+    );
+  }
+
+  private isOld(source: string): boolean {
+    return this.members().some(({ old }) =>
+      old.some(({ id, discard }) => id === source && !discard),
+    );
+  }
+
+  private write(): void {
+    for (const { machine, source, key, snapshot, isPaused } of this.uses()) {
+      if (snapshot ?? isPaused) continue;
+      const rows = (machine.volumes.data.get(source) ?? NaN) + 1;
+      machine.volumes.data.set(source, rows);
+      if (this.confirmed.get(key)?.source === source) this.confirmed.set(key, { rows, source });
+    }
+  }
+
+  /** Stands in for restic. */
+  private jobEnds({ machine, task, job = "", volume, source, key }: Use): void {
+    if (!this.uses().some((one) => one.task === task)) return;
+    if (job.startsWith("backup-"))
+      this.backups.set(volume, machine.volumes.data.get(source) ?? NaN);
+    const rows = /^(restore|seed)-/.test(job) ? this.backups.get(volume) : null;
+    if (typeof rows === "number") {
+      machine.volumes.data.set(source, rows);
+      this.confirmed.set(key, { rows, source });
+    }
+    machine.engine.exit(task, { exitCode: rows === undefined ? 1 : 0 });
+  }
+
+  private touching(what: string, id: string): void {
+    const user = this.uses().find(({ source }) => source === id);
+    if (user) this.broken.push(`rules 4 and 11: copy ${id} is ${what} while ${user.task} uses it`);
+    const [key = "", last] = [...this.confirmed].find(([, { source }]) => source === id) ?? [];
+    if (what === "unmounted" || !last || this.givenUp.has(key.split("/")[0] ?? "")) return;
+    const isElsewhere = [...this.world.machines.values()].some(({ volumes: { records, data } }) =>
+      [...records.values()].some(
+        (one) =>
+          one.id !== id && `${one.volume}/${one.member}` === key && data.get(one.id) === last.rows,
+      ),
+    );
+    if (!isElsewhere) this.broken.push(`rules 11 and 13: the only copy of ${key} is ${what}`);
+  }
+}

@@ -1,0 +1,157 @@
+import { constraintsConfig } from "./constraint";
+import type { Constraint } from "./constraint";
+import { dependOn } from "./depend-on";
+import { Duration } from "./duration";
+import { Construct } from "./engine";
+import { Volume as VolumeResource } from "./generated/volume";
+import type { VolumeBackup } from "./generated/volume";
+import { given } from "./given";
+import { notifyConfig } from "./job";
+import type { JobProps } from "./job";
+import type { Late } from "./late";
+import { readable } from "./literal";
+import { checkedName } from "./names";
+import type { Node } from "./node";
+import { Schedule } from "./schedule";
+import type { Size } from "./size";
+import type { InCluster } from "./workload";
+
+/** A time such as `"6h"`, in minutes, hours or days. */
+export type Interval = Duration | `${number}${"m" | "h" | "d"}`;
+
+export interface Repository {
+  /** For restic: a folder that exists on the nodes, `sftp:USER@HOST:PATH` or `s3:HOST/BUCKET`. */
+  readonly repository: string;
+  /** Keep it outside the cluster: no backup can be read without it. */
+  readonly password: string;
+  /** Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`. */
+  readonly credentials?: Readonly<Record<string, string>>;
+  /** @default restic's own */
+  readonly image?: string;
+  /** @default 512 MiB */
+  readonly memory?: Size;
+}
+
+export interface Backup extends Repository, Pick<JobProps, "notify"> {
+  /** @default daily at midnight, UTC */
+  readonly every?: Interval | Schedule;
+  /** @default 28 */
+  readonly keep?: number;
+  /** Runs in the volume's task before each snapshot, such as a database's dump. */
+  readonly before?: readonly string[];
+  /** Runs there after the snapshot. */
+  readonly after?: readonly string[];
+}
+
+export interface DataVolumeProps {
+  /** Of each member. It can grow, but not shrink. */
+  readonly size: Size;
+  /** A directory does not enforce its size. @default the first that works of btrfs, image, directory */
+  readonly form?: "auto" | "directory" | "image" | "btrfs";
+  /** @default "single": one task at a time */
+  readonly access?: "single" | "shared" | "read_only";
+  /** Numbered volumes on different nodes, only for programs that replicate their data. @default 1 */
+  readonly members?: number;
+  /** When a lost member starts empty on another node. @default 10 minutes */
+  readonly replaceAfter?: Interval;
+  /** Which nodes may hold it. @default all; its first task decides */
+  readonly constraints?: readonly Constraint[];
+  /** The name of a Docker volume that a new volume takes over without copying. */
+  readonly adopt?: string;
+  readonly snapshots?: { readonly every: Interval; readonly keep: number };
+  readonly backup?: Backup;
+  /** A new volume starts with this backup: by default the latest of a volume with the same name. */
+  readonly restoreFrom?: Repository & { readonly volume?: string; readonly backup?: string };
+  /** What happens when its node is declared gone. @default "wait" */
+  readonly onNodeGone?: "wait" | "restore";
+  /** @default "keep" */
+  readonly onDestroy?: "keep" | "delete";
+  /** How long deleted data can still be brought back. @default 1 hour */
+  readonly deleteAfter?: Interval;
+}
+
+/** An entry of `volumes` in a service or job. Made by `DataVolume.at`. */
+export interface VolumeMount {
+  readonly volume: string;
+  readonly target: string;
+  readonly readOnly?: boolean | Late;
+  /** Reads a snapshot that is taken for the task, while another task may use the volume. */
+  readonly snapshot?: boolean | Late;
+}
+
+/** Storage that outlives the tasks which mount it. Made by `Cluster.addVolume`. */
+export class DataVolume extends Construct {
+  readonly name: string;
+  readonly resource: VolumeResource;
+
+  constructor(scope: Construct, id: string, config: DataVolumeProps & InCluster) {
+    super(scope, id);
+    this.name = checkedName("volume", config.name);
+    const {
+      size,
+      replaceAfter,
+      deleteAfter,
+      snapshots,
+      backup,
+      restoreFrom,
+      constraints = [],
+    } = config;
+    const volume = {
+      ...{ name: this.name, cluster: config.accessKey, sizeMib: size.toMebibytes() },
+      ...given(config, "form", "access", "members", "adopt", "onNodeGone", "onDestroy"),
+      ...constraintsConfig(constraints),
+      ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
+      ...(deleteAfter && { deleteAfterMs: durationOf(deleteAfter).toMilliseconds() }),
+      ...(snapshots && {
+        snapshots: { everyMs: durationOf(snapshots.every).toMilliseconds(), keep: snapshots.keep },
+      }),
+      ...(backup && { backup: backupConfig(backup) }),
+      ...(restoreFrom && {
+        restoreFrom: {
+          ...repositoryConfig(restoreFrom),
+          ...given(restoreFrom, "volume", "backup"),
+        },
+      }),
+    };
+    this.resource = new VolumeResource(this, "resource", readable(`volume '${this.name}'`, volume));
+  }
+
+  /** Mounts the volume at this path. The service or job is then deployed after it. */
+  at(target: string, options: Omit<VolumeMount, "volume" | "target"> = {}): VolumeMount {
+    return { volume: this.resource.name, target, ...options };
+  }
+
+  /** Deploys the volume after `node`, and destroys it before. */
+  dependOn(node: Node): void {
+    dependOn(this.resource, node);
+  }
+}
+
+function repositoryConfig(place: Repository) {
+  const { repository, password, memory } = place;
+  return {
+    repository,
+    password,
+    ...given(place, "credentials", "image"),
+    ...(memory && { memoryMib: memory.toMebibytes() }),
+  };
+}
+
+function backupConfig(backup: Backup): VolumeBackup {
+  const { every, notify } = backup;
+  const schedule = every instanceof Schedule ? every : every && Schedule.every(durationOf(every));
+  return {
+    ...repositoryConfig(backup),
+    ...given(backup, "keep", "before", "after"),
+    ...(schedule && { schedule: schedule.text, ...given(schedule, "timeZone") }),
+    ...(notify && { notify: notifyConfig(notify) }),
+  };
+}
+
+function durationOf(interval: Interval): Duration {
+  if (interval instanceof Duration) return interval;
+  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?([mhd])$/.exec(interval) ?? [];
+  if (unit === undefined)
+    throw new RangeError(`'${interval}' must be a Duration, or a time such as "30m", "6h" or "1d"`);
+  return Duration[unit === "m" ? "minutes" : unit === "h" ? "hours" : "days"](Number(amount));
+}

@@ -1,0 +1,84 @@
+import { volumeInputFields, volumeProblems } from "@covey/agent/contract";
+import { isUnknown, UNKNOWN } from "../../plugin";
+import type { DeferrableContext, PlanRequest } from "../../plugin";
+import { accessOf } from "../cluster-client";
+import { inputOf } from "../defined/convert";
+import { snakeCase } from "../defined/names";
+import { allKnown } from "../known";
+import type { ProviderData } from "../provider-data";
+import type { ServicePlan } from "../service/schema";
+import type { VolumeModel, VolumePlan, volumeSchema } from "./schema";
+
+type Context = DeferrableContext<ProviderData>;
+
+/** Terraform plans a volume before the services that refer to it, in the same process. */
+const plannedVolumes = new WeakMap<ProviderData, Map<string, VolumePlan>>();
+
+export function planVolume(
+  context: Context,
+  { planned, prior }: PlanRequest<typeof volumeSchema>,
+): VolumePlan {
+  const { providerData } = context;
+  const { name, cluster } = planned;
+  if (!isUnknown(name))
+    plannedVolumes.set(
+      providerData,
+      (plannedVolumes.get(providerData) ?? new Map<string, VolumePlan>()).set(name, planned),
+    );
+  const same = prior?.name === name ? prior : undefined;
+  const said = { ...planned, id: "", cluster: "", uid: "", nodes: [] };
+  if (allKnown(said)) check(context, said, same);
+  // Services may have the uid in their definition, and must not seem to change with the volume's size.
+  const stays = same && !isUnknown(cluster) && accessOf(cluster).ca === accessOf(same.cluster).ca;
+  return {
+    ...planned,
+    ...(stays ? { id: same.id, uid: same.uid } : { id: UNKNOWN, uid: UNKNOWN }),
+  };
+}
+
+function check(
+  { diagnostics }: Context,
+  volume: VolumeModel,
+  prior: VolumeModel | undefined,
+): void {
+  const { name, size_mib: sizeMiB, form } = volume;
+  for (const { path, message } of volumeProblems(inputOf(volumeInputFields, volume)))
+    diagnostics.error(
+      `Volume '${name}' contradicts itself`,
+      `${snakeCase(path.join("."))}: ${message}.`,
+    );
+  if (prior?.nodes?.length && sizeMiB < prior.size_mib)
+    diagnostics.error(
+      `Volume '${name}' cannot shrink`,
+      `size_mib is ${sizeMiB}, but the volume has ${prior.size_mib}: keep that, or restore a backup into a new volume.`,
+    );
+  if (!prior && (form === "directory" || volume.adopt !== null))
+    diagnostics.warn(
+      `The size of volume '${name}' is not enforced`,
+      "It is a directory, so its tasks can fill the node's disk. The forms 'image' and 'btrfs' prevent that.",
+    );
+}
+
+const database =
+  /postgres|postgis|spilo|patroni|timescale|mysql|mariadb|percona|mongo|redis|valkey|cassandra|couchdb|cockroach|clickhouse|influxdb|neo4j|mssql|elasticsearch|opensearch/i;
+
+/** Warns if a database's volume has no backup, or lets two tasks write. */
+export function warnOfDatabase(
+  { diagnostics, providerData }: Context,
+  { name, image, volumes }: ServicePlan,
+): void {
+  if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return;
+  for (const { volume } of volumes ?? []) {
+    const { backup, access } = plannedVolumes.get(providerData)?.get(volume) ?? {};
+    if (backup === null)
+      diagnostics.warn(
+        `Database '${name}' has no backup`,
+        `Its volume '${volume}' has no 'backup', so a lost disk or a wrong statement may cost its data. Give the volume one.`,
+      );
+    if (access === "shared")
+      diagnostics.warn(
+        `Database '${name}' shares its files`,
+        `Its volume '${volume}' lets several tasks write at once, which damages most databases. Set its access to "single".`,
+      );
+  }
+}

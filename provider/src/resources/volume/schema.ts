@@ -1,0 +1,30 @@
+import { volumeInputFields } from "@covey/agent/contract";
+import { attributes, requiresReplace, types } from "../../plugin";
+import type { Model, PlanModel } from "../../plugin";
+import { attributesOf, withMore } from "../defined/attributes";
+import { constraintValues } from "../service/rules";
+import { serviceSchema } from "../service/schema";
+
+const { list, string } = attributes;
+const defined = attributesOf(volumeInputFields);
+
+export const volumeSchema = {
+  description:
+    "Storage that outlives the tasks which mount it. It is made on the node of its first task, and later tasks run there. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+  attributes: {
+    id: serviceSchema.attributes.id,
+    cluster: serviceSchema.attributes.cluster,
+    ...defined,
+    name: withMore(defined.name, { planModifiers: [requiresReplace()] }),
+    constraints: withMore(defined.constraints, { validators: [constraintValues] }),
+    uid: string({ computed: true, description: "Stays the same for as long as its data does." }),
+    nodes: list(types.string, {
+      computed: true,
+      description:
+        "Where its members lie, as of the last refresh. `covey volumes` shows state, usage and backups.",
+    }),
+  },
+} as const;
+
+export type VolumeModel = Model<typeof volumeSchema>;
+export type VolumePlan = PlanModel<typeof volumeSchema>;

@@ -1,0 +1,184 @@
+/** PostgreSQL on five hosts: the primary's host is killed 20 times, and no confirmed row is lost. */
+import { Resolver } from "node:dns/promises";
+import { Duration, type PostgresProps, Size } from "@covey/constructs";
+import { attempt, run } from "../../scripts/command";
+import { ensurePostgresImage, ensureResticImage } from "../../scripts/images/volume-images";
+import { consulVoters } from "../../scripts/lab/consul-voters";
+import { waitFor } from "../../scripts/wait";
+import { LabCluster } from "./lab-cluster";
+import { expectDone } from "./terraform-project";
+
+jest.setTimeout(400_000);
+
+const rounds = Number(process.env["COVEY_ROUNDS"] ?? 20);
+const place = new LabCluster();
+const { lab } = place;
+const confirmed: string[] = [];
+let image: string;
+let restic: string;
+let client = "";
+let password = 'it\'s "a" pass\\word: ü';
+
+function deploy(more: PostgresProps = {}) {
+  return place.deploy((cluster) => {
+    cluster.addPostgres("orders", {
+      ...{
+        members: 3,
+        image: place.image(image),
+        size: Size.mebibytes(600),
+        form: "directory",
+        password,
+      },
+      ...{
+        replaceAfter: Duration.seconds(5),
+        onDestroy: "delete",
+        deleteAfter: Duration.seconds(0),
+        ...more,
+      },
+    });
+  });
+}
+
+function addressesOf(name: string): Promise<string[]> {
+  const resolver = new Resolver({ timeout: 500, tries: 1 });
+  resolver.setServers(lab.hosts.filter(({ isUp }) => isUp).map(({ address }) => address));
+  return resolver.resolve4(`orders--${name}.service.consul`);
+}
+
+/** The arguments of `docker` that run psql on whoever has the name. */
+async function psql(name: string): Promise<string[]> {
+  const [host] = await addressesOf(name);
+  const target = `host=${host} user=postgres connect_timeout=2 tcp_user_timeout=2000 keepalives_idle=1 keepalives_interval=1`;
+  return [
+    "exec",
+    "-i",
+    "-e",
+    "PGPASSWORD",
+    client,
+    "psql",
+    "-qAt",
+    "-v",
+    "ON_ERROR_STOP=1",
+    target,
+  ];
+}
+
+const asking = (text: string) => ({
+  input: Buffer.from(text),
+  env: { ...process.env, PGPASSWORD: password },
+});
+const sql = async (name: string, text: string) =>
+  (await run("docker", await psql(name), asking(text))).trim();
+const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
+  waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+
+/** Commits row after row until the connection breaks. psql prints an id when its commit is confirmed. */
+async function write(
+  rows: number,
+  onOutput: () => void = () => undefined,
+): Promise<number | undefined> {
+  const insert = "insert into rows values (gen_random_uuid()) returning id;\n";
+  const { stdout } = await attempt("docker", await psql("primary"), {
+    ...asking(insert.repeat(rows)),
+    onOutput,
+  });
+  const ids = stdout.split("\n").filter((id) => id.length === 36);
+  confirmed.push(...ids);
+  return ids.length || undefined;
+}
+
+async function expectAllRows(name: string): Promise<true> {
+  const found = new Set((await sql(name, "select id from rows")).split("\n"));
+  expect(confirmed.filter((id) => !found.has(id))).toEqual([]);
+  return true;
+}
+
+async function whole(): Promise<void> {
+  const replicas =
+    "select string_agg(sync_state, ' ' order by sync_state) from pg_stat_replication where state = 'streaming'";
+  await eventually(
+    "two replicas",
+    async () => (await sql("primary", replicas)) === "async sync" || undefined,
+  );
+  for (const member of ["0", "1", "2", "replica"])
+    await eventually(`all rows at ${member}`, () => expectAllRows(member));
+}
+
+beforeAll(async () => {
+  image = await ensurePostgresImage(() => undefined);
+  restic = await ensureResticImage(() => undefined);
+  await place.up(5, [image, restic]);
+  client = (
+    await run("docker", ["run", "-d", "--network", "host", image, "sleep", "infinity"])
+  ).trim();
+});
+afterAll(async () => {
+  await attempt("docker", ["rm", "--force", client]);
+  await place.down();
+});
+
+it("is deployed by one line, with a warning that it has no backup", async () => {
+  const applied = await deploy();
+  expectDone(applied);
+  expect(applied.text).toContain("Database 'orders' has no backup");
+  expectDone(await place.project.plan());
+  await sql("primary", "create table rows (id uuid primary key)");
+  await whole();
+});
+
+it.each(Array.from({ length: rounds }, (_, index) => index + 1))(
+  "survives the death of the primary's host, round %d",
+  async () => {
+    const [address] = await addressesOf("primary");
+    const host = lab.host(lab.hosts.find((one) => one.address === address)?.name ?? "");
+    let writing: Promise<unknown> | undefined;
+    await new Promise<void>((flows) => {
+      writing = write(20_000, flows);
+    });
+    const killedMs = performance.now();
+    await host.kill();
+    await writing;
+    await eventually("a confirmed row", () => write(1));
+    const awayS = (performance.now() - killedMs) / 1000;
+    await expectAllRows("primary");
+    await whole();
+    process.stderr.write(
+      `postgres: ${host.name} killed, writes after ${awayS.toFixed(1)} s, ${confirmed.length} rows\n`,
+    );
+    await lab.boot(host.name);
+    await eventually("Consul's three voters", async () => {
+      const voters = ["h1", "h2", "h3"].map((name) => consulVoters(lab.host(name)));
+      return (await Promise.all(voters)).every((count) => count === 3) || undefined;
+    });
+    await eventually(
+      "an empty plan",
+      async () => (await place.project.plan()).code === 0 || undefined,
+    );
+  },
+);
+
+it("takes other settings and another password, one member at a time", async () => {
+  password = "another";
+  expectDone(await deploy({ parameters: { work_mem: "7MB" } }));
+  await whole();
+  expect(await sql("primary", "show work_mem")).toBe("7MB");
+});
+
+it("comes back from its backup, and grows to three members again", async () => {
+  const backup = place.repository(restic);
+  expectDone(await deploy({ parameters: { work_mem: "7MB" }, backup }));
+  await place.covey("run", "backup-orders");
+  expectDone(await place.deploy(() => undefined));
+  expectDone(await deploy({ members: 1, restoreFrom: backup }));
+  await eventually("all rows", () => expectAllRows("primary"));
+  expectDone(await deploy());
+  await whole();
+  const [task] = JSON.parse(await place.covey("tasks", "orders", "--json")) as { id: string }[];
+  const show = ["patronictl", "-c", "/dev/shm/patroni.yml", "show-config"];
+  expect(await place.covey("exec", task?.id ?? "", ...show)).toContain("strict: true");
+});
+
+it("leaves nothing behind", async () => {
+  expectDone(await place.project.destroy());
+  for (const host of lab.hosts) expect(await host.shell("ls /var/lib/covey")).toBe("");
+});
