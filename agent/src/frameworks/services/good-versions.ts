@@ -55,6 +55,7 @@ export class GoodVersions {
   /** Services that were judged meanwhile. */
   private readonly missed = new Set<string>();
   private isLoaded = false;
+  private retries = false;
 
   constructor(
     private readonly host: Host,
@@ -206,10 +207,17 @@ export class GoodVersions {
 
   private leave(name: string): void {
     this.under.delete(name);
-    if (this.missed.delete(name)) this.host.clock.after(0, () => this.owner.judgeAgain());
+    if (this.missed.delete(name) && !this.retries)
+      this.host.clock.after(0, () => this.owner.judgeAgain());
   }
 
+  /** One timer for all services: each retry judges them all, so a timer for each would multiply. */
   private later(): void {
-    this.host.clock.after(writeAgainMs, () => this.owner.judgeAgain());
+    if (this.retries) return;
+    this.retries = true;
+    this.host.clock.after(writeAgainMs, () => {
+      this.retries = false;
+      this.owner.judgeAgain();
+    });
   }
 }
