@@ -48,5 +48,5 @@ export type { SshOptions } from "./ssh";
 export { Postgres } from "./systems/postgres/postgres";
 export type { PostgresProps } from "./systems/postgres/postgres";
 export { DataVolume } from "./volume";
-export type { Backup, DataVolumeProps, Interval, Repository, VolumeMount } from "./volume";
-export type { Artifact, WorkloadProps } from "./workload";
+export type { Backup, DataVolumeProps, Interval, Repository } from "./volume";
+export type { Artifact, VolumeMount, WorkloadProps } from "./workload";

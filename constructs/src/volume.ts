@@ -8,13 +8,12 @@ import type { VolumeBackup } from "./generated/volume";
 import { given } from "./given";
 import { notifyConfig } from "./job";
 import type { JobProps } from "./job";
-import type { Late } from "./late";
 import { readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
 import { Schedule } from "./schedule";
 import type { Size } from "./size";
-import type { InCluster } from "./workload";
+import type { InCluster, VolumeMount } from "./workload";
 
 /** A time such as `"6h"`, in minutes, hours or days. */
 export type Interval = Duration | `${number}${"m" | "h" | "d"}`;
@@ -68,15 +67,6 @@ export interface DataVolumeProps {
   readonly onDestroy?: "keep" | "delete";
   /** How long deleted data can still be brought back. @default 1 hour */
   readonly deleteAfter?: Interval;
-}
-
-/** An entry of `volumes` in a service or job. Made by `DataVolume.at`. */
-export interface VolumeMount {
-  readonly volume: string;
-  readonly target: string;
-  readonly readOnly?: boolean | Late;
-  /** Reads a snapshot that is taken for the task, while another task may use the volume. */
-  readonly snapshot?: boolean | Late;
 }
 
 /** Storage that outlives the tasks which mount it. Made by `Cluster.addVolume`. */

@@ -10,7 +10,15 @@ import { checkedName } from "./names";
 import { portsOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { Size } from "./size";
-import type { VolumeMount } from "./volume";
+
+/** An entry of `volumes` in a service or job. Made by `DataVolume.at`. */
+export interface VolumeMount {
+  readonly volume: string;
+  readonly target: string;
+  readonly readOnly?: boolean | Late;
+  /** Reads a snapshot that is taken for the task, while another task may use the volume. */
+  readonly snapshot?: boolean | Late;
+}
 
 /** A file that a node fetches before an instance starts. */
 export interface Artifact {

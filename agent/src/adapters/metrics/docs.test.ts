@@ -4,6 +4,7 @@ import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/f
 import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
+import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
 import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../metrics/index";
 import { createMetrics } from "./metrics";
@@ -11,10 +12,15 @@ import { createMetrics } from "./metrics";
 const page = readFileSync(join(__dirname, "../../../../docs/metrics.md"), "utf8");
 const jobs = new FakeJobs();
 jobs.views = [{ ...sampleJob("nightly"), nextMs: [1000], lastSuccessMs: 1000 }];
+const volume = {
+  spec: { name: "data", sizeMiB: 2, backup: {} },
+  members: [{ member: 0, usedMiB: 1 }],
+};
 const samples = [
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
   ...jobMetrics.samples(jobs),
+  ...volumeMetrics.samples({ volumes: () => [volume] } as never),
 ];
 
 /** The rows that describe metrics: name, type, and the text of the next column. */
@@ -25,7 +31,7 @@ const described = page.split("\n").flatMap((line) => {
 
 async function exposed(): Promise<string> {
   const metrics = createMetrics({
-    definitions: [...metricDefinitions, ...jobMetrics.definitions],
+    definitions: [...metricDefinitions, ...jobMetrics.definitions, ...volumeMetrics.definitions],
     sources: [() => samples],
     log: silentLog,
   });

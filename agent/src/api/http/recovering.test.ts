@@ -1,3 +1,4 @@
+import { builtInIds, builtInNames, builtInRoles } from "../../../test/samples/built-in";
 import { servicesOf } from "../../../test/benches/master-bench";
 /**
  * The answers of a new master while agents are returning: n1 is back with its task, n2 is not.
@@ -78,7 +79,7 @@ it.each<[string, () => Promise<CallAnswer>, known: object, Unknown]>([
   [
     "/v1/frameworks",
     () => get("/v1/frameworks"),
-    [{ id: "services", connected: true, offers: 0 }, { id: "jobs" }],
+    [{ id: "services", connected: true, offers: 0 }, ...builtInIds.slice(1)],
     { path: "0", fields: ["tasks"] },
   ],
   // Services have counts even now: their phase shows that the counts are not complete.
@@ -96,7 +97,7 @@ it.each<[string, () => Promise<CallAnswer>, known: object, Unknown]>([
   [
     "/v1/roles",
     () => get("/v1/roles"),
-    [{ name: "eng", weight: 2, stated: true }, { name: "jobs" }, { name: "services" }],
+    [{ name: "eng", weight: 2, stated: true }, ...builtInRoles],
     { path: "0", fields: ["consumed", "dominantShare"] },
   ],
   /**
@@ -120,7 +121,7 @@ it.each<[string, () => Promise<CallAnswer>, known: object, Unknown]>([
     () => call("GET_FRAMEWORKS"),
     {
       get_frameworks: {
-        frameworks: ["services", "jobs"].map((value) => ({ framework_info: { id: { value } } })),
+        frameworks: builtInNames.map((value) => ({ framework_info: { id: { value } } })),
       },
     },
     { path: "get_frameworks.frameworks.0", fields: ["allocated_resources"] },

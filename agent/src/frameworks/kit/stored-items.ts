@@ -39,11 +39,11 @@ export class StoredCollection<Item> {
   private readAll({ items: all = {}, unread: unreadable = {} }: DesiredState): StoredItems<Item> {
     const items = new Map<string, Item>();
     const unread = new Map<string, string>();
-    for (const [key, value] of Object.entries(all)) {
+    for (const key of Object.keys(all)) {
       const name = this.nameIn(key);
       if (name === undefined) continue;
       try {
-        items.set(name, this.readOnce(value, name));
+        items.set(name, this.readOnce(all[key], name));
       } catch (error) {
         unread.set(name, error instanceof Error ? error.message : String(error));
       }

@@ -1,3 +1,4 @@
+import { builtInIds } from "../../../test/samples/built-in";
 import { frameworkInfo } from "../../../test/benches/kernel-bench";
 import { MasterBench } from "../../../test/benches/master-bench";
 import { taskSpec } from "../../../test/samples/specs";
@@ -70,8 +71,7 @@ describe("an external framework", () => {
     expect(bench.store.state.frameworks).toMatchObject({ [id]: { id, info: { name: "spark" } } });
     expect(scheduler.heard).toEqual(["subscribed", "offers", "a TASK_RUNNING"]);
     expect(master.control.frameworks()).toMatchObject([
-      { id: "services", builtIn: true },
-      { id: "jobs", builtIn: true },
+      ...builtInIds.map((one) => ({ ...one, builtIn: true })),
       { id, builtIn: false, connected: true, tasks: 1, removedAtMs: undefined },
     ]);
   });
@@ -133,7 +133,7 @@ describe("an external framework", () => {
     expect(() => next.control.frameworks()).toThrow(unread);
     expect(() => next.control.whyFramework(id)).toThrow(unread);
     await bench.clock.advanceSettled(100);
-    expect(next.control.frameworks()).toMatchObject([{ id: "services" }, { id: "jobs" }, { id }]);
+    expect(next.control.frameworks()).toMatchObject([...builtInIds, { id }]);
     expect(next.control.whyFramework(id).summary).toContain("not connected");
   });
 
@@ -219,7 +219,7 @@ describe("an external framework", () => {
     bench.store.away = undefined;
     await bench.clock.advanceSettled(10_000);
     expect(bench.store.state.frameworks).toEqual({});
-    expect(master.control.frameworks()).toMatchObject([{ id: "services" }, { id: "jobs" }]);
+    expect(master.control.frameworks()).toMatchObject(builtInIds);
   });
 
   it.each([

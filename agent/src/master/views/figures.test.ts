@@ -1,3 +1,4 @@
+import { builtInIds } from "../../../test/samples/built-in";
 import { KernelBench } from "../../../test/benches/kernel-bench";
 import { MasterBench, servicesOf } from "../../../test/benches/master-bench";
 import { serviceSpec, taskSpec, taskStatus } from "../../../test/samples/specs";
@@ -26,7 +27,7 @@ describe("the master's figures", () => {
       allocated: { cpus: 0.3, memMiB: 96, diskMiB: 0 },
       tasks: [{ framework: "services", role: "services", states: { TASK_RUNNING: 3 } }],
       ended: {},
-      frameworks: { connected: 2, disconnected: 0 },
+      frameworks: { connected: builtInIds.length, disconnected: 0 },
       store: { waiting: 0, written: 4, failed: 0 },
     });
   });
@@ -84,7 +85,7 @@ describe("the master's inventory", () => {
     await bench.clock.advanceSettled(100);
     expect(master.control.inventory()).toMatchObject({
       nodes: [{ name: "n1" }, { name: "n2" }, { name: "n3" }],
-      frameworks: [{ id: "services", tasks: 2, ended: { TASK_KILLED: 1 } }, { id: "jobs" }],
+      frameworks: [{ id: "services", tasks: 2, ended: { TASK_KILLED: 1 } }, ...builtInIds.slice(1)],
       tasks: [
         { role: "services", status: { state: "TASK_RUNNING" } },
         { status: { state: "TASK_RUNNING" } },

@@ -11,7 +11,7 @@ export const volumesRole = "volumes";
 export const volumeForms = ["directory", "image", "btrfs"] as const;
 export type VolumeForm = (typeof volumeForms)[number];
 
-export const snapshotsMax = 50;
+const snapshotsMax = 50;
 const longest = jobLimits.longestMs;
 
 export const backupPattern = {

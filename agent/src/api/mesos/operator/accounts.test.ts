@@ -1,3 +1,4 @@
+import { anyBuiltIn } from "../../../../test/samples/built-in";
 import type { MesosClient } from "../../../../test/benches/mesos-client";
 import { OperatorClient } from "../../../../test/benches/operator-client";
 import { dockerTask, SchedulerBench } from "../../../../test/benches/scheduler-bench";
@@ -91,8 +92,7 @@ describe("GET_FRAMEWORKS", () => {
     const before = answer["frameworks"] as object[];
     expect(Object.keys(before.at(-1) ?? {}).join()).not.toMatch(/time|inverse/);
     expect(before).toMatchObject([
-      { offers: [] },
-      { offers: [] },
+      ...anyBuiltIn.map(() => ({ offers: [] })),
       {
         offers: [{ id: offer.id, agent_id: { value: "n1" }, resources: offer.resources }],
         offered_resources: offer.resources,
@@ -105,8 +105,7 @@ describe("GET_FRAMEWORKS", () => {
     await bench.during(scheduler.call({ type: "ACCEPT", accept: { ...accept, filters } }));
     await bench.until("a task", () => (scheduler.states().length > 0 ? true : undefined));
     expect((await operator.get("GET_FRAMEWORKS"))["frameworks"]).toMatchObject([
-      {},
-      {},
+      ...anyBuiltIn,
       {
         offers: [],
         offered_resources: [],

@@ -1,3 +1,4 @@
+import { anyBuiltIn, builtInRoles } from "../../../../test/samples/built-in";
 import type { CallAnswer, MesosClient } from "../../../../test/benches/mesos-client";
 import { binary, OperatorClient } from "../../../../test/benches/operator-client";
 import { dockerTask, scalar, SchedulerBench } from "../../../../test/benches/scheduler-bench";
@@ -41,7 +42,7 @@ describe("the operator API tells", () => {
     ["GET_AGENTS", { agents: [{ agent_info: { id: { value: "n1" } }, active: true }, {}] }],
     [
       "GET_FRAMEWORKS",
-      { frameworks: [{}, {}, { framework_info: { name: "spark" }, connected: true }] },
+      { frameworks: [...anyBuiltIn, { framework_info: { name: "spark" }, connected: true }] },
     ],
     [
       "GET_TASKS",
@@ -50,7 +51,7 @@ describe("the operator API tells", () => {
     /** @mesos operator-call GET_STATE differs */
     ["GET_STATE", { get_tasks: { tasks: [{}] }, get_agents: { agents: [{}, {}] } }],
     /** @mesos operator-call GET_ROLES differs */
-    ["GET_ROLES", { roles: [{ name: "*", weight: 1 }, { name: "jobs" }, { name: "services" }] }],
+    ["GET_ROLES", { roles: [{ name: "*", weight: 1 }, ...builtInRoles] }],
   ])("%s", async (type, expected) => {
     expect(await get(type)).toMatchObject(expected);
   });
@@ -325,7 +326,7 @@ describe("the operator API's events", () => {
       subscribed: {
         get_state: {
           get_tasks: { tasks: [{ task_id: { value: "one" } }] },
-          get_frameworks: { frameworks: [{}, {}, { framework_info: { name: "spark" } }] },
+          get_frameworks: { frameworks: [...anyBuiltIn, { framework_info: { name: "spark" } }] },
           get_agents: { agents: [{ agent_info: { id: { value: "n1" } } }, {}] },
         },
         heartbeat_interval_seconds: 15,

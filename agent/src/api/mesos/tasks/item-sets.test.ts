@@ -1,3 +1,4 @@
+import { anyBuiltIn } from "../../../../test/samples/built-in";
 import { dockerTask, scalar, SchedulerBench } from "../../../../test/benches/scheduler-bench";
 import { sparkInfo, type MesosClient } from "../../../../test/benches/mesos-client";
 import { setsByName } from "../../../model/sharing/item-set";
@@ -137,6 +138,6 @@ it("operators see what a node has of them, and what is taken", async () => {
       { resources: { licences: "{a, b}" }, used_resources: { licences: "{a}" } },
       { resources: { licences: "{a, b}" } },
     ],
-    frameworks: [{}, {}, { tasks: [{ resources: { licences: "{a}" } }] }],
+    frameworks: [...anyBuiltIn, { tasks: [{ resources: { licences: "{a}" } }] }],
   });
 });
