@@ -73,6 +73,10 @@ export class VolumeCluster {
       "all nodes",
       () => this.world.masterControl().supplyOf("volumes").nodes.length === this.world.names.length,
     );
+    await this.until("the master to read the store", () => [
+      this.jobs.jobs(),
+      this.volumes.volumes(),
+    ]);
     return this;
   }
 
