@@ -24,6 +24,7 @@ export async function follow(
   action: VolumeAction,
   tell: Tell,
 ): Promise<VolumeView> {
+  const isUnderWay = action.action === "restore-backup" ? await restoring(client, name) : copying;
   let [volume, told] = [await client.actOnVolume(name, action), ""];
   for (;;) {
     const member = volume.members[action.member ?? 0];
@@ -39,7 +40,16 @@ export async function follow(
   }
 }
 
-function isUnderWay({ move, snapshots }: VolumeMemberView): boolean {
+/** A restore begins when a task asks for the volume, so an unused volume stays pending. */
+async function restoring(client: ApiClient, name: string): Promise<typeof copying> {
+  const isUsed = (await client.volume(name)).members.some(({ tasks }) => tasks.length > 0);
+  return ({ state, problem }) => {
+    if (state === "restoring" && problem !== undefined) throw new Error(`${name}: ${problem}`);
+    return state === "making" || state === "restoring" || (state === "pending" && isUsed);
+  };
+}
+
+function copying({ move, snapshots }: VolumeMemberView): boolean {
   return move !== undefined || snapshots.some(({ taken }) => !taken);
 }
 
