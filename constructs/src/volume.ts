@@ -43,7 +43,7 @@ export interface Backup extends Repository, Pick<JobProps, "notify"> {
 }
 
 export interface DataVolumeProps {
-  /** Of each member. It can grow, but not shrink. */
+  /** The size of each member. It can grow, but not shrink. */
   readonly size: Size;
   /** A directory does not enforce its size. @default the first that works of btrfs, image, directory */
   readonly form?: "auto" | "directory" | "image" | "btrfs";

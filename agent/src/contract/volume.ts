@@ -27,7 +27,7 @@ export const volumeActionSchema = z.discriminatedUnion("action", [
     id: z.string().regex(backupPattern.regex, `must be ${backupPattern.rule}`),
   }),
   z.strictObject({ action: z.literal("delete-copy"), member, id: word }),
-  /** Of a volume that is not declared any more. */
+  /** Only for a volume that is not declared any more. */
   z.strictObject({ action: z.literal("delete-data"), member }),
 ]);
 export type VolumeAction = z.output<typeof volumeActionSchema>;

@@ -17,7 +17,7 @@ export interface LiveTask extends TaskRecord {
   readonly isBeingKilled: boolean;
 }
 
-/** What only a framework inside the master can see and do, beyond the scheduler interface. */
+/** The access that only a framework inside the master has, beyond the scheduler interface. */
 export interface MasterAccess {
   /** A task of any framework. undefined: it has ended, or no attached agent has reported it. */
   task(id: string): LiveTask | undefined;

@@ -48,7 +48,7 @@ export interface VolumeDriver {
   remove(id: string): Promise<void>;
 }
 
-/** What the worker asks about the volumes of its tasks. Throws ContainerError `refused`. */
+/** The worker's questions about the volumes of its tasks. Throws ContainerError `refused`. */
 export interface TaskVolumes {
   /** Waits for the task's claims, or for its end, and takes the snapshots that it reads. */
   prepare(task: TaskSpec, told: (progress: string) => void, ended: Promise<void>): Promise<void>;

@@ -15,7 +15,7 @@ export class MemoryVolumes {
 }
 
 interface Around {
-  /** Of the agent's process, so that its work ends with it. */
+  /** Belongs to the agent's process, so that its work ends with it. */
   readonly clock: Clock;
   readonly disk: MemoryVolumes;
   isFull(): boolean;

@@ -65,7 +65,7 @@ export class VolumeRules {
     }
   }
 
-  /** What must be gone when the cluster is at rest: rules 2 and 14, and the account of the disk. */
+  /** Leftovers that must be gone when the cluster is at rest: rules 2 and 14, and the account of the disk. */
   remains(): string[] {
     const [members, uses] = [this.members(), this.uses()];
     const stuck = members

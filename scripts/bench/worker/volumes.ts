@@ -15,7 +15,7 @@ const slowerStartMs = 300;
 interface Sample {
   readonly startMs: number;
   readonly writes: number;
-  /** Of the file system at /data, as the task sees it. */
+  /** The size of the file system at /data, as the task sees it. */
   readonly device: number;
 }
 

@@ -87,7 +87,7 @@ const evidenceKept = 20;
 
 export type Evidence = Pick<RolledBack, "refusals" | "failures">;
 
-/** What went wrong with the present version, node by node. A rollback makes the scheduler forget it. */
+/** The failures of the present version, node by node. A rollback makes the scheduler forget them. */
 export function evidenceOf(input: ViewInput, atMs: number): Evidence {
   const { version, failures } = input.service;
   const ended = failures.filter((one) => one.version === version).map(failureView);

@@ -23,7 +23,7 @@ interface TakenBack {
   readonly why: string;
 }
 
-/** What the master keeps in memory of a good version. The rest stays in the store, because definitions may be large. */
+/** The part of a good version that stays in memory. The rest stays in the store, because definitions may be large. */
 interface Known {
   readonly version: string;
   /** As it was stored. undefined: `spec` is known to be the same. */

@@ -41,7 +41,7 @@ export function planMembers(
     (one.version === version ? isSettled(spec, one, nowMs) : isReady(one));
   const isCalm = needs.every((_, number) => isSteady(byNumber.get(number))) && counts.dying === 0;
   const replaced = isCalm ? stale.slice(-1) : stale.filter((one) => !isReady(one));
-  // Of two with one number, the volume's claim ends the wrong one.
+  // If two instances have one number, the volume's claim ends the wrong one.
   const surplus = seen.filter(({ spec: { member } }) =>
     member === undefined ? !mistake : member >= spec.instances,
   );

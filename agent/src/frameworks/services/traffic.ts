@@ -1,4 +1,4 @@
-/** What a load balancer counts for one server: an instance's address and port. */
+/** A load balancer's counters for one server: an instance's address and port. */
 export interface ServerFigures {
   /** A later instance takes over the slot with its numbers. */
   readonly slot: string;

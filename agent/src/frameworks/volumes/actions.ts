@@ -1,4 +1,4 @@
-/** What operators ask of a volume. Each action only changes records; the members' loops do the rest. */
+/** Operators' actions on a volume. Each action only changes records; the members' loops do the rest. */
 import type { VolumeAction } from "../../contract/index";
 import {
   advanced,

@@ -4,7 +4,7 @@ import type { LiveTask } from "../../ports/master-access";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
 
-/** What the master remembers of a member between passes. A new master starts without it. */
+/** The master's memory of a member between passes. A new master starts without it. */
 export interface Memory {
   /** Since when conditions have held, monotonic. */
   readonly since: Map<string, number>;

@@ -1,10 +1,10 @@
-/** What the master asks of the node that holds a copy. Every order may be repeated. */
+/** The master's orders to the node that holds a copy. Every order may be repeated. */
 import type { StoredOf } from "../definition/field";
 import { choice, flag, list, object, text } from "../definition/field";
 import { type Claim, claimFields, count } from "./record";
 import { hookFields, type Hooks, volumeForms, type VolumeSpec } from "./volume";
 
-/** What a node keeps beside the data of a copy. */
+/** The record that a node keeps beside the data of a copy. */
 export const localFields = {
   id: text({}),
   volume: text({}),

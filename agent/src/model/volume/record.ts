@@ -1,4 +1,4 @@
-/** What the store holds of a volume. Every step is written here before a node is told to take it. */
+/** A volume's record in the store. Every step is written here before a node is told to take it. */
 import type { StoredOf } from "../definition/field";
 import { choice, flag, list, object, text, whole } from "../definition/field";
 import { volumeFields, volumeForms } from "./volume";

@@ -22,9 +22,9 @@ export interface PostgresProps
     Pick<ServiceProps, "constraints" | "registryAuth"> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
-  /** Of the user `postgres`. @default generated from the cluster's token */
+  /** The password of the user `postgres`. @default generated from the cluster's token */
   readonly password?: string;
-  /** Of each member's volume. @default 10 GiB */
+  /** The size of each member's volume. @default 10 GiB */
   readonly size?: Size;
   /** @default 5432 */
   readonly port?: number;
@@ -38,7 +38,7 @@ export interface PostgresProps
   readonly parameters?: Readonly<Record<string, string>>;
 }
 
-/** What a system is built of. */
+/** The cluster's methods that a system is built with. */
 interface Ground {
   addVolume(name: string, props: DataVolumeProps): DataVolume;
   addService(name: string, props: ServiceProps): Service;
