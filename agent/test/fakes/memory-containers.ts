@@ -242,6 +242,11 @@ export class MemoryContainers implements Containers {
     for (const listener of [...this.listeners]) listener({ kind: "resync" });
   }
 
+  /** The machine's clock has dropped its timers, so the starts under way never end. */
+  losePower(): void {
+    this.starting.clear();
+  }
+
   /** The engine restarts. Open calls fail, and it answers from now on. */
   restart(): void {
     this.fault = undefined;

@@ -48,6 +48,7 @@ export class Machine {
   powerOff(): void {
     this.up = false;
     this.disk.losePower();
+    this.engine.losePower();
     this.volumes.mounted.clear();
     this.clock.cut();
   }
