@@ -16,6 +16,7 @@ export interface VolumeWorld {
 /** The records of the copies on this node. A change counts once it is on the disk. */
 export class LocalCopies {
   private readonly known = new Map<string, LocalCopy>();
+  private readonly confirmed = new Set<string>();
   private readonly writing = new Semaphore(1);
   private readonly pausing = new Semaphore(1);
   private readonly waiting: (() => void)[] = [];
@@ -53,8 +54,21 @@ export class LocalCopies {
     if (JSON.stringify(copy) === JSON.stringify(this.known.get(copy.id))) return copy;
     await this.world.driver.save(copy);
     this.known.set(copy.id, copy);
-    for (const wake of this.waiting.splice(0)) wake();
     return copy;
+  }
+
+  /** A master has just told the copy's claims. */
+  confirm(id: string): void {
+    this.confirmed.add(id);
+    for (const wake of this.waiting.splice(0)) wake();
+  }
+
+  /** Claims from before the agent's start do not count: the copy may have been replaced meanwhile. */
+  claimedBy(task: string): LocalCopy[] {
+    return this.all().filter(
+      ({ id, claims }) =>
+        this.confirmed.has(id) && claims.some((one) => one.task === task && !one.releasing),
+    );
   }
 
   /** Throws if `changes` has a lower epoch than the record. */
@@ -72,9 +86,10 @@ export class LocalCopies {
 
   forget(id: string): void {
     this.known.delete(id);
+    this.confirmed.delete(id);
   }
 
-  changed(): Promise<void> {
+  nextClaims(): Promise<void> {
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 

@@ -29,7 +29,7 @@ export class TaskMounts implements TaskVolumes {
       await refusing(volume, this.copies.load());
       let copy: LocalCopy | undefined;
       while (!(copy = this.claimed(task, volume)))
-        if (await Promise.race([over, this.copies.changed()])) return;
+        if (await Promise.race([over, this.copies.nextClaims()])) return;
       if (snapshot) await refusing(volume, this.snapshots.take(copy, snapshotFor(task.id)));
     }
   }
@@ -54,12 +54,7 @@ export class TaskMounts implements TaskVolumes {
   }
 
   private claimed({ id }: TaskSpec, name: string): LocalCopy | undefined {
-    return this.copies
-      .all()
-      .find(
-        ({ volume, claims }) =>
-          volume === name && claims.some((one) => one.task === id && !one.releasing),
-      );
+    return this.copies.claimedBy(id).find(({ volume }) => volume === name);
   }
 }
 

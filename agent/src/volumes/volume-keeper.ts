@@ -75,6 +75,7 @@ export class VolumeKeeper {
     const { epoch, role, claims, readOnly, hooks = {} } = order;
     const known = this.copies.marked(order.copy, order.mark);
     const copy = await this.copies.change(known, { epoch, role, claims, readOnly, hooks });
+    this.copies.confirm(copy.id);
     await this.snapshots.resumeForgotten(copy);
     const users = await this.usersOf(copy);
     if (!order.close) return { kind: "done", copy, users, usedMiB: await driver.usedMiB(copy) };

@@ -155,6 +155,21 @@ describe("members", () => {
     expect([nodes(), new Set(before).size]).toEqual([before, 3]);
   });
 
+  it("never start on an old copy, even if the container was created before a power cut", async () => {
+    const [home] = await deployed({ members: 3, replaceAfterMs: 10_000 });
+    const { engine } = world.machine(home);
+    for (const { spec } of engine.all()) engine.exit(spec.id, { exitCode: 1 });
+    const isCreated = () => engine.all().some(({ state }) => state === "created");
+    expect(await world.until(isCreated, 60_000)).toBeDefined();
+    world.powerOff(home);
+    await cluster.until("a new copy", () => cluster.member("data").node !== home);
+    await cluster.settled();
+    const before = engine.journal.length;
+    world.powerOn(home);
+    await cluster.pass(20_000);
+    expect(engine.journal.slice(before).filter((one) => one.startsWith("start"))).toEqual([]);
+  });
+
   it("are replaced only while the others are a majority", async () => {
     const constraints = [{ attribute: "node", operator: "LIKE", value: "n[345]" }] as const;
     const trio = { members: 3, replaceAfterMs: 10_000 };
