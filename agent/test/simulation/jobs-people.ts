@@ -62,6 +62,8 @@ export class People {
   /** Stops the job's schedule for this much simulated time. */
   pause(job: string, ms: number): void {
     const { clock } = this.world;
+    // Pauses do not nest: the end of one would end the other, too.
+    if (this.pauses.get(job)?.at(-1)?.resumedMs === Infinity) return;
     const never = { pausedMs: Infinity, resumingMs: Infinity, resumedMs: Infinity };
     const pause: Pause = { askedMs: clock.wallMs(), ...never };
     this.pauses.set(job, [...(this.pauses.get(job) ?? []), pause]);

@@ -177,20 +177,21 @@ function grouped<T>(items: readonly T[], keyOf: (item: T) => string): Map<string
 /** "0 runs doubled": a container follows another of the same run only where the job allows it. */
 function doubledRuns(job: WatchedJob, history: JobsHistory): string[] {
   const parts = [...grouped(job.containers, (one) => partOf(job, one)).values()];
-  return parts.flatMap((attempts) =>
-    attempts.slice(1).flatMap((next, index) => {
+  return parts.flatMap((attempts) => {
+    let count = 0;
+    return attempts.slice(1).flatMap((next, index) => {
       const last = attempts[index];
-      const why = last && whyNotAgain(job.spec, last, next, index + 1);
-      // The master cannot know what becomes of a container on a lost node.
-      const mayRepeat = job.spec.mayRepeat && !isCalm(history, last?.fromMs ?? 0, next.fromMs);
-      return why === undefined || mayRepeat
+      // The master cannot know what becomes of a container on a lost node. Repeating it costs no retry.
+      if (!last || (job.spec.mayRepeat && !isCalm(history, last.fromMs, next.fromMs))) return [];
+      const why = whyNotAgain(job.spec, last, next, ++count);
+      return why === undefined
         ? []
-        : [`${next.task} started ${shown(next.fromMs)} although ${last?.task ?? ""} ${why}`];
-    }),
-  );
+        : [`${next.task} started ${shown(next.fromMs)} although ${last.task} ${why}`];
+    });
+  });
 }
 
-/** `count`: how many attempts there were before the next one. */
+/** `count`: how many attempts before the next one count against `retries`. */
 function whyNotAgain(
   { retries = 0, timeoutMs = Infinity }: JobSpec,
   last: JobContainer,

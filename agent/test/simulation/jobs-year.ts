@@ -123,7 +123,7 @@ export class JobsYear {
 
   private timesOf({ schedule, timeZone }: PlainSchedule, untilMs: number): readonly number[] {
     const key = `${schedule} ${timeZone ?? ""}`;
-    const known = this.times.get(key) ?? dueTimes({ schedule, timeZone }, this.beganMs, untilMs);
+    const known = this.times.get(key) ?? dueTimes({ schedule, timeZone }, this.wallMs, untilMs);
     this.times.set(key, known);
     return known;
   }
