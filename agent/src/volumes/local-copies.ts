@@ -84,9 +84,15 @@ export class LocalCopies {
     });
   }
 
-  forget(id: string): void {
-    this.known.delete(id);
-    this.confirmed.delete(id);
+  /** Before a removal. No later change is written, because it would bring the record back. */
+  forget(id: string): Promise<void> {
+    return this.writing.run(async () => {
+      const copy = this.known.get(id);
+      // If the removal is interrupted, nobody may take the remains for the volume's data.
+      if (copy) await this.put({ ...copy, role: "partial", claims: [] });
+      this.known.delete(id);
+      this.confirmed.delete(id);
+    });
   }
 
   nextClaims(): Promise<void> {

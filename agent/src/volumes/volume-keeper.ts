@@ -134,10 +134,7 @@ export class VolumeKeeper {
 
   private async remove(id: string): Promise<void> {
     this.removed.add(id);
-    const known = this.copies.get(id);
-    // If this is interrupted, nobody may take the remains for the volume's data.
-    if (known) await this.copies.change(known, { role: "partial", claims: [] });
+    await this.copies.forget(id);
     await this.world.driver.remove(id);
-    this.copies.forget(id);
   }
 }

@@ -1,3 +1,5 @@
+import { VolumeKeeper } from "../../src/volumes/volume-keeper";
+import { MemoryDriver } from "../fakes/memory-volumes";
 import { someOf } from "../share";
 import { runVolumeChaos } from "./volume-chaos";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -188,6 +190,25 @@ describe("members", () => {
       [],
     ]);
   });
+});
+
+it("leaves no record of a removed copy, whenever an order with a higher epoch arrives", async () => {
+  const { world } = new VolumeCluster("removal");
+  const { clock, random } = world;
+  const { volumes: disk, engine: containers } = world.machine("n1");
+  const driver = new MemoryDriver({ clock, disk, isFull: () => false } as never);
+  const keeper = new VolumeKeeper({ clock, random, driver, containers });
+  for (let afterMs = 0; afterMs < 320; afterMs += 2) {
+    const obey = (kind: string, epoch: number) =>
+      void keeper.obey({ kind, epoch, copy: `c${afterMs}` } as never);
+    obey("make", 1);
+    await world.advance(1000);
+    expect(disk.records.size).toBe(1);
+    obey("remove", 1);
+    clock.after(afterMs, () => obey("remove", 2));
+    await world.advance(1000);
+    expect([afterMs, disk.records.size]).toEqual([afterMs, 0]);
+  }
 });
 
 describe("the rules notice", () => {
