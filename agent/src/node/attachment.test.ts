@@ -96,3 +96,30 @@ describe("agents that follow a new master", () => {
     },
   );
 });
+
+it.each([
+  ["Docker hangs", undefined],
+  [undefined, "Docker hangs"],
+])("tells a change of health from %s to %s that happens while it attaches", (before, after) => {
+  const clock = new VirtualClock();
+  const dialer = new BusyMaster(clock, 1);
+  const dial = dialer.dial.bind(dialer);
+  const send = jest.fn();
+  dialer.dial = (...where) => ({ ...dial(...where), send });
+  let unhealthy = before;
+  const attachment = new Attachment(
+    { clock, random: new SeededRandom(1), dialer, disk: new MemoryDisk(clock), log: silentLog },
+    {
+      members: () => 1,
+      tasks: () => [],
+      obey: () => undefined,
+      info: () => ({ ...nodeInfo("n1"), unhealthy }),
+    },
+  );
+  attachment.start();
+  attachment.follow(master);
+  clock.advance(100);
+  unhealthy = after;
+  dialer.work(1);
+  expect(send).toHaveBeenLastCalledWith({ kind: "health", unhealthy: after });
+});

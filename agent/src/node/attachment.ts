@@ -46,6 +46,8 @@ export class Attachment {
   private retry: Timer | undefined;
   private retryMs = firstRetryMs;
   private attachedTerm: number | undefined;
+  /** The health in the last `attach`. It may change before the master answers. */
+  private toldUnhealthy: string | undefined;
   private followed = 0;
   private started = false;
   private stopped = false;
@@ -139,6 +141,7 @@ export class Attachment {
     this.stream = stream;
     const { source, reserved } = this;
     const [node, tasks] = [source.info(), source.tasks()];
+    this.toldUnhealthy = node.unhealthy;
     stream.send({ kind: "attach", node, tasks, reserved: reserved.last });
   }
 
@@ -151,6 +154,8 @@ export class Attachment {
         master: this.master?.name,
         term: message.term,
       });
+      const { unhealthy } = this.source.info();
+      if (unhealthy !== this.toldUnhealthy) this.send({ kind: "health", unhealthy });
     }
     if (message.kind === "reserved") this.reserved.take(message.reserved);
     this.source.obey(message);
