@@ -13,8 +13,8 @@ interface SeedRangeOptions {
   readonly first: number;
   /** Runs only the first seed, however long it takes. */
   readonly only: boolean;
-  /** Each seed is a year of jobs. */
-  readonly jobs?: boolean;
+  /** undefined: the cluster's own simulation. */
+  readonly subject?: "jobs" | "volumes" | undefined;
 }
 
 /**
@@ -61,10 +61,10 @@ export class SeedRange {
 
   /** The result of the whole range, and how to continue where it ended early. */
   result(): string {
-    const { hours, only, jobs } = this.options;
+    const { hours, only, subject } = this.options;
     const leftHours = hours - this.simulatedMs / hourMs;
     if (only || leftHours <= 0) return this.figures();
-    return `${this.figures()}\ngo on: npm run simulate -- ${jobs ? "--jobs " : ""}--from-seed ${this.next} --hours ${leftHours.toFixed(2)}`;
+    return `${this.figures()}\ngo on: npm run simulate -- ${subject ? `--${subject} ` : ""}--from-seed ${this.next} --hours ${leftHours.toFixed(2)}`;
   }
 
   private figures(): string {

@@ -24,8 +24,7 @@ interface Options {
   readonly cores: number;
   /** Prints a line for each seed. */
   readonly each: boolean;
-  /** The program that runs the seeds. */
-  readonly program: string;
+  readonly subject: "jobs" | "volumes" | undefined;
 }
 
 function parseOptions(): Options {
@@ -41,7 +40,7 @@ function parseOptions(): Options {
     },
   });
   const { seed, each, jobs, volumes } = values;
-  const program = `simulated-${jobs ? "jobs" : volumes ? "volumes" : "seed"}.ts`;
+  const subject = jobs ? "jobs" : volumes ? "volumes" : undefined;
   if (seed !== undefined && values["from-seed"] !== undefined)
     throw new Error("--seed is one seed alone, --from-seed the first of many: give one of them");
   const hours = Number(values.hours);
@@ -55,7 +54,7 @@ function parseOptions(): Options {
     only: seed !== undefined,
     cores,
     each: each || seed !== undefined,
-    program,
+    subject,
   };
 }
 
@@ -78,7 +77,7 @@ async function main(): Promise<number> {
       if (outcome.transcript !== undefined) console.log(outcome.transcript);
     };
     try {
-      await handOut(join(__dirname, options.program), {
+      await handOut(join(__dirname, `simulated-${options.subject ?? "seed"}.ts`), {
         processes: options.only ? 1 : options.cores,
         next: () => seeds.take(),
         done: tell,
