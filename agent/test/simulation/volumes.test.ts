@@ -131,6 +131,16 @@ describe("a volume", () => {
     },
   );
 
+  it("keeps its way back until its service has started on the target", async () => {
+    const [home, to] = await deployed();
+    await cluster.act("data", { action: "move", to });
+    await world.settled(world.masterControl().drain(to, 1000));
+    await cluster.until("the switch", () => cluster.member("data").move === "switched");
+    await expect(cluster.act("data", { action: "move" })).rejects.toThrow("finishing a move");
+    await cluster.settled();
+    expect(cluster.member("data").node).toBe(home);
+  });
+
   it("refuses what would lose data or can never run", async () => {
     await deployed();
     await expect(cluster.declare("data", { sizeMiB: 50 })).rejects.toThrow("cannot shrink");

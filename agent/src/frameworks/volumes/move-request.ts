@@ -67,6 +67,12 @@ function chooseTarget(
       "conflict",
       `${title} cannot move while another member does: try again afterwards`,
     );
+  // A new move would give up the way back, which a volume needs if its companion stayed behind.
+  if (volumes.some(({ states }) => states[number]?.move?.phase === "switched"))
+    throw new ControlError(
+      "conflict",
+      `${title} is finishing a move: try again when its service has started`,
+    );
   const sum = (amounts: number[]): number => amounts.reduce((a, b) => a + b, 0);
   const need = {
     ...noResources,

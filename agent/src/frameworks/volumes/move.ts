@@ -66,7 +66,9 @@ const phases: Record<Move["phase"], Phase> = {
     const { member, tasks } = pass;
     if (!hasService(pass)) return pass.report && finished(member, move);
     const isIdle =
-      tasks.length === 0 && member.claims.length === 0 && !isAnyIn(pass, "stopping", "finishing");
+      tasks.length === 0 &&
+      member.claims.length === 0 &&
+      !isAnyIn(pass, "stopping", "finishing", "started");
     if (!pass.hasLasted(`idle ${copy.id}`, isIdle, startWithinMs)) return undefined;
     const back: Member = {
       ...member,
