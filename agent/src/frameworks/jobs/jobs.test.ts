@@ -315,16 +315,17 @@ describe("a lost node", () => {
 });
 
 describe("jobs that follow others", () => {
+  const run = async (name: string): Promise<void> => {
+    const { id } = await bench.settled(bench.jobs.startRun(name, { args: [], env: {} }));
+    await bench.pass(100);
+    await bench.end(`${name}.${id}.0.1`);
+    await bench.pass(100);
+  };
+
   it("run once when all of them have succeeded since the last time", async () => {
     await bench.put({ name: "a", image: "a" });
     await bench.put({ name: "b", image: "b" });
     await bench.put({ name: "c", image: "c", after: ["a", "b"] });
-    const run = async (name: string): Promise<void> => {
-      const { id } = await bench.settled(bench.jobs.startRun(name, { args: [], env: {} }));
-      await bench.pass(100);
-      await bench.end(`${name}.${id}.0.1`);
-      await bench.pass(100);
-    };
     await run("a");
     await run("a");
     expect(bench.tasks()).toEqual([]);
@@ -337,6 +338,19 @@ describe("jobs that follow others", () => {
     expect(bench.tasks()).toEqual([]);
     await run("b");
     expect(bench.tasks()).toHaveLength(1);
+  });
+
+  it("remember a success through a pause, in their first round and in later ones", async () => {
+    for (const name of ["a", "b"]) await bench.put({ name, image: name });
+    await bench.put({ name: "c", image: "c", after: ["a", "b"] });
+    for (const round of [1, 2]) {
+      await run("a");
+      await bench.settled(bench.jobs.pauseJob("c"));
+      await bench.settled(bench.jobs.resumeJob("c"));
+      await run("b");
+      expect([round, bench.tasks().length]).toEqual([round, 1]);
+      await bench.end(bench.tasks()[0] ?? "");
+    }
   });
 
   it("cannot wait for themselves", async () => {

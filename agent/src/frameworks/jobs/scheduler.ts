@@ -287,7 +287,8 @@ export class JobsScheduler {
     else {
       delete record.paused;
       // What was due in the meantime is not made up for: somebody wanted it so.
-      record.decidedMs = at.wallMs;
+      // Successes of the jobs in `after` still count.
+      if (!job.spec?.after) record.decidedMs = at.wallMs;
     }
     job.nextMs = undefined;
     this.state.changed(job);
