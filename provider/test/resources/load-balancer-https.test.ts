@@ -61,7 +61,7 @@ test.each<[string, Model]>([
   ["not its name", withOwn({ certificate: "./shop.pem" })],
   ["is valid only until", withOwn(selfSigned("shop.test", 3))],
   ["has no requests", { listeners: [{ ...web, mode: "tcp", users: { ops: "hunter22" } }] }],
-  ["no line end", { listeners: [{ ...web, users: { ops: "hunter22\n" } }] }],
+  ["without control characters", { listeners: [{ ...web, users: { ops: "hunter22\n" } }] }],
   ["is not an address or a network", { listeners: [{ ...web, allow: ["10.0.0.0/33"] }] }],
 ])("the plan says '%s', and shows no secret", async (expected, change) => {
   const wrong = { ...config, ...change };
