@@ -1,10 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { repository } from "../paths";
 
 export interface LongTest {
   readonly name: string;
   readonly what: string;
+  /** The name of its file's folder, which chooses all long tests in it. */
+  readonly group?: string;
   /** jest's arguments that select the tests. */
   readonly args: readonly string[];
 }
@@ -44,23 +46,30 @@ export function longTests(): readonly LongTest[] {
   );
   const inFiles = files.map((file) => ({
     name: basename(file, ending),
+    group: basename(dirname(file)),
     what: firstComment(readFileSync(file, "utf8")),
     args: ["--selectProjects", "long", "--runInBand", "--runTestsByPath", file],
   }));
   return [...inFiles, ...withAllCounts];
 }
 
-/** The tests with these names, or all if no name is given. @throws Error for an unknown name */
+/**
+ * The tests with these names or in these groups, or all if no name is given.
+ * @throws Error for an unknown name
+ */
 export function chooseLongTests(
   all: readonly LongTest[],
   names: readonly string[],
 ): readonly LongTest[] {
-  const unknown = names.filter((name) => !all.some((one) => one.name === name));
+  const isCalled = (test: LongTest, name: string): boolean =>
+    test.name === name || test.group === name;
+  const unknown = names.filter((name) => !all.some((test) => isCalled(test, name)));
   if (unknown.length > 0)
     throw new Error(
       `there is no long test '${unknown.join("', '")}'; there are: ${all.map(({ name }) => name).join(", ")}`,
     );
-  return names.length === 0 ? all : all.filter(({ name }) => names.includes(name));
+  if (names.length === 0) return all;
+  return all.filter((test) => names.some((name) => isCalled(test, name)));
 }
 
 /** The first comment of a file, on one line. */

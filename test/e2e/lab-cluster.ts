@@ -8,11 +8,20 @@ import { Lab } from "../../scripts/lab/lab";
 import { projectEnvironment } from "../../scripts/project-environment";
 import { expectDone, type Outcome, TerraformProject } from "./terraform-project";
 
+export interface LabClusterOptions {
+  /** @default 3 */
+  readonly voters?: number;
+  /** What each node offers. @default 2 GiB */
+  readonly memory?: Size;
+}
+
 /** A cluster on a lab of its own, described by constructs. Its nodes have the hosts' names. */
 export class LabCluster {
   readonly #folder = mkdtempSync(join(tmpdir(), "covey-lab-"));
   readonly lab = new Lab(join(this.#folder, "lab"));
   readonly project = new TerraformProject();
+
+  constructor(private readonly options: LabClusterOptions = {}) {}
 
   async up(hosts: number, images: readonly string[]): Promise<void> {
     await this.lab.up({ hosts, diskMib: 8192 });
@@ -42,9 +51,10 @@ export class LabCluster {
 
   write(program: (cluster: Cluster) => void): void {
     const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
-    const cluster = new Cluster(stack, "c", { name: "lab", voters: 3, mesh: "lan" });
+    const { voters = 3, memory = Size.gibibytes(2) } = this.options;
+    const cluster = new Cluster(stack, "c", { name: "lab", voters, mesh: "lan" });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
-    const resources = { cpus: 4, memory: Size.gibibytes(2) };
+    const resources = { cpus: 4, memory };
     for (const { name, address, hostKey } of hosts)
       cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
         resources,

@@ -4,6 +4,7 @@ import { Health } from "../../health";
 import type { Service, ServiceProps } from "../../service";
 import { Size } from "../../size";
 import type { DataVolume, DataVolumeProps } from "../../volume";
+import type { Ground } from "../ground";
 import { patroniProgram } from "./program";
 
 const ofVolume = [
@@ -36,14 +37,6 @@ export interface PostgresProps
   readonly memory?: Size;
   /** Settings of postgresql.conf, such as `shared_buffers`. */
   readonly parameters?: Readonly<Record<string, string>>;
-}
-
-/** The cluster's methods that a system is built with. */
-interface Ground {
-  addVolume(name: string, props: DataVolumeProps): DataVolume;
-  addService(name: string, props: ServiceProps): Service;
-  /** A secret that is the same in every deploy of this cluster. */
-  secretFor(purpose: string): string;
 }
 
 /** PostgreSQL with Patroni and synchronous commit. Made by `Cluster.addPostgres`. */
