@@ -27,7 +27,7 @@ const get = operator.get.bind(operator);
 const does = operator.does.bind(operator);
 
 describe("the operator API tells", () => {
-  it.each([
+  it.each<[string, object]>([
     /** @mesos operator-call GET_HEALTH works */
     ["GET_HEALTH", { healthy: true }],
     [
