@@ -23,18 +23,37 @@ function jobWith(props: Omit<JobProps, "image">): Record<string, unknown> | unde
 describe("a job", () => {
   it("says in Terraform what its props say", () => {
     const job = jobWith({
-      ...{ memory: Size.mebibytes(128), env: { MODE: "full" }, command: ["load"] },
+      memory: Size.mebibytes(128),
+      env: { MODE: "full" },
+      command: ["load"],
       schedule: Schedule.cron("0 2 * * *", "Europe/Berlin"),
-      ...{ retries: 2, retryDelay: Duration.seconds(30), timeout: Duration.minutes(30) },
-      ...{ overlap: "queue", missed: "none", missedWithin: Duration.hours(1), mayRepeat: true },
-      ...{ parallel: 8, keep: { runs: 50, outputKiB: 64 } },
+      retries: 2,
+      retryDelay: Duration.seconds(30),
+      timeout: Duration.minutes(30),
+      overlap: "queue",
+      missed: "none",
+      missedWithin: Duration.hours(1),
+      mayRepeat: true,
+      parallel: 8,
+      keep: { runs: 50, outputKiB: 64 },
       notify: { url: "https://hooks.example/T0", lateAfter: Duration.hours(4) },
     });
     expect(job).toMatchObject({
-      ...{ name: "nightly", image: "etl:4", memory_mib: 128, env: { MODE: "full" } },
-      ...{ schedule: "0 2 * * *", time_zone: "Europe/Berlin", command: ["load"] },
-      ...{ retries: 2, retry_delay_ms: 30_000, timeout_ms: 1_800_000, overlap: "queue" },
-      ...{ missed: "none", missed_within_ms: 3_600_000, may_repeat: true, parallel: 8 },
+      name: "nightly",
+      image: "etl:4",
+      memory_mib: 128,
+      env: { MODE: "full" },
+      schedule: "0 2 * * *",
+      time_zone: "Europe/Berlin",
+      command: ["load"],
+      retries: 2,
+      retry_delay_ms: 30_000,
+      timeout_ms: 1_800_000,
+      overlap: "queue",
+      missed: "none",
+      missed_within_ms: 3_600_000,
+      may_repeat: true,
+      parallel: 8,
       keep: { runs: 50, output_kib: 64 },
       notify: { url: "https://hooks.example/T0", late_after_ms: 14_400_000 },
     });
@@ -66,7 +85,8 @@ describe("a job", () => {
       cluster.addService("shop", { image: "shop:7", beforeUpdate: migrate, rollback: false });
     });
     expect(Object.values(services)[0]).toMatchObject({
-      ...{ before_update: "migrate", rollback: false },
+      before_update: "migrate",
+      rollback: false,
       depends_on: [expect.stringMatching(/^covey_job\./), expect.stringMatching(/^covey_node\./)],
     });
   });

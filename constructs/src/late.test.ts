@@ -139,7 +139,9 @@ function expectAllMayBeLate<P>(sample: P, build: Build<P>): void {
     const late = resourcesIn(resource, scope);
     const isThere = JSON.stringify(late).includes("var.late");
     expect({ where, isThere, differences: differences(late, known) }).toEqual({
-      ...{ where, isThere: true, differences: [] },
+      where,
+      isThere: true,
+      differences: [],
     });
   }
 }
@@ -181,7 +183,12 @@ describe("whatever Terraform knows only later", () => {
       key: "",
     };
     const sample: Required<ClusterProps> = {
-      ...{ name: "prod", voters: 1, datacenter: "dc2", mesh: "lan", commandImage: "sh", consul },
+      name: "prod",
+      voters: 1,
+      datacenter: "dc2",
+      mesh: "lan",
+      commandImage: "sh",
+      consul,
     };
     expectAllMayBeLate(sample, (scope, props) => {
       new Cluster(scope, "c", props).addNode("n1", Host.local(own));
@@ -190,14 +197,26 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a node, and in what it offers and keeps", () => {
     const resources: Required<NodeResources> = {
-      ...{ ...amounts, ports: "31000-31100", gpus: ["0"], sets: { licences: ["a", "b"] } },
+      ...amounts,
+      ports: "31000-31100",
+      gpus: ["0"],
+      sets: { licences: ["a", "b"] },
     };
     const part: Required<NodeReservation> = {
-      ...{ ...amounts, ports: "31000-31009", sets: { licences: ["a"] } },
+      ...amounts,
+      ports: "31000-31009",
+      sets: { licences: ["a"] },
     };
     const sample: Named<NodeOptions> & { role: string; part: NodeReservation } = {
-      ...{ name: "n1", resources, attributes: { rack: "r1" }, dataDir: "/d", dockerSocket: "/s" },
-      ...{ consulBinary: "/consul", runtime: "/node", role: "eng", part },
+      name: "n1",
+      resources,
+      attributes: { rack: "r1" },
+      dataDir: "/d",
+      dockerSocket: "/s",
+      consulBinary: "/consul",
+      runtime: "/node",
+      role: "eng",
+      part,
     };
     expectAllMayBeLate(sample, (scope, { name, role, part: kept, ...options }) => {
       new Cluster(scope, "c", { voters: 1 })
@@ -208,24 +227,46 @@ describe("whatever Terraform knows only later", () => {
 
   const workload = (): Omit<Required<WorkloadProps>, "port"> => {
     const container: Required<ContainerOptions> = {
-      ...{ user: "1", readOnlyRoot: true, capAdd: ["A"], capDrop: ["ALL"], shm: MiB, pidsLimit: 9 },
-      ...{
-        ulimits: [{ name: "core", soft: 1, hard: 2 }],
-        cpuHardLimit: false,
-        tmpfs: { "/t": MiB },
-      },
-      ...{ volumes: [{ source: "/s", target: "/d", readOnly: true }], devices: ["/dev/fuse"] },
-      ...{ extraHosts: { db: "10.0.0.9" }, hostname: "h", dnsSearch: ["d"], network: "n" },
-      ...{ entrypoint: ["sh"], workdir: "/w", stopSignal: "HUP", init: false },
-      ...{ logs: { maxSize: MiB, maxFiles: 2 }, logDriver: { name: "l", options: { a: "b" } } },
+      user: "1",
+      readOnlyRoot: true,
+      capAdd: ["A"],
+      capDrop: ["ALL"],
+      shm: MiB,
+      pidsLimit: 9,
+
+      ulimits: [{ name: "core", soft: 1, hard: 2 }],
+      cpuHardLimit: false,
+      tmpfs: { "/t": MiB },
+      volumes: [{ source: "/s", target: "/d", readOnly: true }],
+      devices: ["/dev/fuse"],
+      extraHosts: { db: "10.0.0.9" },
+      hostname: "h",
+      dnsSearch: ["d"],
+      network: "n",
+      entrypoint: ["sh"],
+      workdir: "/w",
+      stopSignal: "HUP",
+      init: false,
+      logs: { maxSize: MiB, maxFiles: 2 },
+      logDriver: { name: "l", options: { a: "b" } },
     };
     return {
-      ...{ image: "i", cpus: 1, memory: MiB, gpus: 1, network: "host", env: { A: "b" } },
-      ...{ ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp" }] },
-      ...{ command: ["a", "b"], killGraceMs: 1, container, labels: { a: "b" } },
-      ...{ constraints: [Constraint.unique("node")], pull: "always", secrets: { A: "b" } },
-      ...{ registryAuth: { username: "u", password: "p" } },
-      ...{ secretAccess: { owner: "o", mode: "440" } },
+      image: "i",
+      cpus: 1,
+      memory: MiB,
+      gpus: 1,
+      network: "host",
+      env: { A: "b" },
+      ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp" }],
+      command: ["a", "b"],
+      killGraceMs: 1,
+      container,
+      labels: { a: "b" },
+      constraints: [Constraint.unique("node")],
+      pull: "always",
+      secrets: { A: "b" },
+      registryAuth: { username: "u", password: "p" },
+      secretAccess: { owner: "o", mode: "440" },
       volumes: [{ volume: "data", target: "/v", readOnly: true, snapshot: true }],
       artifacts: [{ url: "http://a/b", sha256: "0", path: "/p", extract: true, mode: "600" }],
     };
@@ -233,9 +274,18 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a service", () => {
     const sample: Named<Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames">> = {
-      ...{ ...workload(), name: "web", instances: 2, tags: ["v2"], exclusive: true },
-      ...{ everywhere: false, beforeUpdate: "migrate", rollback: false, revision: "r" },
-      ...{ rebalance: false, consulToken: true, sharedPorts: [5432] },
+      ...workload(),
+      name: "web",
+      instances: 2,
+      tags: ["v2"],
+      exclusive: true,
+      everywhere: false,
+      beforeUpdate: "migrate",
+      rollback: false,
+      revision: "r",
+      rebalance: false,
+      consulToken: true,
+      sharedPorts: [5432],
       update: { atOnce: 2, pauseMs: 1, canary: 1, watchMs: 1, promote: "manual" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
@@ -248,10 +298,19 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a job", () => {
     const sample: Named<Omit<JobProps, "port" | "after">> = {
-      ...{ ...workload(), name: "nightly", schedule: Schedule.cron("@daily") },
-      ...{ retries: 1, retryDelay: Duration.seconds(5), timeout: Duration.hours(1) },
-      ...{ overlap: "queue", missed: "all", missedWithin: Duration.days(1), mayRepeat: true },
-      ...{ everywhere: false, parallel: 3, keep: { runs: 5, outputKiB: 1 } },
+      ...workload(),
+      name: "nightly",
+      schedule: Schedule.cron("@daily"),
+      retries: 1,
+      retryDelay: Duration.seconds(5),
+      timeout: Duration.hours(1),
+      overlap: "queue",
+      missed: "all",
+      missedWithin: Duration.days(1),
+      mayRepeat: true,
+      everywhere: false,
+      parallel: 3,
+      keep: { runs: 5, outputKiB: 1 },
       notify: { url: "http://a/b", lateAfter: Duration.minutes(1) },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
@@ -272,9 +331,18 @@ describe("whatever Terraform knows only later", () => {
       memory: MiB,
     };
     const sample: Named<DataVolumeProps> = {
-      ...{ name: "data", size: MiB, form: "image", access: "shared", members: 3, adopt: "old" },
-      ...{ replaceAfter: hour, deleteAfter: hour, onNodeGone: "restore", onDestroy: "delete" },
-      ...{ constraints: [Constraint.like("node", "n1")], snapshots: { every: hour, keep: 2 } },
+      name: "data",
+      size: MiB,
+      form: "image",
+      access: "shared",
+      members: 3,
+      adopt: "old",
+      replaceAfter: hour,
+      deleteAfter: hour,
+      onNodeGone: "restore",
+      onDestroy: "delete",
+      constraints: [Constraint.like("node", "n1")],
+      snapshots: { every: hour, keep: 2 },
       backup: { ...place, every: hour, keep: 2, before: ["a"], after: ["b"], notify: { url: "u" } },
       restoreFrom: { ...place, volume: "v", backup: "latest" },
     };
@@ -320,26 +388,39 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<LoadBalancerProps> = {
       listeners: [
         {
-          ...{ port: 80, mode: "http", balance: "source", service: "web", sticky: true },
+          port: 80,
+          mode: "http",
+          balance: "source",
+          service: "web",
+          sticky: true,
           rules: [{ host: "a.example", path: "/api", service: "api", allow: ["10.0.0.1"] }],
-          ...{ tls: true, gzip: true, acceptProxy: ["10.0.0.2"], sendProxy: "v2" },
-          ...{ users: { ops: "p" }, rateLimit: { requests: 1, perMs: 1000 } },
+          tls: true,
+          gzip: true,
+          acceptProxy: ["10.0.0.2"],
+          sendProxy: "v2",
+          users: { ops: "p" },
+          rateLimit: { requests: 1, perMs: 1000 },
         },
       ],
       https: {
-        ...{ domains: ["a.example"], email: "e", directory: "d", directoryCa: "c" },
-        ...{ certificates: [{ certificate: "c", key: "k" }], port: 1, httpPort: 2 },
+        domains: ["a.example"],
+        email: "e",
+        directory: "d",
+        directoryCa: "c",
+        certificates: [{ certificate: "c", key: "k" }],
+        port: 1,
+        httpPort: 2,
       },
-      ...{
-        name: "lb",
-        instances: 2,
-        image: "i",
-        cpus: 1,
-        memory: MiB,
-        address: "any",
-        check: false,
-      },
-      ...{ drainMs: 1, stats: { port: 81, login: { user: "u", password: "p" } } },
+
+      name: "lb",
+      instances: 2,
+      image: "i",
+      cpus: 1,
+      memory: MiB,
+      address: "any",
+      check: false,
+      drainMs: 1,
+      stats: { port: 81, login: { user: "u", password: "p" } },
       constraints: [Constraint.unique("rack")],
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
@@ -353,7 +434,10 @@ describe("whatever Terraform knows only later", () => {
       clusterIn(scope).addRole(name, props);
     });
     const framework: Named<Omit<FrameworkProps, "share">> = {
-      ...{ name: "spark", roles: ["eng"], callsPerSecond: 2, commandImage: "sh" },
+      name: "spark",
+      roles: ["eng"],
+      callsPerSecond: 2,
+      commandImage: "sh",
     };
     expectAllMayBeLate(framework, (scope, { name, ...props }) => {
       clusterIn(scope).addFramework(name, props);
@@ -380,12 +464,15 @@ describe("whatever Terraform knows only later", () => {
         on(scope, Host.ssh("10.0.0.5", props));
       });
     const docker: Required<DockerHostOptions> = {
-      ...{ address: "10.0.0.5", subnet: "10.0.0.0/24", image: "i", cpus: 1, memory: MiB },
-      ...{
-        images: ["a"],
-        ssh: { sudo: true },
-        tls: { caFile: "/a", certFile: "/b", keyFile: "/c" },
-      },
+      address: "10.0.0.5",
+      subnet: "10.0.0.0/24",
+      image: "i",
+      cpus: 1,
+      memory: MiB,
+
+      images: ["a"],
+      ssh: { sudo: true },
+      tls: { caFile: "/a", certFile: "/b", keyFile: "/c" },
     };
     expectAllMayBeLate({ engine: "tcp://e:2376", docker }, (scope, props) => {
       on(scope, Host.docker(props.engine, props.docker));

@@ -87,7 +87,9 @@ export class DataVolume extends Construct {
       constraints = [],
     } = config;
     const volume = {
-      ...{ name: this.name, cluster: config.accessKey, sizeMib: size.toMebibytes() },
+      name: this.name,
+      cluster: config.accessKey,
+      sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "onNodeGone", "onDestroy"),
       ...constraintsConfig(constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),

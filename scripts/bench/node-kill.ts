@@ -51,7 +51,9 @@ export function runNodeKillBench(rounds: number): Promise<Figure[]> {
     const swarm = await withLab(folder, signal, (lab) =>
       timeSwarmNodeKills(lab, {
         image: `${lab.state.registry}/${demoImage}`,
-        ...{ instances, signal, rounds: Math.min(rounds, swarmRoundsMax) },
+        instances,
+        signal,
+        rounds: Math.min(rounds, swarmRoundsMax),
       }),
     );
     return figuresOf(kills, swarm);

@@ -23,12 +23,18 @@ const answering = (status: number): string =>
 
 function write(script: string, update: object = { canary: 1 }): void {
   const web = place.service({
-    ...{ image: haproxyImage, instances: 3, cpus: 0.5, memory_mib: 64, update },
+    image: haproxyImage,
+    instances: 3,
+    cpus: 0.5,
+    memory_mib: 64,
+    update,
     command: ["sh", "-c", script],
     health: { http: "/up", port: "http", grace_ms: 1000, interval_ms: 500 },
   });
   const front = {
-    ...{ name: "front", image: haproxyImage, cluster: "${covey_cluster.c.access_key}" },
+    name: "front",
+    image: haproxyImage,
+    cluster: "${covey_cluster.c.access_key}",
     listeners: [{ port: 8080, service: "${covey_service.web.name}" }],
   };
   project.write({

@@ -25,12 +25,17 @@ let root: string;
 function deploy(...domains: string[]) {
   return place.deploy((cluster) => {
     const web = cluster.addService("web", {
-      ...{ image: place.image(demoImage), port: 80, health: Health.http("/"), cpus: 1 },
+      image: place.image(demoImage),
+      port: 80,
+      health: Health.http("/"),
+      cpus: 1,
       constraints: [Constraint.like("node", "h1")],
     });
     if (domains.length === 0) return;
     cluster.addLoadBalancer("front", {
-      ...{ image: place.image(haproxyImage), instances: 2, address: "any" },
+      image: place.image(haproxyImage),
+      instances: 2,
+      address: "any",
       constraints: [Constraint.unlike("node", "h1")],
       listeners: [{ port: 80, service: web }],
       https: {

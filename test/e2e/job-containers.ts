@@ -47,7 +47,8 @@ function readLabels(attributes: Readonly<Record<string, string>>): JobContainer 
   const { labels } = JSON.parse(spec) as { readonly labels: Readonly<Record<string, string>> };
   const part = task.split(".")[2] ?? "";
   return {
-    ...{ task, node },
+    task,
+    node,
     job: labels[taskLabels.job] ?? "",
     run: labels[taskLabels.run] ?? "",
     forMs: Number(labels[taskLabels.runTime]),

@@ -68,8 +68,14 @@ describeWith("Docker", engineProbe, "jobs", () => {
       for (const [name, { everySeconds, script, ...more }] of Object.entries(plans))
         await cluster.withClient((client) =>
           client.putJob({
-            ...{ name, image: testImage, command: ["sh", "-c", script], killGraceMs: 1000 },
-            ...{ cpus: 0.01, memMiB: 16, keep: { runs: 1000 }, ...more },
+            name,
+            image: testImage,
+            command: ["sh", "-c", script],
+            killGraceMs: 1000,
+            cpus: 0.01,
+            memMiB: 16,
+            keep: { runs: 1000 },
+            ...more,
             ...(everySeconds !== undefined && { schedule: `R/${first}/PT${everySeconds}S` }),
           }),
         );
@@ -142,8 +148,11 @@ describeWith("Docker", engineProbe, "jobs", () => {
           ...runs.map(({ nominalMs, untilMs = nominalMs }) => untilMs + 1),
         );
         jobs.push({
-          ...{ spec: { ...spec, notify: undefined, provision: undefined }, runs, containers: own },
-          ...{ fromMs: firstMs - 1, untilMs: Date.now() },
+          spec: { ...spec, notify: undefined, provision: undefined },
+          runs,
+          containers: own,
+          fromMs: firstMs - 1,
+          untilMs: Date.now(),
           calendar: { fromMs: firstMs - 1, untilMs: lastMs },
         });
       }

@@ -103,14 +103,19 @@ describeWith("sshd and docker", needs, "machines that the same deploy creates", 
   function makeMachine(stack: TerraformStack, id: string, end: number): Machine {
     const login = { user: userInfo().username, port: server.port };
     const input = {
-      ...{ ...login, address: `${net}.${end}`, hostKey: keys.publicKey(keys.host) },
+      ...login,
+      address: `${net}.${end}`,
+      hostKey: keys.publicKey(keys.host),
       target: `${login.user}@127.0.0.1:${login.port}`,
     };
     const machine = new DataResource(stack, id, { input });
     const text = (name: string): string => machine.getStringAttribute(`output.${name}`);
     return {
-      ...{ address: text("address"), hostKey: text("hostKey"), target: text("target") },
-      ...{ user: text("user"), port: machine.getNumberAttribute("output.port") },
+      address: text("address"),
+      hostKey: text("hostKey"),
+      target: text("target"),
+      user: text("user"),
+      port: machine.getNumberAttribute("output.port"),
     };
   }
 

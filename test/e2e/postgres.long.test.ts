@@ -22,19 +22,16 @@ let password = 'it\'s "a" pass\\word: ü';
 function deploy(more: PostgresProps = {}) {
   return place.deploy((cluster) => {
     cluster.addPostgres("orders", {
-      ...{
-        members: 3,
-        image: place.image(image),
-        size: Size.mebibytes(600),
-        form: "directory",
-        password,
-      },
-      ...{
-        replaceAfter: Duration.seconds(5),
-        onDestroy: "delete",
-        deleteAfter: Duration.seconds(0),
-        ...more,
-      },
+      members: 3,
+      image: place.image(image),
+      size: Size.mebibytes(600),
+      form: "directory",
+      password,
+
+      replaceAfter: Duration.seconds(5),
+      onDestroy: "delete",
+      deleteAfter: Duration.seconds(0),
+      ...more,
     });
   });
 }

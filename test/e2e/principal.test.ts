@@ -19,7 +19,9 @@ const project = new TerraformProject();
 const cluster = "${covey_cluster.c.access_key}";
 const depends_on = ["covey_node.n1"];
 const resources = {
-  ...{ cpus: 2, memory_mib: 512, disk_mib: 1024 },
+  cpus: 2,
+  memory_mib: 512,
+  disk_mib: 1024,
   reserved: { "eng/spark": { cpus: 0.5 } },
 };
 const frameworks = {
@@ -45,7 +47,10 @@ const client = (framework: string): MesosClient =>
   clientOf(String(project.attributes("covey_framework", framework)?.["token"]));
 
 const info = (role: string): object => ({
-  ...{ user: "root", name: "made for Mesos", roles: [role], failover_timeout: 3600 },
+  user: "root",
+  name: "made for Mesos",
+  roles: [role],
+  failover_timeout: 3600,
   capabilities: [{ type: "MULTI_ROLE" }, { type: "RESERVATION_REFINEMENT" }],
 });
 const subscribe = (of: MesosClient, role: string): ReturnType<MesosClient["subscribe"]> =>
@@ -62,7 +67,9 @@ const containers = (): string =>
 
 const byNode = [{ type: "STATIC", role: "eng/spark" }] as const;
 const scalar = (name: string, value: number): Resource => ({
-  ...{ name, type: "SCALAR", scalar: { value } },
+  name,
+  type: "SCALAR",
+  scalar: { value },
 });
 const reservations = [{ type: "DYNAMIC", role: "eng/spark", principal: "spark" }] as const;
 const disk: Resource = { ...scalar("disk", 64), reservations };
@@ -115,7 +122,10 @@ describeWith("Docker", dockerProbe, "a covey_framework", () => {
     expect(offer.resources).toContainEqual(expect.objectContaining({ disk: volume.disk }));
     const command = { value: "echo kept > /data/file; exec sleep 600" };
     const task_info = {
-      ...{ name: "one", task_id: { value: "one" }, agent_id, command },
+      name: "one",
+      task_id: { value: "one" },
+      agent_id,
+      command,
       resources: [{ ...scalar("cpus", 0.5), reservations: byNode }, scalar("mem", 32), volume],
       container: { type: "DOCKER", docker: { image: demoImage } },
     };

@@ -11,8 +11,12 @@ import { waitFor } from "../../scripts/wait";
 const net = `127.93.${100 + (process.pid % 100)}`;
 const names = ["n1", "n2", "n3"];
 const service = {
-  ...{ name: "early", image: "covey-test-busybox:1", instances: 1 },
-  ...{ command: ["sleep", "600"], cpus: 0.1, memMiB: 16 },
+  name: "early",
+  image: "covey-test-busybox:1",
+  instances: 1,
+  command: ["sleep", "600"],
+  cpus: 0.1,
+  memMiB: 16,
 };
 
 jest.setTimeout(300_000);

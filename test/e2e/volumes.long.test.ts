@@ -28,8 +28,12 @@ const writer =
 
 function app(cluster: Cluster, name: string, props: DataVolumeProps, script = writer): void {
   cluster.addService(name, {
-    ...{ image: place.image(demoImage), command: ["sh", "-c", script], port: 80, cpus: 1 },
-    ...{ health: Health.tcp(), volumes: [cluster.addVolume(name, props).at("/data")] },
+    image: place.image(demoImage),
+    command: ["sh", "-c", script],
+    port: 80,
+    cpus: 1,
+    health: Health.tcp(),
+    volumes: [cluster.addVolume(name, props).at("/data")],
   });
 }
 

@@ -41,8 +41,13 @@ it("adopts the Docker volume of a running service, and the next plan is empty", 
   expectDone(await project.apply());
   await inside("echo from before > /data/note");
   const data = {
-    ...{ name: "data", cluster, size_mib: 32, adopt: named, depends_on: ["covey_node.n1"] },
-    ...{ on_destroy: "delete", delete_after_ms: 0 },
+    name: "data",
+    cluster,
+    size_mib: 32,
+    adopt: named,
+    depends_on: ["covey_node.n1"],
+    on_destroy: "delete",
+    delete_after_ms: 0,
   };
   const dns_names = [{ name: "leader", check: { kind: "http", port: "http", path: "/leads" } }];
   const read = { name: "read", cluster, image: web["image"], command: ["cat", "/data/note"] };

@@ -187,7 +187,9 @@ describe("each command shows a table", () => {
   test("services, with a canary that is tried out, and what keeps a certificate away", async () => {
     const canary = { ready: 1, wanted: 1, state: "waits" } as const;
     const certificate = {
-      ...{ domains: ["shop.example.org"], notAfterMs: undefined, delivered: false },
+      domains: ["shop.example.org"],
+      notAfterMs: undefined,
+      delivered: false,
       problem: "the domain does not lead here",
     };
     line.fake.serviceViews = [

@@ -37,12 +37,21 @@ async function run(...words: string[]): Promise<{ asked: unknown[]; out: string 
 const hourMs = 3_600_000;
 const versions: ServiceVersionView[] = [
   {
-    ...{ version: "v2", image: "shop:2", atMs: Date.now() - 3 * hourMs, by: "ci" },
-    ...{ changed: ["image", "env.LEVEL"], state: "bad", note: "3 of its instances ended" },
+    version: "v2",
+    image: "shop:2",
+    atMs: Date.now() - 3 * hourMs,
+    by: "ci",
+    changed: ["image", "env.LEVEL"],
+    state: "bad",
+    note: "3 of its instances ended",
   },
   {
-    ...{ version: "v1", image: "shop:1", atMs: Date.now() - 49 * hourMs, by: undefined },
-    ...{ changed: [], state: "current" },
+    version: "v1",
+    image: "shop:1",
+    atMs: Date.now() - 49 * hourMs,
+    by: undefined,
+    changed: [],
+    state: "current",
   },
 ];
 
@@ -88,8 +97,11 @@ it("says how long a certificate is valid, or why there is none", () => {
     "\ncertificate of shop.example.org and 1 more: valid until 2026-09-01T00:00:00Z\n",
   );
   const missing = {
-    ...{ domains: ["shop.example.org"], notAfterMs: undefined, delivered: false },
-    ...{ problem: "the domain does not lead here", nextMs: Date.now() + 2.5 * hourMs },
+    domains: ["shop.example.org"],
+    notAfterMs: undefined,
+    delivered: false,
+    problem: "the domain does not lead here",
+    nextMs: Date.now() + 2.5 * hourMs,
   };
   expect(showRollout({ ...view, certificate: missing })).toBe(
     "\ncertificate of shop.example.org: there is none yet: the domain does not lead here (next try in 2 h)\n",

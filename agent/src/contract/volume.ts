@@ -23,7 +23,8 @@ export const volumeActionSchema = z.discriminatedUnion("action", [
   z.strictObject({ action: z.literal("restore-snapshot"), member, id: word }),
   z.strictObject({ action: z.literal("restore-copy"), member, id: word }),
   z.strictObject({
-    ...{ action: z.literal("restore-backup"), member },
+    action: z.literal("restore-backup"),
+    member,
     id: z.string().regex(backupPattern.regex, `must be ${backupPattern.rule}`),
   }),
   z.strictObject({ action: z.literal("delete-copy"), member, id: word }),

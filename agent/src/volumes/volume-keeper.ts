@@ -127,8 +127,19 @@ export class VolumeKeeper {
     if (this.removed.has(id)) throw new Error(`copy ${id} was removed`);
     const form = await this.world.driver.make(id, order);
     return this.copies.put({
-      ...{ id, volume, uid, member, sizeMiB, adopted, epoch, form },
-      ...{ mark: this.world.random.hex(8), role: "partial", claims: [], hooks: {}, paused: [] },
+      id,
+      volume,
+      uid,
+      member,
+      sizeMiB,
+      adopted,
+      epoch,
+      form,
+      mark: this.world.random.hex(8),
+      role: "partial",
+      claims: [],
+      hooks: {},
+      paused: [],
     });
   }
 

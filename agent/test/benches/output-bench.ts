@@ -89,7 +89,10 @@ export class OutputBench {
     const { clock, source } = this;
     const stock = () => Promise.resolve({ ended: this.ended, images: [], disk: undefined });
     return new OutputCopier({
-      ...{ clock, source, log: silentLog, containers: { stock } },
+      clock,
+      source,
+      log: silentLog,
+      containers: { stock },
       keeperOn: (name) => this.nodes[name as "n2" | "n3"],
     });
   }

@@ -106,7 +106,9 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     const call = createConsulCall({ address: servers.url(0), token: servers.token });
     const check = { CheckID: "service:covey-task-h", Name: "h", Status: "critical" };
     const body = {
-      ...{ Node: "n2", Address: `${net}.22`, SkipNodeUpdate: true },
+      Node: "n2",
+      Address: `${net}.22`,
+      SkipNodeUpdate: true,
       Check: { ...check, ServiceID: "covey-task-h" },
     };
     await call({ method: "PUT", path: "/v1/catalog/register", body, deadlineMs: 5000 });

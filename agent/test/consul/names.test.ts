@@ -57,12 +57,20 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
     consul = await managed();
     await consul.start();
     const catalog = createConsulCatalog({
-      ...{ address: servers.url(0), token: servers.token, cluster: "test", node: "n1" },
+      address: servers.url(0),
+      token: servers.token,
+      cluster: "test",
+      node: "n1",
       consulNode: (name) => name,
     });
     await eventually("a leader", async () => (await catalog.ping()) === undefined, 15_000);
     await catalog.register({
-      ...{ id: "covey-task-names", service: "web", address, port: 80, tags: [], meta: {} },
+      id: "covey-task-names",
+      service: "web",
+      address,
+      port: 80,
+      tags: [],
+      meta: {},
       check: { kind: "ttl", ttlMs: 60_000 },
     });
     await catalog.setHealth("covey-task-names", true, "");

@@ -88,7 +88,12 @@ export class FakeJobs implements JobsCommands {
   figures(): readonly JobFigures[] {
     return this.views.map(
       ({ spec: { name }, lastSuccessMs, nextMs: [nextMs], failures, open }) => ({
-        ...{ name, successMs: lastSuccessMs, nextMs, latenessMs: 0, failures, open },
+        name,
+        successMs: lastSuccessMs,
+        nextMs,
+        latenessMs: 0,
+        failures,
+        open,
       }),
     );
   }

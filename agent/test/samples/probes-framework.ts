@@ -94,7 +94,9 @@ class Probes implements Framework<ProbesCommands> {
       const rooms = pass.rooms.filter(({ node }) => !there.includes(node));
       const spec = specOf(probe, this.host.random.hex(4));
       const constraints = Object.entries(probe.where).map(([attribute, value]) => ({
-        ...{ attribute, operator: "LIKE" as const, value },
+        attribute,
+        operator: "LIKE" as const,
+        value,
       }));
       for (const room of rooms) {
         const need = { ...spec, ports: [], constraints };

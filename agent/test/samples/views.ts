@@ -102,9 +102,13 @@ export function sampleOffer(id: string, more: Partial<OfferView> = {}): OfferVie
     { begin: 32_000, end: 32_000 },
   ];
   return {
-    ...{ id, framework: "f7-1", role: "eng", node: "n1" },
+    id,
+    framework: "f7-1",
+    role: "eng",
+    node: "n1",
     resources: { cpus: 2.5, memMiB: 512, diskMiB: 0, gpus: 0, ports, sets: [] },
-    ...{ sinceMs: 1_700_000_000_000, untilMs: 1_700_000_030_000 },
+    sinceMs: 1_700_000_000_000,
+    untilMs: 1_700_000_030_000,
     ...more,
   };
 }

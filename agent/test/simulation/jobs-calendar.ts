@@ -77,8 +77,13 @@ function clockOf(zone: string): LocalClock {
   const known = clocks.get(zone);
   if (known) return known;
   const format = new Intl.DateTimeFormat("en-GB", {
-    ...{ timeZone: zone, hourCycle: "h23", year: "numeric", month: "2-digit", day: "2-digit" },
-    ...{ hour: "2-digit", minute: "2-digit" },
+    timeZone: zone,
+    hourCycle: "h23",
+    year: "numeric",
+    month: "2-digit",
+    day: "2-digit",
+    hour: "2-digit",
+    minute: "2-digit",
   });
   const aheadAt = (minute: number): number => {
     const parts = format.formatToParts(minute * minuteMs);

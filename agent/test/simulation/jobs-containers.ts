@@ -70,7 +70,11 @@ export class JobContainers {
     const { env, id: task } = spec;
     const { COVEY_JOB: job = "", COVEY_RUN: run = "", COVEY_RUN_TIME = "" } = env;
     const container: JobContainer = {
-      ...{ task, job, run, node, forMs: Date.parse(COVEY_RUN_TIME) },
+      task,
+      job,
+      run,
+      node,
+      forMs: Date.parse(COVEY_RUN_TIME),
       index: Number(env["COVEY_JOB_INDEX"] ?? 0),
       attempt: Number(env["COVEY_ATTEMPT"]),
       fromMs: this.world.clock.nowMs(),

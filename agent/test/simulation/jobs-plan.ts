@@ -57,7 +57,11 @@ export function jobWith(name: string, random: SeededRandom): JobInput {
   const some = <T extends object>(probability: number, fields: () => T): Partial<T> =>
     random.chance(probability) ? fields() : {};
   return {
-    ...{ name, image: `${name}:1`, cpus: 0.1, memMiB: 10, killGraceMs: 1000 },
+    name,
+    image: `${name}:1`,
+    cpus: 0.1,
+    memMiB: 10,
+    killGraceMs: 1000,
     overlap: random.pick(["skip", "queue", "replace", "allow"] as const),
     missed: random.pick(["latest", "all", "none"] as const),
     keep: { runs: 1000 },

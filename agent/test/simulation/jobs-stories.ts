@@ -84,7 +84,12 @@ function jobsAround({ zone, lastMinute }: ClockChange, name: string): JobInput[]
   };
   return Object.entries(schedules).map(([job, schedule]) => ({
     ...jobWith(job, random),
-    ...{ schedule, timeZone: zone, cpus: 0.01, memMiB: 4, parallel: 1, everywhere: false },
+    schedule,
+    timeZone: zone,
+    cpus: 0.01,
+    memMiB: 4,
+    parallel: 1,
+    everywhere: false,
   }));
 }
 
@@ -104,7 +109,10 @@ async function told(
     broken = [String(error)];
   }
   return {
-    ...{ what, broken, troubles: year.broken, between: year.between },
+    what,
+    broken,
+    troubles: year.broken,
+    between: year.between,
     containers: containers.all.length,
     simulatedMs: world.clock.nowMs(),
     hash: world.invariants.hash(),

@@ -201,8 +201,15 @@ export class JobsYear {
       const [fromMs, untilMs] = [this.timeOf(calendar.fromMs), this.world.clock.nowMs()];
       const { keys, pauses } = this.people;
       jobs.push({
-        ...{ spec, schedules, fromMs, untilMs, calendar, containers, runs },
-        ...{ keys: keys.get(name) ?? [], pauses: pauses.get(name) ?? [] },
+        spec,
+        schedules,
+        fromMs,
+        untilMs,
+        calendar,
+        containers,
+        runs,
+        keys: keys.get(name) ?? [],
+        pauses: pauses.get(name) ?? [],
       });
     }
     const { calm, world } = this;

@@ -154,7 +154,9 @@ export class VolumeCluster {
     const machine = world.machine(name);
     const { call } = life.guard({ call: this.call.bind(this) });
     const driver = new MemoryDriver({
-      ...{ clock, disk: machine.volumes, isFull: () => machine.disk.failing },
+      clock,
+      disk: machine.volumes,
+      isFull: () => machine.disk.failing,
       broken: (rule) => this.rules.broken.push(rule),
       read: async (from) => {
         const { id } = await call(name, from.node, { ask: (keeper) => keeper.source(from) });

@@ -101,8 +101,13 @@ export class VolumeRules {
     return [...this.world.machines.values()].flatMap((machine) =>
       (machine.up ? machine.running() : []).flatMap(({ id, spec }) =>
         (spec.volumes ?? []).map(({ volume, member, snapshot }, index) => ({
-          ...{ machine, volume, snapshot, task: spec.id, key: `${volume}/${member}` },
-          ...{ job: spec.labels[taskLabels.job], isPaused: machine.engine.paused.has(id) },
+          machine,
+          volume,
+          snapshot,
+          task: spec.id,
+          key: `${volume}/${member}`,
+          job: spec.labels[taskLabels.job],
+          isPaused: machine.engine.paused.has(id),
           source: machine.engine.mounts.get(spec.id)?.[index]?.source ?? "",
         })),
       ),

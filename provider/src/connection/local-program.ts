@@ -32,7 +32,9 @@ export function runProgram(
 ): Promise<CommandResult> {
   const options = {
     ...more,
-    ...{ env: { ...environment(), ...env }, timeout: deadlineMs, killSignal: "SIGKILL" as const },
+    env: { ...environment(), ...env },
+    timeout: deadlineMs,
+    killSignal: "SIGKILL" as const,
   };
   return new Promise((resolve, reject) => {
     const child = execFile(command, [...args], options, (error, stdout, stderr) => {

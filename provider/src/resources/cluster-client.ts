@@ -50,7 +50,10 @@ export async function withCluster<T>(
   const id = JSON.stringify([endpoints, ca, token]);
   const shared = inUse.get(id) ?? {
     client: new CoveyClient({
-      ...{ endpoints, ca, token, timeoutMs: requestMs },
+      endpoints,
+      ca,
+      token,
+      timeoutMs: requestMs,
       dial: wayToAgents(),
     }),
     users: 0,

@@ -57,8 +57,12 @@ describeWith("docker", dockerProbe, "a node in a container of an engine over TCP
 
     const text = (name: string): string => readFileSync(join(engine.certificates, name), "utf8");
     const spelledOut = config({
-      ...{ ca: text("ca.pem"), cert: text("cert.pem"), key: text("key.pem") },
-      ...{ ca_file: null, cert_file: null, key_file: null },
+      ca: text("ca.pem"),
+      cert: text("cert.pem"),
+      key: text("key.pem"),
+      ca_file: null,
+      cert_file: null,
+      key_file: null,
     });
     node = await over.apply(spelledOut, node);
     expect(node.error).toBe("");

@@ -43,7 +43,9 @@ function viewOf(job: JobInput): Json {
       notify: notify && { host: new URL(notify.url).host, lateAfterMs: notify.lateAfterMs },
     },
     nextMs: stored === undefined ? [] : nextTimes({ schedule: stored, timeZone }, now, 3),
-    ...{ paused: false, open: 0, failures: 0 },
+    paused: false,
+    open: 0,
+    failures: 0,
   };
 }
 

@@ -32,8 +32,13 @@ test("a job is put, settled, changed in place and deleted", async () => {
   });
   expect(job.warnings[0]?.detail).toMatch(/^Job 'nightly': (\S+T0[01]:00:00Z(, |\.)){3}$/);
   expect(cluster.jobs.get("nightly")).toMatchObject({
-    ...{ name: "nightly", image: "etl:4", memMiB: 64, retries: 2, missed: "latest" },
-    ...{ schedule: "0 2 * * *", timeZone: "Europe/Berlin" },
+    name: "nightly",
+    image: "etl:4",
+    memMiB: 64,
+    retries: 2,
+    missed: "latest",
+    schedule: "0 2 * * *",
+    timeZone: "Europe/Berlin",
   });
   const read = await terraform.read(job);
   expect(read.state).toEqual(job.state);

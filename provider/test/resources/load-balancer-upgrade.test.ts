@@ -32,7 +32,9 @@ beforeEach(async () => {
   const data = providerData({ accessKey: key });
   terraform = new InProcessTerraform(
     withProviderData<ProviderData>().provider({
-      ...{ name: "covey", address: "example.invalid/covey/covey", version: "0.0.0" },
+      name: "covey",
+      address: "example.invalid/covey/covey",
+      version: "0.0.0",
       schema: { attributes: {} },
       configure: () => data,
       resources: [loadBalancerResource],

@@ -36,10 +36,15 @@ describeWith("sshd and docker", needs, "a machine that boots", () => {
 
   function config(port: number): Model {
     return {
-      ...{ name: "n1", cluster: joinKey({ n1: address }), data_dir: join(directory, "n1") },
+      name: "n1",
+      cluster: joinKey({ n1: address }),
+      data_dir: join(directory, "n1"),
       ssh: {
-        ...{ host: "127.0.0.1", port, user: userInfo().username },
-        ...{ private_key_file: keys.user, host_key: keys.publicKey(keys.host) },
+        host: "127.0.0.1",
+        port,
+        user: userInfo().username,
+        private_key_file: keys.user,
+        host_key: keys.publicKey(keys.host),
       },
       timeouts: { create: "30s", update: "30s", delete: "30s" },
     };

@@ -22,17 +22,27 @@ function samples(): readonly (readonly [type: string, config: Model])[] {
     [
       "covey_cluster",
       {
-        ...{ name: clusterName, voters },
+        name: clusterName,
+        voters,
         consul: { mode: "external", address: "http://127.0.0.1:8500", token: "t", dns: "10.0.0.1" },
       },
     ],
     [
       "covey_node",
       {
-        ...{ ...node, ssh: { ...ssh, jump: { host: "b", ...login } }, attributes: { rack: "r1" } },
-        ...{ data_dir: "/d", docker_socket: "/s", consul_binary: "/c", runtime: process.execPath },
+        ...node,
+        ssh: { ...ssh, jump: { host: "b", ...login } },
+        attributes: { rack: "r1" },
+        data_dir: "/d",
+        docker_socket: "/s",
+        consul_binary: "/c",
+        runtime: process.execPath,
         resources: {
-          ...{ cpus: 2, memory_mib: 512, disk_mib: 512, ports: "31000-31100", gpus: ["0"] },
+          cpus: 2,
+          memory_mib: 512,
+          disk_mib: 512,
+          ports: "31000-31100",
+          gpus: ["0"],
           sets: { licences: ["a", "b"] },
           reserved: { eng: { cpus: 1, sets: { licences: ["a"] } } },
         },
@@ -45,10 +55,19 @@ function samples(): readonly (readonly [type: string, config: Model])[] {
     [
       "covey_service",
       {
-        ...{ name: "web", cluster: access, image: "i", instances: 2, cpus: 1, memory_mib: 64 },
+        name: "web",
+        cluster: access,
+        image: "i",
+        instances: 2,
+        cpus: 1,
+        memory_mib: 64,
         ports: [{ name: "http", container_port: 80, host_port: 8080, protocol: "tcp" }],
-        ...{ env: { A: "b" }, tags: ["v2"], command: ["a", "b"], secrets: { A: "b" } },
-        ...{ health: { http: "/", ...check }, readiness: { grpc: "", ...check } },
+        env: { A: "b" },
+        tags: ["v2"],
+        command: ["a", "b"],
+        secrets: { A: "b" },
+        health: { http: "/", ...check },
+        readiness: { grpc: "", ...check },
         constraints: [
           { attribute: "rack", operator: "LIKE", value: "r.*" },
           { attribute: "rack", operator: "MAX_PER", value: "2" },
@@ -60,9 +79,17 @@ function samples(): readonly (readonly [type: string, config: Model])[] {
     [
       "covey_job",
       {
-        ...{ name: "nightly", cluster: access, image: "i", cpus: 1, env: { A: "b" }, retries: 2 },
-        ...{ schedule: "0 2 * * *", time_zone: "Europe/Berlin", secrets: { A: "b" } },
-        ...{ keep: { runs: 3 }, notify: { url: "http://a/b", late_after_ms: 1000 } },
+        name: "nightly",
+        cluster: access,
+        image: "i",
+        cpus: 1,
+        env: { A: "b" },
+        retries: 2,
+        schedule: "0 2 * * *",
+        time_zone: "Europe/Berlin",
+        secrets: { A: "b" },
+        keep: { runs: 3 },
+        notify: { url: "http://a/b", late_after_ms: 1000 },
         constraints: [{ attribute: "rack", operator: "LIKE", value: "r.*" }],
       },
     ],
@@ -70,7 +97,10 @@ function samples(): readonly (readonly [type: string, config: Model])[] {
     [
       "covey_load_balancer",
       {
-        ...{ name: "lb", cluster: access, instances: 2, stats: { port: 81 } },
+        name: "lb",
+        cluster: access,
+        instances: 2,
+        stats: { port: 81 },
         listeners: [
           { port: 80, service: "web", rules: [{ host: "a.example", service: "api" }] },
           { port: 5432, mode: "tcp", service: "db" },

@@ -57,15 +57,20 @@ export async function timeNomad(
 
 function configOf(address: string, dataDir: string): object {
   return {
-    ...{ data_dir: dataDir, bind_addr: address, ports, disable_update_check: true },
+    data_dir: dataDir,
+    bind_addr: address,
+    ports,
+    disable_update_check: true,
     log_level: "ERROR",
     advertise: { http: address, rpc: address, serf: address },
     server: { enabled: true, bootstrap_expect: 1 },
     client: { enabled: false },
     // Otherwise it would look for a Consul on this machine and register itself there.
     consul: {
-      ...{ address: `${address}:1`, auto_advertise: false },
-      ...{ server_auto_join: false, client_auto_join: false },
+      address: `${address}:1`,
+      auto_advertise: false,
+      server_auto_join: false,
+      client_auto_join: false,
     },
   };
 }
@@ -97,9 +102,14 @@ function jobOf(id: string, due: Date): object {
   const time = [due.getUTCSeconds(), due.getUTCMinutes(), due.getUTCHours(), day, month, "*"];
   const task = { Name: "task", Driver: "raw_exec", Config: { command: "/bin/true" } };
   return {
-    ...{ ID: id, Name: id, Type: "batch", Datacenters: ["*"] },
+    ID: id,
+    Name: id,
+    Type: "batch",
+    Datacenters: ["*"],
     Periodic: {
-      ...{ Enabled: true, SpecType: "cron", TimeZone: "UTC" },
+      Enabled: true,
+      SpecType: "cron",
+      TimeZone: "UTC",
       Spec: [...time, due.getUTCFullYear()].join(" "),
     },
     TaskGroups: [{ Name: "group", Tasks: [task] }],

@@ -23,7 +23,11 @@ export interface RealSamples {
 }
 
 const short = {
-  ...{ image: benchImage, command: ["true"], cpus: 0.01, memMiB: 16, network: "host" },
+  image: benchImage,
+  command: ["true"],
+  cpus: 0.01,
+  memMiB: 16,
+  network: "host",
   // The copies would go to the other agents of this machine, which share its cores.
   keep: { outputKiB: 0 },
   constraints: [{ attribute: "node", operator: "CLUSTER", value: node }],

@@ -39,9 +39,16 @@ export class ShortRuns {
   private status(node: string, spec: TaskSpec, state: TaskState): AgentMessage {
     const isEnded = state === "TASK_FINISHED";
     const status = {
-      ...{ taskId: spec.id, state, node, message: "", containerId: "0123456789ab" },
-      ...{ reason: undefined, healthy: undefined, exitCode: isEnded ? 0 : undefined },
-      ...{ atMs: Date.now(), uuid: `${node}/${++this.reported}` },
+      taskId: spec.id,
+      state,
+      node,
+      message: "",
+      containerId: "0123456789ab",
+      reason: undefined,
+      healthy: undefined,
+      exitCode: isEnded ? 0 : undefined,
+      atMs: Date.now(),
+      uuid: `${node}/${++this.reported}`,
     };
     return { kind: "status", spec, status };
   }

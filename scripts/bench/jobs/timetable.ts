@@ -21,7 +21,9 @@ export interface Beginnings {
 /** 10,000 jobs. Those that no part of the bench needs run a day later. */
 export function timetable(begin: Beginnings, nowMs: number): JobSpec[] {
   const { operator, attribute, value } = {
-    ...{ operator: "CLUSTER", attribute: simulated.name, value: simulated.value },
+    operator: "CLUSTER",
+    attribute: simulated.name,
+    value: simulated.value,
   } as const;
   const input = { image: "bench:1", cpus: 0.1, memMiB: 32 };
   const constraints = [{ operator, attribute, value }];

@@ -23,8 +23,13 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
   const serve = async (node: OneAgent): Promise<Figure[]> => {
     await runWeb(node);
     const https = {
-      ...{ port: ports.ours, http_port: 8080, certificates: [own] },
-      ...{ domains: null, email: null, directory: null, directory_ca: null },
+      port: ports.ours,
+      http_port: 8080,
+      certificates: [own],
+      domains: null,
+      email: null,
+      directory: null,
+      directory_ca: null,
     };
     await node.run(balancerService(ports.ours, { https, cpus: 1 }));
     const env = {
@@ -62,8 +67,13 @@ frontend web
   bind ${node.address}:${ports.web}
   http-request return status 200 content-type text/plain string hello`;
   return node.run({
-    ...{ name: "web", image: haproxyImage, network: "host", cpus: 1, memMiB: 128 },
-    ...{ env: { CONFIG }, command: ["sh", "-c", runHaproxy] },
+    name: "web",
+    image: haproxyImage,
+    network: "host",
+    cpus: 1,
+    memMiB: 128,
+    env: { CONFIG },
+    command: ["sh", "-c", runHaproxy],
     ports: [{ name: "http", containerPort: ports.web }],
     health: { kind: "tcp", port: "http" },
   });

@@ -108,25 +108,23 @@ function figuresOf(samples: Record<Kind, Sample[]>, device: number): Figure[] {
   return [
     ...forms.flatMap((form): Figure[] => [
       {
-        ...{ name: `${form}: a task starts`, unit: "ms", samples: of(form, "startMs") },
+        name: `${form}: a task starts`,
+        unit: "ms",
+        samples: of(form, "startMs"),
         goal: Math.round(median(of("plain", "startMs")) + slowerStartMs),
         peer: { name: "without a volume", samples: of("plain", "startMs") },
       },
       {
-        ...{
-          name: `${form}: writes of 8 KiB with sync, a second`,
-          unit: "",
-          samples: of(form, "writes"),
-        },
+        name: `${form}: writes of 8 KiB with sync, a second`,
+        unit: "",
+        samples: of(form, "writes"),
         peer: { name: "plain disk", samples: of("plain", "writes") },
       },
     ]),
     {
-      ...{
-        name: "directory: tasks that see another device than the node's disk",
-        unit: "",
-        goal: 1,
-      },
+      name: "directory: tasks that see another device than the node's disk",
+      unit: "",
+      goal: 1,
       samples: [of("directory", "device").filter((seen) => seen !== device).length],
     },
   ];

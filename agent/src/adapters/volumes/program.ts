@@ -25,7 +25,9 @@ export function run(words: readonly [string, ...string[]], options: Options = {}
   const env = { PATH: `${process.env["PATH"] ?? ""}:/usr/sbin:/sbin:/usr/bin:/bin`, LC_ALL: "C" };
   // It ends with the agent, because the next agent repeats the order.
   const child = spawn("setpriv", ["--pdeathsig", "TERM", ...words], {
-    ...{ env, timeout, signal },
+    env,
+    timeout,
+    signal,
     stdio: talk?.stdio ?? ["ignore", "pipe", "pipe"],
   });
   let [out, errors] = ["", ""];

@@ -59,7 +59,9 @@ export async function receive(
   await run(
     [...rsync, ...compared, "--blocking-io", "-e", toDescriptor, "peer::data/", `${folder}/`],
     {
-      ...{ deadlineMs: longMs, signal, fine: last ? [] : changedMeanwhile },
+      deadlineMs: longMs,
+      signal,
+      fine: last ? [] : changedMeanwhile,
       talk: {
         stdio: ["ignore", "ignore", "pipe", "pipe"],
         connect: (child) => {

@@ -29,9 +29,19 @@ const inAnHour = (): string => `R/${iso(bench.clock.wallMs() + 3_600_000)}/PT1H`
 describe("a job of Chronos", () => {
   it("is given back as it was sent, with Chronos' defaults", async () => {
     const sent = {
-      ...{ name: "SAMPLE_JOB1", command: "echo 'FOO' >> /tmp/JOB1_OUT", owner: "bob@example.com" },
-      ...{ schedule: inAnHour(), epsilon: "PT15M", cpus: "0.5", mem: "512", async: false },
-      ...{ description: "says foo", ownerName: "Bob", arguments: [], uris: [], retries: 3 },
+      name: "SAMPLE_JOB1",
+      command: "echo 'FOO' >> /tmp/JOB1_OUT",
+      owner: "bob@example.com",
+      schedule: inAnHour(),
+      epsilon: "PT15M",
+      cpus: "0.5",
+      mem: "512",
+      async: false,
+      description: "says foo",
+      ownerName: "Bob",
+      arguments: [],
+      uris: [],
+      retries: 3,
       environmentVariables: [{ name: "JVMOPTS", value: "-Xmx1000m" }],
       constraints: [
         ["rack", "EQUALS", "rack-1"],
@@ -47,9 +57,20 @@ describe("a job of Chronos", () => {
     const { async: _async, epsilon: _epsilon, ...kept } = sent;
     expect(await job("SAMPLE_JOB1")).toMatchObject({
       ...kept,
-      ...{ cpus: 0.5, mem: 512, disk: 256, shell: true, disabled: false, concurrent: false },
-      ...{ successCount: 0, errorCount: 0, lastSuccess: "", lastError: "" },
-      ...{ scheduleTimeZone: "", epsilon: "PT900S", maxCompletionTime: 0, executor: "" },
+      cpus: 0.5,
+      mem: 512,
+      disk: 256,
+      shell: true,
+      disabled: false,
+      concurrent: false,
+      successCount: 0,
+      errorCount: 0,
+      lastSuccess: "",
+      lastError: "",
+      scheduleTimeZone: "",
+      epsilon: "PT900S",
+      maxCompletionTime: 0,
+      executor: "",
     });
     expect(await ask("GET jobs")).toEqual([await job("SAMPLE_JOB1")]);
     expect(bench.jobs.job("sample-job1").spec).toMatchObject({

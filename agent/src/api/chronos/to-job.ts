@@ -185,7 +185,8 @@ function infoOf(container: Container): ContainerInfo {
   }
   const own = network === undefined ? [] : [{ key: "network", value: network }];
   return {
-    ...{ type, volumes },
+    type,
+    volumes,
     docker: {
       image,
       network: network === undefined ? container.network : "BRIDGE",

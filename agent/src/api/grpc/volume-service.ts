@@ -22,15 +22,23 @@ const fromJson = (bytes: Buffer | string): never => JSON.parse(bytes.toString())
 const same = (bytes: Buffer): Buffer => bytes;
 
 const orderMethod: MethodDefinition<VolumeOrder, VolumeAnswer> = {
-  ...{ path: "/covey.volumes.v1.Volumes/Order", requestStream: false, responseStream: false },
-  ...{ requestSerialize: toJson, requestDeserialize: fromJson },
-  ...{ responseSerialize: toJson, responseDeserialize: fromJson },
+  path: "/covey.volumes.v1.Volumes/Order",
+  requestStream: false,
+  responseStream: false,
+  requestSerialize: toJson,
+  requestDeserialize: fromJson,
+  responseSerialize: toJson,
+  responseDeserialize: fromJson,
 };
 
 const readMethod: MethodDefinition<Buffer, Buffer> = {
-  ...{ path: "/covey.volumes.v1.Volumes/Read", requestStream: true, responseStream: true },
-  ...{ requestSerialize: same, requestDeserialize: same },
-  ...{ responseSerialize: same, responseDeserialize: same },
+  path: "/covey.volumes.v1.Volumes/Read",
+  requestStream: true,
+  responseStream: true,
+  requestSerialize: same,
+  requestDeserialize: same,
+  responseSerialize: same,
+  responseDeserialize: same,
 };
 
 interface OwnVolumes {

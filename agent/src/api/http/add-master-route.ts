@@ -30,7 +30,8 @@ export function addMasterRoute(
   const forwards = ({ headers }: FastifyRequest): boolean =>
     route.isForwarded === true && headers.authorization !== undefined;
   app.route({
-    ...{ method, url },
+    method,
+    url,
     // Before the body is read: only the master judges it.
     onRequest: async (request, reply) => {
       const where = findMaster(control());

@@ -93,7 +93,10 @@ describe("an agent that is not the master", () => {
     control.isMaster = master === undefined;
     if (master !== undefined) control.knownMaster = { name: "n1", address, api: master };
     const opened = createApi({
-      ...{ token, frameworks: [], log: silentLog, tls: await authority.issue("n1", address) },
+      token,
+      frameworks: [],
+      log: silentLog,
+      tls: await authority.issue("n1", address),
       control: () => control.control(),
       chronos: () => Promise.resolve({ answer: (...one) => api.chronos.answer(...one) }),
     });

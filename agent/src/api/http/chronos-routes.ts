@@ -19,7 +19,10 @@ export function chronosRoutes({ guard, load }: ChronosRoutesOptions): readonly M
     return (await door).answer({ ...asked(request), commandImage }, master);
   };
   return (["GET", "PUT", "POST", "DELETE"] as const).map((method) => ({
-    ...{ method, answer, refusal, isForwarded: true },
+    method,
+    answer,
+    refusal,
+    isForwarded: true,
     url: `${chronosPath}*`,
   }));
 }

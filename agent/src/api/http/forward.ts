@@ -28,7 +28,10 @@ export async function forward(
   if (headers[forwarded] !== undefined) throw unreachable("it has just changed");
   const { authorization = "" } = headers;
   const sent = httpsRequest(new URL(raw.url ?? "", api), {
-    ...{ method, ca, agent: false, signal: AbortSignal.timeout(timeoutMs) },
+    method,
+    ca,
+    agent: false,
+    signal: AbortSignal.timeout(timeoutMs),
     headers: { authorization, "content-type": "application/json", [forwarded]: "1" },
   });
   try {

@@ -158,7 +158,8 @@ describe("/state", () => {
     const { fake } = bench;
     fake.knownMaster = { name: "n1", address: "127.77.5.9", api: "https://127.77.5.9:7440" };
     fake.listed = {
-      ...{ past: [], changes: [] },
+      past: [],
+      changes: [],
       electedAtMs: 1_700_000_000_500,
       nodes: [
         sampleNode("n1"),

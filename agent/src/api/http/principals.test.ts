@@ -63,8 +63,15 @@ async function ask(
   return new Promise((resolve, reject) => {
     const sent = httpsRequest(
       {
-        ...{ host: address, port: api.port(), ca: tls.ca, agent: false },
-        ...{ method, path, headers, cert, key },
+        host: address,
+        port: api.port(),
+        ca: tls.ca,
+        agent: false,
+        method,
+        path,
+        headers,
+        cert,
+        key,
       },
       (answer) => {
         const chunks: Buffer[] = [];

@@ -121,7 +121,12 @@ describe("the output of a run", () => {
   function knownAs(attempts: readonly AttemptView[], message = ""): void {
     const times = { nominalMs: 0, startedMs: 0, endedMs: undefined };
     const view: RunView = {
-      ...{ job, id: run, cause: "schedule", state: "running", message, ...times },
+      job,
+      id: run,
+      cause: "schedule",
+      state: "running",
+      message,
+      ...times,
       attempts,
     };
     agents.at("n1").control.jobs.looks.set(`${job}/${run}`, [view]);

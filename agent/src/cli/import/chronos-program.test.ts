@@ -5,16 +5,30 @@ import { chronosProgram } from "./chronos-program";
 
 const exported = [
   {
-    ...{ name: "Report", parents: ["db_export"], command: "report --all", shell: true },
-    ...{ container: { type: "DOCKER", image: "report:9" }, disabled: false, retries: 0 },
+    name: "Report",
+    parents: ["db_export"],
+    command: "report --all",
+    shell: true,
+    container: { type: "DOCKER", image: "report:9" },
+    disabled: false,
+    retries: 0,
   },
   {
-    ...{ name: "db_export", schedule: "R/2014-03-08T20:00:00.000Z/PT24H", command: "export.sh" },
-    ...{ owner: "bob@example.com", description: "Exports\nthe database", mem: 1024, cpus: 1 },
-    ...{ constraints: [["rack", "EQUALS", "rack-1"]], maxCompletionTime: 1800 },
+    name: "db_export",
+    schedule: "R/2014-03-08T20:00:00.000Z/PT24H",
+    command: "export.sh",
+    owner: "bob@example.com",
+    description: "Exports\nthe database",
+    mem: 1024,
+    cpus: 1,
+    constraints: [["rack", "EQUALS", "rack-1"]],
+    maxCompletionTime: 1800,
     environmentVariables: [{ name: "JVMOPTS", value: "-Xmx1000m" }],
     container: {
-      ...{ type: "DOCKER", image: "etl:4", network: "BRIDGE", forcePullImage: true },
+      type: "DOCKER",
+      image: "etl:4",
+      network: "BRIDGE",
+      forcePullImage: true,
       volumes: [{ containerPath: "/var/log/", hostPath: "/logs/", mode: "RW" }],
     },
   },
@@ -78,8 +92,13 @@ it("makes a program with the jobs of Chronos, and names those that it leaves out
 it("takes one job, with the files of an agent, a limited schedule and arguments", () => {
   const { program: out } = importFile(
     JSON.stringify({
-      ...{ name: "camus", command: "/srv/run.sh", shell: false, arguments: ["-v"], retries: 0 },
-      ...{ schedule: "R3/2100-01-01T02:00:00Z/P1D", scheduleTimeZone: "Europe/Berlin" },
+      name: "camus",
+      command: "/srv/run.sh",
+      shell: false,
+      arguments: ["-v"],
+      retries: 0,
+      schedule: "R3/2100-01-01T02:00:00Z/P1D",
+      scheduleTimeZone: "Europe/Berlin",
       fetch: [{ uri: "https://files.example/run.sh", executable: true }],
     }),
   );

@@ -117,7 +117,9 @@ type Artifact = NonNullable<NonNullable<JobSpec["provision"]>["artifacts"]>[numb
 /** Covey fetches only what it can check. The plan refuses this digest until somebody sets it. */
 function artifactOf({ url, path, extract, mode }: Artifact): object {
   return {
-    ...{ url, sha256: "the first word that sha256sum prints for the file", path },
+    url,
+    sha256: "the first word that sha256sum prints for the file",
+    path,
     ...(extract ? { extract } : mode !== "644" && { mode }),
   };
 }

@@ -34,7 +34,11 @@ export async function findMachine(
     ? undefined
     : keyFiles.find((file) => exists(file.replace(/^~(?=\/)/, home)));
   return {
-    ...{ text, host, user, port, address },
+    text,
+    host,
+    user,
+    port,
+    address,
     keyFile: keyFile?.startsWith(join(home, "/")) ? `~/${keyFile.slice(home.length + 1)}` : keyFile,
     jump: jump === undefined ? undefined : jumpOf(typed, jump, terminal),
   };

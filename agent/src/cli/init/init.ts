@@ -53,7 +53,10 @@ async function init(
   const machines = await Promise.all(hosts.map((host) => findMachine(host, terminal, workbench)));
   refuseTwins(machines);
   const plan = planProject(lookAround(terminal, workbench), {
-    ...{ machines, engine, installs, domain },
+    machines,
+    engine,
+    installs,
+    domain,
     projectId: randomUUID(),
   });
   write(plan.files, folder, workbench);

@@ -41,7 +41,8 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
       : Manifest.parse(text, join(around.folder, "package.json"));
   const engine = engineOf(before, options.engine, around.nodeVersion);
   const wish: Wish = {
-    ...{ name, engine },
+    name,
+    engine,
     machines: options.machines,
     taken: around.addresses,
     domain: options.domain === undefined ? undefined : domainOf(options.domain),

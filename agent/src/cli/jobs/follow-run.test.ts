@@ -7,7 +7,8 @@ const waits = { ...looks, quietMs: 50, giveUpMs: 500, againMs: 1, lateOutputMs: 
 const attempt = sampleAttempt("t.1");
 const running = sampleRun("ingest", "r1", { attempts: [attempt] });
 const ended = sampleRun("ingest", "r1", {
-  ...{ state: "succeeded", attempts: [{ ...attempt, state: "TASK_FINISHED" }] },
+  state: "succeeded",
+  attempts: [{ ...attempt, state: "TASK_FINISHED" }],
 });
 
 interface Cluster {

@@ -153,7 +153,10 @@ export class RunFollower {
     };
     try {
       await hearAttempt(this.client, {
-        ...{ attempt, hasEnded, left: this.#left.signal, againMs: this.waits.againMs },
+        attempt,
+        hasEnded,
+        left: this.#left.signal,
+        againMs: this.waits.againMs,
         query: { ...this.listener.query, stream },
         show: (data) => show(lines ? Buffer.from(lines.add(data)) : data),
       });

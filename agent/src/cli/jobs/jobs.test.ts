@@ -69,7 +69,10 @@ test("covey runs: the newest first, with where and how long", async () => {
   ]);
   jobs.looks.set("ingest/r7", [
     sampleRun("ingest", "r7", {
-      ...{ state: "failed", message: "exited with 3", attempts, startedMs },
+      state: "failed",
+      message: "exited with 3",
+      attempts,
+      startedMs,
       endedMs: startedMs + 125_000,
     }),
   ]);

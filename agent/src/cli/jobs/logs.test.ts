@@ -12,10 +12,14 @@ beforeAll(async () => {
 beforeEach(async () => {
   await line.start();
   const last = sampleRun("ingest", "r1", {
-    ...{ state: "failed", endedMs: 3000 },
+    state: "failed",
+    endedMs: 3000,
     attempts: [1, 2].map((number) =>
       sampleAttempt(`ingest.r1.0.${number}`, {
-        ...{ number, state: "TASK_FAILED", endedMs: 1000 * number, message: "exited with 1" },
+        number,
+        state: "TASK_FAILED",
+        endedMs: 1000 * number,
+        message: "exited with 1",
       }),
     ),
   });

@@ -37,7 +37,9 @@ test("starts a run with arguments and variables, shows its output, and ends as i
     { state: "waiting" },
     { attempts: [sampleAttempt(task)] },
     {
-      ...{ state: "failed", message: "exited with 3", attempts: [exited(3)] },
+      state: "failed",
+      message: "exited with 3",
+      attempts: [exited(3)],
     },
   );
   line.typed = [];

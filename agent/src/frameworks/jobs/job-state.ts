@@ -69,23 +69,30 @@ export interface JobState {
 
 export function newRecord(): JobRecord {
   return {
-    ...{ decidedMs: 0, begunMs: 0, ranFor: [], failures: 0, followed: {}, steps: {}, open: [] },
-    ...{ first: 0, next: 0, notices: [] },
+    decidedMs: 0,
+    begunMs: 0,
+    ranFor: [],
+    failures: 0,
+    followed: {},
+    steps: {},
+    open: [],
+    first: 0,
+    next: 0,
+    notices: [],
   };
 }
 
 export function newJob(name: string, record: JobRecord): JobState {
   return {
-    ...{
-      name,
-      record,
-      spec: undefined,
-      unread: undefined,
-      nextMs: undefined,
-      revision: 0,
-      written: 0,
-    },
-    ...{ endings: new Map(), refusals: [] },
+    name,
+    record,
+    spec: undefined,
+    unread: undefined,
+    nextMs: undefined,
+    revision: 0,
+    written: 0,
+    endings: new Map(),
+    refusals: [],
   };
 }
 

@@ -36,7 +36,9 @@ it("tells since when the job has not succeeded, also before its first success", 
   await bench.end(bench.tasks()[0] ?? "");
   await bench.pass(5 * minute);
   expect(figures("nightly")).toMatchObject({
-    ...{ failures: 0, runs_open: 0, last_success_timestamp_seconds: -300 },
+    failures: 0,
+    runs_open: 0,
+    last_success_timestamp_seconds: -300,
   });
 });
 

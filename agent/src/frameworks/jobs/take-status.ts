@@ -84,7 +84,11 @@ function adopt(state: JobsState, status: TaskStatus, spec: TaskSpec): Found | un
   const nominalMs = Number(spec.labels[taskLabels.runTime]);
   if (!job?.spec || isTerminal(status.state) || !(nominalMs > job.record.begunMs)) return undefined;
   const attempt: Attempt = {
-    ...{ number, task: status.taskId, node: status.node, state: status.state, message: "" },
+    number,
+    task: status.taskId,
+    node: status.node,
+    state: status.state,
+    message: "",
   };
   const part: Part = { ...newPart(key), state: "started", count: number, attempts: [attempt] };
   const cause = id.includes("-") ? "request" : "schedule";

@@ -144,8 +144,17 @@ function nodesOf(run: Run): string[] {
 /** Stands for a definition that no version of this agent has read. */
 function unreadableSpec(name: string): JobSpec {
   return {
-    ...{ name, image: "", env: {}, cpus: 0, memMiB: 0, network: "bridge", killGraceMs: 0 },
-    ...{ ports: [], constraints: [], overlap: "skip", missed: "latest" },
+    name,
+    image: "",
+    env: {},
+    cpus: 0,
+    memMiB: 0,
+    network: "bridge",
+    killGraceMs: 0,
+    ports: [],
+    constraints: [],
+    overlap: "skip",
+    missed: "latest",
     keep: { runs: 0, outputKiB: 0 },
   };
 }

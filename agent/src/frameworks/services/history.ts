@@ -47,7 +47,13 @@ export class History {
     this.lastMs = atMs;
     const changed = before ? changedFields(before, after) : [];
     const entry: Entry = {
-      ...{ version: specVersion(after), image, atMs, by, changed, note, tookBack },
+      version: specVersion(after),
+      image,
+      atMs,
+      by,
+      changed,
+      note,
+      tookBack,
       spec: after,
     };
     this.unwritten.set(keyOf(name, atMs), JSON.stringify(entry));

@@ -83,7 +83,11 @@ function hasBetterPlace(
   const held = state.heldPorts(spec);
   const staying = [...instances.values()].filter((one) => one !== leaving);
   const found = forecast({
-    ...{ need: spec, count: 1, supply, staying, going: [] },
+    need: spec,
+    count: 1,
+    supply,
+    staying,
+    going: [],
     explainHeldPort: (node) => held.get(node),
   });
   return Object.entries(found.nodes).some(

@@ -64,7 +64,11 @@ export function backupJobs(
     jobs.push(
       {
         ...resticJob(names.backup, backup, backupScript, { VOLUME: name, KEEP: String(keep) }),
-        ...{ schedule, timeZone, notify, retries: 2, mayRepeat: true },
+        schedule,
+        timeZone,
+        notify,
+        retries: 2,
+        mayRepeat: true,
         volumes: [{ ...mount, snapshot: true }],
       },
       { ...resticJob(names.restore, backup, restoreScript, { VOLUME: name }), ...restoring },
@@ -92,11 +96,16 @@ function resticJob(
   const { repository, image, memMiB, password, credentials } = place;
   const isFolder = repository.startsWith("/");
   return {
-    ...{ name, image, memMiB, network: "host" },
+    name,
+    image,
+    memMiB,
+    network: "host",
     env: { ...env, RESTIC_REPOSITORY: isFolder ? "/repository" : repository },
     provision: { secrets: { ...credentials, password } },
     container: {
-      ...{ entrypoint: ["sh", "-c", script], user: "0", cpuHardLimit: false },
+      entrypoint: ["sh", "-c", script],
+      user: "0",
+      cpuHardLimit: false,
       ...(isFolder && { volumes: [{ source: repository, target: "/repository" }] }),
     },
   };

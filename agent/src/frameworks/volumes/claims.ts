@@ -28,7 +28,9 @@ export const hold: Step = async (pass) => {
 function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder {
   const { before, after } = volume.backup ?? {};
   return {
-    ...{ kind: "hold", claims, hooks: { before, after } },
+    kind: "hold",
+    claims,
+    hooks: { before, after },
     role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
     readOnly: volume.access === "read_only" && !fresh,
     close: volume.removed !== undefined && claims.length === 0 && !move,

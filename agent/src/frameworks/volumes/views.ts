@@ -28,7 +28,9 @@ export function viewVolume(
   const job = spec.backup && findJob(registry, jobsOf(spec.name).backup);
   const { lastSuccessMs, failures = 0, lastEnded } = job ?? {};
   return {
-    ...{ spec, uid, declared: removed === undefined },
+    spec,
+    uid,
+    declared: removed === undefined,
     members: states.map((member, number) =>
       viewMember({ registry, volume, number, member, memory: memories[number] }),
     ),
@@ -42,8 +44,15 @@ function viewMember(seen: Seen): VolumeMemberView {
   const [state, summary] = stateOf(seen);
   const source = move && isSwitched(move) ? [move.other] : [];
   return {
-    ...{ member: seen.number, state, summary, epoch, problem, givenUp },
-    ...{ node: copy?.node, form: copy?.form, snapshots: copy?.snapshots ?? [] },
+    member: seen.number,
+    state,
+    summary,
+    epoch,
+    problem,
+    givenUp,
+    node: copy?.node,
+    form: copy?.form,
+    snapshots: copy?.snapshots ?? [],
     usedMiB: copy && seen.memory?.usedMiB,
     tasks: claims.map(({ task }) => task),
     move: move?.phase,

@@ -21,7 +21,10 @@ import { viewVolume } from "./views";
 const tidyAfterMs = 200;
 
 export const volumesFramework: BuiltInFramework<VolumesCommands> = {
-  ...{ name: volumesRole, rules, routes, metrics: volumeMetrics },
+  name: volumesRole,
+  rules,
+  routes,
+  metrics: volumeMetrics,
   begin: (host) => new VolumesFramework(host),
 };
 

@@ -5,7 +5,12 @@ import type { CatalogEntry } from "../../ports/catalog";
 import { CatalogSweeper } from "./catalog-sweeper";
 
 const entry: CatalogEntry = {
-  ...{ id: "covey-task-a", service: "web", address: "10.0.0.2", port: 80, tags: [], meta: {} },
+  id: "covey-task-a",
+  service: "web",
+  address: "10.0.0.2",
+  port: 80,
+  tags: [],
+  meta: {},
   check: { kind: "ttl", ttlMs: 120_000 },
 };
 

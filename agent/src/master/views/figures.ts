@@ -22,8 +22,12 @@ interface FiguresSource {
 export function masterFigures({ kernel, members, uptimeMs, store }: FiguresSource): MasterFigures {
   const status = new Map(members.map((member) => [member.record.name, member.status]));
   const standings: Record<NodeStanding, number> = {
-    ...{ active: 0, unhealthy: 0, draining: 0 },
-    ...{ deactivated: 0, detached: 0, unreachable: 0 },
+    active: 0,
+    unhealthy: 0,
+    draining: 0,
+    deactivated: 0,
+    detached: 0,
+    unreachable: 0,
   };
   for (const [name, node] of kernel.nodes()) {
     const standing =

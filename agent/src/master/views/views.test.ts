@@ -11,8 +11,13 @@ it("lists the open offers with their framework, resources and calendar times", (
   const [offer] = [...(bench.kernel.frameworks().get("f")?.offers ?? [])];
   expect(views()).toMatchObject([
     {
-      ...{ id: offer, framework: "f", role: "eng", node: "n1", resources: { cpus: 4 } },
-      ...{ sinceMs: 1e12 + madeAtMs, untilMs: 1e12 + madeAtMs + 30_000 },
+      id: offer,
+      framework: "f",
+      role: "eng",
+      node: "n1",
+      resources: { cpus: 4 },
+      sinceMs: 1e12 + madeAtMs,
+      untilMs: 1e12 + madeAtMs + 30_000,
     },
   ]);
   bench.call({ kind: "decline", offerIds: [offer ?? ""], refuseMs: 60_000 }, "f");

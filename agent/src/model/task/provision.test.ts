@@ -1,7 +1,12 @@
 import { eachTaskKey, provisionOf, type Artifact } from "./provision";
 
 const file = (key: string): Artifact => ({
-  ...{ url: "https://files.example/a", sha256: "", path: "/a", extract: false, mode: "644", key },
+  url: "https://files.example/a",
+  sha256: "",
+  path: "/a",
+  extract: false,
+  mode: "644",
+  key,
 });
 
 it("each task of a job has its own copy of a file that may change, and shares the others", () => {

@@ -59,14 +59,24 @@ export class Postgres {
     this.volume = cluster.addVolume(name, { size, members, ...given(props, ...ofVolume) });
     const patient = { timeoutMs: 3000 };
     this.service = cluster.addService(name, {
-      ...{ image: "ghcr.io/zalando/spilo-16:3.3-p3", cpus: 1, memory: Size.gibibytes(1) },
+      image: "ghcr.io/zalando/spilo-16:3.3-p3",
+      cpus: 1,
+      memory: Size.gibibytes(1),
       ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
-      ...{ instances: members, volumes: [this.volume.at("/data")], killGraceMs: 60_000 },
-      ...{ network: "host", sharedPorts: [this.port], ports: [{ name: "api", port: 0 }] },
-      ...{ consulToken: true, secretAccess: { mode: "400" } },
+      instances: members,
+      volumes: [this.volume.at("/data")],
+      killGraceMs: 60_000,
+      network: "host",
+      sharedPorts: [this.port],
+      ports: [{ name: "api", port: 0 }],
+      consulToken: true,
+      secretAccess: { mode: "400" },
       secrets: { password: this.password, members: cluster.secretFor(`postgres/${name}/members`) },
       env: {
-        ...{ PGHOST: "/tmp", PGUSER: "postgres", PGPORT: `${this.port}`, LANG: "C.UTF-8" },
+        PGHOST: "/tmp",
+        PGUSER: "postgres",
+        PGPORT: `${this.port}`,
+        LANG: "C.UTF-8",
         // New data must not find what Patroni has noted in Consul about deleted data.
         DATA_UID: this.volume.resource.uid,
         STRICT: Fn.tostring(Token.asString(Op.gte(members, 3))),

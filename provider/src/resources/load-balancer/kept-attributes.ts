@@ -29,7 +29,10 @@ type Kept = Pick<LoadBalancerModel, (typeof names)[number] | "https">;
 const noGuards = { allow: null, users: null, rate_limit: null };
 export const noListenerOptions = {
   ...noGuards,
-  ...{ tls: null, gzip: null, accept_proxy: null, send_proxy: null },
+  tls: null,
+  gzip: null,
+  accept_proxy: null,
+  send_proxy: null,
 };
 
 export function keptText({ stats, https, ...model }: LoadBalancerModel): string {

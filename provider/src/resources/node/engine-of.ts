@@ -67,14 +67,17 @@ export function loginByEnvironment(
   const noFiles = { ca_file: null, cert_file: null, key_file: null };
   if (host.startsWith("tcp://") && folder !== undefined)
     return {
-      ...{ host, ...none },
+      host,
+      ...none,
       ca_file: `${folder}/ca.pem`,
       cert_file: `${folder}/cert.pem`,
       key_file: `${folder}/key.pem`,
     };
   const bySsh = host.startsWith("ssh://") && sshKeyFile !== undefined;
   return {
-    ...{ host, ...none, ...noFiles },
+    host,
+    ...none,
+    ...noFiles,
     ssh: bySsh ? { ...byAgent, private_key_file: sshKeyFile } : null,
   };
 }

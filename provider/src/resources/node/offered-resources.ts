@@ -19,8 +19,13 @@ export function offeredResources(
   const offered =
     memory === null ? null : Math.floor(memory - Math.min(memoryHeadroomMiB, memory / 2));
   const empty = {
-    ...{ cpus: null, memory_mib: null, disk_mib: null, ports: null, gpus: null },
-    ...{ sets: null, reserved: null },
+    cpus: null,
+    memory_mib: null,
+    disk_mib: null,
+    ports: null,
+    gpus: null,
+    sets: null,
+    reserved: null,
   };
   const given = resources ?? empty;
   return { ...given, cpus: given.cpus ?? cpus, memory_mib: given.memory_mib ?? offered };

@@ -70,7 +70,10 @@ describe("a new version that does not start", () => {
     const step = { job: "migrate", state: "failed", run: "20260601T000000Z-a1" } as const;
     const spec = { ...view.spec, beforeUpdate: "migrate" };
     const waits = {
-      ...{ ...view, spec, phase: "deploying" as const, step },
+      ...view,
+      spec,
+      phase: "deploying" as const,
+      step,
       problem: "job 'migrate' failed",
     };
     const attempt = { task: "migrate.1", node: "n2", message: "ended with exit code 3" };

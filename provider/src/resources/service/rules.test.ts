@@ -17,7 +17,8 @@ describe("a constraint's value", () => {
     const good = { attribute: "zone", operator: "UNIQUE", value: null };
     expect(found(constraintValues, [good, { attribute: "rack", operator, value }])).toEqual([
       expect.objectContaining({
-        ...{ problem: expect.stringMatching(problem) as string, path: [1, "value"] },
+        problem: expect.stringMatching(problem) as string,
+        path: [1, "value"],
       }),
     ]);
   });

@@ -95,7 +95,9 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
   const found = modelOf(volumeInputFields, view.spec, state);
   const { backup, restore_from: source } = found;
   return {
-    ...{ ...found, cluster, ...computedOf(view, cluster) },
+    ...found,
+    cluster,
+    ...computedOf(view, cluster),
     backup: backup && {
       ...backup,
       ...secretsOf(state?.backup),

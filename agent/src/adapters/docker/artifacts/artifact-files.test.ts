@@ -114,7 +114,9 @@ describe("an artifact", () => {
     const files = filesOf();
     const loose = (key: string, more: Partial<Artifact>): Artifact => ({
       ...artifact("tool"),
-      ...{ sha256: "", key, path: "/box/tool" },
+      sha256: "",
+      key,
+      path: "/box/tool",
       ...more,
     });
     const site = { url: `${host}/site.tgz`, path: "/box", extract: true, beside: true } as const;

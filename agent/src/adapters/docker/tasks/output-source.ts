@@ -26,7 +26,10 @@ class DockerSource implements OutputSource {
   ): Promise<AsyncIterable<readonly OutputLine[]> | undefined> {
     const begin = from && "since" in from ? unixTime(from.since) : "0";
     const query = {
-      ...{ stdout: "true", stderr: "true", timestamps: "true", follow: "true" },
+      stdout: "true",
+      stderr: "true",
+      timestamps: "true",
+      follow: "true",
       tail: from && "tail" in from ? String(from.tail) : "all",
       since: begin,
     };

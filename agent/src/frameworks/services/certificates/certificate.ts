@@ -171,12 +171,19 @@ export class Certificate {
     await place(url);
     try {
       const { notBeforeMs, notAfterMs, ...issued } = await authority.order({
-        ...{ directory, directoryCa, domains, emails, accountKey, certificateKey, url },
+        directory,
+        directoryCa,
+        domains,
+        emails,
+        accountKey,
+        certificateKey,
+        url,
         placed: place,
       });
       const renewMs = renewalMs({ notBeforeMs, notAfterMs }, this.now(), host.random.next());
       await this.save({
-        ...{ directory, domains },
+        directory,
+        domains,
         issued: { ...issued, key: certificateKey, notAfterMs, renewMs },
       });
       this.hindrance = undefined;

@@ -52,7 +52,9 @@ export function refusedBy(
     : backOffMs(authorityPause, before.wasDoubted ? 0 : before.times);
   const untilMs = Math.round(before.wallMs + Math.max(pauseMs, error.retryAfterMs ?? 0));
   return {
-    ...{ times, why: error.message, untilMs },
+    times,
+    why: error.message,
+    untilMs,
     isOrder: error.retryAfterMs !== undefined,
   };
 }

@@ -30,7 +30,11 @@ const factsWith = (key: JoinKey): NodeFacts => ({
     sets: { licences: ["a", "b"] },
     reserved: {
       "eng/spark": {
-        ...{ cpus: 1, memory_mib: null, disk_mib: 100, gpus: null, ports: "31000-31009" },
+        cpus: 1,
+        memory_mib: null,
+        disk_mib: 100,
+        gpus: null,
+        ports: "31000-31009",
         sets: { licences: ["b"] },
       },
     },
