@@ -19,6 +19,12 @@ import { Service } from "./service";
 import type { ServiceProps } from "./service";
 import { Postgres } from "./systems/postgres/postgres";
 import type { PostgresProps } from "./systems/postgres/postgres";
+import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
+import type { RabbitMQProps } from "./systems/rabbitmq/rabbitmq";
+import { Spark } from "./systems/spark/spark";
+import type { SparkProps } from "./systems/spark/spark";
+import { ZooKeeper } from "./systems/zookeeper/zookeeper";
+import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { DataVolume } from "./volume";
 import type { DataVolumeProps } from "./volume";
 
@@ -205,6 +211,21 @@ export class Cluster extends Construct {
   /** Adds a replicated PostgreSQL: a volume and a service, both with this name. */
   addPostgres(name: string, props: PostgresProps = {}): Postgres {
     return new Postgres(this, name, props);
+  }
+
+  /** Adds a cluster of RabbitMQ brokers. */
+  addRabbitMQ(name: string, props: RabbitMQProps = {}): RabbitMQ {
+    return new RabbitMQ(this, name, props);
+  }
+
+  /** Adds Spark's masters and workers. */
+  addSpark(name: string, props: SparkProps = {}): Spark {
+    return new Spark(this, name, props);
+  }
+
+  /** Adds an ensemble of ZooKeeper servers. */
+  addZooKeeper(name: string, props: ZooKeeperProps = {}): ZooKeeper {
+    return new ZooKeeper(this, name, props);
   }
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */

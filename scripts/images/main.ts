@@ -5,6 +5,9 @@
 import { errorMessage } from "../../agent/src/model/error-message";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
+import { ensureRabbitMQImage } from "./rabbitmq-image";
+import { ensureSparkImage } from "./spark-image";
+import { ensureZooKeeperImage } from "./zookeeper-image";
 import { ensurePostgresImage, ensureResticImage } from "./volume-images";
 
 const say = (line: string): void => void process.stdout.write(`images: ${line}\n`);
@@ -15,6 +18,9 @@ async function main(): Promise<void> {
     ensureHaproxyImage,
     ensureResticImage,
     ensurePostgresImage,
+    ensureRabbitMQImage,
+    ensureSparkImage,
+    ensureZooKeeperImage,
   ])
     say(`${await ensure(say)} is there`);
 }

@@ -1,0 +1,3 @@
+export function ensureSparkImage(_say: (line: string) => void): Promise<string> {
+  return Promise.reject(new Error("unwritten"));
+}
