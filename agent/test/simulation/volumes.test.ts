@@ -167,6 +167,38 @@ describe("members", () => {
     expect([nodes(), new Set(before).size]).toEqual([before, 3]);
   });
 
+  it("leave only after the job before an update, even if the others still have that version", async () => {
+    await cluster.declare("data", { members: 3 });
+    await cluster.putJob({ name: "resize", image: "db:1" });
+    const sized = (instances: number) => ({
+      ...db,
+      instances,
+      env: { MEMBERS: `${instances}` },
+      beforeUpdate: "resize",
+      update: { pauseMs: 600_000 },
+    });
+    const jobs = () =>
+      world.names.flatMap((node) => {
+        const { engine } = world.machine(node);
+        const running = engine.all().filter(({ state }) => state === "running");
+        return running
+          .filter(({ spec }) => spec.id.startsWith("resize."))
+          .map(({ spec }) => ({ end: () => engine.exit(spec.id, { exitCode: 0 }) }));
+      });
+    const resize = async (from: number, to: number): Promise<void> => {
+      await world.put(sized(to));
+      await cluster.until("the job", () => jobs().length === 1);
+      await cluster.pass(10_000);
+      expect(rules.uses()).toHaveLength(from);
+      for (const job of jobs()) job.end();
+      await cluster.until(`${to} members`, () => rules.uses().length === to);
+    };
+    await resize(0, 1);
+    // The pause keeps the first member at its version.
+    await resize(1, 3);
+    await resize(3, 1);
+  });
+
   it("never start on an old copy, even if the container was created before a power cut", async () => {
     const [home] = await deployed({ members: 3, replaceAfterMs: 10_000 });
     const { engine } = world.machine(home);

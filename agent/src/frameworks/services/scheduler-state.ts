@@ -221,9 +221,18 @@ export class SchedulerState {
     this.change(name, { step, ...(service.step && { progress: undefined }) });
   }
 
-  /** Whether there are instances of this version, so that nothing comes before it any more. */
-  private hasBegun({ name }: ServiceSpec, version: string): boolean {
-    return [...this.counts(name).instances.values()].some((one) => one.version === version);
+  /**
+   * Whether there are instances of this version, so that nothing comes before it any more. A version
+   * that returns begins anew if members of another one must leave: its job may have to release them.
+   */
+  private hasBegun({ name, instances }: ServiceSpec, version: string): boolean {
+    const all = [...this.counts(name).instances.values()];
+    const mustLeave = ({ spec: { member } }: Instance): boolean =>
+      member !== undefined && member >= instances;
+    return (
+      all.some((one) => one.version === version) &&
+      !all.some((one) => one.version !== version && mustLeave(one))
+    );
   }
 
   /**
