@@ -1,26 +1,32 @@
 /** JAAS files, from which ZooKeeper's servers and Java clients read their passwords for SASL. */
 import { Fn } from "../../engine";
-import { checked, isLate } from "../../late";
+import { isLate } from "../../late";
 
 export const clientUser = "client";
 /** The members log in to each other as this user. Only it may change the list of voters. */
 export const memberUser = "member";
 
+/** Both are escaped. */
 export interface Passwords {
   readonly client: string;
   readonly member: string;
 }
 
-/** @throws Error if a JAAS file cannot hold the password; the message does not show it */
-export function checkedPassword(title: string, password: string): string {
-  return checked(
-    password,
-    (known) => known !== "" && !/\p{Cc}|\$\{/u.test(known),
-    () =>
-      new Error(
-        `${title}: password is empty, or has a control character or '\${', which Java's login files cannot hold; choose another, or leave it out to have one generated`,
-      ),
-  );
+/**
+ * A user's password as it stands between the quotes of a JAAS file. Generated ones need no escapes.
+ * @throws Error if such a file cannot hold the password; the message does not show it
+ */
+export function escapedPassword(title: string, password: string): string {
+  if (isLate(password)) {
+    // These texts stand between Terraform's quotes, so they are escaped once more.
+    const doubled = Fn.replace(password, String.raw`\\`, String.raw`\\\\`);
+    return Fn.replace(doubled, String.raw`\"`, String.raw`\\\"`);
+  }
+  if (password === "" || /\p{Cc}|\$\{/u.test(password))
+    throw new Error(
+      `${title}: password is empty, or has a control character or '\${', which Java's login files cannot hold; choose another, or leave it out to have one generated`,
+    );
+  return password.replace(/["\\]/g, "\\$&");
 }
 
 export function clientLogin(username: string, password: string): string {
@@ -38,12 +44,6 @@ export function serverLogin({ client, member }: Passwords): string {
 }
 
 function section(name: string, options: Readonly<Record<string, string>>): string {
-  const lines = Object.entries(options).map(([key, value]) => `\n    ${key}="${escaped(value)}"`);
+  const lines = Object.entries(options).map(([key, value]) => `\n    ${key}="${value}"`);
   return `${name} {\n  org.apache.zookeeper.server.auth.DigestLoginModule required${lines.join("")};\n};\n`;
-}
-
-function escaped(text: string): string {
-  if (!isLate(text)) return text.replace(/["\\]/g, "\\$&");
-  // Terraform takes a text between slashes for a regular expression.
-  return Fn.replace(text, String.raw`/[\\x22\\x5c]/`, String.raw`\\$0`);
 }

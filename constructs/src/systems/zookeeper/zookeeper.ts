@@ -9,7 +9,8 @@ import { Size } from "../../size";
 import type { DataVolume, DataVolumeProps } from "../../volume";
 import type { Ground } from "../ground";
 import { exporterProgram } from "./exporter";
-import { checkedPassword, clientLogin, clientUser, memberUser, serverLogin } from "./logins";
+import { clientLogin, clientUser, escapedPassword, memberUser, serverLogin } from "./logins";
+import type { Passwords } from "./logins";
 import {
   emptinessScript,
   memberScript,
@@ -65,6 +66,8 @@ export class ZooKeeper {
   readonly connectString: string;
   /** For `service` of a load balancer's listener: the AdminServer, whose page is /commands. */
   readonly webPage: string;
+  /** A DNS name whose SRV records lead Prometheus to each member's metrics. */
+  readonly metrics: string;
   /**
    * What the JVM of a client with `clientSecrets()` needs to log in. From ZooKeeper 3.9.4 on, a
    * client sends no password unless its FIPS mode is off.
@@ -75,7 +78,7 @@ export class ZooKeeper {
   readonly #name: string;
   readonly #props: ZooKeeperProps;
   readonly #members: number;
-  readonly #memberPassword: string;
+  readonly #passwords: Passwords;
 
   /** @throws Error if `members`, `memory`, `password` or `settings` cannot work */
   constructor(cluster: Ground, name: string, props: ZooKeeperProps) {
@@ -84,14 +87,15 @@ export class ZooKeeper {
     this.#name = name;
     this.#props = props;
     this.#members = checkedMembers(title, props.members ?? 3);
-    this.#memberPassword = cluster.secretFor(`zookeeper/${name}/members`);
     this.port = props.port ?? 2181;
-    this.password = checkedPassword(
-      title,
-      props.password ?? cluster.secretFor(`zookeeper/${name}`),
-    );
+    this.password = props.password ?? cluster.secretFor(`zookeeper/${name}`);
+    this.#passwords = {
+      client: props.password === undefined ? this.password : escapedPassword(title, this.password),
+      member: cluster.secretFor(`zookeeper/${name}/members`),
+    };
     this.connectString = connectStringOf(name, this.#members, this.port);
     this.webPage = `${name}--web`;
+    this.metrics = `${name}--metrics.service.consul`;
     this.volume = cluster.addVolume(name, {
       size: props.size ?? Size.gibibytes(5),
       members: this.#members,
@@ -113,7 +117,7 @@ export class ZooKeeper {
   /** For `secrets` of a client: a JAAS file for Java, and the bare password for other languages. */
   clientSecrets(): Record<string, string> {
     return {
-      [loginFile]: clientLogin(clientUser, this.password),
+      [loginFile]: clientLogin(clientUser, this.#passwords.client),
       "zookeeper-password": this.password,
     };
   }
@@ -136,7 +140,7 @@ export class ZooKeeper {
       memory: Size.mebibytes(192),
       container: { entrypoint: ["bash", "-c", resizeScript] },
       env: { ...this.#scriptEnv(), CONNECT: this.connectString },
-      secrets: { [loginFile]: clientLogin(memberUser, this.#memberPassword) },
+      secrets: { [loginFile]: clientLogin(memberUser, this.#passwords.member) },
       timeout: Duration.minutes(4),
       mayRepeat: true,
     });
@@ -171,9 +175,7 @@ export class ZooKeeper {
         // zkServer.sh would open a port for JMX that asks for no password.
         JMXDISABLE: "true",
       },
-      secrets: {
-        [loginFile]: serverLogin({ client: this.password, member: this.#memberPassword }),
-      },
+      secrets: { [loginFile]: serverLogin(this.#passwords) },
       secretAccess: { owner: "zookeeper", mode: "400" },
       // No member serves during an election. An update replaces old members that are not ready at
       // once, so they must stay ready for longer than an election takes.
