@@ -25,6 +25,8 @@ const loginFile = "zookeeper-jaas.conf";
 const loginOption = `-Djava.security.auth.login.config=/run/secrets/${loginFile}`;
 /** Half is the server's heap. The rest must hold Java itself, and `zkCli.sh` while a member joins. */
 const memoryLeastMib = 384;
+/** The image's entrypoint would write the server id 1 into every member's volume first. */
+const inBash = { entrypoint: ["bash", "-c"] };
 
 const ofVolume = ["form", "replaceAfter", "onDestroy", "deleteAfter"] as const;
 
@@ -138,7 +140,8 @@ export class ZooKeeper {
       ...given(this.#props, "registryAuth"),
       cpus: 0.5,
       memory: Size.mebibytes(192),
-      container: { entrypoint: ["bash", "-c", resizeScript] },
+      container: inBash,
+      command: [resizeScript],
       env: { ...this.#scriptEnv(), CONNECT: this.connectString },
       secrets: { [loginFile]: clientLogin(memberUser, this.#passwords.member) },
       timeout: Duration.minutes(4),
@@ -163,7 +166,8 @@ export class ZooKeeper {
         { name: "web", port: 0 },
         { name: "metrics", port: 0 },
       ],
-      container: { entrypoint: ["bash", "-c", memberScript] },
+      container: inBash,
+      command: [memberScript],
       env: {
         ...this.#scriptEnv(),
         QUORUM_PORT: `${quorumPort}`,
