@@ -1,0 +1,283 @@
+/**
+ * ZooKeeper on five hosts: one client's session writes while the leader's host dies, and while the
+ * ensemble is updated, grows and shrinks.
+ */
+import { Resolver } from "node:dns/promises";
+import { connect } from "node:net";
+import { text } from "node:stream/consumers";
+import { Duration, Size, type ZooKeeper, type ZooKeeperProps } from "@covey/constructs";
+import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
+import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { waitFor } from "../../../scripts/wait";
+import { LabCluster } from "../lab-cluster";
+import { expectDone, type Outcome } from "../terraform-project";
+import { Writer, ZooKeeperClient } from "./zookeeper-client";
+
+jest.setTimeout(400_000);
+
+const place = new LabCluster();
+const { lab } = place;
+const password = 'it\'s "a" pass\\word: ü';
+const clients: ZooKeeperClient[] = [];
+let image: string;
+let haproxy: string;
+let props: ZooKeeperProps = { members: 3 };
+let zk: ZooKeeper;
+let client: ZooKeeperClient;
+let writer: Writer | undefined;
+/** The line of `stat` with the session that owns the ephemeral node. */
+let owner: string;
+
+/** Deploys the last props with these changes. */
+function deploy(changes: ZooKeeperProps = {}): Promise<Outcome> {
+  props = { ...props, ...changes };
+  return place.deploy((cluster) => {
+    zk = cluster.addZooKeeper("zk", {
+      image: place.image(image),
+      password,
+      memory: Size.mebibytes(384),
+      size: Size.mebibytes(500),
+      form: "directory",
+      replaceAfter: Duration.seconds(5),
+      onDestroy: "delete",
+      deleteAfter: Duration.seconds(0),
+      ...props,
+    });
+    cluster.addLoadBalancer("front", {
+      image: place.image(haproxy),
+      listeners: [{ port: 8080, service: zk.webPage, users: { ops: "secret" } }],
+    });
+    cluster.addJob("look", {
+      image: place.image(image),
+      cpus: 1,
+      memory: Size.mebibytes(256),
+      env: zk.clientEnv(),
+      secrets: zk.clientSecrets(),
+      command: ["sh", "-c", 'zkCli.sh -server "$ZOOKEEPER_CONNECT" get /greeting'],
+    });
+  });
+}
+
+function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
+  return waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+}
+
+function resolver(): Resolver {
+  const dns = new Resolver({ timeout: 1000, tries: 2 });
+  dns.setServers(lab.hosts.filter(({ isUp }) => isUp).map(({ address }) => address));
+  return dns;
+}
+
+async function addressOf(name: string): Promise<string> {
+  const [address = ""] = await resolver().resolve4(`${name}.service.consul`);
+  return address;
+}
+
+function newClient(env = zk.clientEnv(), secrets = zk.clientSecrets()): ZooKeeperClient {
+  const nameServers = ["h4", "h5"].map((name) => lab.host(name).address);
+  const made = new ZooKeeperClient({ image, nameServers, env, secrets });
+  clients.push(made);
+  return made;
+}
+
+/** Sends one of ZooKeeper's four-letter commands. */
+function tell(address: string, command: string): Promise<string> {
+  const socket = connect({ host: address, port: 2181, signal: AbortSignal.timeout(5000) });
+  socket.write(command);
+  return text(socket);
+}
+
+/** Waits until exactly these members vote, and one of them leads. Resolves to its address. */
+function leaderAmong(members: number): Promise<string> {
+  const numbers = Array.from({ length: members }, (_, number) => number);
+  return eventually(`${members} voters with one leader`, async () => {
+    const leaders: string[] = [];
+    for (const number of numbers) {
+      const address = await addressOf(`zk--${number}`);
+      const voters = (await tell(address, "conf")).match(/(?<=^server\.\d=zk--)\d(?=.*:part)/gm);
+      expect(voters?.map(Number).sort()).toEqual(numbers);
+      if ((await tell(address, "srvr")).includes("Mode: leader")) leaders.push(address);
+    }
+    expect(leaders).toHaveLength(1);
+    return leaders[0];
+  });
+}
+
+/** The shell never opens a second session, so a further write shows that the first one lives. */
+async function expectSessionLives(event: string): Promise<void> {
+  if (!writer) throw new Error("nobody writes");
+  const { confirmed } = writer;
+  const before = confirmed.length;
+  await eventually("further writes", () =>
+    Promise.resolve(confirmed.length > before + 5 || undefined),
+  );
+  expect(await client.ask("stat /alive", /^ephemeralOwner/)).toBe(owner);
+  expect(await writer.missing()).toEqual([]);
+  const pauseS = (writer.takeLongestPauseMs() / 1000).toFixed(1);
+  process.stderr.write(`zookeeper: ${event}: longest pause ${pauseS} s, ${before} writes\n`);
+}
+
+async function runningTasks(): Promise<string[]> {
+  const tasks = JSON.parse(await place.covey("tasks", "zk", "--json")) as {
+    id: string;
+    state: string;
+  }[];
+  return tasks.filter(({ state }) => state === "TASK_RUNNING").map(({ id }) => id);
+}
+
+beforeAll(async () => {
+  image = await ensureZooKeeperImage(() => undefined);
+  haproxy = await ensureHaproxyImage(() => undefined);
+  await place.up(5, [image, haproxy]);
+});
+afterAll(async () => {
+  const stopped = writer?.stop();
+  await Promise.all([stopped, ...clients.map((one) => one.close())]);
+  await place.down();
+});
+
+it("is deployed by one line, and the second plan is empty", async () => {
+  expectDone(await deploy());
+  expectDone(await place.project.plan());
+  await leaderAmong(3);
+  client = newClient();
+  expect(await client.create("/greeting hello-from-outside")).toBe("Created /greeting");
+  expect(await client.create("/load")).toBe("Created /load");
+  expect(await client.create("-e /alive")).toBe("Created /alive");
+  owner = await client.ask("stat /alive", /^ephemeralOwner/);
+  expect(owner).toMatch(/^ephemeralOwner = 0x[1-9a-f]/);
+  writer = new Writer(client, "/load");
+});
+
+it("serves a job that has clientEnv and clientSecrets", async () => {
+  expect(await place.covey("run", "look")).toContain("hello-from-outside");
+});
+
+it("refuses a client without the password, and lets no client change the voters", async () => {
+  const anonymous = newClient({ ZOOKEEPER_CONNECT: zk.connectString }, {});
+  expect(await anonymous.ask("get /greeting", /^hello/)).toContain("failed to authenticate");
+  const login = zk.clientSecrets()["zookeeper-jaas.conf"]?.replace("pass\\\\word", "guess") ?? "";
+  const guessing = newClient(zk.clientEnv(), { "zookeeper-jaas.conf": login });
+  expect(await guessing.ask("get /greeting", /^hello/)).toMatch(/^KeeperErrorCode/);
+  await Promise.all([anonymous.close(), guessing.close()]);
+  expect(await client.ask("reconfig -remove 3", /^Committed/)).toMatch(/^Insufficient permission/);
+});
+
+it("shows its web page through the load balancer", async () => {
+  const url = `http://${await addressOf("front")}:8080/commands/leader`;
+  expect((await fetch(url)).status).toBe(401);
+  const answer = await fetch(url, { headers: { authorization: `Basic ${btoa("ops:secret")}` } });
+  expect(await answer.json()).toMatchObject({ error: null, command: "leader" });
+});
+
+it("has metrics for Prometheus at each member", async () => {
+  const dns = resolver();
+  const pages: string[] = [];
+  for (const { name, port } of await dns.resolveSrv(zk.metrics)) {
+    const [address] = await dns.resolve4(name);
+    pages.push(await (await fetch(`http://${address}:${port}/metrics`)).text());
+  }
+  const lines = pages.flatMap((page) => page.trimEnd().split("\n"));
+  const valuesOf = (metric: string) =>
+    lines.filter((line) => line.startsWith(`${metric} `)).map((line) => Number(line.split(" ")[1]));
+  expect(lines.filter((line) => !/^zk_\w+ -?[\d.]+(E-?\d+)?$/.test(line))).toEqual([]);
+  expect(valuesOf("zk_up")).toEqual([1, 1, 1]);
+  expect(valuesOf("zk_server_leader").sort()).toEqual([0, 0, 1]);
+  expect(valuesOf("zk_synced_followers")).toEqual([2]);
+  expect(valuesOf("zk_ephemerals_count")).toEqual([1, 1, 1]);
+});
+
+it("keeps a session and its ephemeral node when the leader's host dies, and replaces the member", async () => {
+  const address = await leaderAmong(3);
+  const { name } = lab.hosts.find((one) => one.address === address) ?? { name: "" };
+  await lab.host(name).kill();
+  await leaderAmong(3);
+  await expectSessionLives(`the leader's host ${name} died`);
+  await eventually("three ready members on living hosts", async () => {
+    const ready = await resolver().resolve4("zk.service.consul");
+    return (ready.length === 3 && !ready.includes(address)) || undefined;
+  });
+  await lab.boot(name);
+  await eventually(
+    "an empty plan",
+    async () => (await place.project.plan()).code === 0 || undefined,
+  );
+});
+
+it("takes other settings, one member at a time", async () => {
+  const before = await runningTasks();
+  const update = { isDone: false };
+  const deployed = deploy({ settings: { maxClientCnxns: "123" } }).finally(() => {
+    update.isDone = true;
+  });
+  let fewest = 3;
+  await eventually("the update", async () => {
+    fewest = Math.min(fewest, (await resolver().resolve4("zk.service.consul")).length);
+    return update.isDone || undefined;
+  });
+  expectDone(await deployed);
+  expect(fewest).toBe(2);
+  expect((await runningTasks()).filter((id) => before.includes(id))).toEqual([]);
+  expect(await tell(await leaderAmong(3), "conf")).toContain("maxClientCnxns=123");
+  await expectSessionLives("an update");
+});
+
+it("grows to five members", async () => {
+  expectDone(await deploy({ members: 5 }));
+  await leaderAmong(5);
+  await expectSessionLives("growing to five");
+});
+
+it("shrinks to one member, which has all data", async () => {
+  expectDone(await deploy({ members: 1 }));
+  await leaderAmong(1);
+  expect(await runningTasks()).toHaveLength(1);
+  await expectSessionLives("shrinking to one");
+});
+
+it("grows again with members that have old data, and each gets the new data", async () => {
+  expectDone(await deploy({ members: 3 }));
+  await leaderAmong(3);
+  await expectSessionLives("growing to three");
+  await writer?.stop();
+  const children = await client.ask("stat /load", /^numChildren/);
+  for (const member of [1, 2]) {
+    const only = { ...zk.clientEnv(), ZOOKEEPER_CONNECT: `zk--${member}.service.consul:2181` };
+    expect(await newClient(only).ask("stat /load", /^numChildren/)).toBe(children);
+  }
+});
+
+it("is deployed anew with one member and a generated password", async () => {
+  await Promise.all(clients.splice(0).map((one) => one.close()));
+  expectDone(
+    await place.deploy((cluster) => {
+      const single = cluster.addZooKeeper("single", {
+        members: 1,
+        port: 2182,
+        quorumPort: 2889,
+        electionPort: 3889,
+        image: place.image(image),
+        size: Size.mebibytes(500),
+        form: "directory",
+      });
+      cluster.addJob("look", {
+        image: place.image(image),
+        cpus: 1,
+        memory: Size.mebibytes(256),
+        env: single.clientEnv(),
+        secrets: single.clientSecrets(),
+        command: ["sh", "-c", 'zkCli.sh -server "$ZOOKEEPER_CONNECT" ls / 2>&1'],
+      });
+    }),
+  );
+  expect(await place.covey("run", "look")).toContain("[zookeeper]");
+  expectDone(await place.project.plan());
+});
+
+it("leaves nothing behind", async () => {
+  expectDone(await place.project.destroy());
+  for (const host of lab.hosts) {
+    expect(await host.shell("ls /var/lib/covey")).toBe("");
+    expect(await host.shell("docker ps --all --quiet; docker volume ls --quiet")).toBe("");
+  }
+});
