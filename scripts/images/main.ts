@@ -3,6 +3,7 @@
  * engine.
  */
 import { errorMessage } from "../../agent/src/model/error-message";
+import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
@@ -21,6 +22,7 @@ async function main(): Promise<void> {
     ensureRabbitMQImage,
     ensureSparkImage,
     ensureZooKeeperImage,
+    ensureExampleShopImage,
   ])
     say(`${await ensure(say)} is there`);
 }

@@ -1,0 +1,64 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { Cluster, Duration, Health, Host, literal, Schedule, Size } from "@covey/constructs";
+import { App, TerraformStack } from "cdktf";
+
+/** `npm run lab -- up` writes down its hosts, their key, and the registry that they pull from. */
+const labFile = process.env["LAB_STATE"] ?? join(__dirname, "../../.covey/lab/lab.json");
+const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
+  keyFile: string;
+  registry: string;
+  hosts: { address: string; hostKey: string }[];
+};
+const image = (name: string): string => `${lab.registry}/covey-${name}:1`;
+
+const app = new App();
+const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
+  voters: 5,
+  mesh: "lan",
+});
+const hosts = lab.hosts.map(({ address, hostKey }) =>
+  Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
+);
+cluster.addNodes("node", hosts, { resources: { cpus: 8, memory: Size.gibibytes(10) } });
+
+// In production, keep the default: a destroy leaves the data on the nodes.
+const disposable = {
+  size: Size.mebibytes(600),
+  onDestroy: "delete",
+  deleteAfter: Duration.seconds(0),
+} as const;
+
+// Each has three members. Without `image`, each runs a public image.
+const db = cluster.addPostgres("db", { image: image("postgres"), ...disposable });
+const bus = cluster.addRabbitMQ("bus", { image: image("rabbitmq"), ...disposable });
+const zookeeper = cluster.addZooKeeper("zk", { image: image("zookeeper"), ...disposable });
+const spark = cluster.addSpark("spark", { image: image("spark"), workers: 2, zookeeper });
+
+const shop = cluster.addService("shop", {
+  image: image("example-shop"),
+  instances: 2,
+  cpus: 0.5,
+  port: 8000,
+  env: { ...db.clientEnv(), ...bus.clientEnv() },
+  secrets: { ...db.clientSecrets(), ...bus.clientSecrets() },
+  readiness: Health.http("/ready", { timeoutMs: 5000 }),
+});
+const front = cluster.addLoadBalancer("front", {
+  image: image("haproxy"),
+  instances: 2,
+  listeners: [{ port: 80, service: shop }],
+});
+
+cluster.addJob(
+  "report",
+  spark.submit({
+    application: "/run/secrets/report.py",
+    args: [`${front.url()}/orders`],
+    secrets: { "report.py": literal(readFileSync(join(__dirname, "report.py"), "utf8")) },
+    schedule: Schedule.cron("0 3 * * *", "Asia/Shanghai"),
+    retries: 2,
+  }),
+);
+
+app.synth();
