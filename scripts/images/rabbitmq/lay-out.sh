@@ -1,0 +1,15 @@
+#!/bin/sh
+# Gives conda-forge's RabbitMQ and Erlang the places, owners and defaults of the official image.
+set -eu
+
+mv /opt/conda/lib/rabbitmq /opt/rabbitmq
+sed -i 's/^SYS_PREFIX=.*/SYS_PREFIX=/' /opt/rabbitmq/sbin/rabbitmq-defaults
+ln -s /opt/conda/lib/erlang /opt/erlang
+
+folders="/var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq /etc/rabbitmq/conf.d"
+mkdir -p $folders
+printf '%s\n' 'loopback_users.guest = false' 'log.console = true' >/etc/rabbitmq/conf.d/10-defaults.conf
+echo '[rabbitmq_management,rabbitmq_prometheus].' >/etc/rabbitmq/enabled_plugins
+chown -R rabbitmq:rabbitmq $folders
+chmod 1777 $folders
+ln -s /var/lib/rabbitmq/.erlang.cookie /root/.erlang.cookie
