@@ -8,7 +8,6 @@ const image: SystemImage = {
   name: "covey-rabbitmq:1",
   describedIn: [__filename],
   users: [{ name: "rabbitmq", id: 999, home }],
-  debianPackages: ["gosu"],
   condaPackages: ["rabbitmq-server=4.2", "erlang=27"],
   files: { [join(__dirname, "rabbitmq")]: "/usr/local/bin" },
   instructions: [

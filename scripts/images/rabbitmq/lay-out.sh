@@ -2,9 +2,9 @@
 # Gives conda-forge's RabbitMQ and Erlang the places, owners and defaults of the official image.
 set -eu
 
-mv /opt/conda/lib/rabbitmq /opt/rabbitmq
-sed -i 's/^SYS_PREFIX=.*/SYS_PREFIX=/' /opt/rabbitmq/sbin/rabbitmq-defaults
 ln -s /opt/conda/lib/erlang /opt/erlang
+ln -s /opt/conda/lib/rabbitmq /opt/rabbitmq
+sed -i 's/^SYS_PREFIX=.*/SYS_PREFIX=/' /opt/rabbitmq/sbin/rabbitmq-defaults
 
 folders="/var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq /etc/rabbitmq/conf.d"
 mkdir -p $folders

@@ -32,7 +32,7 @@ function defaultsOf({ name, user, port, memory }: Broker): Settings {
     // After the last attempt a new member would found a cluster of its own.
     "cluster_formation.discovery_retry_limit": "unlimited",
     net_ticktime: tickSeconds,
-    "log.console.use_colors": false,
+    "log.console.use_colors": "off",
 
     "listeners.tcp.1": `$(HOST):${port}`,
     "distribution.listener.interface": "$(HOST)",
