@@ -1,9 +1,44 @@
+import type { JobProps } from "../../job";
+import type { Service } from "../../service";
 import type { Ground } from "../ground";
+import { driverJob } from "./application";
+import type { SparkApplication } from "./application";
+import { addMasters, addWorkers } from "./daemons";
+import { Installation } from "./installation";
+import type { SparkProps } from "./props";
+import { webUser } from "./web-login";
 
-export interface SparkProps {
-  readonly image?: string;
-}
+export type { SparkApplication, SparkProps };
 
+/** Spark in its standalone mode. Made by `Cluster.addSpark`. */
 export class Spark {
-  constructor(_cluster: Ground, _name: string, _props: SparkProps) {}
+  /** The service `NAME`. */
+  readonly masters: Service;
+  /** The service `NAME-worker`. */
+  readonly workers: Service;
+  /** For `service` of a load balancer's listener: the web page of the master that leads. */
+  readonly webPage: string;
+  /** With `webPassword`, the login for all pages and metrics. */
+  readonly webUser = webUser;
+  readonly webPassword: string;
+  readonly #installation: Installation;
+
+  constructor(cluster: Ground, name: string, props: SparkProps) {
+    this.#installation = new Installation(cluster, name, props);
+    this.masters = addMasters(cluster, this.#installation);
+    this.workers = addWorkers(cluster, this.#installation, this.masters);
+    this.webPage = this.#installation.leader;
+    this.webPassword = this.#installation.webPassword;
+  }
+
+  /**
+   * The props of a job that runs this application. Its container is the driver, and ends with the
+   * application's exit code.
+   * @throws Error if the application's executors would fit on no worker
+   */
+  submit(application: SparkApplication): JobProps {
+    const job = driverJob(this.#installation, application);
+    // By this reference Terraform deploys the job after the workers, and destroys it before them.
+    return { ...job, env: { ...job.env, SPARK_WORKERS: this.workers.resource.name } };
+  }
 }

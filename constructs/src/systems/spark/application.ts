@@ -1,0 +1,119 @@
+import type { JobProps } from "../../job";
+import { isLate } from "../../late";
+import { Size } from "../../size";
+import { atLeast } from "../../workload";
+import type { Installation } from "./installation";
+import { driverProgram } from "./programs";
+import { checkedConf, driverSettings } from "./settings";
+import type { Settings } from "./settings";
+import { heapMibOf, leastHeapMib } from "./shares";
+import type { Share } from "./shares";
+
+/** The driver's command and network are Spark's, and one run has one driver. */
+type Fixed = "command" | "network" | "port" | "ports" | "everywhere" | "parallel";
+
+/** An application of Spark. The props that every job has describe its driver. */
+export interface SparkApplication extends Omit<JobProps, Fixed | "image"> {
+  /**
+   * A Python file or a jar: a path in the driver's container, or `local:///PATH` for a file that
+   * the workers have, too.
+   */
+  readonly application: string;
+  /** The class of a jar that has `main`. @default the one in the jar's manifest */
+  readonly mainClass?: string;
+  /** The application's arguments. `covey run JOB -- MORE` adds to them. @default none */
+  readonly args?: readonly string[];
+  /** The driver's image, with the same Spark and Python as the workers. @default the workers' */
+  readonly image?: string;
+  /** The driver's processors. @default 1 */
+  readonly cpus?: number;
+  /** The driver's memory. @default 1 GiB */
+  readonly memory?: Size;
+  /** The most cores of all executors together. @default all that are free */
+  readonly cores?: number;
+  /** The cores of each executor. @default all of a worker */
+  readonly executorCores?: number;
+  /** The heap of each executor. @default all that a worker offers */
+  readonly executorMemory?: Size;
+  /** Spark's properties, on top of those of `addSpark`. They are not kept secret. @default none */
+  readonly conf?: Settings;
+}
+
+/**
+ * The job whose container is the application's driver.
+ * @throws Error if no worker could ever start an executor for it: Spark would wait for ever
+ */
+export function driverJob(spark: Installation, props: SparkApplication): JobProps {
+  const {
+    application,
+    mainClass,
+    args = [],
+    cores,
+    executorCores = spark.offer.cores,
+    executorMemory,
+    conf,
+    memory = Size.gibibytes(1),
+    ...job
+  } = props;
+  const where = `${spark.title}, application '${application}'`;
+  checkApplication(where, application);
+  const executor = {
+    cores: atLeast(where, "executorCores", executorCores, 1),
+    heapMib: executorMemory?.toMebibytes() ?? spark.offer.heapMib,
+  };
+  checkExecutor(where, executor, spark.offer);
+  if (cores !== undefined) checkCores(where, cores, executor);
+  const settings = {
+    ...driverSettings,
+    "spark.driver.memory": `${heapMibOf("driver", memory, `${where}: memory`)}m`,
+    "spark.executor.cores": `${executor.cores}`,
+    "spark.executor.memory": `${executor.heapMib}m`,
+    ...(cores !== undefined && { "spark.cores.max": `${cores}` }),
+  };
+  const driver = spark.container(driverProgram, settings, checkedConf(where, conf));
+  return {
+    ...driver,
+    cpus: 1,
+    memory,
+    // A driver that is stopped tells its executors and the master.
+    killGraceMs: 30_000,
+    ...job,
+    command: [...(mainClass === undefined ? [] : ["--class", mainClass]), application, ...args],
+    env: { ...job.env, ...driver.env },
+    secrets: { ...job.secrets, ...driver.secrets },
+    container: { ...job.container, ...driver.container },
+  };
+}
+
+function checkApplication(where: string, application: string): void {
+  if (!application || application.startsWith("-"))
+    throw new Error(
+      `${where}: application must be a Python file or a jar, such as 'local:///opt/jobs/count.py'; options of spark-submit go into conf`,
+    );
+}
+
+function checkExecutor(where: string, executor: Share, offer: Share): void {
+  if (exceeds(executor.cores, offer.cores))
+    throw new RangeError(
+      `${where}: executorCores is ${executor.cores}, but a worker has ${offer.cores}; ask for fewer, or raise cpus of addSpark`,
+    );
+  if (exceeds(executor.heapMib, offer.heapMib))
+    throw new RangeError(
+      `${where}: executorMemory is ${executor.heapMib} MiB, but a worker offers ${offer.heapMib} MiB; ask for less, or raise memory of addSpark`,
+    );
+  if (exceeds(leastHeapMib, executor.heapMib))
+    throw new RangeError(
+      `${where}: executorMemory is ${executor.heapMib} MiB, must be ${leastHeapMib} MiB or more`,
+    );
+}
+
+function checkCores(where: string, cores: number, executor: Share): void {
+  if (exceeds(executor.cores, atLeast(where, "cores", cores, 1)))
+    throw new RangeError(
+      `${where}: cores is ${cores}, but one executor takes ${executor.cores}; allow more cores, or lower executorCores`,
+    );
+}
+
+function exceeds(amount: number, limit: number): boolean {
+  return !isLate(amount) && !isLate(limit) && amount > limit;
+}

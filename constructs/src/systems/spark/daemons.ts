@@ -1,0 +1,168 @@
+/** The services of Spark's masters and workers. */
+import { dependOn } from "../../depend-on";
+import { Duration } from "../../duration";
+import { given } from "../../given";
+import { Health } from "../../health";
+import { checked } from "../../late";
+import type { Service } from "../../service";
+import { Size } from "../../size";
+import { atLeast } from "../../workload";
+import type { Ground } from "../ground";
+import type { ZooKeeper } from "../zookeeper/zookeeper";
+import type { Installation } from "./installation";
+import { leaderCheck, masterCheck, masterProgram, workerCheck, workerProgram } from "./programs";
+import { daemonSettings, masterSettings } from "./settings";
+import type { Settings } from "./settings";
+import { heapMibOf } from "./shares";
+
+const statePath = "/var/lib/spark";
+const workerHeapMib = 192;
+
+/** Masters and workers compute little. With these options they start faster and stay smaller. */
+const javaOptions = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
+
+/** Longer than the checks' own wget waits. */
+const timeoutMs = 8000;
+
+/** A new master or worker may have to wait for a failover. */
+const patient = { timeoutMs, graceMs: 360_000, maxFailures: 12 };
+
+/**
+ * Nodes pull a large image, and an update takes one worker or one failover at a time. An apply
+ * that makes no progress fails much sooner.
+ */
+const timeouts = { create: "15m", update: "2h" };
+
+/** Where a leader keeps its list of workers and applications for the next leader. */
+interface Recovery {
+  readonly settings: Settings;
+  readonly javaOptions: readonly string[];
+  readonly secrets: Readonly<Record<string, string>>;
+}
+
+const inVolume: Recovery = {
+  settings: {
+    "spark.deploy.recoveryMode": "FILESYSTEM",
+    "spark.deploy.recoveryDirectory": `${statePath}/recovery`,
+  },
+  javaOptions: [],
+  secrets: {},
+};
+
+function inZooKeeper(name: string, zookeeper: ZooKeeper): Recovery {
+  return {
+    settings: {
+      "spark.deploy.recoveryMode": "ZOOKEEPER",
+      "spark.deploy.zookeeper.url": zookeeper.connectString,
+      "spark.deploy.zookeeper.dir": `/spark/${name}`,
+    },
+    javaOptions: [zookeeper.javaOptions],
+    secrets: zookeeper.clientSecrets(),
+  };
+}
+
+/**
+ * Masters are the members of a volume even with ZooKeeper, where they keep nothing in it: members
+ * lie on different nodes, keep their usual ports, and are updated one after the other.
+ */
+export function addMasters(cluster: Ground, spark: Installation): Service {
+  const { name, props, title } = spark;
+  const { zookeeper, masterMemory = Size.mebibytes(768), replaceAfter = "1m" } = props;
+  const members = numberOfMasters(spark);
+  const heapMib = heapMibOf("master", masterMemory, `${title}: masterMemory`);
+  const recovery = zookeeper ? inZooKeeper(name, zookeeper) : inVolume;
+  const master = spark.container(masterProgram, {
+    ...daemonSettings,
+    ...masterSettings,
+    ...recovery.settings,
+  });
+  const state = cluster.addVolume(name, {
+    size: Size.mebibytes(256),
+    form: "directory",
+    members,
+    replaceAfter,
+    // It lists only running processes, which a destroy ends.
+    onDestroy: "delete",
+    deleteAfter: Duration.seconds(0),
+  });
+  const service = cluster.addService(name, {
+    ...master,
+    instances: members,
+    cpus: 0.25,
+    memory: masterMemory,
+    constraints: props.masterConstraints ?? props.constraints ?? [],
+    volumes: [state.at(statePath)],
+    // The first is the port in DNS, where load balancers and Prometheus look.
+    sharedPorts: [spark.webPort, spark.port],
+    env: { ...master.env, ...javaEnv(heapMib, recovery.javaOptions) },
+    secrets: { ...master.secrets, ...recovery.secrets },
+    // Java's start needs far more than a master's share.
+    container: { ...master.container, cpuHardLimit: false },
+    health: Health.command(["bash", "-c", masterCheck], { ...patient, intervalMs: 5000 }),
+    dnsNames: {
+      leader: Health.command(["bash", "-c", leaderCheck], { timeoutMs, intervalMs: 2000 }),
+    },
+  });
+  service.resource.putTimeouts(timeouts);
+  if (zookeeper) dependOn(service.resource, zookeeper.service);
+  return service;
+}
+
+function numberOfMasters({ title, props }: Installation): number {
+  const masters = atLeast(title, "masters", props.masters ?? (props.zookeeper ? 3 : 1), 1);
+  return checked(
+    masters,
+    () => masters === 1 || props.zookeeper !== undefined,
+    () =>
+      new Error(
+        `${title}: masters is ${masters}, but without ZooKeeper each of them would lead; set zookeeper to the result of addZooKeeper, or leave masters out`,
+      ),
+  );
+}
+
+export function addWorkers(cluster: Ground, spark: Installation, masters: Service): Service {
+  const { name, props, offer } = spark;
+  const { decommissionWithin = Duration.minutes(1) } = props;
+  const worker = spark.container(workerProgram, daemonSettings);
+  const service = cluster.addService(`${name}-worker`, {
+    ...worker,
+    ...numberOfWorkers(spark),
+    ...spark.workerSize,
+    ...given(props, "constraints"),
+    ports: [
+      { name: "web", port: 0 },
+      { name: "rpc", port: 0 },
+    ],
+    env: {
+      ...worker.env,
+      ...javaEnv(workerHeapMib),
+      SPARK_WORKER_CORES: `${offer.cores}`,
+      SPARK_WORKER_MEMORY: `${offer.heapMib}m`,
+    },
+    // Masters that get or lose their ZooKeeper forget all workers, so new ones must register.
+    revision: props.zookeeper ? "with-zookeeper" : "without-zookeeper",
+    health: Health.command(["bash", "-c", workerCheck], { ...patient, intervalMs: 10_000 }),
+    killGraceMs: decommissionWithin.toMilliseconds(),
+    update: { atOnce: 1 },
+    // A move would end the worker's executors.
+    rebalance: false,
+  });
+  service.resource.putTimeouts(timeouts);
+  dependOn(service.resource, masters);
+  return service;
+}
+
+function numberOfWorkers({ title, props }: Installation) {
+  const { workers = 2 } = props;
+  if (workers === "everywhere") return { everywhere: true };
+  if (typeof workers !== "number")
+    throw new Error(`${title}: workers is '${String(workers)}', must be a number or "everywhere"`);
+  return { instances: atLeast(title, "workers", workers, 0) };
+}
+
+function javaEnv(heapMib: number, more: readonly string[] = []): Record<string, string> {
+  return {
+    SPARK_DAEMON_MEMORY: `${heapMib}m`,
+    SPARK_DAEMON_JAVA_OPTS: [...javaOptions, ...more].join(" "),
+  };
+}

@@ -1,0 +1,75 @@
+import { given } from "../../given";
+import { checked } from "../../late";
+import { Size } from "../../size";
+import type { WorkloadProps } from "../../workload";
+import type { Ground } from "../ground";
+import { secretNames } from "./programs";
+import type { SparkProps } from "./props";
+import { checkedConf, commonSettings, propertiesOf } from "./settings";
+import type { Settings } from "./settings";
+import { coresOf, heapMibOf } from "./shares";
+import type { Share } from "./shares";
+
+const officialImage = "spark:4.1.2-scala2.13-java17-python3-ubuntu";
+
+/** What the masters, workers and drivers of one Spark have in common. */
+export class Installation {
+  /** In messages: `Spark 'analytics'`. */
+  readonly title: string;
+  /** The name in DNS, before `.service.consul`, of the master that leads. */
+  readonly leader: string;
+  readonly port: number;
+  readonly webPort: number;
+  readonly webPassword: string;
+  readonly workerSize: { readonly cpus: number; readonly memory: Size };
+  /** What each worker has for executors. */
+  readonly offer: Share;
+  readonly #secret: string;
+  readonly #conf: Settings;
+
+  constructor(
+    cluster: Pick<Ground, "secretFor">,
+    readonly name: string,
+    readonly props: SparkProps,
+  ) {
+    const { cpus = 1, memory = Size.gibibytes(2), port = 7077, webPort = 8080 } = props;
+    this.title = `Spark '${name}'`;
+    this.leader = `${name}--leader`;
+    this.port = port;
+    this.webPort = webPort;
+    this.webPassword = checked(
+      props.webPassword ?? cluster.secretFor(`spark/${name}/web`),
+      (known) => known !== "",
+      () => new Error(`${this.title}: webPassword is empty; leave it out to get a generated one`),
+    );
+    this.workerSize = { cpus, memory };
+    this.offer = {
+      cores: coresOf(cpus),
+      heapMib: heapMibOf("worker", memory, `${this.title}: memory`),
+    };
+    this.#secret = cluster.secretFor(`spark/${name}`);
+    this.#conf = checkedConf(this.title, props.conf);
+  }
+
+  /**
+   * The props of a container that runs one of programs.ts. The user's `conf` overrides `settings`,
+   * and `ownConf` overrides both.
+   */
+  container(program: string, settings: Settings, ownConf: Settings = {}): WorkloadProps {
+    return {
+      image: this.props.image ?? officialImage,
+      ...given(this.props, "registryAuth"),
+      // Each process tells the others the address and port that it listens on.
+      network: "host",
+      env: {
+        SPARK_MASTERS: this.name,
+        SPARK_LEADER: `${this.leader}.service.consul`,
+        SPARK_RPC_PORT: `${this.port}`,
+        SPARK_WEB_PORT: `${this.webPort}`,
+        SPARK_SETTINGS: propertiesOf({ ...commonSettings, ...settings, ...this.#conf, ...ownConf }),
+      },
+      secrets: { [secretNames.rpc]: this.#secret, [secretNames.web]: this.webPassword },
+      container: { entrypoint: ["bash", "-c", program, "spark"] },
+    };
+  }
+}

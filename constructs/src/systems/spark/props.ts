@@ -1,0 +1,38 @@
+import type { Constraint } from "../../constraint";
+import type { Duration } from "../../duration";
+import type { ServiceProps } from "../../service";
+import type { Size } from "../../size";
+import type { Interval } from "../../volume";
+import type { ZooKeeper } from "../zookeeper/zookeeper";
+import type { Settings } from "./settings";
+
+export interface SparkProps extends Pick<ServiceProps, "constraints" | "registryAuth"> {
+  /** A number, or one on every node that meets the constraints. @default 2 */
+  readonly workers?: number | "everywhere";
+  /** With it, masters elect a leader, and Spark outlives any one host. @default one master alone */
+  readonly zookeeper?: ZooKeeper;
+  /** From three on, a lost master is replaced. @default 3 with `zookeeper`, else 1 */
+  readonly masters?: number;
+  /** Spark 4 in the layout of the official image. @default Spark 4.1.2 with Java 17 and Python */
+  readonly image?: string;
+  /** Of each worker. Spark gets as many cores, rounded up. @default 1 */
+  readonly cpus?: number;
+  /** Of each worker, with its executors. @default 2 GiB */
+  readonly memory?: Size;
+  /** Of each master. @default 768 MiB */
+  readonly masterMemory?: Size;
+  /** Where masters may run. @default `constraints` */
+  readonly masterConstraints?: readonly Constraint[];
+  /** When a lost master starts on another node. @default 1 minute */
+  readonly replaceAfter?: Interval;
+  /** How long a worker that is stopped may finish tasks and hand its data over. @default 1 minute */
+  readonly decommissionWithin?: Duration;
+  /** The masters' port for workers and drivers. @default 7077 */
+  readonly port?: number;
+  /** The masters' port for the web page and metrics. @default 8080 */
+  readonly webPort?: number;
+  /** The password of the user `spark` for all pages and metrics. @default generated */
+  readonly webPassword?: string;
+  /** Spark's properties for masters, workers and applications. They are not kept secret. */
+  readonly conf?: Settings;
+}
