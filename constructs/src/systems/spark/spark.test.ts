@@ -1,0 +1,197 @@
+import { spawnSync } from "node:child_process";
+import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
+import { Cluster, Constraint, Host, Schedule, Size } from "../../index";
+import type { SparkApplication, SparkProps } from "../../index";
+import * as programs from "./programs";
+
+interface Resource {
+  readonly name: string;
+  readonly env: Record<string, string>;
+  readonly secrets: Record<string, string>;
+  readonly depends_on: string[];
+}
+
+function synthesized(declare: (cluster: Cluster, stack: TerraformStack) => void) {
+  const stack = new TerraformStack(new App(), "stack");
+  const cluster = new Cluster(stack, "prod", { voters: 1 });
+  cluster.addNode("a", Host.local());
+  declare(cluster, stack);
+  const { resource } = JSON.parse(Testing.synth(stack)) as {
+    resource: Record<string, Record<string, Resource>>;
+  };
+  return (type: string, name: string): Resource => {
+    const found = Object.values(resource[`covey_${type}`] ?? {}).find((one) => one.name === name);
+    if (!found) throw new Error(`there is no ${type} '${name}'`);
+    return found;
+  };
+}
+
+function withJob(props: SparkProps, application: Partial<SparkApplication> = {}) {
+  const find = synthesized((cluster) => {
+    const spark = cluster.addSpark("spark", props);
+    cluster.addJob("count", spark.submit({ application: "/count.py", ...application }));
+  });
+  return {
+    masters: find("service", "spark"),
+    workers: find("service", "spark-worker"),
+    job: find("job", "count"),
+  };
+}
+
+function withZooKeeper(props: SparkProps) {
+  return synthesized((cluster) => {
+    const spark = cluster.addSpark("spark", { zookeeper: cluster.addZooKeeper("zk"), ...props });
+    cluster.addJob("count", spark.submit({ application: "/count.py" }));
+  });
+}
+
+const settingsOf = ({ env }: Resource): string[] => env["SPARK_SETTINGS"]?.split("\n") ?? [];
+
+describe("Spark", () => {
+  it("has one master that recovers from its volume, unless it has ZooKeeper", () => {
+    const { masters, workers } = withJob({});
+    expect(masters).toMatchObject({ instances: 1, shared_ports: [8080, 7077] });
+    expect(settingsOf(masters)).toContain("spark.deploy.recoveryMode=FILESYSTEM");
+    expect(workers).toMatchObject({ instances: 2, update: { at_once: 1 } });
+  });
+
+  it("has three masters with ZooKeeper, which alone get its login and follow its deploy", () => {
+    const find = withZooKeeper({ workers: "everywhere" });
+    const masters = find("service", "spark");
+    const workers = find("service", "spark-worker");
+    expect(find("volume", "spark")).toMatchObject({ members: 3 });
+    expect(masters.depends_on).toContainEqual(expect.stringContaining("service-zk"));
+    expect(masters.secrets).toHaveProperty(["zookeeper-jaas.conf"]);
+    expect(settingsOf(masters)).toContainEqual(expect.stringMatching(/zookeeper\.url=zk--0\./));
+    expect(workers).toMatchObject({ everywhere: true });
+    expect(workers.depends_on).toContainEqual(expect.stringContaining("service-spark_"));
+    expect(Object.keys(workers.secrets).sort()).toEqual(["spark-secret", "spark-web-password"]);
+  });
+
+  it("changes nothing but the counts when it grows", () => {
+    const small = withZooKeeper({ masters: 3, workers: 2 });
+    const large = withZooKeeper({ masters: 5, workers: 9 });
+    expect(large("service", "spark")).toEqual({ ...small("service", "spark"), instances: 5 });
+    expect(large("service", "spark-worker")).toEqual({
+      ...small("service", "spark-worker"),
+      instances: 9,
+    });
+    expect(large("job", "count")).toEqual(small("job", "count"));
+  });
+
+  it("has its credentials only among the secrets", () => {
+    for (const { secrets, ...rest } of Object.values(withJob({ webPassword: "open sesame" }))) {
+      expect(secrets["spark-secret"]).toContain("sha256");
+      expect(secrets["spark-web-password"]).toBe("open sesame");
+      expect(JSON.stringify(rest)).not.toMatch(/sha256|open sesame/);
+    }
+  });
+
+  it("places masters by their own constraints, or else by the workers'", () => {
+    const constraints = [Constraint.like("kind", "spot")];
+    const masterConstraints = [Constraint.like("kind", "steady")];
+    expect(withJob({ constraints }).masters).toMatchObject({ constraints: [{ value: "spot" }] });
+    expect(withJob({ constraints, masterConstraints })).toMatchObject({
+      masters: { constraints: [{ value: "steady" }] },
+      workers: { constraints: [{ value: "spot" }] },
+    });
+  });
+
+  it("offers whole cores, and the memory that Java and Python leave", () => {
+    const { workers, job } = withJob({ cpus: 2.5, memory: Size.gibibytes(4) });
+    expect(workers.env).toMatchObject({ SPARK_WORKER_CORES: "3", SPARK_WORKER_MEMORY: "2688m" });
+    expect(settingsOf(job)).toEqual(
+      expect.arrayContaining(["spark.executor.cores=3", "spark.executor.memory=2688m"]),
+    );
+  });
+
+  it("leaves the arithmetic to Terraform if sizes are known only later", () => {
+    const find = synthesized((cluster, stack) => {
+      const size = new TerraformVariable(stack, "size", {}).numberValue;
+      const props = { workers: size, cpus: size, memory: Size.mebibytes(size), port: size };
+      const spark = cluster.addSpark("spark", props);
+      cluster.addJob("count", spark.submit({ application: "/count.py", cores: size }));
+    });
+    expect(find("service", "spark-worker").env).toMatchObject({
+      SPARK_RPC_PORT: "${var.size}",
+      SPARK_WORKER_CORES: "${ceil(var.size)}",
+      SPARK_WORKER_MEMORY: "${floor(((var.size - 512) * 0.75))}m",
+    });
+    expect(settingsOf(find("job", "count"))).toContain("spark.cores.max=${var.size}");
+  });
+
+  it.each<[SparkProps, string]>([
+    [{ masters: 3 }, "masters is 3, but without ZooKeeper each of them would lead"],
+    [{ masters: 0 }, "masters is 0, must be a whole number, 1 or more"],
+    [{ workers: 1.5 }, "workers is 1.5, must be a whole number, 0 or more"],
+    [{ workers: "all" as never }, `workers is 'all', must be a number or "everywhere"`],
+    [{ memory: Size.gibibytes(1) }, "memory is 1 GiB, but a worker of Spark needs 1280 MiB"],
+    [{ masterMemory: Size.mebibytes(256) }, "masterMemory is 256 MiB, but a master"],
+    [{ webPassword: "" }, "webPassword is empty"],
+    [{ conf: { "fs.defaultFS": "x" } }, "conf has 'fs.defaultFS', but a property of Spark begins"],
+    [{ conf: { "spark.authenticate.secret": "x" } }, "conf has 'spark.authenticate.secret', which"],
+  ])("refuses %j", (props, message) => {
+    expect(() => withJob(props)).toThrow(`Spark 'spark': ${message}`);
+  });
+
+  it.each(Object.entries(programs).filter(([, text]) => typeof text === "string"))(
+    "has a %s that bash can read",
+    (_name, text) => {
+      const { status, stderr } = spawnSync("bash", ["-n"], { input: text as string });
+      expect({ status, errors: stderr.toString() }).toEqual({ status: 0, errors: "" });
+    },
+  );
+});
+
+describe("an application of Spark", () => {
+  it("is a job with the application's words, and all else that a job can have", () => {
+    const { job } = withJob(
+      { image: "own-spark:1" },
+      {
+        application: "local:///jobs.jar",
+        mainClass: "org.example.Count",
+        args: ["--day", "a b"],
+        schedule: Schedule.cron("0 3 * * *", "Asia/Shanghai"),
+        env: { MODE: "full" },
+        secrets: { key: "value" },
+        container: { workdir: "/tmp" },
+      },
+    );
+    expect(job).toMatchObject({
+      image: "own-spark:1",
+      command: ["--class", "org.example.Count", "local:///jobs.jar", "--day", "a b"],
+      schedule: "0 3 * * *",
+      env: { MODE: "full", SPARK_WORKERS: expect.stringContaining("${covey_service.") as string },
+      container: { workdir: "/tmp", entrypoint: ["bash", "-c", programs.driverProgram, "spark"] },
+    });
+    expect(Object.keys(job.secrets).sort()).toEqual(["key", "spark-secret", "spark-web-password"]);
+  });
+
+  it("puts its conf over Spark's, and that over the defaults", () => {
+    const { job } = withJob(
+      { conf: { "spark.log.level": "INFO", "spark.task.maxFailures": "8" } },
+      { conf: { "spark.task.maxFailures": "2" } },
+    );
+    expect(settingsOf(job).filter((line) => /log\.level|maxFailures/.test(line))).toEqual([
+      "spark.log.level=INFO",
+      "spark.task.maxFailures=2",
+    ]);
+  });
+
+  it("keeps each value of conf on its line", () => {
+    const { job } = withJob({}, { conf: { "spark.app.name": "a\\b\nspark.authenticate=false" } });
+    expect(settingsOf(job)).toContain("spark.app.name=a\\\\b\\nspark.authenticate=false");
+  });
+
+  it.each<[Partial<SparkApplication>, string]>([
+    [{ application: "--verbose" }, "application must be a Python file or a jar"],
+    [{ executorCores: 3 }, "executorCores is 3, but a worker has 2"],
+    [{ executorMemory: Size.gibibytes(2) }, "is 2048 MiB, but a worker offers 1152 MiB"],
+    [{ executorMemory: Size.mebibytes(256) }, "is 256 MiB, must be 512 MiB or more"],
+    [{ cores: 1 }, "cores is 1, but one executor takes 2"],
+    [{ memory: Size.mebibytes(512) }, "memory is 512 MiB, but a driver of Spark needs 1024 MiB"],
+    [{ conf: { "spark.executor.memory": "8g" } }, "set executorMemory of submit"],
+  ])("is refused with %j", (application, message) => {
+    expect(() => withJob({ cpus: 2 }, application)).toThrow(message);
+  });
+});
