@@ -11,7 +11,7 @@ const takeScripts = [
   "apt-get download zookeeper",
   "dpkg --extract zookeeper_*.deb package",
   `cp package/usr/share/zookeeper/bin/zkServer.sh package/usr/share/zookeeper/bin/zkCli.sh ${home}/bin`,
-  "rm -rf package zookeeper_*.deb /var/lib/apt/lists/*",
+  "rm -rf package zookeeper_*.deb /var/lib/apt/lists/* /var/cache/apt/*.bin",
 ];
 
 /** Replaces Docker Hub's `zookeeper`, with its folders, user, ports and entrypoint. */

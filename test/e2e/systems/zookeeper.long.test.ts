@@ -11,9 +11,10 @@ import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone, type Outcome } from "../terraform-project";
+import { pullEverywhere } from "./pull-everywhere";
 import { Writer, ZooKeeperClient } from "./zookeeper-client";
 
-jest.setTimeout(400_000);
+jest.setTimeout(1_000_000);
 
 const place = new LabCluster();
 const { lab } = place;
@@ -31,7 +32,7 @@ let owner: string;
 /** Deploys the last props with these changes. */
 function deploy(changes: ZooKeeperProps = {}): Promise<Outcome> {
   props = { ...props, ...changes };
-  return place.deploy((cluster) => {
+  place.write((cluster) => {
     zk = cluster.addZooKeeper("zk", {
       image: place.image(image),
       password,
@@ -56,6 +57,8 @@ function deploy(changes: ZooKeeperProps = {}): Promise<Outcome> {
       command: ["sh", "-c", 'zkCli.sh -server "$ZOOKEEPER_CONNECT" get /greeting'],
     });
   });
+  // Five members that restart one by one can outlast the deadline of `apply`.
+  return place.project.start("apply", "-auto-approve").ended;
 }
 
 function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
@@ -129,6 +132,7 @@ beforeAll(async () => {
   image = await ensureZooKeeperImage(() => undefined);
   haproxy = await ensureHaproxyImage(() => undefined);
   await place.up(5, [image, haproxy]);
+  await pullEverywhere(lab, [image]);
 });
 afterAll(async () => {
   const stopped = writer?.stop();

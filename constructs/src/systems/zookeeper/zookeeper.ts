@@ -105,6 +105,8 @@ export class ZooKeeper {
     });
     this.resizeJob = this.#addResizeJob();
     this.service = this.#addService();
+    // A deploy waits for the job, and then for one member after the other.
+    this.service.resource.putTimeouts({ create: "15m", update: "15m" });
   }
 
   /** For `env` of a client. `zkCli.sh` reads `CLIENT_JVMFLAGS` by itself. */
