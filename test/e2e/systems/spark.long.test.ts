@@ -91,7 +91,9 @@ function addJobs(cluster: Cluster, spark: Spark): void {
 
 async function deploy(change: SparkProps = {}): Promise<void> {
   wanted.spark = { ...wanted.spark, ...change };
-  expectDone(await place.deploy(program));
+  place.write(program);
+  // An update with three failovers can outlast the deadline of `apply`.
+  expectDone(await place.project.start("apply", "-auto-approve").ended);
 }
 
 function runJob(...words: string[]): Promise<CommandResult> {
