@@ -20,7 +20,7 @@ import { expectDone } from "../terraform-project";
 import { Gates } from "./spark-gates";
 import type { Gate } from "./spark-gates";
 
-jest.setTimeout(700_000);
+jest.setTimeout(900_000);
 
 const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8) });
 const { lab } = place;
@@ -75,6 +75,9 @@ function addJobs(cluster: Cluster, spark: Spark): void {
       "squares.py": literal(readFileSync(join(__dirname, "spark-squares.py"), "utf8")),
     },
     constraints: [Constraint.cluster("node", wanted.driverHost)],
+    // Two drivers must fit beside all else that their host may have.
+    cpus: 0.5,
+    container: { cpuHardLimit: false },
   };
   cluster.addJob("squares", spark.submit(squares));
   cluster.addJob("late", spark.submit(squares));
@@ -97,7 +100,7 @@ async function deploy(change: SparkProps = {}): Promise<void> {
 }
 
 function runJob(...words: string[]): Promise<CommandResult> {
-  const options = { cwd: place.project.dir, env: projectEnvironment(), deadlineMs: 650_000 };
+  const options = { cwd: place.project.dir, env: projectEnvironment(), deadlineMs: 850_000 };
   return attempt("covey", ["run", ...words], options);
 }
 
