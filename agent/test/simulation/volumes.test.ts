@@ -36,6 +36,14 @@ const copiesOn = (node: string): number => world.machine(node).volumes.records.s
 describe("a volume", () => {
   beforeEach(start);
 
+  it("is declared again by its client while a node does not say whether it has the data", async () => {
+    world.powerOff("n5");
+    await expect(cluster.declare("data")).rejects.toMatchObject({ fault: "recovering" });
+    world.powerOn("n5");
+    await cluster.pass(20_000);
+    await deployed();
+  });
+
   it("waits for its node, even one that was declared gone, and goes on when it is back", async () => {
     const [home] = await deployed({ replaceAfterMs: 1000 });
     world.powerOff(home);

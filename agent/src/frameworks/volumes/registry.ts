@@ -104,14 +104,15 @@ export class Registry {
     return { id: this.host.random.hex(8), node, sizeMiB, snapshots: [] };
   }
 
-  /** Throws ControlError `conflict` if the node refuses or does not answer. */
+  /** Throws ControlError `conflict` if the node refuses, and `unanswered` if it gives no answer. */
   async order(
     node: string,
     order: VolumeOrder,
+    unanswered: "conflict" | "recovering" = "conflict",
   ): Promise<Exclude<VolumeAnswer, { kind: "failed" }>> {
-    const answer = await this.master
-      .orderVolume(node, order)
-      .catch((error: unknown) => ({ kind: "failed", message: errorMessage(error) }) as const);
+    const answer = await this.master.orderVolume(node, order).catch((error: unknown) => {
+      throw new ControlError(unanswered, `node ${node}: ${errorMessage(error)}`);
+    });
     if (answer.kind !== "failed") return answer;
     throw new ControlError("conflict", `node ${node}: ${answer.message}`);
   }

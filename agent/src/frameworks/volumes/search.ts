@@ -24,7 +24,8 @@ async function search(registry: Registry, { name: volume, adopt }: VolumeSpec) {
   const [copies, adoptable]: [Found[], string[]] = [[], []];
   await Promise.all(
     nodes.map(async (node) => {
-      const answer = await registry.order(node, { kind: "find", volume, adopt });
+      // A node does not answer a master that it does not know yet. Clients then ask again.
+      const answer = await registry.order(node, { kind: "find", volume, adopt }, "recovering");
       if (answer.kind !== "found") return;
       for (const one of answer.copies) if (one.role !== "partial") copies.push({ ...one, node });
       if (answer.adoptable) adoptable.push(node);
