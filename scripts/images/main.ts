@@ -3,8 +3,12 @@
  * engine.
  */
 import { errorMessage } from "../../agent/src/model/error-message";
+import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
+import { ensureRabbitMQImage } from "./rabbitmq-image";
+import { ensureSparkImage } from "./spark-image";
+import { ensureZooKeeperImage } from "./zookeeper-image";
 import { ensurePostgresImage, ensureResticImage } from "./volume-images";
 
 const say = (line: string): void => void process.stdout.write(`images: ${line}\n`);
@@ -15,6 +19,10 @@ async function main(): Promise<void> {
     ensureHaproxyImage,
     ensureResticImage,
     ensurePostgresImage,
+    ensureRabbitMQImage,
+    ensureSparkImage,
+    ensureZooKeeperImage,
+    ensureExampleShopImage,
   ])
     say(`${await ensure(say)} is there`);
 }

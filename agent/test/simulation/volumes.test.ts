@@ -36,6 +36,14 @@ const copiesOn = (node: string): number => world.machine(node).volumes.records.s
 describe("a volume", () => {
   beforeEach(start);
 
+  it("is declared again by its client while a node does not say whether it has the data", async () => {
+    world.powerOff("n5");
+    await expect(cluster.declare("data")).rejects.toMatchObject({ fault: "recovering" });
+    world.powerOn("n5");
+    await cluster.pass(20_000);
+    await deployed();
+  });
+
   it("waits for its node, even one that was declared gone, and goes on when it is back", async () => {
     const [home] = await deployed({ replaceAfterMs: 1000 });
     world.powerOff(home);
@@ -165,6 +173,38 @@ describe("members", () => {
     expect(await world.until(() => rules.uses().length < 2, 20_000)).toBeUndefined();
     await cluster.settled(0);
     expect([nodes(), new Set(before).size]).toEqual([before, 3]);
+  });
+
+  it("leave only after the job before an update, even if the others still have that version", async () => {
+    await cluster.declare("data", { members: 3 });
+    await cluster.putJob({ name: "resize", image: "db:1" });
+    const sized = (instances: number) => ({
+      ...db,
+      instances,
+      env: { MEMBERS: `${instances}` },
+      beforeUpdate: "resize",
+      update: { pauseMs: 600_000 },
+    });
+    const jobs = () =>
+      world.names.flatMap((node) => {
+        const { engine } = world.machine(node);
+        const running = engine.all().filter(({ state }) => state === "running");
+        return running
+          .filter(({ spec }) => spec.id.startsWith("resize."))
+          .map(({ spec }) => ({ end: () => engine.exit(spec.id, { exitCode: 0 }) }));
+      });
+    const resize = async (from: number, to: number): Promise<void> => {
+      await world.put(sized(to));
+      await cluster.until("the job", () => jobs().length === 1);
+      await cluster.pass(10_000);
+      expect(rules.uses()).toHaveLength(from);
+      for (const job of jobs()) job.end();
+      await cluster.until(`${to} members`, () => rules.uses().length === to);
+    };
+    await resize(0, 1);
+    // The pause keeps the first member at its version.
+    await resize(1, 3);
+    await resize(3, 1);
   });
 
   it("never start on an old copy, even if the container was created before a power cut", async () => {
