@@ -42,7 +42,7 @@ export interface CallRate {
   readonly queue: number;
 }
 
-export function mayIn(principal: Principal, right: Right, role: string): boolean {
+export function mayIn(principal: Pick<Principal, "rights">, right: Right, role: string): boolean {
   const { rights: given } = principal;
   const roles = [...(given[right] ?? []), ...(given.operate ?? [])];
   return roles.some((one) => covers(one, role));
