@@ -15,7 +15,7 @@ module.exports = {
     allocation: { may: ["model"] },
     reconcile: { may: ["model"] },
     metrics: { may: ["model", "ports"] },
-    access: { may: ["model", "ports"] },
+    access: { may: ["model", "contract", "ports"] },
     "master/kernel": { may: ["model", "contract", "ports", "allocation"] },
     "master/term": { may: ["model", "contract", "ports", "allocation", "master/kernel"] },
     "master/operations": {
@@ -59,6 +59,20 @@ module.exports = {
     },
     "api/http": {
       may: ["model", "contract", "ports", "metrics", "access"],
+      npm: ["fastify", "ws", "zod"],
+      node: true,
+    },
+    "api/console": {
+      may: [
+        "model",
+        "contract",
+        "ports",
+        "access",
+        "api/http",
+        "frameworks/services",
+        "frameworks/jobs",
+        "frameworks/volumes",
+      ],
       npm: ["fastify", "ws", "zod"],
       node: true,
     },

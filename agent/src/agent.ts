@@ -33,6 +33,7 @@ import { CopyClient } from "./api/grpc/copy-client";
 import { createMasterDialer } from "./api/grpc/dialer";
 import { type GrpcServer, startGrpc } from "./api/grpc/gate";
 import { createApi } from "./api/http/api";
+import type { LoadConsole } from "./api/http/console-routes";
 import type { MesosApis } from "./api/http/scheduler-route";
 import { loadConfig } from "./config/config";
 import { reservedByNode } from "./config/reserved";
@@ -53,6 +54,7 @@ import { OutputNodes } from "./output/output-nodes";
 import type { Containers } from "./ports/containers";
 import type { Control } from "./ports/control";
 import type { ChronosDoor } from "./ports/control/chronos-door";
+import type { Disk } from "./ports/disk";
 import type { Log, RootLog } from "./ports/log";
 import type { Metrics } from "./ports/metrics";
 import type { CopyKeeper, OutputArchive } from "./ports/output-copies";
@@ -116,7 +118,7 @@ async function startAgent(
   const over = new AbortController();
   const world = { clock: systemClock, log };
   const starting = consul && new ConsulStart(world, consul, (missing) => node.lacks(missing));
-  const known = { principals, frameworks, chronos: chronosApi(config) };
+  const known = { principals, frameworks, chronos: chronosApi(config), console: webConsole(disk) };
   const shown = { ...doors, archive: copies.archive };
   const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
 
@@ -189,6 +191,15 @@ function chronosApi({ mesos }: AgentConfig): () => Promise<ChronosDoor> {
   return async () => {
     const { createChronosApi } = await import("./api/chronos/chronos-api.js");
     return createChronosApi({ jobs: jobsFramework, wallMs: () => systemClock.wallMs(), ...mesos });
+  };
+}
+
+/** Loaded at the first request, with the files of its page. */
+function webConsole(disk: Disk): LoadConsole {
+  return async (world) => {
+    const { createConsole } = await import("./api/console/console.js");
+    const { builtFiles } = await import("./api/console/built-files.js");
+    return createConsole(world, { clock: systemClock, disk, files: builtFiles });
   };
 }
 

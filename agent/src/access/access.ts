@@ -25,9 +25,18 @@ export interface Access {
   readonly commandImage: string | undefined;
   /** The caller may do everything in every role. */
   readonly whole: boolean;
+  readonly rights: Principal["rights"];
   may(right: Right, role: string): boolean;
   /** Throws ControlError `forbidden`. `what` completes the sentence "may not ...". */
   demand(right: Right, role: string, what: string): void;
+}
+
+/** What changes to nodes, voters and principals need. */
+export const operating = { right: "operate", role: everyRole } as const;
+
+/** `role` undefined: the thing belongs to no role, as a machine does, and everybody may see it. */
+export function maySee(access: Access, role: string | undefined): boolean {
+  return role === undefined || access.may("read", role);
 }
 
 /** Throws ControlError `forbidden` if the caller lacks the right in one of the affected roles. */
@@ -42,6 +51,7 @@ export function wholeAccess(principal?: string): Access {
     principal,
     commandImage: undefined,
     whole: true,
+    rights: { operate: [everyRole] },
     may: () => true,
     demand: () => undefined,
   };
@@ -59,6 +69,9 @@ export function principalAccess(name: string, known: KnownPrincipals): Access {
       return known.named(name)?.commandImage;
     },
     whole: false,
+    get rights() {
+      return known.named(name)?.rights ?? {};
+    },
     may,
     demand: (right, role, what) => {
       if (may(right, role)) return;

@@ -1,16 +1,20 @@
 import { reservedRole } from "../model/sharing/portion";
 import { everyRole } from "../model/principal";
 import type { CommandedFramework, CommandRule, MasterControl } from "../ports/control";
+import { ControlError } from "../ports/control";
 import type { MaintenanceControl } from "../ports/control/operators";
-import { demandReserving, type Access } from "./access";
+import type { WatchControl } from "../ports/control/watch";
+import { demandReserving, maySee, operating, type Access } from "./access";
 import { guardedSubscription } from "./guarded-subscription";
+import { recordedMaster } from "./recorded-master";
 
 /**
  * The master as one principal may use it: forbidden actions are refused, and hidden things are left
- * out. All routes to the master go through this, so none can forget a check. Every authenticated
- * client may see the machines.
+ * out. All routes to the master go through this, so none can forget a check or the activity log.
+ * Every authenticated client may see the machines.
  */
-export function guardedMaster(master: MasterControl, access: Access): MasterControl {
+export function guardedMaster(bare: MasterControl, access: Access): MasterControl {
+  const master = recordedMaster(bare, access.principal);
   if (access.whole) return master;
   return {
     ...guardedNodes(master, access),
@@ -20,6 +24,7 @@ export function guardedMaster(master: MasterControl, access: Access): MasterCont
     ...guardedReservations(master, access),
     ...guardedMaintenance(master, access),
     ...guardedPrincipals(master, access),
+    ...guardedWatch(master, access),
   };
 }
 
@@ -27,7 +32,7 @@ type FrameworkView = ReturnType<MasterControl["frameworks"]>[number];
 type Part<K extends keyof MasterControl> = Pick<MasterControl, K>;
 
 function operator(access: Access, what: string): void {
-  access.demand("operate", everyRole, what);
+  access.demand(operating.right, operating.role, what);
 }
 
 function guardedNodes(
@@ -227,6 +232,21 @@ function guardedMaintenance(master: MasterControl, access: Access): Part<keyof M
     reactivate: async (node) => {
       demand();
       return master.reactivate(node);
+    },
+  };
+}
+
+function guardedWatch(master: MasterControl, access: Access): WatchControl {
+  return {
+    revision: () => master.revision(),
+    liveTasks: () => master.liveTasks().filter(({ role }) => maySee(access, role)),
+    endedTasks: () => master.endedTasks().filter(({ role }) => maySee(access, role)),
+    activity: () => master.activity().filter(({ role }) => maySee(access, role)),
+    note: () => {
+      throw new ControlError(
+        "forbidden",
+        "only agents write to the activity log, with the cluster's token",
+      );
     },
   };
 }

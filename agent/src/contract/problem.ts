@@ -28,4 +28,5 @@ export type ProblemCode =
   | "deposed"
   | "gone"
   | "engine-unavailable"
+  | "unreachable"
   | "internal";

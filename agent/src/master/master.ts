@@ -7,6 +7,7 @@ import type { Clock } from "../ports/clock";
 import type { CommandedFramework, MasterControl } from "../ports/control";
 import { ControlError, stillRecovering } from "../ports/control";
 import type { MasterFigures } from "../ports/control/figures";
+import type { WatchControl } from "../ports/control/watch";
 import type { BuiltInFramework, Instant } from "../ports/framework";
 import type { Log } from "../ports/log";
 import type { AgentGate } from "../ports/master-link";
@@ -17,6 +18,7 @@ import type { OrderVolume } from "../ports/volumes";
 import {
   allocationsOf,
   inventoryOf,
+  liveTasksOf,
   offerViews,
   eligibilityOf,
   nodeViews,
@@ -101,6 +103,8 @@ export class Master {
       this.deps.onDeposed(higher, reason);
     });
     this.current = current;
+    const { self } = this.deps;
+    current.note({ kind: "cluster", name: self, text: `${self} became master in term ${term}` });
     current.start();
     if (this.current !== current) return;
     this.changes = this.voterChanges(current);
@@ -179,6 +183,23 @@ export class Master {
         changeRoles(this.acted(), changes, options),
       deleteRole: async (name) => deleteRole(this.acted(), name),
       ...principalsControl(() => this.acted()),
+      ...this.watchControl(),
+    };
+  }
+
+  private watchControl(): WatchControl {
+    return {
+      revision: () => this.acted().revision,
+      liveTasks: () => liveTasksOf(this.recovered().kernel),
+      endedTasks: () => this.acted().kernel.lastEnded(),
+      activity: () => {
+        const { writer, activity } = this.acted();
+        const unread = writer.unread();
+        if (unread) throw unread;
+        return activity.all();
+      },
+      // The change has been made. A term that ends now must not turn it into a failure.
+      note: (deed, doer) => this.current?.activity.note(deed, doer),
     };
   }
 

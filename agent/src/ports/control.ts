@@ -18,6 +18,7 @@ import type {
   PrincipalsControl,
   ReservationsControl,
 } from "./control/operators";
+import type { Deed, WatchControl } from "./control/watch";
 
 /** An expected refusal of an operation, for the API to turn into a problem. */
 export type ControlFault =
@@ -133,6 +134,8 @@ export interface CommandRule<Arguments extends unknown[], Answer> {
   doing(...given: Arguments): string;
   /** The answer for callers without the right, instead of a refusal. */
   unseen?(): Answer;
+  /** The entry in the activity log once it has succeeded. Absent: it changes nothing. */
+  readonly done?: (...given: Arguments) => Deed;
 }
 
 /** Every command needs a rule. Without one, only callers who may do everything could use it. */
@@ -150,6 +153,14 @@ export interface CommandedFramework<Commands extends object> {
   readonly rules: CommandRules<Commands>;
 }
 
+/** undefined: the framework has no such command. */
+export function ruleOf(
+  { rules }: CommandedFramework<object>,
+  command: string,
+): CommandRule<never[], unknown> | undefined {
+  return (rules as Readonly<Record<string, CommandRule<never[], unknown>>>)[command];
+}
+
 interface BuiltInFrameworksControl {
   /** Throws ControlError `not-found` if the master does not run this framework. */
   commandsOf<Commands extends object>(framework: CommandedFramework<Commands>): Commands;
@@ -163,7 +174,8 @@ export interface MasterControl
     FrameworksControl,
     ReservationsControl,
     MaintenanceControl,
-    PrincipalsControl {}
+    PrincipalsControl,
+    WatchControl {}
 
 /**
  * The HTTP API's access to the agent. `master` is undefined unless this agent is the acting master.

@@ -5,6 +5,7 @@ import type { TaskSpec } from "../model/task/task";
 import type { CertificateWorld } from "./authority";
 import type { Clock } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
+import type { Deed } from "./control/watch";
 import type { JobDesk, MasterAccess } from "./master-access";
 import type { MetricDefinition, Sample } from "./metrics";
 import type { Random } from "./random";
@@ -191,6 +192,8 @@ export interface FrameworkHost extends CertificateWorld {
   run(work: (at: Instant) => SchedulerCall[]): void;
   /** As `StepRunner.ensure`, by the framework that has such steps. */
   step(step: Step, at: Instant): StepState;
+  /** Tells the activity log what the framework did by itself. Absent: there is no log. */
+  note?(deed: Deed): void;
   /** As `Notifier.post`. */
   notify(url: string, body: unknown): Promise<void>;
   /** As `Notifier.read`. */

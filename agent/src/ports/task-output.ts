@@ -1,3 +1,5 @@
+import type { OutputLine } from "./output-copies";
+
 export interface OutputQuery {
   /** Continues with new output until the task ends. */
   readonly follow: boolean;
@@ -28,6 +30,12 @@ export interface TaskOutput {
     query: OutputQuery,
     signal: AbortSignal,
   ): Promise<AsyncIterable<Uint8Array> | undefined>;
+  /** As `logs`, but line by line, each with its stream and time. */
+  lines(
+    taskId: string,
+    query: OutputQuery,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<readonly OutputLine[]> | undefined>;
   /** The role whose share the task counts for. */
   roleOf(taskId: string): Promise<string | undefined>;
   usage(taskId: string): Promise<TaskUsage | undefined>;

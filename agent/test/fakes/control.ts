@@ -30,7 +30,14 @@ import {
   type MasterControl,
   type RecoveryOrder,
 } from "../../src/ports/control";
-import type { AgentFigures, Inventory, MasterFigures } from "../../src/ports/control/figures";
+import type { ActivityView } from "../../src/contract/console";
+import type { Deed, Doer } from "../../src/ports/control/watch";
+import type {
+  AgentFigures,
+  Inventory,
+  ListedTask,
+  MasterFigures,
+} from "../../src/ports/control/figures";
 import {
   sampleDryRun,
   sampleMembers,
@@ -198,12 +205,43 @@ class FakeSharing extends RecordedCalls {
   }
 }
 
+/** The part of the fake cluster that its watchers read. */
+class FakeWatch extends FakeSharing {
+  live: ListedTask[] = [];
+  ended: ListedTask[] = [];
+  /** Newest first. */
+  noted: ActivityView[] = [];
+  #revision = 0;
+
+  /** Tests change the fake from outside, so anything may have changed at any time. */
+  revision(): number {
+    return ++this.#revision;
+  }
+
+  liveTasks(): readonly ListedTask[] {
+    this.enter("live tasks");
+    return this.live;
+  }
+
+  endedTasks(): readonly ListedTask[] {
+    return this.ended;
+  }
+
+  activity(): readonly ActivityView[] {
+    return this.noted;
+  }
+
+  note(deed: Deed, doer: Doer): void {
+    this.noted = [{ id: String(this.noted.length), atMs: 0, ...doer, ...deed }, ...this.noted];
+  }
+}
+
 /**
  * A fake cluster behind the port that the API uses. `calls` records the calls, and `fails` makes
  * the next one fail.
  */
 export class FakeControl
-  extends FakeSharing
+  extends FakeWatch
   implements AgentControl, MasterControl, ServicesCommands
 {
   readonly jobs = new FakeJobs();

@@ -1,3 +1,4 @@
+import { outputTimeOf, type OutputLine } from "../../src/ports/output-copies";
 import type { OutputQuery, TaskOutput, TaskUsage } from "../../src/ports/task-output";
 
 /** One node's tasks and their output. A followed log continues until its signal aborts or `finish`. */
@@ -24,6 +25,16 @@ export class ScriptedOutput implements TaskOutput {
     this.queries.push(query);
     const said = this.said.get(taskId);
     return Promise.resolve(said && this.words(taskId, query.follow, signal));
+  }
+
+  /** Each word is a line. The first has the time 1000, the second 2000, and so on. */
+  async lines(
+    taskId: string,
+    query: OutputQuery,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<readonly OutputLine[]> | undefined> {
+    const words = await this.logs(taskId, query, signal);
+    return words && timed(words, query.sinceMs ?? 0);
   }
 
   roleOf(taskId: string): Promise<string | undefined> {
@@ -69,5 +80,17 @@ export class ScriptedOutput implements TaskOutput {
     }
     this.#ended();
     throw new Error("aborted");
+  }
+}
+
+async function* timed(
+  words: AsyncIterable<Uint8Array>,
+  sinceMs: number,
+): AsyncGenerator<readonly OutputLine[]> {
+  let atMs = 0;
+  for await (const word of words) {
+    atMs += 1000;
+    const text = Buffer.from(Buffer.from(word).toString().trimEnd());
+    if (atMs >= sinceMs) yield [{ time: outputTimeOf(atMs), stream: "stdout", text, isEnd: true }];
   }
 }

@@ -28,6 +28,10 @@ export interface ClusterOptions {
   /** Declares nodes by DNS names; default: by addresses. */
   readonly named?: boolean;
   readonly timing?: Pick<NodeOptions, "election" | "membership">;
+  /** Changes the options of each agent, such as its resources. */
+  readonly adjust?: (options: NodeOptions) => NodeOptions;
+  /** Checks no invariants, which assume small nodes and would take too long in a large cluster. */
+  readonly unchecked?: true;
 }
 
 /**
@@ -59,7 +63,9 @@ export class ClusterWorld {
   private readonly named: boolean;
   private readonly lives = new Map<string, number>();
   private runningNames: readonly string[] | undefined;
-  private readonly check = (): void => this.invariants.check();
+  private readonly check = (): void => {
+    if (!this.options.unchecked) this.invariants.check();
+  };
 
   constructor(private readonly options: ClusterOptions) {
     this.random = new SeededRandom(options.seed);
@@ -83,7 +89,7 @@ export class ClusterWorld {
     for (const name of this.names) {
       const machine = new Machine(name, this.addressOf(name), this.clock);
       this.machines.set(name, machine);
-      this.invariants.watch(machine);
+      if (!options.unchecked) this.invariants.watch(machine);
       const { clock, catalogWorld } = this;
       const catalog = new MemoryCatalog({ clock, node: name, world: catalogWorld, latencyMs: 3 });
       this.catalogs.set(name, catalog);
@@ -102,6 +108,7 @@ export class ClusterWorld {
     if (this.agents.has(name) || !machine.up) return;
     const life = (this.lives.get(name) ?? 0) + 1;
     this.lives.set(name, life);
+    const { adjust = (options: NodeOptions) => options } = this.options;
     const agent = new ClusterAgent({
       name,
       random: this.random.fork(`${name}#${life}`),
@@ -114,20 +121,22 @@ export class ClusterWorld {
       resolve: (host) => this.roads.resolve(host),
       invariants: this.invariants,
       more: (...process) => this.equip?.(name, ...process),
-      options: nodeOptions(
-        {
-          name,
-          names: this.names,
-          voters: this.voters,
-          declared: this.declared,
-          named: this.named,
-          timing: this.options.timing,
-          addressOf: (one) => this.addressOf(one),
-        },
-        () => {
-          this.left.add(name);
-          this.killAgent(name);
-        },
+      options: adjust(
+        nodeOptions(
+          {
+            name,
+            names: this.names,
+            voters: this.voters,
+            declared: this.declared,
+            named: this.named,
+            timing: this.options.timing,
+            addressOf: (one) => this.addressOf(one),
+          },
+          () => {
+            this.left.add(name);
+            this.killAgent(name);
+          },
+        ),
       ),
     });
     this.agents.set(name, agent);

@@ -23,12 +23,12 @@ import { VolumeKeeper } from "../../src/volumes/volume-keeper";
 import { MemoryDriver } from "../fakes/memory-volumes";
 import { serviceSpec } from "../samples/specs";
 import type { Life } from "./cluster-process";
-import { ClusterWorld } from "./cluster-world";
+import { type ClusterOptions, ClusterWorld } from "./cluster-world";
 import { VolumeRules } from "./volume-rules";
 
 const answerWithinMs = 10_000;
 /** Heartbeats and gossip would take most of the processor's time, and have simulations of their own. */
-const timing = {
+export const slowTiming = {
   election: { heartbeatMs: 800, leaseMs: 2400, timeoutMinMs: 2800, timeoutMaxMs: 4500 },
   membership: { ...membershipPresets.wan, gossipIntervalMs: 1000 },
 };
@@ -53,8 +53,8 @@ export class VolumeCluster {
   repeated = 0;
   private readonly keepers = new Map<string, { keeper: VolumeKeeper; life: Life }>();
 
-  constructor(seed: number | string, nodes = 4) {
-    this.world = new ClusterWorld({ seed, nodes, timing });
+  constructor(seed: number | string, nodes = 4, more: Partial<ClusterOptions> = {}) {
+    this.world = new ClusterWorld({ seed, nodes, timing: slowTiming, ...more });
     this.world.equip = (...process) => this.equip(...process);
     this.rules = new VolumeRules(this.world);
   }

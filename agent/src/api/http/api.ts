@@ -3,6 +3,7 @@
  * own; everything it knows comes through ports/control.
  */
 import fastify from "fastify";
+import { setMaxListeners } from "node:events";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { errorMessage } from "../../model/error-message";
@@ -17,11 +18,15 @@ import type { KnownPrincipals } from "../../access/access";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";
+import { activityRoutes, reportExec } from "./activity-routes";
 import { addMasterRoute } from "./add-master-route";
 import { type AgentRoute, agentRoutes } from "./agent-routes";
+import { AgentAsker } from "./ask-agent";
 import { answerBrokenRequest } from "./broken-request";
 import { builtInRoutes } from "./built-in-routes";
 import { chronosRoutes } from "./chronos-routes";
+import { consoleRoutes, isConsolePath, LazyConsole } from "./console-routes";
+import type { LoadConsole } from "./console-routes";
 import { ExecDoor } from "./exec-door";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
@@ -55,6 +60,8 @@ export interface ApiOptions {
   readonly mesos?: MesosApis;
   /** Chronos' REST API, loaded at its first request. undefined: there is none. */
   readonly chronos?: () => Promise<ChronosDoor>;
+  /** The web console and its streams, loaded at the first request. undefined: there is none. */
+  readonly console?: LoadConsole;
   readonly timeouts?: Partial<ApiTimeouts>;
 }
 
@@ -103,28 +110,28 @@ export function createApi(options: ApiOptions): Api {
     sockets.add(socket);
     socket.once("close", () => sockets.delete(socket));
   });
-  const { control, output = noOutput, exec = noExec, archive = noArchive, log } = options;
+  const { control, output = noOutput, archive = noArchive, log } = options;
   const { principals = nobody } = options;
   const guard = new Guard(options.token, principals, log);
   const ofMaster = [
     ...masterRoutes,
     ...builtInRoutes(options.frameworks),
     ...frameworkRoutes,
+    ...activityRoutes,
     ...mesosRoutes,
     ...(options.chronos ? chronosRoutes({ guard, load: options.chronos }) : []),
   ];
   const ofTasks = [...taskRoutes, ...outputRoutes(options.frameworks)];
-  const routes = [...agentRoutes, ...ofMaster, ...ofTasks, ...pollRoutes];
+  const routes = [...agentRoutes, ...ofMaster, ...ofTasks, ...pollRoutes, ...consoleRoutes];
   addGates(app, { guard, log, open: openPaths, routes });
   addPollRoutes(app, { ...options, guard });
   for (const route of agentRoutes) addAgentRoute(app, route, { ...options, guard });
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
   for (const route of ofMaster)
     addMasterRoute(app, route, { control, guard, log, handlerMs, ca: options.tls.ca });
-  const door = new ExecDoor({ control, exec, guard, log });
-  door.attach(app.server);
   const world: TaskWorld = { control, output, archive, guard, streams: new Set() };
   for (const route of ofTasks) addTaskRoute(app, route, world);
+  const doors = addDoors(app, options, world);
   const mesos = mesosPaths.flatMap((path) => {
     const load = options.mesos?.[path];
     return load ? [new SchedulerRoute({ path, control, guard, load })] : [];
@@ -134,7 +141,7 @@ export function createApi(options: ApiOptions): Api {
     listen: (address, port) => listen(app, address, port),
     port: () => portOf(app),
     close: async () => {
-      door.close();
+      doors.close();
       await Promise.all(mesos.map((route) => route.close()));
       const cut = setTimeout(() => {
         for (const socket of sockets) socket.destroy();
@@ -178,6 +185,38 @@ function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
 
 type Guarded = ApiOptions & { readonly guard: Guard };
 
+/** The parts that hold connections open: commands in tasks, and the console. */
+function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): void } {
+  const { control, token, frameworks, log, exec = noExec } = options;
+  const closing = new AbortController();
+  const { signal } = closing;
+  // Each open stream listens, and the streams have limits of their own.
+  setMaxListeners(0, signal);
+  const asker = new AgentAsker(options.tls.ca);
+  const commands = new ExecDoor({
+    control,
+    exec,
+    guard: world.guard,
+    log,
+    report: (report) => void reportExec({ control, asker, token, log, signal }, report),
+  });
+  const lazyConsole =
+    options.console &&
+    new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
+  lazyConsole?.attach(app);
+  app.server.on("upgrade", (request, socket, head) => {
+    if (lazyConsole && isConsolePath(request.url ?? ""))
+      void lazyConsole.upgrade(request, socket, head);
+    else commands.upgrade(request, socket, head);
+  });
+  return {
+    close: () => {
+      closing.abort();
+      commands.close();
+    },
+  };
+}
+
 function addAgentRoute(app: App, route: AgentRoute, { control, guard, log }: Guarded): void {
   app.route({
     method: route.method,
@@ -212,6 +251,7 @@ const nobody: KnownPrincipals = {
 
 const noOutput: TaskOutput = {
   logs: () => Promise.resolve(undefined),
+  lines: () => Promise.resolve(undefined),
   roleOf: () => Promise.resolve(undefined),
   usage: () => Promise.resolve(undefined),
 };

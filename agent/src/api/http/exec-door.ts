@@ -1,11 +1,14 @@
 /** `GET /v1/tasks/ID/exec`: a WebSocket to a command in a task's container. */
-import type { IncomingMessage, Server } from "node:http";
+import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer } from "ws";
+import { execRight } from "../../contract/console";
 import { execMessageBytesMax } from "../../contract/index";
+import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
 import type { Log } from "../../ports/log";
 import type { TaskExec } from "../../ports/task-exec";
+import type { ExecReport } from "./activity-routes";
 import { endWithProblem } from "./broken-request";
 import { serveExec } from "./exec-session";
 import { clip, internalProblem, refuse, toProblem } from "./problems";
@@ -17,6 +20,8 @@ export interface ExecWorld {
   readonly exec: TaskExec;
   readonly guard: Guard;
   readonly log: Log;
+  /** Tells the activity log of a command. */
+  report(report: ExecReport): void;
 }
 
 /** The most simultaneous sessions of one agent. */
@@ -33,13 +38,11 @@ export class ExecDoor {
 
   constructor(private readonly world: ExecWorld) {}
 
-  /** Handles all requests to this server that ask for another protocol. */
-  attach(server: Server): void {
-    server.on("upgrade", (request, socket, head) => {
-      socket.on("error", () => socket.destroy());
-      this.#take(request, socket, head).catch((error: unknown) => {
-        endWithProblem(socket, this.#problemOf(error, request));
-      });
+  /** Handles a request that asks for another protocol. */
+  upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    socket.on("error", () => socket.destroy());
+    this.#take(request, socket, head).catch((error: unknown) => {
+      endWithProblem(socket, this.#problemOf(error, request));
     });
   }
 
@@ -65,7 +68,7 @@ export class ExecDoor {
         `${sessionsMax} commands are running in tasks on this node: end one first`,
       );
     const at = url.searchParams.get("at") ?? undefined;
-    const wanted = { id, at, right: "launch", what: "run a command in" } as const;
+    const wanted = { id, at, right: execRight, what: "run a command in" } as const;
     const may = mayAsk(this.world.control(), access, wanted);
     if (!may || !(await asked(() => this.world.exec.has(id)))) {
       const location = otherPlace(this.world.control(), request.url ?? "", { id, at });
@@ -81,6 +84,8 @@ export class ExecDoor {
         from,
         ...(access.principal === undefined ? {} : { by: access.principal }),
       });
+      const role = this.world.control().agent.roleOf(id) ?? everyRole;
+      this.world.report({ task: id, role, by: access.principal });
       void serveExec(client, { id, exec: this.world.exec, log: this.world.log });
     });
   }

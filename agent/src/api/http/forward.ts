@@ -5,7 +5,7 @@ import { errorMessage } from "../../model/error-message";
 import { refuse } from "./problems";
 
 /** Tells an agent that the request has been forwarded, so that it never travels in a circle. */
-const forwarded = "covey-forwarded";
+export const forwarded = "covey-forwarded";
 
 interface Master {
   /** Base URL of its API. */

@@ -6,6 +6,7 @@ import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { chronosPath, mesosLists } from "../../contract/index";
 import type { Log } from "../../ports/log";
+import { isConsolePath } from "./console-routes";
 import type { Guard } from "./guard";
 import { clip, internalProblem, refuse, toProblem, type ProblemError } from "./problems";
 import { mesosPaths } from "./scheduler-route";
@@ -40,7 +41,7 @@ export function addGates(
     const path = pathOf(request);
     const isTheirs = isMesos(path) || isList(path) || path.startsWith(chronosPath);
     const schemes = isTheirs ? (["Bearer", "Basic"] as const) : undefined;
-    if (!open.has(path)) await guard.admit(request.raw, schemes);
+    if (!open.has(path) && !isConsolePath(path)) await guard.admit(request.raw, schemes);
   });
   app.addHook("onResponse", (request, reply, done) => {
     // The path, not the URL, because a query may hold anything. Schedulers call by the hundred, and

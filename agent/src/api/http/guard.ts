@@ -56,6 +56,33 @@ export class Guard {
     return access;
   }
 
+  /**
+   * Admits a token that did not come in a header. undefined, after the same delay as in `admit`: it
+   * does not belong to this cluster.
+   */
+  async admitToken(request: IncomingMessage, token: string): Promise<Access | undefined> {
+    const given = bearer(token);
+    const access = this.#ofCluster(given) ?? (await this.#ofPrincipal(request, given));
+    if (access) this.#admitted.set(request, access);
+    return access;
+  }
+
+  /** The present rights of a token that was admitted earlier. undefined: it has been removed. */
+  accessOfToken(token: string): Access | undefined {
+    const principal = this.principals.withToken(digestOf(token).toString("hex"));
+    return (
+      this.#ofCluster(bearer(token)) ??
+      (principal && principalAccess(principal.name, this.principals))
+    );
+  }
+
+  /** Whether the token or certificate of an admitted request still belongs to its sender. */
+  stillAdmits(request: IncomingMessage): boolean {
+    const { whole, principal } = this.accessOf(request);
+    const given = credentialsOf(request.headers.authorization);
+    return whole || this.#find(request, given)?.name === principal;
+  }
+
   /** The rights of an admitted request. */
   accessOf(request: IncomingMessage): Access {
     const access = this.#admitted.get(request);
@@ -119,6 +146,10 @@ export class Guard {
     this.log.warn("refused a request of an unknown sender", { from, refusedSoFar: this.#refused });
     this.#warnedAtMs = nowMs;
   }
+}
+
+function bearer(token: string): Credentials {
+  return { scheme: "Bearer", token, principal: undefined };
 }
 
 function unauthorized(missing: boolean, schemes: readonly Scheme[]): ProblemError {

@@ -89,6 +89,7 @@ const titles: Readonly<Record<ProblemCode, string>> = {
   deposed: "No longer the master",
   gone: "Gone",
   "engine-unavailable": "The container engine does not answer",
+  unreachable: "Another agent does not answer",
   internal: "Internal error",
 };
 
@@ -163,6 +164,8 @@ function fieldOf(issue: z.core.$ZodIssue): string {
 const secret: ReadonlySet<PropertyKey> = new Set([
   ...["env", "command", "entrypoint"],
   ...["registryAuth", "secrets"],
+  "token",
+  "ticket",
 ]);
 
 /**

@@ -12,6 +12,7 @@ import {
   toJobSpec,
 } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
+import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import type { JobFigures } from "./metrics";
 
@@ -39,24 +40,33 @@ export interface JobsCommands {
   figures(): readonly JobFigures[];
 }
 
-const changing = (doing: string) => ({
+function deed(done: string, name: string): Deed {
+  return { kind: "job", name, text: `${done} job '${name}'` };
+}
+
+const changing = (doing: string, done: string) => ({
   right: "launch" as const,
   doing: (job: string) => `${doing} job '${job}'`,
+  done: (job: string) => deed(done, job),
 });
 
 export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   jobs: { right: "read", doing: () => "see jobs", unseen: () => [] },
   job: { right: "read", doing: (name) => `see job '${name}'` },
-  putJob: { right: "launch", doing: ({ name }) => `change job '${name}'` },
-  deleteJob: changing("delete"),
+  putJob: {
+    right: "launch",
+    doing: ({ name }) => `change job '${name}'`,
+    done: ({ name }) => deed("deployed", name),
+  },
+  deleteJob: changing("delete", "removed"),
   runs: { right: "read", doing: (job) => `see the runs of job '${job}'` },
   run: { right: "read", doing: (job) => `see the runs of job '${job}'` },
-  startRun: changing("run"),
-  stopRun: changing("stop"),
-  retryRun: changing("run"),
-  pauseJob: changing("pause"),
-  resumeJob: changing("resume"),
-  backfill: changing("run"),
+  startRun: changing("run", "started"),
+  stopRun: changing("stop", "stopped a run of"),
+  retryRun: changing("run", "retried a run of"),
+  pauseJob: changing("pause", "paused"),
+  resumeJob: changing("resume", "resumed"),
+  backfill: changing("run", "backfilled"),
   whyJob: { right: "read", doing: (name) => `see job '${name}'` },
   figures: { right: "read", doing: () => "see jobs" },
 };

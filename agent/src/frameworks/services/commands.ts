@@ -10,6 +10,7 @@ import {
 } from "../../contract/index";
 import type { ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
+import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 
 /** The commands for users. Each throws ControlError. */
@@ -35,14 +36,38 @@ export interface ServicesCommands {
   dryRun(spec: ServiceSpec): DryRunView;
 }
 
+function deed(done: string, name: string): Deed {
+  return { kind: "service", name, text: `${done} service '${name}'` };
+}
+
 export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   services: { right: "read", doing: () => "see services", unseen: () => [] },
-  putService: { right: "launch", doing: ({ name }) => `run service '${name}'` },
-  restartService: { right: "launch", doing: (name) => `restart service '${name}'` },
-  promoteService: { right: "launch", doing: (name) => `promote service '${name}'` },
-  rollbackService: { right: "launch", doing: (name) => `take service '${name}' back` },
+  putService: {
+    right: "launch",
+    doing: ({ name }) => `run service '${name}'`,
+    done: ({ name }) => deed("deployed", name),
+  },
+  restartService: {
+    right: "launch",
+    doing: (name) => `restart service '${name}'`,
+    done: (name) => deed("restarted", name),
+  },
+  promoteService: {
+    right: "launch",
+    doing: (name) => `promote service '${name}'`,
+    done: (name) => deed("promoted the canary of", name),
+  },
+  rollbackService: {
+    right: "launch",
+    doing: (name) => `take service '${name}' back`,
+    done: (name) => deed("rolled back", name),
+  },
   serviceHistory: { right: "read", doing: (name) => `see service '${name}'` },
-  deleteService: { right: "launch", doing: (name) => `end service '${name}'` },
+  deleteService: {
+    right: "launch",
+    doing: (name) => `end service '${name}'`,
+    done: (name) => deed("removed", name),
+  },
   why: { right: "read", doing: (name) => `see service '${name}'` },
   dryRun: { right: "read", doing: ({ name }) => `ask where service '${name}' would go` },
 };

@@ -60,6 +60,10 @@ class ServicesFramework implements Framework<ServicesCommands> {
         const tookBack = specVersion(bad);
         const note = `version ${tookBack} was taken back: ${why}`;
         this.history.note({ before: bad, after: good, note, tookBack });
+        // Without the reason, which may quote the answer of a health check.
+        const { name } = bad;
+        const text = `service '${name}' was rolled back, because version ${tookBack} failed`;
+        host.note?.({ kind: "service", name, text });
       },
     });
     this.canaries = new CanaryWatch(host, {

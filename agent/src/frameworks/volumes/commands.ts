@@ -7,6 +7,7 @@ import {
 import { readStored } from "../../model/definition/read";
 import type { JobSpec } from "../../model/job";
 import { volumeFields, type VolumeSpec } from "../../model/volume/volume";
+import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
 import { backupJobs } from "./backup-jobs";
 
@@ -21,12 +22,39 @@ export interface VolumesCommands {
   actOnVolume(name: string, action: VolumeAction): Promise<VolumeView>;
 }
 
+function deed(done: string, name: string): Deed {
+  return { kind: "volume", name, text: `${done} volume '${name}'` };
+}
+
+const actionsDone: Readonly<Record<VolumeAction["action"], string>> = {
+  move: "began a move of",
+  snapshot: "asked for a snapshot of",
+  replace: "replaced the data of",
+  "restore-snapshot": "restored a snapshot of",
+  "restore-copy": "restored an old copy of",
+  "restore-backup": "restored a backup of",
+  "delete-copy": "deleted an old copy of",
+  "delete-data": "deleted the data of",
+};
+
 export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
   volumes: { right: "read", doing: () => "see volumes", unseen: () => [] },
   volume: { right: "read", doing: (name) => `see volume '${name}'` },
-  putVolume: { right: "launch", doing: ({ name }) => `change volume '${name}'` },
-  deleteVolume: { right: "launch", doing: (name) => `remove volume '${name}'` },
-  actOnVolume: { right: "launch", doing: (name) => `change volume '${name}'` },
+  putVolume: {
+    right: "launch",
+    doing: ({ name }) => `change volume '${name}'`,
+    done: ({ name }) => deed("declared", name),
+  },
+  deleteVolume: {
+    right: "launch",
+    doing: (name) => `remove volume '${name}'`,
+    done: (name) => deed("removed", name),
+  },
+  actOnVolume: {
+    right: "launch",
+    doing: (name) => `change volume '${name}'`,
+    done: (name, { action }) => deed(actionsDone[action], name),
+  },
 };
 
 const url = "/v1/volumes/:name";

@@ -3,7 +3,7 @@ import type { NodeInfo } from "../../model/node/node-info";
 import type { Resources } from "../../model/sharing/resources";
 import type { OperationOutcome, Refusal, SchedulerCall } from "../../model/sharing/scheduler";
 import type { RoleView, Supply } from "../../contract/index";
-import type { TaskCounts } from "../../ports/control/figures";
+import type { ListedTask, TaskCounts } from "../../ports/control/figures";
 import type { Instant } from "../../ports/framework";
 import { accept } from "./accept";
 import type { MaintenanceStatus } from "../../ports/control/operators";
@@ -192,6 +192,11 @@ export class Kernel {
   }
 
   history = (): TaskChanges => this.state.history.all(this.state.tasks);
+
+  /** The last tasks that ended, newest first. */
+  lastEnded(): ListedTask[] {
+    return this.state.history.lastEnded();
+  }
 
   /** The node on which a task runs, or which has its log. */
   placeOf(taskId: string): string | undefined {

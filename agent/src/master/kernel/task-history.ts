@@ -22,10 +22,14 @@ const changesKept = 5000;
 /** For all frameworks together. */
 const endedKept = 5000;
 
+/** For people who watch the cluster. */
+const latestKept = 100;
+
 /** The history of tasks for clients that poll: recent state changes and recently ended tasks. */
 export class TaskHistory {
   private changed: TaskChange[] = [];
   private readonly ended = new Map<string, ListedTask>();
+  private readonly latest: ListedTask[] = [];
   private count = 0;
 
   add({ spec, role }: Pick<ListedTask, "spec" | "role">, status: TaskStatus): void {
@@ -34,11 +38,19 @@ export class TaskHistory {
     // Trimmed rarely, because trimming copies the whole list.
     if (this.changed.length >= 2 * changesKept) this.changed = this.changed.slice(-changesKept);
     if (!isTerminal(status.state)) return;
-    this.ended.delete(spec.id);
+    const isNew = !this.ended.delete(spec.id);
     // The large fields are dropped, because nobody sees them.
-    this.ended.set(spec.id, { spec: { ...spec, env: {}, command: undefined }, role, status });
+    const task = { spec: { ...spec, env: {}, command: undefined }, role, status };
+    this.ended.set(spec.id, task);
+    if (isNew) this.latest.push(task);
+    if (this.latest.length > latestKept) this.latest.shift();
     const [oldest] = this.ended.keys();
     if (this.ended.size > endedKept && oldest !== undefined) this.ended.delete(oldest);
+  }
+
+  /** The last tasks that ended, newest first. */
+  lastEnded(): ListedTask[] {
+    return this.latest.toReversed();
   }
 
   /** The oldest first. `known`: tasks that are still listed, which are left out of `past`. */

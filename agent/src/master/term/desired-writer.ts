@@ -70,6 +70,11 @@ export class DesiredWriter {
     return this.state;
   }
 
+  /** Whether the store has answered the last request. */
+  get isHeld(): boolean {
+    return this.hold === "held";
+  }
+
   figures(): StoreFigures {
     const { queued: waiting, written, failed } = this;
     return { waiting, written, failed };

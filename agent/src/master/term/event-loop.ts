@@ -18,6 +18,8 @@ export interface EventLoopWorld {
  * master may not act, work waits.
  */
 export class EventLoop {
+  /** How many inputs have been processed. */
+  processed = 0;
   private readonly inbox: (() => KernelEffect[])[] = [];
   private readonly rounds = new OfferRounds();
   private running = false;
@@ -59,8 +61,10 @@ export class EventLoop {
   private next(): (() => KernelEffect[]) | undefined {
     if (this.ended) return undefined;
     const work = this.inbox.shift();
-    if (work) this.rounds.change();
-    else if (this.rounds.begin(this.world.nowMs())) return () => this.offer();
+    if (work) {
+      this.processed += 1;
+      this.rounds.change();
+    } else if (this.rounds.begin(this.world.nowMs())) return () => this.offer();
     return work;
   }
 

@@ -3,6 +3,7 @@ import type { CertificateWorld } from "../../ports/authority";
 import { isTerminal } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import { ControlError } from "../../ports/control";
+import type { Deed } from "../../ports/control/watch";
 import type { MasterAccess } from "../../ports/master-access";
 import type { OrderVolume } from "../../ports/volumes";
 import type { ReservationRequests } from "./reservation-requests";
@@ -21,6 +22,7 @@ interface Term {
   readonly reservations: ReservationRequests;
   readonly frameworks: ReadonlyMap<string, Framework>;
   now(): Instant;
+  note(deed: Deed): void;
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void;
   step(step: Step, at: Instant): StepState;
 }
@@ -53,6 +55,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     records: writer.records(name),
     run: (work) => term.run(name, work),
     step: (step, at) => term.step(step, at),
+    note: (deed) => term.note({ ...deed, role: name }),
     notify: (url, body) => world.notifier.post(url, body),
     readUrl: (url, headers) => world.notifier.read(url, headers),
     addressOf: (node) => agentsOf(world.members()).find((one) => one.name === node)?.mesh.address,

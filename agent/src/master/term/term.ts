@@ -5,6 +5,7 @@ import type { TaskSpec } from "../../model/task/task";
 import type { CertificateWorld } from "../../ports/authority";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
+import { byCluster, type Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, Framework, Instant, Step, StepState } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Log } from "../../ports/log";
@@ -24,6 +25,8 @@ import { ReservationRequests } from "./reservation-requests";
 import { Schedulers } from "./schedulers";
 import { CatalogSweeper } from "./catalog-sweeper";
 import { EventLoop } from "./event-loop";
+import { ActivityLog } from "./activity-log";
+import { MemberNews } from "./member-news";
 
 export interface TermWorld extends CertificateWorld {
   readonly clock: Clock;
@@ -63,6 +66,8 @@ export class Term {
   readonly reservations: ReservationRequests;
   readonly begun: Instant;
   readonly links = new AgentLinks();
+  readonly activity: ActivityLog;
+  private readonly memberNews: MemberNews;
   private readonly kills: KillRequests;
   private readonly sweeper: CatalogSweeper;
   private readonly loop: EventLoop;
@@ -94,6 +99,12 @@ export class Term {
       unavailable: (reason) => this.storeAway(reason),
       fenced: (higher) => this.onOver(higher, `term ${higher} has taken the store`),
     });
+    this.activity = new ActivityLog(term, {
+      clock: world.clock,
+      records: this.writer.records("activity"),
+      hasStore: () => this.writer.isHeld,
+    });
+    this.memberNews = new MemberNews(world.members());
     this.kills = new KillRequests(this);
     this.schedulers = new Schedulers({
       term,
@@ -134,6 +145,7 @@ export class Term {
     this.timer?.timer.cancel();
     this.loop.end();
     this.writer.stop(reason);
+    this.activity.stop();
     this.sweeper.stop();
     this.schedulers.stop(reason);
     this.reservations.stop(reason);
@@ -148,6 +160,16 @@ export class Term {
 
   now(): Instant {
     return { nowMs: this.world.clock.nowMs(), wallMs: this.world.clock.wallMs() };
+  }
+
+  /** As `WatchControl.revision`. */
+  get revision(): number {
+    return this.loop.processed + this.activity.revision;
+  }
+
+  /** Notes in the activity log what happened without anybody asking for it. */
+  note(deed: Deed): void {
+    this.activity.note(deed, byCluster);
   }
 
   dispatch(event: KernelEvent): void {
@@ -185,6 +207,8 @@ export class Term {
   memberChanged(member: Member): void {
     const { status, record } = member;
     if (status === "alive") this.sweeper.spare(record.name);
+    const news = this.memberNews.of(member);
+    if (news) this.note(news);
     this.dispatch({ kind: "member", node: record.name, status });
   }
 
@@ -215,8 +239,10 @@ export class Term {
 
   private loaded(state: DesiredState): void {
     this.authoritative = true;
+    this.memberNews.admitted = new Set(Object.keys(state.nodes));
     this.dispatch(desiredEvent(state, this.authoritative));
     this.tellDesired();
+    this.activity.resume();
   }
 
   /** Failover continues with the copy on disk. Recovery does not wait for the store. */
@@ -231,6 +257,7 @@ export class Term {
   }
 
   private committed(state: DesiredState, changes: readonly DesiredChange[]): void {
+    for (const news of this.memberNews.ofAdmissions(changes)) this.note(news);
     if (changes.some(({ kind }) => kind === "put-role" || kind === "delete-role"))
       this.dispatch({ kind: "roles", roles: Object.values(state.roles ?? {}) });
     // Kills arrive by the thousand and do not concern built-in frameworks.

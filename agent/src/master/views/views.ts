@@ -1,5 +1,6 @@
 import type { NodeView, TaskView, OfferView } from "../../contract/index";
 import type { Member } from "../../model/mesh/member";
+import { isTerminal } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 import type { Kernel } from "../kernel/kernel";
 import type { Eligibility } from "../operations/successor";
@@ -8,7 +9,7 @@ import { sumResources, thousandths } from "../../model/sharing/resources";
 import type { Allocations, NodeAttachment, Holding } from "../../ports/control/frameworks";
 import type { Instant } from "../../ports/framework";
 import { offerTimeoutMs } from "../kernel/offers";
-import type { Inventory } from "../../ports/control/figures";
+import type { Inventory, ListedTask } from "../../ports/control/figures";
 import type { Term } from "../term/term";
 
 /** Admitted nodes and other members of the mesh, each once and sorted by name. */
@@ -87,6 +88,13 @@ export function taskViews(kernel: Kernel): TaskView[] {
     ports: spec.ports,
     atMs: status.atMs,
   }));
+}
+
+export function liveTasksOf(kernel: Kernel): ListedTask[] {
+  return kernel
+    .tasks()
+    .filter(({ status }) => !isTerminal(status.state))
+    .map(({ spec, status, role }) => ({ spec, status, role }));
 }
 
 export function allocationsOf(kernel: Kernel): Allocations {

@@ -1,6 +1,7 @@
 /** The logs and statistics of tasks' containers. They are read apart from the worker. */
 import type Docker from "dockerode";
 import { ContainerError } from "../../../ports/containers";
+import type { OutputLine } from "../../../ports/output-copies";
 import type { OutputQuery, TaskOutput, TaskUsage } from "../../../ports/task-output";
 import type { DockerOptions } from "../docker";
 import { connectEngine } from "../engine/engine-calls";
@@ -8,7 +9,10 @@ import type { EngineCalls } from "../engine/engine-calls";
 import { readFrames } from "../engine/frames";
 import { decodeSpec, label } from "../spec-label";
 import { ownContainer } from "./own-container";
+import { readTimedFrames } from "./timed-frames";
 import { usageOf, type EngineStats } from "./usage";
+
+type LogQuery = OutputQuery & { readonly timestamps: boolean };
 
 export function connectDockerOutput(options: DockerOptions): TaskOutput {
   return new DockerOutput(options);
@@ -27,12 +31,17 @@ class DockerOutput implements TaskOutput {
     query: OutputQuery,
     signal: AbortSignal,
   ): Promise<AsyncIterable<Uint8Array> | undefined> {
-    const own = await ownContainer(this, this.options, taskId, { ended: true });
-    if (!own) return undefined;
-    const stream = await this.engine.call(`reading the log of task ${taskId}`, () =>
-      this.dialLogs(own.Id, query, signal),
-    );
-    return this.words(stream);
+    const stream = await this.openLog(taskId, { ...query, timestamps: false }, signal);
+    return stream && untilBreak(words(stream));
+  }
+
+  async lines(
+    taskId: string,
+    query: OutputQuery,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<readonly OutputLine[]> | undefined> {
+    const stream = await this.openLog(taskId, { ...query, timestamps: true }, signal);
+    return stream && untilBreak(readTimedFrames(stream));
   }
 
   async roleOf(taskId: string): Promise<string | undefined> {
@@ -52,19 +61,32 @@ class DockerOutput implements TaskOutput {
     return usageOf(stats as EngineStats);
   }
 
+  private async openLog(
+    taskId: string,
+    query: LogQuery,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<Buffer> | undefined> {
+    const own = await ownContainer(this, this.options, taskId, { ended: true });
+    if (!own) return undefined;
+    return this.engine.call(`reading the log of task ${taskId}`, () =>
+      this.dialLogs(own.Id, query, signal),
+    );
+  }
+
   /**
    * Calls the API itself, because dockerode's `logs` holds a whole log in memory unless it is
    * followed.
    */
   private dialLogs(
     id: string,
-    { follow, tail, sinceMs, stream }: OutputQuery,
+    { follow, tail, sinceMs, stream, timestamps }: LogQuery,
     abortSignal: AbortSignal,
   ): Promise<AsyncIterable<Buffer>> {
     const query = {
       stdout: String(stream !== "stderr"),
       stderr: String(stream !== "stdout"),
       follow: String(follow),
+      timestamps: String(timestamps),
       tail: tail === undefined ? "all" : String(tail),
       since: sinceMs === undefined ? "0" : (sinceMs / 1000).toFixed(3),
     };
@@ -73,14 +95,18 @@ class DockerOutput implements TaskOutput {
       stream: true,
     }) as Promise<AsyncIterable<Buffer>>;
   }
+}
 
-  private async *words(stream: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array> {
-    try {
-      for await (const { data } of readFrames(stream)) yield data;
-    } catch (error) {
-      throw new ContainerError("unavailable", `the log broke off: ${String(error)}`, {
-        cause: error,
-      });
-    }
+async function* words(stream: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array> {
+  for await (const { data } of readFrames(stream)) yield data;
+}
+
+async function* untilBreak<T>(log: AsyncIterable<T>): AsyncGenerator<T> {
+  try {
+    yield* log;
+  } catch (error) {
+    throw new ContainerError("unavailable", `the log broke off: ${String(error)}`, {
+      cause: error,
+    });
   }
 }

@@ -1,0 +1,72 @@
+/** Where each collection of the stream comes from, and who may see its items. */
+import { keyOf } from "../../../contract/console";
+import type { Collection, LiveItems, LiveTask, ReservationView } from "../../../contract/console";
+import { jobsFramework } from "../../../frameworks/jobs/jobs";
+import { servicesFramework } from "../../../frameworks/services/services";
+import { volumesFramework } from "../../../frameworks/volumes/volumes";
+import { grouped } from "../../../model/groups";
+import { reservedRole } from "../../../model/sharing/portion";
+import { sumResources } from "../../../model/sharing/resources";
+import type { Clock } from "../../../ports/clock";
+import type { MasterControl } from "../../../ports/control";
+import type { ReservedOnNode } from "../../../ports/control/operators";
+import { JobResults } from "./job-results";
+import { LiveTasks } from "./live-tasks";
+import { Mirror, type Entry, type Shape } from "./mirror";
+
+export interface Mirrored {
+  readonly name: Collection;
+  /** Reads the collection, and returns what has changed. Throws ControlError. */
+  update(master: MasterControl): Entry[];
+  entries(): Entry[];
+}
+
+const ofTasks: Omit<Shape<LiveTask>, "key"> = {
+  role: ({ role }) => role,
+  service: ({ service }) => service,
+};
+
+/**
+ * The collections for one term. `tasks` comes first, because it refuses while agents are still
+ * reporting. `changed` is called when something has arrived from outside the master.
+ */
+export function mirroredCollections(clock: Clock, changed: () => void): readonly Mirrored[] {
+  const tasks = new LiveTasks();
+  const results = new JobResults(clock, changed);
+  return [
+    mirrored("tasks", ofTasks, (master) => master.liveTasks().map((one) => tasks.viewOf(one))),
+    mirrored("ended", ofTasks, (master) => master.endedTasks().map((one) => tasks.viewOf(one))),
+    mirrored("nodes", { role: () => undefined }, (master) => master.nodes()),
+    mirrored("reservations", { role: ({ role }) => role }, (master) =>
+      master.reserved().flatMap(reservationsOn),
+    ),
+    mirrored("services", { role: () => servicesFramework.name }, (master) =>
+      master.commandsOf(servicesFramework).services(),
+    ),
+    mirrored("jobs", { role: () => jobsFramework.name }, (master) =>
+      results.jobs(master.commandsOf(jobsFramework)),
+    ),
+    mirrored("volumes", { role: () => volumesFramework.name }, (master) =>
+      master.commandsOf(volumesFramework).volumes(),
+    ),
+    mirrored("roles", { role: ({ name }) => name }, (master) => master.roles()),
+    mirrored("activity", { role: ({ role }) => role }, (master) => master.activity()),
+  ];
+}
+
+function mirrored<Name extends Collection>(
+  name: Name,
+  shape: Omit<Shape<LiveItems[Name]>, "key">,
+  read: (master: MasterControl) => readonly LiveItems[Name][],
+): Mirrored {
+  const mirror = new Mirror<LiveItems[Name]>({ ...shape, key: keyOf[name] });
+  return { name, update: (master) => mirror.update(read(master)), entries: () => mirror.entries() };
+}
+
+function reservationsOn({ node, portions }: ReservedOnNode): ReservationView[] {
+  const byRole = grouped(portions, (portion) => reservedRole(portion) ?? "*");
+  return Array.from(byRole, ([role, own]) => {
+    const { cpus, memMiB, diskMiB } = sumResources(own);
+    return { node, role, cpus, memMiB, diskMiB };
+  });
+}

@@ -1,0 +1,146 @@
+import type { Clock, Timer } from "../../../ports/clock";
+import { ControlError, type Control, type MasterControl } from "../../../ports/control";
+import type { Log } from "../../../ports/log";
+import { mirroredCollections, type Mirrored } from "./collections";
+import { Reader, type Wish } from "./reader";
+
+export const feedPace = {
+  /** How often the feed asks whether the master has done anything. */
+  checkMs: 250,
+  /** The share of one processor that looks may take. Costly looks are further apart. */
+  share: 0.004,
+  /** The longest time between two looks: a few things change without the master's event loop. */
+  longestMs: 10_000,
+} as const;
+
+interface World {
+  readonly control: () => Control;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/**
+ * On the master: finds what has changed, once for all readers. It compares views instead of hooking
+ * into the schedulers, so no change can be forgotten, and the master does nothing for it while
+ * nobody reads.
+ */
+export class Feed {
+  private watch: Watch | undefined;
+
+  constructor(private readonly world: World) {}
+
+  /** Resolves when the signal aborts, or this agent is no longer the master of the present term. */
+  async read(wish: Wish, signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return;
+    if (!this.watch?.isCurrent()) {
+      this.watch?.end();
+      this.watch = new Watch(this.world);
+    }
+    const { watch } = this;
+    await watch.serve(new Reader(wish), signal);
+    if (this.watch === watch && !watch.isCurrent()) this.watch = undefined;
+  }
+}
+
+/** The feed during one term, from its first reader to its last. */
+class Watch {
+  private readonly term: number;
+  private readonly collections: readonly Mirrored[];
+  /** Each with the function that ends its reading. */
+  private readonly readers = new Map<Reader, () => void>();
+  /** The master's revision at the last look. undefined: the next look is due in any case. */
+  private revision: number | undefined;
+  private lookedMs = -Infinity;
+  private restMs = 0;
+  private timer: Timer | undefined;
+  private isOver = false;
+
+  constructor(private readonly world: World) {
+    this.term = world.control().agent.status().term;
+    this.collections = mirroredCollections(world.clock, () => (this.revision = undefined));
+  }
+
+  isCurrent(): boolean {
+    return this.master() !== undefined;
+  }
+
+  serve(reader: Reader, signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      const leave = (): void => {
+        signal.removeEventListener("abort", leave);
+        this.readers.delete(reader);
+        if (this.readers.size === 0) this.end();
+        resolve();
+      };
+      signal.addEventListener("abort", leave);
+      this.readers.set(reader, leave);
+      this.step({ isUrgent: true });
+    });
+  }
+
+  end(): void {
+    this.isOver = true;
+    this.timer?.cancel();
+    for (const leave of this.readers.values()) leave();
+  }
+
+  private master(): MasterControl | undefined {
+    const { agent, master } = this.world.control();
+    return !this.isOver && agent.status().term === this.term ? master : undefined;
+  }
+
+  private step({ isUrgent }: { readonly isUrgent: boolean }): void {
+    const master = this.master();
+    if (!master) {
+      this.end();
+      return;
+    }
+    const { clock } = this.world;
+    const sinceMs = clock.nowMs() - this.lookedMs;
+    const hasNews = master.revision() !== this.revision && sinceMs >= this.restMs;
+    if (isUrgent || hasNews || sinceMs >= feedPace.longestMs) {
+      const costMs = processorTimeOf(clock, () => this.look(master));
+      // A snapshot is paid once, and says nothing about the cost of the next look.
+      if (!isUrgent) this.restMs = costMs / feedPace.share;
+    }
+    this.timer?.cancel();
+    this.timer = clock.after(feedPace.checkMs, () => this.step({ isUrgent: false }));
+  }
+
+  private look(master: MasterControl): void {
+    this.lookedMs = this.world.clock.nowMs();
+    this.revision = master.revision();
+    let problem: string | undefined;
+    for (const collection of this.collections) {
+      const refusal = this.update(collection, master);
+      problem ??= refusal;
+      // Until all agents have reported, nodes would look empty and services broken.
+      if (refusal !== undefined && collection.name === "tasks") break;
+    }
+    for (const reader of this.readers.keys()) reader.flush(problem);
+  }
+
+  /** Returns why the collection cannot be read now. */
+  private update(collection: Mirrored, master: MasterControl): string | undefined {
+    try {
+      const changed = collection.update(master);
+      for (const reader of this.readers.keys())
+        reader.add(collection.name, changed, () => collection.entries());
+      return undefined;
+    } catch (error) {
+      if (error instanceof ControlError) return error.message;
+      const fields = { collection: collection.name, error: String(error) };
+      this.world.log.error("a collection of the stream of events cannot be read", fields);
+      return `the master cannot list its ${collection.name}. This is a fault of Covey: its log has the cause`;
+    }
+  }
+}
+
+/** Elapsed time counts other processes too, and the process's own time counts its other threads. */
+function processorTimeOf(clock: Clock, work: () => void): number {
+  const fromMs = clock.nowMs();
+  const before = process.cpuUsage();
+  work();
+  const { user, system } = process.cpuUsage(before);
+  return Math.min((user + system) / 1000, clock.nowMs() - fromMs);
+}

@@ -1,0 +1,62 @@
+/** One item of a collection, ready to be sent to any number of readers. */
+export interface Entry {
+  readonly key: string;
+  /** Readers need `read` in this role. undefined: everybody may read it. */
+  readonly role: string | undefined;
+  /** The service of a task. */
+  readonly service: string | undefined;
+  /** undefined: the item has been removed. */
+  readonly json: string | undefined;
+}
+
+export interface Shape<Item> {
+  key(item: Item): string;
+  role(item: Item): string | undefined;
+  service?(item: Item): string | undefined;
+}
+
+/** The last known state of a collection, which tells what has changed since. */
+export class Mirror<Item> {
+  private readonly held = new Map<string, { item: Item; readonly entry: Entry }>();
+
+  constructor(private readonly shape: Shape<Item>) {}
+
+  entries(): Entry[] {
+    return Array.from(this.held.values(), ({ entry }) => entry);
+  }
+
+  /**
+   * Takes the whole collection, and returns the entries that are new, changed or removed. An item
+   * that is the same object as before costs one lookup.
+   */
+  update(items: readonly Item[]): Entry[] {
+    const changed: Entry[] = [];
+    for (const item of items) {
+      const entry = this.put(item);
+      if (entry) changed.push(entry);
+    }
+    if (this.held.size === items.length) return changed;
+    const present = new Set(items.map((item) => this.shape.key(item)));
+    for (const [key, { entry }] of this.held) {
+      if (present.has(key)) continue;
+      this.held.delete(key);
+      changed.push({ ...entry, json: undefined });
+    }
+    return changed;
+  }
+
+  /** undefined: the item has not changed. */
+  private put(item: Item): Entry | undefined {
+    const key = this.shape.key(item);
+    const before = this.held.get(key);
+    if (before?.item === item) return undefined;
+    const json = JSON.stringify(item);
+    if (before?.entry.json === json) {
+      before.item = item;
+      return undefined;
+    }
+    const entry = { key, role: this.shape.role(item), service: this.shape.service?.(item), json };
+    this.held.set(key, { item, entry });
+    return entry;
+  }
+}

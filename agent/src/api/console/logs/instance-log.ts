@@ -1,0 +1,108 @@
+import type { LiveTask, LogLine } from "../../../contract/console";
+import { errorMessage } from "../../../model/error-message";
+import { backOffMs } from "../../../ports/clock";
+import { refusalIn } from "../../http/ask-agent";
+import { ProblemError } from "../../http/problems";
+import { readEvents } from "../event-stream";
+import type { StreamWorld } from "../events/follow-master";
+import { pause } from "../signals";
+import type { LinesQuery } from "./query";
+
+const retries = { firstMs: 1000, maxMs: 15_000 } as const;
+/** After a break, lines are chosen by their time. This only bounds how many. */
+const resumedTail = 10_000;
+
+export interface LogListener {
+  /** The reader's own header. */
+  readonly authorization: string;
+  /** Resolves when it can take more. */
+  lines(lines: readonly LogLine[]): Promise<void>;
+  /** `problem` or `isDone` has changed. */
+  changed(): void;
+}
+
+/** The log of one instance, read from its node without the master, and again after each break. */
+export class InstanceLog {
+  /** Why the log cannot be read at the moment. */
+  problem: string | undefined;
+  /** The log is complete, or there is none. */
+  isDone = false;
+  private readonly over = new AbortController();
+  /** The time of the last line that was passed on, and how many lines had that time. */
+  private last = { atMs: -Infinity, count: 0 };
+
+  constructor(
+    private readonly world: StreamWorld,
+    readonly task: Pick<LiveTask, "id" | "node">,
+    private readonly listener: LogListener,
+  ) {}
+
+  async follow(query: LinesQuery): Promise<void> {
+    const { signal } = this.over;
+    for (let attempt = 0; !signal.aborted; attempt++) {
+      try {
+        await this.read(query);
+        this.become(undefined, true);
+        return;
+      } catch (error) {
+        const isMissing = error instanceof ProblemError && error.problem.code === "not-found";
+        this.become(errorMessage(error), isMissing);
+        if (isMissing) return;
+      }
+      await pause(this.world.clock, backOffMs(retries, attempt), signal);
+    }
+  }
+
+  stop(): void {
+    this.over.abort();
+  }
+
+  /** Resolves at the end of the log. */
+  private async read(query: LinesQuery): Promise<void> {
+    const { authorization } = this.listener;
+    const asked = { headers: { authorization }, signal: this.over.signal };
+    const { message } = await this.world.asker.ask(this.urlOf(query), asked);
+    if (message.statusCode !== 200) throw await refusalIn(message);
+    this.become(undefined, false);
+    // `since` includes the lines of that very millisecond, which were passed on already.
+    const repeated = { ...this.last };
+    const isNew = ({ atMs }: LogLine): boolean => atMs !== repeated.atMs || repeated.count-- <= 0;
+    try {
+      for await (const { name, json } of readEvents(message)) {
+        if (name === "end") return;
+        if (name === "lines") await this.pass((JSON.parse(json) as LogLine[]).filter(isNew));
+      }
+    } catch {
+      // Told below, like a stream that ends without its `end`.
+    }
+    throw new Error(`the connection to ${this.task.node} broke`);
+  }
+
+  private async pass(lines: readonly LogLine[]): Promise<void> {
+    for (const { atMs } of lines)
+      this.last = { atMs, count: atMs === this.last.atMs ? this.last.count + 1 : 1 };
+    if (lines.length > 0) await this.listener.lines(lines);
+  }
+
+  private urlOf(query: LinesQuery): URL {
+    const { id, node } = this.task;
+    const api = this.world.control().agent.apiOf(node);
+    if (api === undefined) throw new Error(`the mesh does not know node '${node}'`);
+    const { tail, since } =
+      this.last.count === 0
+        ? query
+        : { tail: resumedTail, since: new Date(this.last.atMs).toISOString() };
+    const url = new URL(`/v1/tasks/${encodeURIComponent(id)}/lines`, api);
+    url.searchParams.set("at", node);
+    url.searchParams.set("tail", String(tail));
+    if (since !== undefined) url.searchParams.set("since", since);
+    return url;
+  }
+
+  private become(problem: string | undefined, isDone: boolean): void {
+    if (this.over.signal.aborted) return;
+    this.problem = problem;
+    this.isDone = isDone;
+    this.listener.changed();
+  }
+}

@@ -1,0 +1,30 @@
+import type { Clock } from "../../ports/clock";
+
+/** Resolves after the time, or as soon as the signal aborts. */
+export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      timer.cancel();
+      signal.removeEventListener("abort", done);
+      resolve();
+    };
+    const timer = clock.after(ms, done);
+    whenAborted(signal, done);
+  });
+}
+
+/** A controller that also aborts with `parent`. Once it has aborted, `parent` forgets it. */
+export function controllerWithin(parent: AbortSignal): AbortController {
+  const controller = new AbortController();
+  const abort = (): void => controller.abort();
+  parent.addEventListener("abort", abort);
+  controller.signal.addEventListener("abort", () => parent.removeEventListener("abort", abort));
+  if (parent.aborted) abort();
+  return controller;
+}
+
+/** Runs `work` when the signal aborts, or at once if it has. */
+export function whenAborted(signal: AbortSignal, work: () => void): void {
+  if (signal.aborted) work();
+  else signal.addEventListener("abort", work);
+}

@@ -1,0 +1,78 @@
+import { guardedMaster } from "../../../src/access/guarded-master";
+import { wholeAccess } from "../../../src/access/access";
+import { serviceSchema, toServiceSpec, type ServiceInput } from "../../../src/contract/index";
+import { servicesFramework } from "../../../src/frameworks/services/services";
+import type { NodeOptions } from "../../../src/node/options";
+import type { MasterControl } from "../../../src/ports/control";
+import type { ClusterWorld } from "../../simulation/cluster-world";
+import type { ProgramOf } from "./programs";
+
+/** A simulated cluster with a past. */
+export interface Scene {
+  readonly world: ClusterWorld;
+  readonly programOf: ProgramOf;
+  /** Starts the agents, and plays what has happened up to the calendar time `nowMs`. */
+  play(nowMs: number): Promise<void>;
+}
+
+/** Names the cluster, and gives each node this size. */
+export function sized(
+  cluster: string,
+  size: { readonly cpus: number; readonly memMiB: number },
+): (options: NodeOptions) => NodeOptions {
+  const ports = [{ begin: 31_000, end: 32_000 }];
+  return (options) => ({
+    ...options,
+    cluster,
+    resources: { ...options.resources, ...size, diskMiB: 500_000, ports },
+  });
+}
+
+/** The master as the API gives it to this principal, so that the activity log names it. */
+export function masterAs(world: ClusterWorld, principal: string): MasterControl {
+  return guardedMaster(world.masterControl(), wholeAccess(principal));
+}
+
+export async function deploy(
+  world: ClusterWorld,
+  by: string,
+  service: ServiceInput,
+): Promise<void> {
+  const spec = toServiceSpec(serviceSchema.parse(service), () => "digest");
+  await world.settled(masterAs(world, by).commandsOf(servicesFramework).putService(spec, by));
+}
+
+/** Lets time pass until `holds` neither throws nor returns false. */
+export async function until(
+  world: ClusterWorld,
+  what: string,
+  holds: () => boolean,
+): Promise<void> {
+  const look = (): boolean => {
+    try {
+      return holds();
+    } catch {
+      return false;
+    }
+  };
+  if ((await world.until(look, 300_000, 500)) === undefined)
+    throw new Error(`the simulated cluster waited in vain for ${what}`);
+}
+
+export async function startAgents(world: ClusterWorld): Promise<void> {
+  await world.startAll();
+  await until(
+    world,
+    "all nodes",
+    () => world.masterControl().supplyOf("services").nodes.length === world.names.length,
+  );
+}
+
+export function untilAllRun(world: ClusterWorld): Promise<void> {
+  return until(world, "all services to run", () =>
+    world
+      .services()
+      .services()
+      .every(({ phase }) => phase === "running"),
+  );
+}
