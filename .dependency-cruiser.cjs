@@ -67,6 +67,34 @@ function refuseGaps(package_, rows) {
 }
 for (const [package_, rows] of Object.entries(layers)) refuseGaps(package_, rows);
 
+/** The console runs in a browser, and knows the agent by its contract alone. */
+const consoleRules = [
+  {
+    name: "console: the agent",
+    comment: "Only console/src/contract.ts imports from outside the console.",
+    from: { path: "^console/", pathNot: "^console/src/contract\\.ts$" },
+    to: { path: "^(agent|provider|constructs|examples|scripts)/" },
+  },
+  {
+    name: "console: the contract",
+    comment: "The console may import agent/src/contract, and nothing else of Covey.",
+    from: { path: "^console/" },
+    to: { path: "^(agent|provider|constructs|examples|scripts)/", pathNot: "^agent/src/contract/" },
+  },
+  {
+    name: "console: views",
+    comment: "Views use the shared folders, and only console/src/app puts views together.",
+    from: { path: "^console/src/(live|program|route|text|ui)/" },
+    to: { path: "^console/src/(app|views)/" },
+  },
+  {
+    name: "console: node builtins",
+    comment: "A browser has no Node.js.",
+    from: { path: "^console/" },
+    to: { dependencyTypes: ["core"] },
+  },
+].map((rule) => ({ ...rule, severity: "error" }));
+
 module.exports = {
   forbidden: [
     {
@@ -83,6 +111,7 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true },
     },
+    ...consoleRules,
     ...Object.entries(layers).flatMap(([package_, rows]) =>
       Object.entries(rows).flatMap(([folder, row]) => rulesOf(package_, folder, row, rows)),
     ),
@@ -94,7 +123,7 @@ module.exports = {
     enhancedResolveOptions: {
       exportsFields: ["exports"],
       conditionNames: ["require", "node", "default"],
-      extensions: [".ts", ".js", ".cjs", ".json"],
+      extensions: [".ts", ".tsx", ".js", ".cjs", ".json"],
     },
   },
 };

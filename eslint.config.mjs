@@ -30,7 +30,7 @@ export default defineConfig(
   ]),
   eslint.configs.recommended,
   {
-    files: ["**/*.ts"],
+    files: ["**/*.ts", "**/*.tsx"],
     extends: [tseslint.configs.strictTypeChecked],
     languageOptions: { parserOptions: { projectService: true } },
     rules: {
@@ -72,6 +72,19 @@ export default defineConfig(
       "no-restricted-properties": [
         "error",
         { object: "Math", property: "random", message: portInstead("random") },
+      ],
+    },
+  },
+  {
+    files: ["console/**/*.ts", "console/**/*.tsx"],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        {
+          selector:
+            ":matches(Identifier, JSXIdentifier)[name=/^(dangerouslySetInner|inner|outer|insertAdjacent)HTML$/]",
+          message: "Users' text must stay text: build elements instead of markup.",
+        },
       ],
     },
   },

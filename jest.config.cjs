@@ -40,6 +40,7 @@ module.exports = {
       "agent/src/**/*.test.ts",
       "provider/src/**/*.test.ts",
       "constructs/src/**/*.test.ts",
+      "console/src/**/*.test.ts",
       "scripts/**/*.test.ts",
     ]),
     project("simulation", ["agent/test/simulation/**/*.test.ts"]),

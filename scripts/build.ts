@@ -16,6 +16,7 @@ export interface BuildOptions {
 const stampFile = join(coveyDir, "build-stamp");
 const inputs = [
   "agent/src",
+  "console",
   "provider/src",
   "constructs/src",
   "agent/tsconfig.build.json",
@@ -26,6 +27,7 @@ const inputs = [
   "package-lock.json",
   "scripts/build.ts",
   "scripts/bundle.ts",
+  "scripts/console/build.ts",
   "scripts/libraries-beside.ts",
   "agent/package.json",
 ];

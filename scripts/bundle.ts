@@ -2,6 +2,7 @@ import { chmodSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
 import { builtinsOnce } from "./builtins-once";
+import { withConsole } from "./console/build";
 import { LibrariesBeside } from "./libraries-beside";
 import { repository } from "./paths";
 
@@ -67,7 +68,7 @@ const withoutLeftOut: Plugin = {
 
 /** Builds one executable file that contains everything except Node.js. */
 export async function bundleAgent(to: string): Promise<void> {
-  await bundleProgram(join(repository, "agent/src/main.ts"), to, [withoutWebAssembly]);
+  await bundleProgram(join(repository, "agent/src/main.ts"), to, [withoutWebAssembly, withConsole]);
 }
 
 /**

@@ -1,0 +1,46 @@
+/**
+ * All that the console takes from the agent. The contract's index gives only types, because its
+ * values would bring the schemas into the page.
+ */
+export { consolePaths, keyOf, mayExec } from "../../agent/src/contract/console";
+export type {
+  ActivityKind,
+  ActivityView,
+  Changes,
+  ClusterEvent,
+  ClusterEvents,
+  Collection,
+  CollectionChange,
+  ConsoleAction,
+  LiveItems,
+  LiveJob,
+  LiveTask,
+  LogEvents,
+  LogLine,
+  LogSources,
+  ReservationView,
+  RunResult,
+  SessionView,
+  SignIn,
+} from "../../agent/src/contract/console";
+export type {
+  AttemptView,
+  BackfillView,
+  ExecControl,
+  ExecEnd,
+  ExecInput,
+  FrameworkView,
+  JobWhyView,
+  NodeView,
+  OffersView,
+  Problem,
+  RoleView,
+  RunState,
+  RunView,
+  ServiceVersionView,
+  ServiceView,
+  TaskStatsView,
+  VolumeMemberView,
+  VolumeView,
+  WhyView,
+} from "../../agent/src/contract/index";

@@ -1,0 +1,60 @@
+/**
+ * Terraform owns what it deploys, so the console changes no definition. It shows the lines of the
+ * user's program instead.
+ */
+
+/** A call of a construct: `cluster.addService("web", { ... })`. */
+export interface Call {
+  readonly method: string;
+  readonly name: string;
+  /** Each as TypeScript. Those that are undefined are left out. */
+  readonly properties: Properties;
+}
+
+export type Properties = Readonly<Record<string, string | undefined>>;
+
+export interface Edits {
+  /** New values, as TypeScript. */
+  readonly set?: Properties;
+  /** Properties that need another value, which only the user knows. */
+  readonly review?: readonly string[];
+}
+
+export interface ProgramLine {
+  readonly text: string;
+  readonly mark?: "removed" | "added" | "review" | undefined;
+}
+
+export function linesOfCall({ method, name, properties }: Call, edits: Edits = {}): ProgramLine[] {
+  const { set = {}, review = [] } = edits;
+  const body = Object.keys({ ...properties, ...set }).flatMap((key): ProgramLine[] => {
+    const before = properties[key];
+    const after = set[key] ?? before;
+    const line = (value: string | undefined, mark: ProgramLine["mark"]): ProgramLine[] =>
+      value === undefined ? [] : [{ text: `  ${key}: ${value},`, mark }];
+    return after === before
+      ? line(before, review.includes(key) ? "review" : undefined)
+      : [...line(before, "removed"), ...line(after, "added")];
+  });
+  return [
+    { text: `cluster.${method}(${quoted(name)}, {` },
+    ...body,
+    { text: "  // Other properties stay as they are." },
+    { text: "});" },
+  ];
+}
+
+export function quoted(text: string): string {
+  return JSON.stringify(text);
+}
+
+export function sizeCode(mebibytes: number): string {
+  return mebibytes >= 1024 && mebibytes % 1024 === 0
+    ? `Size.gibibytes(${mebibytes / 1024})`
+    : `Size.mebibytes(${mebibytes})`;
+}
+
+/** undefined for an empty list. */
+export function listCode(items: readonly string[] = []): string | undefined {
+  return items.length === 0 ? undefined : `[${items.join(", ")}]`;
+}

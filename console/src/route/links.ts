@@ -1,0 +1,49 @@
+/** The address of every view. Each can be sent to a colleague. */
+import { consolePaths } from "../contract";
+
+function pathTo(...segments: readonly string[]): string {
+  return [consolePaths.page, ...segments.map(encodeURIComponent)].join("/");
+}
+
+export type ServiceTab = "logs" | "history" | "change";
+
+export const links = {
+  overview: pathTo(),
+  nodes: pathTo("nodes"),
+  services: pathTo("services"),
+  jobs: pathTo("jobs"),
+  volumes: pathTo("volumes"),
+  roles: pathTo("roles"),
+  activity: pathTo("activity"),
+  node: (name: string): string => pathTo("nodes", name),
+  service: (name: string, tab?: ServiceTab): string =>
+    tab ? pathTo("services", name, tab) : pathTo("services", name),
+  task: (id: string): string => pathTo("tasks", id),
+  terminal: (id: string): string => pathTo("tasks", id, "terminal"),
+  job: (name: string): string => pathTo("jobs", name),
+  run: (job: string, id: string): string => pathTo("jobs", job, "runs", id),
+  volume: (name: string): string => pathTo("volumes", name),
+  role: (name: string): string => pathTo("roles", name),
+} as const;
+
+/** The reverse of `pathTo`. undefined: the path is not one of the console's. */
+export function segmentsOf(path: string): string[] | undefined {
+  if (!`${path}/`.startsWith(`${consolePaths.page}/`)) return undefined;
+  const segments = path.slice(consolePaths.page.length).split("/");
+  try {
+    return segments.filter((one) => one !== "").map(decodeURIComponent);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The views that the header and the search offer. */
+export const areas = [
+  { label: "Overview", href: links.overview },
+  { label: "Services", href: links.services },
+  { label: "Jobs", href: links.jobs },
+  { label: "Volumes", href: links.volumes },
+  { label: "Nodes", href: links.nodes },
+  { label: "Roles", href: links.roles },
+  { label: "Activity", href: links.activity },
+] as const;

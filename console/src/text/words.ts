@@ -1,0 +1,37 @@
+/** The API's messages are parts of sentences. This makes a whole one. */
+export function sentence(text: string): string {
+  const capital = text.charAt(0).toUpperCase() + text.slice(1);
+  return text === "" || /[.!?]$/.test(text) ? capital : `${capital}.`;
+}
+
+/** Removes the sequences that move a terminal's cursor or change its colours. */
+export function withoutEscapes(text: string): string {
+  return text.replaceAll(/\p{Cc}\[[\d;?]*[A-Za-z]/gu, "").replaceAll(/[^\P{Cc}\t\n]/gu, "");
+}
+
+/** The end of a task's id, which tells it from the other tasks of its service or job. */
+export function shortTaskId(id: string): string {
+  return id.slice(id.lastIndexOf(".") + 1);
+}
+
+export function shortVersion(version: string): string {
+  return version.slice(0, 7);
+}
+
+/** Sorts `n2` before `n10`. */
+export const compareNames: (a: string, b: string) => number = new Intl.Collator("en", {
+  numeric: true,
+}).compare;
+
+/** Whether each word of the query is somewhere in the text, in any case. */
+export function matchesWords(text: string, query: string): boolean {
+  const lowered = text.toLowerCase();
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => lowered.includes(word));
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

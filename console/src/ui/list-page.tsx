@@ -1,0 +1,48 @@
+import type { ComponentChildren, VNode } from "preact";
+import { Filter, filterText } from "./filter";
+import { Empty, Page, Pending } from "./page";
+
+interface ListPageProps {
+  /** In lower case, this is also the role in which the reader needs `read`. */
+  readonly title: string;
+  readonly maySee: boolean;
+  readonly collection: { readonly isKnown: boolean; readonly size: number };
+  /** How many items pass the filter. */
+  readonly matches: number;
+  /** TypeScript that would add the first item. */
+  readonly firstLines: string;
+  readonly children: ComponentChildren;
+}
+
+/** A list with a filter. If the list is empty, the page tells why. */
+export function ListPage(props: ListPageProps): VNode {
+  const { title, collection, matches, children } = props;
+  const filter = collection.size > 0 && <Filter label={`Filter ${title.toLowerCase()}`} />;
+  return (
+    <Page title={title} actions={filter}>
+      {matches > 0 ? children : <WhyEmpty {...props} />}
+    </Page>
+  );
+}
+
+function WhyEmpty({ title, maySee, collection, firstLines }: ListPageProps): VNode {
+  const plural = title.toLowerCase();
+  if (!maySee)
+    return (
+      <Empty title={`You may not see ${plural}`}>
+        <p>
+          That needs the right <code>read</code> in the role <code>{plural}</code>.
+        </p>
+      </Empty>
+    );
+  if (!collection.isKnown) return <Pending />;
+  if (collection.size > 0) return <Empty title={`No ${plural} match '${filterText()}'`} />;
+  return (
+    <Empty title={`No ${plural} yet`}>
+      <p>
+        Add this to your program, and run <code>cdktf deploy</code>.
+      </p>
+      <pre>{firstLines}</pre>
+    </Empty>
+  );
+}

@@ -1,0 +1,72 @@
+import type { LiveJob, RunResult, RunState } from "../../contract";
+import { formatDuration, formatRelative } from "../../text/times";
+import type { Standing } from "../../ui/tone";
+
+export const runStandings: Readonly<Record<RunState, Standing>> = {
+  waiting: { tone: "busy", label: "Waiting" },
+  running: { tone: "busy", label: "Running" },
+  succeeded: { tone: "good", label: "Succeeded" },
+  failed: { tone: "bad", label: "Failed" },
+  skipped: { tone: "idle", label: "Skipped" },
+  stopped: { tone: "warn", label: "Stopped" },
+  unknown: { tone: "warn", label: "Unknown" },
+};
+
+/** A start within this time is no cause for concern. */
+const lateAfterMs = 60_000;
+
+/** How long after its time a run started, or has waited so far. A backfill is never late. */
+export function latenessMs(run: RunResult | undefined, nowMs: number): number | undefined {
+  if (!run || run.cause === "backfill") return undefined;
+  const startedMs = run.startedMs ?? (run.state === "waiting" ? nowMs : undefined);
+  return startedMs === undefined ? undefined : Math.max(0, startedMs - run.nominalMs);
+}
+
+/** How long the job's newest run has been overdue. undefined: it is not. */
+function overdueMs({ last }: LiveJob, nowMs: number): number | undefined {
+  const waitedMs = last?.startedMs === undefined ? latenessMs(last, nowMs) : undefined;
+  return waitedMs !== undefined && waitedMs > lateAfterMs ? waitedMs : undefined;
+}
+
+export function jobStanding(job: LiveJob, nowMs: number): Standing {
+  const { problem, paused, open, last, failures } = job;
+  if (last?.state === "running") return runStandings.running;
+  if (problem !== undefined)
+    return { tone: "bad", label: failures > 0 && open === 0 ? "Failed" : "Stuck" };
+  if (overdueMs(job, nowMs) !== undefined) return { tone: "warn", label: "Late" };
+  if (open > 0) return runStandings.waiting;
+  if (paused) return { tone: "idle", label: "Paused" };
+  return last ? runStandings[last.state] : { tone: "idle", label: "Never ran" };
+}
+
+/** One sentence. */
+export function jobSummary(job: LiveJob, nowMs: number): string {
+  const { problem, last } = job;
+  const waitedMs = overdueMs(job, nowMs);
+  if (problem !== undefined) return problem;
+  if (waitedMs !== undefined) return `its run has waited for ${formatDuration(waitedMs)}`;
+  if (!last) return "it has not run yet";
+  const note = last.message === "" ? "" : `: ${last.message}`;
+  return `its run of ${formatRelative(last.nominalMs, nowMs)} is ${last.state}${note}`;
+}
+
+/** The runs that the stream of events knows, newest first: the open one, then those that ended. */
+export function knownRuns({ last, open, results }: LiveJob): readonly RunResult[] {
+  if (!last || open === 0) return results;
+  return [last, ...results.filter(({ id }) => id !== last.id)];
+}
+
+export function isOpen({ state }: RunResult): boolean {
+  return state === "waiting" || state === "running" || state === "unknown";
+}
+
+/** The agent repeats only a run that had a container. */
+export function canRetry({ state, startedMs }: RunResult): boolean {
+  return state === "failed" || (state === "stopped" && startedMs !== undefined);
+}
+
+/** `0 2 * * * (Europe/Berlin)`, `after ingest` */
+export function triggerOf({ spec: { schedule, timeZone = "UTC", after = [] } }: LiveJob): string {
+  if (schedule !== undefined) return `${schedule} (${timeZone})`;
+  return after.length > 0 ? `after ${after.join(", ")}` : "on request";
+}

@@ -1,0 +1,132 @@
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { links } from "../../route/links";
+import { queryValue } from "../../route/router";
+import { counted, formatNumber } from "../../text/amounts";
+import { formatClock } from "../../text/times";
+import { sentence, shortTaskId } from "../../text/words";
+import { Status } from "../../ui/badge";
+import { Filter, filterText } from "../../ui/filter";
+import { hueOf } from "../../ui/hue";
+import type { Standing } from "../../ui/tone";
+import { filterLines, type KeptLine, splitAtWords } from "./log-book";
+import type { Log } from "./use-log";
+
+const linesDrawn = 1000;
+/** A reader who is further from the end than this is reading, and the lines stand still. */
+const endWithinPixels = 24;
+
+const standings: Readonly<Record<Log["state"], Standing>> = {
+  connecting: { tone: "warn", label: "Connecting" },
+  live: { tone: "good", label: "Following" },
+  broken: { tone: "bad", label: "Not available" },
+  complete: { tone: "idle", label: "Complete" },
+};
+
+interface LogViewProps {
+  readonly log: Log;
+  /** Each line names its task. */
+  readonly isMerged?: boolean;
+  /** More controls beside the filter. */
+  readonly children?: ComponentChildren;
+}
+
+export function LogView({ log, isMerged = false, children }: LogViewProps): VNode {
+  const [held, setHeld] = useState<readonly KeptLine[]>();
+  const words = filterText();
+  const filter = { words, task: queryValue("task"), stream: queryValue("stream") };
+  const lines = held ?? log.lines;
+  const matching = filterLines(lines, filter);
+  const screen = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (!held) screen.current?.scrollTo(0, screen.current.scrollHeight);
+  });
+  const onScroll = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): void => {
+    const isAtEnd = scrollHeight - scrollTop - clientHeight < endWithinPixels;
+    setHeld(isAtEnd ? undefined : lines);
+  };
+  return (
+    <>
+      <div class="toolbar">
+        <Filter label="Filter lines" />
+        {children}
+        <span class="toolbar-end">
+          {held && log.state === "live" ? (
+            <button onClick={() => setHeld(undefined)}>Follow new lines</button>
+          ) : (
+            <Status {...standings[log.state]} />
+          )}
+        </span>
+      </div>
+      <div
+        class="card log"
+        ref={screen}
+        role="log"
+        aria-label="Lines"
+        aria-live="off"
+        tabIndex={0}
+        onScroll={({ currentTarget }) => onScroll(currentTarget)}
+      >
+        {matching.slice(-linesDrawn).map((line) => (
+          <Line key={line.number} line={line} words={words} isMerged={isMerged} />
+        ))}
+        {matching.length === 0 && <p class="pending">{whyNoLines(log)}</p>}
+      </div>
+      <p class="quiet">{footnote(log, matching.length, lines.length)}</p>
+    </>
+  );
+}
+
+function whyNoLines({ lines, state, problem }: Log): string {
+  if (lines.length > 0) return "No line matches. The filter also holds for new lines.";
+  if (problem !== undefined) return sentence(problem);
+  return state === "complete" ? "There was no output." : "No output yet.";
+}
+
+function footnote({ problem, sources }: Log, matching: number, all: number): string {
+  const unread = sources?.tasks.find((one) => one.problem !== undefined);
+  const leftOut = sources?.leftOut ?? 0;
+  return [
+    matching === all
+      ? counted(all, "line")
+      : `${formatNumber(matching)} of ${counted(all, "line")}`,
+    matching > linesDrawn && `the last ${formatNumber(linesDrawn)} are shown`,
+    leftOut > 0 && `${counted(leftOut, "more instance")} not followed`,
+    unread && `${shortTaskId(unread.task)} on ${unread.node}: ${unread.problem ?? ""}`,
+    all > 0 && problem,
+  ]
+    .filter((part) => typeof part === "string")
+    .join(" · ");
+}
+
+interface LineProps {
+  readonly line: KeptLine;
+  readonly words: string;
+  readonly isMerged: boolean;
+}
+
+/** Returns the same element while nothing changes, so that Preact skips the line. */
+function Line({ line, words, isMerged }: LineProps): VNode {
+  return useMemo(() => {
+    const { text, origin } = line;
+    const parts = splitAtWords(text, words);
+    return (
+      <div class={`log-line ${origin?.stream ?? ""}`}>
+        {origin && <span class="log-time">{formatClock(origin.atMs)}</span>}
+        {origin && isMerged && (
+          <a
+            class="log-source"
+            href={links.task(origin.task)}
+            tabIndex={-1}
+            style={{ "--hue": hueOf(origin.task) }}
+          >
+            {origin.node} {shortTaskId(origin.task).slice(0, 4)}
+          </a>
+        )}
+        <span class="log-text">
+          {parts.map((part, index) => (index % 2 === 1 ? <mark>{part}</mark> : part))}
+        </span>
+      </div>
+    );
+  }, [line, words]);
+}

@@ -1,0 +1,65 @@
+import type { LiveJob, NodeView, ServiceView, VolumeView } from "../../contract";
+import { links } from "../../route/links";
+import { compareTones, type Standing } from "../../ui/tone";
+import { jobStanding, jobSummary } from "../jobs/standing";
+import { nodeStanding } from "../nodes/standing";
+import { serviceStanding, serviceSummary } from "../services/standing";
+import { volumeStanding } from "../volumes/standing";
+
+/** Something that is broken, waits for a person, or is under way. */
+export interface Concern extends Standing {
+  readonly kind: string;
+  readonly name: string;
+  readonly summary: string;
+  readonly href: string;
+}
+
+interface Cluster {
+  readonly nodes: readonly NodeView[];
+  readonly services: readonly ServiceView[];
+  readonly jobs: readonly LiveJob[];
+  readonly volumes: readonly VolumeView[];
+  /** Why the store does not answer. */
+  readonly consul: string | undefined;
+}
+
+/** The most urgent first. Among equals, causes such as a lost node come before their effects. */
+export function concernsOf(cluster: Cluster, nowMs: number): Concern[] {
+  const { nodes, services, jobs, volumes, consul } = cluster;
+  return [
+    ...(consul === undefined ? [] : [ofStore(consul)]),
+    ...nodes.map(ofNode),
+    ...volumes.map(ofVolume),
+    ...services.map(ofService),
+    // A job that runs is its normal work.
+    ...jobs.map((job) => ofJob(job, nowMs)).filter(({ tone }) => tone !== "busy"),
+  ]
+    .filter(({ tone }) => tone !== "good" && tone !== "idle")
+    .sort((a, b) => compareTones(a.tone, b.tone));
+}
+
+function ofStore(reason: string): Concern {
+  const summary = `tasks go on, but nothing can be changed: ${reason}`;
+  return { tone: "bad", label: "Down", kind: "store", name: "Consul", summary, href: links.nodes };
+}
+
+function ofNode(node: NodeView): Concern {
+  return { ...nodeStanding(node), kind: "node", name: node.name, href: links.node(node.name) };
+}
+
+function ofVolume(volume: VolumeView): Concern {
+  const { name } = volume.spec;
+  return { ...volumeStanding(volume), kind: "volume", name, href: links.volume(name) };
+}
+
+function ofService(service: ServiceView): Concern {
+  const { name } = service.spec;
+  const summary = serviceSummary(service);
+  return { ...serviceStanding(service), kind: "service", name, summary, href: links.service(name) };
+}
+
+function ofJob(job: LiveJob, nowMs: number): Concern {
+  const { name } = job.spec;
+  const summary = jobSummary(job, nowMs);
+  return { ...jobStanding(job, nowMs), kind: "job", name, summary, href: links.job(name) };
+}

@@ -1,0 +1,51 @@
+import type { VNode } from "preact";
+import type { ServiceView } from "../../contract";
+import { live } from "../../live/cluster";
+import { may } from "../../live/session";
+import { links } from "../../route/links";
+import { formatCpus, formatSize } from "../../text/amounts";
+import { matchesWords, sentence } from "../../text/words";
+import { Status } from "../../ui/badge";
+import { filterText } from "../../ui/filter";
+import { ListPage } from "../../ui/list-page";
+import { Meter } from "../../ui/meter";
+import { type Column, Table } from "../../ui/table";
+import { compareTones } from "../../ui/tone";
+import { serviceStanding, serviceSummary, wantedInstances } from "./standing";
+
+const columns: readonly Column<ServiceView>[] = [
+  { title: "Service", cell: ({ spec }) => <a href={links.service(spec.name)}>{spec.name}</a> },
+  { title: "State", cell: (service) => <Status {...serviceStanding(service)} /> },
+  { title: "Healthy", cell: healthyMeter },
+  { title: "Image", cell: ({ spec }) => <span class="mono image">{spec.image}</span> },
+  { title: "Each", cell: ({ spec }) => `${formatCpus(spec.cpus)}, ${formatSize(spec.memMiB)}` },
+  {
+    title: "Why",
+    kind: "prose",
+    cell: (service) =>
+      serviceStanding(service).tone !== "good" && sentence(serviceSummary(service)),
+  },
+];
+
+function healthyMeter(service: ServiceView): VNode {
+  const wanted = wantedInstances(service);
+  const text = `${service.healthy} of ${wanted}`;
+  return <Meter value={service.healthy} max={wanted} text={text} tone="good" />;
+}
+
+export function ServicesPage(): VNode {
+  const services = live.services.list.value
+    .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
+    .sort((a, b) => compareTones(serviceStanding(a).tone, serviceStanding(b).tone));
+  return (
+    <ListPage
+      title="Services"
+      maySee={may("services")}
+      collection={live.services}
+      matches={services.length}
+      firstLines={'cluster.addService("web", { image: "nginx:1.29", instances: 3, port: 80 });'}
+    >
+      <Table label="Services" columns={columns} rows={services} keyOf={({ spec }) => spec.name} />
+    </ListPage>
+  );
+}

@@ -1,0 +1,78 @@
+import type { LiveTask, ServiceVersionView, ServiceView } from "../../contract";
+import { groupBy } from "../../live/collections";
+import { shortVersion } from "../../text/words";
+import type { Standing } from "../../ui/tone";
+import { withoutNodeList } from "../why/advice";
+
+export function wantedInstances({ nodes, spec }: ServiceView): number {
+  return nodes ?? spec.instances;
+}
+
+export function hasCheck({ spec }: ServiceView): boolean {
+  return spec.health !== undefined || spec.readiness !== undefined;
+}
+
+const troubles: Partial<Record<ServiceView["phase"], Standing>> = {
+  failing: { tone: "bad", label: "Failing" },
+  unplaceable: { tone: "bad", label: "No place" },
+  unreadable: { tone: "bad", label: "Unreadable" },
+};
+
+export function serviceStanding(service: ServiceView): Standing {
+  const { phase, canary, step, rolledBack, certificate } = service;
+  const trouble = troubles[phase];
+  if (trouble) return trouble;
+  if (step?.state === "failed") return { tone: "bad", label: "Blocked" };
+  if (canary) return { tone: canary.state === "waits" ? "warn" : "busy", label: "Canary" };
+  if (rolledBack) return { tone: "warn", label: "Rolled back" };
+  if (phase === "deploying") return { tone: "busy", label: "Deploying" };
+  if (certificate?.problem !== undefined) return { tone: "warn", label: "Certificate" };
+  return wantedInstances(service) === 0
+    ? { tone: "idle", label: "Stopped" }
+    : { tone: "good", label: "Running" };
+}
+
+/** One sentence: what the service waits for, or what is wrong with it. */
+export function serviceSummary(service: ServiceView): string {
+  const { problem, canary, rolledBack, phase, certificate, updated, healthy } = service;
+  const wanted = wantedInstances(service);
+  if (problem !== undefined) return withoutNodeList(problem);
+  if (canary) return canarySummary(canary);
+  if (rolledBack)
+    return `version ${shortVersion(rolledBack.from)} was taken back: ${withoutNodeList(rolledBack.why)}`;
+  if (phase === "deploying")
+    return healthy > updated
+      ? `${updated} of ${wanted} new instances are ready; old ones serve until the others pass their checks`
+      : `${updated} of ${wanted} instances are ready; the deploy waits for the others to start`;
+  if (certificate?.problem !== undefined) return certificate.problem;
+  if (wanted === 0) return "no instances are wanted";
+  return wanted === 1 ? "its instance runs and is healthy" : `all ${wanted} instances are healthy`;
+}
+
+function canarySummary({ state, ready, wanted }: NonNullable<ServiceView["canary"]>): string {
+  if (state === "starting") return `the canary is starting: ${ready} of ${wanted} are ready`;
+  return state === "watched"
+    ? "the canary is ready, and is watched for errors before the other instances follow"
+    : "the canary is ready, and waits for you to promote it or roll it back";
+}
+
+/** The version that "Roll back" leads to: the last good one, or else the newest that is not bad. */
+export function wayBack(
+  { version, fallback }: Pick<ServiceView, "version" | "fallback">,
+  history: readonly ServiceVersionView[],
+): string | undefined {
+  const earlier = history.filter((one) => one.version !== version && one.state !== "bad");
+  return fallback ?? (earlier.find(({ state }) => state === "good") ?? earlier[0])?.version;
+}
+
+export interface VersionGroup {
+  readonly version: string;
+  readonly tasks: readonly LiveTask[];
+}
+
+/** Older versions come first. The wanted one is last, even while it has no instance. */
+export function groupByVersion(wanted: string, tasks: readonly LiveTask[]): VersionGroup[] {
+  const groups = groupBy(tasks, ({ version }) => version);
+  const older = [...groups.keys()].filter((version) => version !== wanted).sort();
+  return [...older, wanted].map((version) => ({ version, tasks: groups.get(version) ?? [] }));
+}

@@ -1,0 +1,43 @@
+import type { VolumeMemberView, VolumeView } from "../../contract";
+import { formatPercent } from "../../text/amounts";
+import { compareTones, type Standing } from "../../ui/tone";
+
+interface VolumeStanding extends Standing {
+  /** One sentence. */
+  readonly summary: string;
+}
+
+export const nearlyFull = 0.9;
+
+const byState: Readonly<Record<VolumeMemberView["state"], Standing>> = {
+  pending: { tone: "idle", label: "Not made yet" },
+  making: { tone: "busy", label: "Being made" },
+  restoring: { tone: "busy", label: "Restoring" },
+  free: { tone: "good", label: "Free" },
+  claimed: { tone: "good", label: "In use" },
+  releasing: { tone: "busy", label: "Releasing" },
+  moving: { tone: "busy", label: "Moving" },
+  unreachable: { tone: "bad", label: "Unreachable" },
+  lost: { tone: "bad", label: "Lost" },
+  kept: { tone: "idle", label: "Kept" },
+  removing: { tone: "busy", label: "Removing" },
+};
+
+export function memberStanding(member: VolumeMemberView, sizeMiB: number): VolumeStanding {
+  const { state, summary, problem, usedMiB = 0 } = member;
+  const usual = { ...byState[state], summary };
+  if (usual.tone === "bad") return usual;
+  if (problem !== undefined) return { tone: "bad", label: "Stuck", summary: problem };
+  if (usedMiB < sizeMiB * nearlyFull) return usual;
+  const full = `it is ${formatPercent(usedMiB / sizeMiB)} full: give it a larger size`;
+  return { tone: "warn", label: "Nearly full", summary: full };
+}
+
+/** That of its most troubled member, unless a failed backup matters more. */
+export function volumeStanding({ members, spec, backupError }: VolumeView): VolumeStanding {
+  const all = members.map((member) => memberStanding(member, spec.sizeMiB));
+  if (backupError !== undefined)
+    all.push({ tone: "bad", label: "Backup fails", summary: `its backup failed: ${backupError}` });
+  const [worst] = all.sort((a, b) => compareTones(a.tone, b.tone));
+  return worst ?? { ...byState.pending, summary: "it has no member yet" };
+}

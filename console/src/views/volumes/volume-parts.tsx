@@ -1,0 +1,44 @@
+import type { VNode } from "preact";
+import type { VolumeMemberView, VolumeView } from "../../contract";
+import { live } from "../../live/cluster";
+import { links } from "../../route/links";
+import { formatSize } from "../../text/amounts";
+import { Meter } from "../../ui/meter";
+import { RelativeTime } from "../../ui/time";
+import { taskTitle } from "../tasks/standing";
+import { nearlyFull } from "./standing";
+
+export interface MemberProps {
+  readonly volume: VolumeView;
+  readonly member: VolumeMemberView;
+}
+
+export function Fullness({ volume: { spec }, member: { usedMiB } }: MemberProps): VNode {
+  const size = formatSize(spec.sizeMiB);
+  return (
+    <Meter
+      value={usedMiB ?? 0}
+      max={spec.sizeMiB}
+      text={usedMiB === undefined ? `${size}, not measured` : `${formatSize(usedMiB)} of ${size}`}
+      tone={(usedMiB ?? 0) >= spec.sizeMiB * nearlyFull ? "warn" : "busy"}
+    />
+  );
+}
+
+export function Users({ member: { tasks } }: MemberProps): VNode {
+  if (tasks.length === 0) return <>–</>;
+  return (
+    <span class="inline-list">
+      {tasks.map((id) => {
+        const task = live.tasks.get(id);
+        return <a href={links.task(id)}>{task ? taskTitle(task) : id}</a>;
+      })}
+    </span>
+  );
+}
+
+/** A backup counts only when it has been read back. */
+export function LastBackup({ volume }: Pick<MemberProps, "volume">): VNode {
+  if (volume.lastBackupMs !== undefined) return <RelativeTime atMs={volume.lastBackupMs} />;
+  return <span class="quiet">{volume.spec.backup ? "none yet" : "no backups"}</span>;
+}

@@ -1,0 +1,56 @@
+import type { VNode } from "preact";
+import { live } from "../../live/cluster";
+import { may } from "../../live/session";
+import { links } from "../../route/links";
+import { matchesWords } from "../../text/words";
+import { Status } from "../../ui/badge";
+import { filterText } from "../../ui/filter";
+import { ListPage } from "../../ui/list-page";
+import { type Column, Table } from "../../ui/table";
+import { NodeLink } from "../tasks/task-links";
+import { volumeStanding } from "./standing";
+import { Fullness, LastBackup, type MemberProps, Users } from "./volume-parts";
+
+const columns: readonly Column<MemberProps>[] = [
+  {
+    title: "Volume",
+    cell: ({ volume: { spec, members }, member }) => (
+      <>
+        <a href={links.volume(spec.name)}>{spec.name}</a>{" "}
+        {members.length > 1 && <span class="tag">member {member.member}</span>}
+      </>
+    ),
+  },
+  {
+    title: "State",
+    cell: ({ volume, member }) => <Status {...volumeStanding({ ...volume, members: [member] })} />,
+  },
+  { title: "Node", cell: ({ member }) => <NodeLink name={member.node} /> },
+  { title: "Used", cell: (row) => <Fullness {...row} /> },
+  { title: "Mounted by", cell: (row) => <Users {...row} /> },
+  { title: "Backup read back", cell: ({ volume }) => <LastBackup volume={volume} /> },
+];
+
+export function VolumesPage(): VNode {
+  const rows = live.volumes.list.value
+    .flatMap((volume) => volume.members.map((member) => ({ volume, member })))
+    .filter(({ volume, member }) =>
+      matchesWords(`${volume.spec.name} ${member.node ?? ""}`, filterText()),
+    );
+  return (
+    <ListPage
+      title="Volumes"
+      maySee={may("volumes")}
+      collection={live.volumes}
+      matches={rows.length}
+      firstLines={'cluster.addVolume("orders-db", { size: Size.gibibytes(20) });'}
+    >
+      <Table
+        label="Volumes"
+        columns={columns}
+        rows={rows}
+        keyOf={({ volume, member }) => `${volume.spec.name} ${member.member}`}
+      />
+    </ListPage>
+  );
+}

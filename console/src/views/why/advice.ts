@@ -1,0 +1,74 @@
+/** Turns the rules by which nodes refuse a task into what the reader can do about them. */
+import type { WhyView } from "../../contract";
+import { groupBy } from "../../live/collections";
+import { type Edits, sizeCode } from "../../program/lines";
+import { compareNames } from "../../text/words";
+
+export type Refusal = WhyView["refusals"][number];
+
+const comesBack = "Bring the node's agent back, or add another node.";
+const passes = "Nothing to do. This passes within seconds.";
+
+const waysOut: Readonly<Record<string, string>> = {
+  resources: "Ask for less, free one of these nodes, or add a larger one.",
+  constraint: "Loosen the constraints, or add a node that meets them.",
+  port: "Leave the host port to Covey, or choose one that is free.",
+  volume: "A task runs where its volume is. Free that node, or move the volume.",
+  reserved: "Reserve less of these nodes for other roles, or add a node.",
+  "quota-limit": "Raise the limit of the role, or ask for less.",
+  "quota-guarantee": "Lower the guarantees of other roles, or add a node.",
+  draining: "End the drain when the work on the node is done.",
+  deactivated: "Reactivate the node.",
+  maintenance: "Wait for the end of the maintenance, or add a node.",
+  unhealthy: "Repair what the node reports. It then takes tasks again by itself.",
+  unreachable: comesBack,
+  left: comesBack,
+  detached: comesBack,
+  offered: passes,
+  recovering: passes,
+  reserving: passes,
+};
+
+export interface RuleGroup {
+  readonly rule: string;
+  readonly wayOut: string | undefined;
+  readonly refusals: readonly Refusal[];
+}
+
+/** The rule that keeps most nodes away comes first. */
+export function groupByRule(refusals: readonly Refusal[]): RuleGroup[] {
+  const sorted = refusals.toSorted((a, b) => compareNames(a.node, b.node));
+  return [...groupBy(sorted, ({ rule }) => rule)]
+    .map(([rule, group]) => ({ rule, wayOut: waysOut[rule], refusals: group }))
+    .sort((a, b) => b.refusals.length - a.refusals.length);
+}
+
+/**
+ * The master's sentence about a task without a place lists the nodes, and ends with a way out. The
+ * console shows both in a table, so it keeps only the beginning.
+ */
+export function withoutNodeList(summary: string): string {
+  return /^(.*?(?:no node|leave no node)[^:]*): [\w.-]+: /.exec(summary)?.[1] ?? summary;
+}
+
+/** The change to the program that would find the task a place. undefined: there is none. */
+export function editsForRefusals(refusals: readonly Refusal[]): Edits | undefined {
+  const memMiB = mostFree(refusals, /^needs [\d.]+ MiB of memory, ([\d.]+) free/);
+  if (memMiB >= 4) return { set: { memory: sizeCode(Math.floor(memMiB)) } };
+  const cpus = mostFree(refusals, /^needs [\d.]+ cpus, ([\d.]+) free/);
+  if (cpus >= 0.01) return { set: { cpus: String(cpus) } };
+  return refusals.some(({ rule }) => rule === "constraint")
+    ? { review: ["constraints"] }
+    : undefined;
+}
+
+function mostFree(refusals: readonly Refusal[], shortage: RegExp): number {
+  return Math.max(0, ...refusals.map(({ message }) => Number(shortage.exec(message)?.[1] ?? 0)));
+}
+
+/** The change that would keep a task from ending like this. undefined: the message names none. */
+export function editsForFailure(message: string, memMiB: number): Edits | undefined {
+  if (/used more than its \d+ MiB of memory/.test(message))
+    return { set: { memory: sizeCode(memMiB * 2) } };
+  return message.startsWith("image ") ? { review: ["image"] } : undefined;
+}
