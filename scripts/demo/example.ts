@@ -3,6 +3,7 @@ import { createWriteStream, existsSync, mkdtempSync, readFileSync, rmSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { consolePaths } from "../../agent/src/contract/console";
 import { coveyDir, repository } from "../paths";
 import { projectEnvironment } from "../project-environment";
 import { endTree } from "./processes";
@@ -174,4 +175,9 @@ function stateResources(): readonly StateResource[] {
 export function forgetExample(): void {
   for (const name of [...stateFiles, "cdktf.out", "cdktf.log"])
     rmSync(join(exampleDir, name), { recursive: true, force: true });
+}
+
+/** The address of the web console at the example's first node. */
+export function consoleOf({ api: [first = ""] }: Deployed): string {
+  return first + consolePaths.page;
 }

@@ -4,6 +4,7 @@ import { raise, runDemo } from "./demo";
 import { formatTimes } from "./demo-times";
 import type { DemoTimes } from "./demo-times";
 import { takeDown } from "./down";
+import { consoleOf } from "./example";
 import { credentialVariables, forgetKept, isKept, writeKept } from "./kept";
 import { takeLock } from "./lock";
 import { keepLogs } from "./logs";
@@ -80,6 +81,7 @@ The cluster is up; .covey/demo.json says where. To look around:
 ${settings.join("\n")}
   covey status; covey nodes; covey services; covey tasks; covey why web; covey logs TASK; covey exec -it TASK sh; covey top
   dig @${scene.server} ${serviceHost} SRV
+The console is at ${consoleOf(scene.deployed)}; \`covey console\` signs you in.
 To take it down: npm run demo -- --down
 `);
 }

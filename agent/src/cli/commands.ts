@@ -5,6 +5,7 @@
 import type { Command, CommanderError } from "commander";
 import { ApiError, UnreachableError } from "../contract/index";
 import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
+import { registerConsole } from "./console";
 import { registerExec } from "./exec";
 import { registerFrameworks } from "./frameworks";
 import { addLogsOptions, logsQuestion } from "./logs";
@@ -66,6 +67,11 @@ export function registerCommands(
     },
   );
   addStatus(add, inquire);
+  registerConsole(add("console", "open the web console in a browser, signed in"), {
+    terminal,
+    screen,
+    fail,
+  });
   addServices(add, inquire);
   addTasks(add, inquire, { terminal, screen, fail });
   registerVolumes(add("volumes", "list the volumes"), inquire, tellerOf(terminal));

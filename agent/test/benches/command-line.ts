@@ -1,11 +1,14 @@
 import { builtInFrameworks } from "../../src/frameworks/built-in";
 import { Command } from "commander";
+import { systemClock } from "../../src/adapters/system/clock";
+import { createConsole } from "../../src/api/console/console";
 import { createApi, type Api } from "../../src/api/http/api";
 import { registerCommands } from "../../src/cli/commands";
 import type { Screen } from "../../src/cli/screen";
 import type { Terminal } from "../../src/cli/terminal";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
+import { MemoryDisk } from "../fakes/memory-disk";
 import { ScriptedOutput } from "../fakes/scripted-output";
 import { silentLog } from "../fakes/silent-log";
 
@@ -46,13 +49,18 @@ export class CommandLine {
   }
 
   /** Starts a new agent without any answers set. */
-  async start(): Promise<void> {
+  async start({ hasConsole = true } = {}): Promise<void> {
     const { address, certificates } = this;
     const fake = new FakeControl();
     fake.knownMaster = { name: "n1", address, api: `https://${address}:7440` };
     Object.assign(this, { typed: undefined, onShown: () => undefined });
     const output = new ScriptedOutput();
     const control = (): ReturnType<FakeControl["control"]> => fake.control();
+    const ofConsole = {
+      clock: systemClock,
+      disk: new MemoryDisk(systemClock),
+      files: () => new Map(),
+    };
     const api = createApi({
       frameworks: builtInFrameworks,
       control,
@@ -60,6 +68,7 @@ export class CommandLine {
       tls: certificates.tls,
       log: silentLog,
       output,
+      ...(hasConsole && { console: (parts) => Promise.resolve(createConsole(parts, ofConsole)) }),
     });
     await api.listen(address, 0);
     Object.assign(this, { fake, output });

@@ -43,6 +43,8 @@ export interface SimulatedCluster {
   readonly readerToken: string;
   readonly world: ClusterWorld;
   urlOf(node: string): string;
+  /** The processor time that the simulation itself has taken since the start: all but the APIs. */
+  simulationMs(): number;
   /** Ends the master's agent for good, and returns its name. Its containers keep running. */
   killMaster(): Promise<string>;
   close(): Promise<void>;
@@ -63,7 +65,7 @@ export async function startSimulatedCluster(options: SimulatedOptions): Promise<
   };
   await world.settled(masterAs(world, "ann").putPrincipal(reader));
   await apis.listen();
-  const stop = keepPace(world, () => apis.followStore());
+  const pace = keepPace(world, () => apis.followStore());
   return {
     url: apis.urlOf(world.names.at(-1) ?? ""),
     ca: tls.ca,
@@ -71,6 +73,7 @@ export async function startSimulatedCluster(options: SimulatedOptions): Promise<
     readerToken,
     world,
     urlOf: (node) => apis.urlOf(node),
+    simulationMs: pace.spentMs,
     killMaster: async () => {
       const master = world.master();
       if (master === undefined) throw new Error("there is no master");
@@ -80,20 +83,28 @@ export async function startSimulatedCluster(options: SimulatedOptions): Promise<
     },
     close: async () => {
       await apis.close(world.names);
-      stop();
+      pace.stop();
     },
   };
 }
 
-/** Returns the function that stops it. */
-function keepPace(world: ClusterWorld, stepped: () => void): () => void {
+interface Pace {
+  readonly spentMs: () => number;
+  readonly stop: () => void;
+}
+
+function keepPace(world: ClusterWorld, stepped: () => void): Pace {
+  let spentMs = 0;
   world.clock.setWallMs(Date.now());
   stepped();
   const timer = setInterval(() => {
+    const before = process.cpuUsage();
     world.clock.runSettled(Math.max(0, Date.now() - world.clock.wallMs()));
     stepped();
+    const { user, system } = process.cpuUsage(before);
+    spentMs += (user + system) / 1000;
   }, stepMs);
-  return () => clearInterval(timer);
+  return { spentMs: () => spentMs, stop: () => clearInterval(timer) };
 }
 
 /** The API of each node. */

@@ -2,6 +2,10 @@ import { builtInFrameworks } from "../../src/frameworks/built-in";
 import { httpsExchange } from "../../src/client/index";
 import { ApiClient } from "../../src/contract/index";
 import { createApi, type Api } from "../../src/api/http/api";
+import { createConsole } from "../../src/api/console/console";
+import type { ConsoleFile } from "../../src/contract/console";
+import { MemoryDisk } from "../fakes/memory-disk";
+import { VirtualClock } from "../fakes/virtual-clock";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
 import { knownPrincipals } from "../fakes/principals";
@@ -17,6 +21,9 @@ export type Name = (typeof names)[number];
 interface Agent {
   readonly url: string;
   readonly api: Api;
+  readonly disk: MemoryDisk;
+  /** Starts the API anew, as after a restart of the agent. */
+  restart(): Promise<void>;
   readonly control: FakeControl;
   readonly output: ScriptedOutput;
   readonly exec: ScriptedExec;
@@ -30,6 +37,9 @@ export class ThreeAgents {
   readonly token = "the-token-of-this-test";
   /** Empty until a test adds some. */
   readonly principals = knownPrincipals();
+  /** The time of the consoles, and their files. */
+  readonly clock = new VirtualClock();
+  readonly files = new Map<string, ConsoleFile>();
   readonly #clients: ApiClient[] = [];
 
   private constructor(
@@ -49,10 +59,29 @@ export class ThreeAgents {
       const tls = await authority.issue(name, address);
       const { token, principals } = made;
       const world = { control: () => control.control(), token, principals, tls, log: silentLog };
-      const api = createApi({ frameworks: builtInFrameworks, ...world, output, exec, archive });
-      await api.listen(address, 0);
-      const url = `https://${address}:${api.port()}`;
-      Object.assign(made.agents, { [name]: { url, api, control, output, exec, archive } });
+      const disk = new MemoryDisk(made.clock);
+      const ofConsole = { clock: made.clock, disk, files: () => made.files };
+      const open = async (port: number): Promise<Api> => {
+        const api = createApi({
+          ...world,
+          frameworks: builtInFrameworks,
+          output,
+          exec,
+          archive,
+          console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
+        });
+        await api.listen(address, port);
+        return api;
+      };
+      const api = await open(0);
+      const port = api.port();
+      const restart = async (): Promise<void> => {
+        await agent.api.close();
+        agent.api = await open(port);
+      };
+      const url = `https://${address}:${port}`;
+      const agent = { url, api, disk, restart, control, output, exec, archive };
+      Object.assign(made.agents, { [name]: agent });
     }
     made.introduce();
     return made;
@@ -74,15 +103,22 @@ export class ThreeAgents {
     await Promise.all(names.map((name) => this.at(name).api.close()));
   }
 
-  private introduce(): void {
-    const master = this.at("n1");
-    master.control.taskViews = [{ ...sampleTask("web.1", "web"), node: "n2" }];
+  /** All agents learn of this master at once. undefined: there is none. */
+  elect(master: Name | undefined): void {
+    const api = master && this.at(master).url;
     for (const name of names) {
-      const { url, control } = this.at(name);
-      control.isMaster = name === "n1";
-      for (const other of names) this.at(other).control.apis.set(name, url);
-      control.knownMaster = { name: "n1", address: new URL(master.url).hostname, api: master.url };
+      const { control } = this.at(name);
+      control.isMaster = name === master;
+      control.knownMaster =
+        master && api ? { name: master, address: new URL(api).hostname, api } : undefined;
     }
+  }
+
+  private introduce(): void {
+    this.at("n1").control.taskViews = [{ ...sampleTask("web.1", "web"), node: "n2" }];
+    for (const name of names)
+      for (const other of names) this.at(other).control.apis.set(name, this.at(name).url);
+    this.elect("n1");
     this.at("n2").output.said.set("web.1", ["one\n", "two ü\n"]);
     this.at("n2").exec.tasks.add("web.1");
     this.at("n2").control.taskRoles.set("web.1", "services");

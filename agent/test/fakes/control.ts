@@ -11,6 +11,7 @@ import type {
   ServiceView,
   StatusView,
   TaskView,
+  VolumeView,
   VotersView,
   DryRunView,
   WhyView,
@@ -211,6 +212,7 @@ class FakeWatch extends FakeSharing {
   ended: ListedTask[] = [];
   /** Newest first. */
   noted: ActivityView[] = [];
+  volumeViews: VolumeView[] = [];
   #revision = 0;
 
   /** Tests change the fake from outside, so anything may have changed at any time. */
@@ -225,6 +227,10 @@ class FakeWatch extends FakeSharing {
 
   endedTasks(): readonly ListedTask[] {
     return this.ended;
+  }
+
+  volumes(): VolumeView[] {
+    return this.volumeViews;
   }
 
   activity(): readonly ActivityView[] {

@@ -1,6 +1,6 @@
 import { waitFor } from "../../wait";
 import { ClusterApi } from "../api";
-import { cdktf, readDeployed } from "../example";
+import { cdktf, consoleOf, readDeployed } from "../example";
 import { ServiceNames } from "../resolver";
 import { firstInstances, runningContainers, serviceHost, wallClockMs } from "../scene";
 import type { Scene } from "../scene";
@@ -48,6 +48,7 @@ export async function deploy(
       throw new Error(
         `${containers.length} containers run after the deploy, ${firstInstances} should`,
       );
+    stage.fact(`the console is at ${consoleOf(deployed)}`);
     return { scene, deployMs: tookMs, firstDnsAnswerMs: answeredAtMs - first.startedAtMs };
   } finally {
     watching.abort();

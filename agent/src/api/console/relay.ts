@@ -93,7 +93,7 @@ export class Relay {
       browser.write(upgraded.head);
       upgraded.socket.write(head);
       holdOpen(request);
-      await join(browser, upgraded.socket, signal);
+      join(browser, upgraded.socket, signal);
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
       // A page cannot read the answer to a handshake that failed, so the refusal is a message.
@@ -152,8 +152,12 @@ function pick({ headers }: IncomingMessage, names: readonly string[]): OutgoingH
   return Object.fromEntries(Object.entries(headers).filter(([name]) => names.includes(name)));
 }
 
-async function join(one: Duplex, other: Duplex, signal: AbortSignal): Promise<void> {
-  await Promise.allSettled([pipeline(one, other, { signal }), pipeline(other, one, { signal })]);
-  one.destroy();
-  other.destroy();
+/** `signal` aborts when the browser's connection closes. */
+function join(browser: Duplex, agent: Duplex, signal: AbortSignal): void {
+  browser.pipe(agent).pipe(browser);
+  agent.on("error", () => browser.destroy());
+  whenAborted(signal, () => {
+    browser.destroy();
+    agent.destroy();
+  });
 }

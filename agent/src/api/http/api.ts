@@ -122,7 +122,8 @@ export function createApi(options: ApiOptions): Api {
     ...(options.chronos ? chronosRoutes({ guard, load: options.chronos }) : []),
   ];
   const ofTasks = [...taskRoutes, ...outputRoutes(options.frameworks)];
-  const routes = [...agentRoutes, ...ofMaster, ...ofTasks, ...pollRoutes, ...consoleRoutes];
+  const ofConsole = options.console ? consoleRoutes : [];
+  const routes = [...agentRoutes, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
   addGates(app, { guard, log, open: openPaths, routes });
   addPollRoutes(app, { ...options, guard });
   for (const route of agentRoutes) addAgentRoute(app, route, { ...options, guard });

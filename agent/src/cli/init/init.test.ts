@@ -41,7 +41,8 @@ cluster.addService("web", {
 app.synth();
 `);
     expect(folder.ran).toEqual(["npm install --no-audit --no-fund"]);
-    expect(out).toMatch(/\nNext: npx cdktf deploy\n +npx covey status\n$/);
+    expect(out).toMatch(/\nNext: npx cdktf deploy\n +npx covey status\n +npx covey console\n/);
+    expect(out).toContain("The console will be at https://10.0.0.1:7440/console\n");
   });
 
   test("without hosts the nodes are on this machine", async () => {

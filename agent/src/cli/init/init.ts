@@ -60,6 +60,7 @@ async function init(
   out(plan.lines.map((line) => `${line}\n`).join(""));
   if (plan.install) await installPackages(plan.install, plan.next, { terminal, workbench });
   out(`\nNext: ${plan.next.join("\n      ")}\n`);
+  if (plan.console !== undefined) out(`\nThe console will be at ${plan.console}\n`);
 }
 
 function lookAround(terminal: Terminal, workbench: Workbench): Surroundings {

@@ -4,7 +4,7 @@ import type { Machine } from "./machine";
 import { Manifest } from "./manifest";
 import { domainOf, labelOf } from "./name";
 import { planProgram } from "./plan-program";
-import type { Wish } from "./program";
+import { consoleOf, type Wish } from "./program";
 import { settingsFiles } from "./settings";
 import type { Step, Surroundings } from "./surroundings";
 import { engineRemark, packageManagerOf, packagesOf, runsCdktn, type Engine } from "./toolchain";
@@ -26,6 +26,8 @@ export interface Plan extends Step {
   readonly install: readonly string[] | undefined;
   /** The commands that the user should run next, in this order. */
   readonly next: readonly string[];
+  /** The console's address after the deploy. undefined: the program is the user's own. */
+  readonly console: string | undefined;
 }
 
 /**
@@ -65,7 +67,9 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
       ...(isComplete || options.installs ? [] : [manager.install.slice(0, 2).join(" ")]),
       `${tool}${manager.run} ${engine} deploy`,
       `${manager.run} covey status`,
+      `${manager.run} covey console`,
     ],
+    console: program.file in program.files ? consoleOf(wish) : undefined,
   };
 }
 

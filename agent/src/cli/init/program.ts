@@ -1,3 +1,5 @@
+import { consolePaths } from "../../contract/console";
+import { defaultPorts } from "../../contract/index";
 import type { Machine } from "./machine";
 import type { Engine } from "./toolchain";
 
@@ -98,11 +100,25 @@ function survival(voters: number): string {
  * The constructs give local nodes the addresses 10.207.1.1, 10.207.2.1 and so on. If another
  * cluster uses some of them, the program names free addresses.
  */
-function localHosts({ taken }: Wish): string[] {
-  const all = Array.from({ length: 254 }, (_, index) => `10.207.${index + 1}.1`);
-  const [usual, free] = [all.slice(0, localNodes), all.filter((one) => !taken.includes(one))];
-  if (usual.every((one) => free.includes(one))) return usual.map(() => "Host.local()");
-  return free.slice(0, localNodes).map((one) => `Host.local({ address: "${one}" })`);
+function localHosts(wish: Wish): string[] {
+  const free = freeAddresses(wish).slice(0, localNodes);
+  const areUsual = free.every((one, index) => one === localAddress(index));
+  return free.map((one) => (areUsual ? "Host.local()" : `Host.local({ address: "${one}" })`));
+}
+
+function localAddress(index: number): string {
+  return `10.207.${index + 1}.1`;
+}
+
+function freeAddresses({ taken }: Wish): string[] {
+  const all = Array.from({ length: 254 }, (_, index) => localAddress(index));
+  return all.filter((one) => !taken.includes(one));
+}
+
+/** The console at the first node of the generated program. */
+export function consoleOf(wish: Wish): string {
+  const address = wish.machines[0]?.address ?? freeAddresses(wish)[0] ?? localAddress(0);
+  return `https://${address}:${defaultPorts.api}${consolePaths.page}`;
 }
 
 /** The nodes' hosts in the program's syntax. */

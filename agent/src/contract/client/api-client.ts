@@ -1,3 +1,4 @@
+import type { TicketView } from "../console";
 import type { FrameworkView, FrameworkWhyView, RoleInput, RoleView, Supply } from "../frameworks";
 import type {
   BackfillRange,
@@ -78,6 +79,14 @@ export class ApiClient {
    */
   agent(call?: CallOptions): Promise<AgentView> {
     return this.#get("/v1/agent", call, "agent");
+  }
+
+  /** Signs a browser in at the agent that made it, so the client must have one endpoint. */
+  consoleTicket(call?: CallOptions): Promise<TicketView> {
+    this.#onlyOne("a ticket for the console");
+    const path = "/v1/console/tickets";
+    const request = { method: "POST", path, body: undefined, of: "agent", once: false } as const;
+    return this.#rounds.call(request, call?.signal) as Promise<TicketView>;
   }
 
   members(call?: CallOptions): Promise<MemberView[]> {

@@ -369,7 +369,7 @@ describe("a job that is deleted", () => {
     await bench.settled(bench.jobs.deleteJob("nightly"));
     await bench.pass(minute);
     expect(bench.tasks()).toEqual([]);
-    expect([...bench.store.records.keys()]).toEqual([]);
+    expect([...bench.store.records.keys()].filter((key) => key.startsWith("jobs/"))).toEqual([]);
   });
 });
 

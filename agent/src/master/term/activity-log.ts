@@ -33,6 +33,8 @@ export class ActivityLog {
   private readonly unsent = new Set<string>();
   private count = 0;
   private isRead = false;
+  /** Why the store last refused, for example because Consul's policy lacks the records. */
+  private refusal: ControlError | undefined;
   private isBusy = false;
   private isOver = false;
   private pause: Timer | undefined;
@@ -42,9 +44,10 @@ export class ActivityLog {
     private readonly world: World,
   ) {}
 
-  /** Throws ControlError `recovering` until the entries of earlier terms have been read. */
+  /** Throws ControlError until the entries of earlier terms have been read. */
   all(): readonly ActivityView[] {
     if (this.isRead) return this.entries;
+    if (this.refusal) throw this.refusal;
     throw new ControlError(
       "recovering",
       "the master has just changed and is still reading the activity: ask again in a moment",
@@ -72,7 +75,13 @@ export class ActivityLog {
     if (!isDue || this.isBusy || this.isOver || !this.world.hasStore()) return;
     this.isBusy = true;
     const work = this.isRead ? this.write().then(() => pauseMs) : this.read().then(() => 0);
-    void work.catch(() => retryMs).then((delayMs) => this.resumeAfter(delayMs));
+    work.then(
+      (delayMs) => this.resumeAfter(delayMs),
+      (error: unknown) => {
+        if (error instanceof ControlError) this.refusal = error;
+        this.resumeAfter(retryMs);
+      },
+    );
   }
 
   stop(): void {

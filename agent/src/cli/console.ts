@@ -1,0 +1,152 @@
+import { spawn } from "node:child_process";
+import { InvalidArgumentError, type Command } from "commander";
+import { ConsoleTunnel, fingerprintOf, type TrustedAgent } from "../client/console-tunnel";
+import { consolePaths, type TicketView } from "../contract/console";
+import { errorMessage, explainFault, isMissing, UnreachableError } from "../contract/index";
+import type { ApiClient, FailedAttempt } from "../contract/index";
+import { addConnectionOptions, clientOf, reachOf } from "./connection";
+import type { ConnectionOptions, Reach } from "./connection";
+import type { Screen } from "./screen";
+import type { Terminal } from "./terminal";
+import { UsageError } from "./usage-error";
+
+interface World {
+  readonly terminal: Terminal;
+  readonly screen: Screen;
+  readonly fail: (error: unknown, terminal: Terminal) => never;
+}
+
+interface ConsoleOptions extends ConnectionOptions {
+  readonly open: boolean;
+  /** true: on any free port. */
+  readonly tunnel?: number | true;
+}
+
+export function registerConsole(command: Command, world: World): void {
+  addConnectionOptions(command)
+    .option("--no-open", "only print the link")
+    .option(
+      "--tunnel [port]",
+      "serve it at http://127.0.0.1 until Ctrl-C, without a warning about the certificate",
+      port,
+    )
+    .action(async (options: ConsoleOptions) => {
+      try {
+        await openConsole(options, world);
+      } catch (error) {
+        world.fail(error, world.terminal);
+      }
+    });
+}
+
+async function openConsole(options: ConsoleOptions, { terminal, screen }: World): Promise<void> {
+  const reach = reachOf(options, terminal);
+  const agent = { ...reach, endpoint: await chooseEndpoint(reach) };
+  const { ticket, validForMs } = await ticketAt(reach, agent.endpoint);
+  const show = (origin: string, remark: string): void => {
+    // After `#`, the ticket is in no request and in no log.
+    const link = `${origin}${consolePaths.page}#ticket=${ticket}`;
+    terminal.out(`${link}\n`);
+    terminal.error(
+      `\nThe link signs you in once, within ${validForMs / 60_000} minutes.\n${remark}\n`,
+    );
+    if (options.open) openInBrowser(link, terminal);
+  };
+  if (options.tunnel === undefined) {
+    show(new URL(agent.endpoint).origin, await certificateRemark(agent));
+    return;
+  }
+  const tunnel = new ConsoleTunnel(agent);
+  const origin = await listen(tunnel, options.tunnel === true ? 0 : options.tunnel);
+  const interrupted = new Promise<void>((resolve) => screen.onInterrupt(resolve));
+  show(origin, `It leads to ${agent.endpoint} until you press Ctrl-C.`);
+  await interrupted;
+  await tunnel.close();
+}
+
+/** Prefers an agent that is not the master: its page stays up when the master fails. */
+async function chooseEndpoint(reach: Reach): Promise<string> {
+  const failed: FailedAttempt[] = [];
+  let ofMaster: string | undefined;
+  for (const endpoint of reach.endpoints)
+    try {
+      const { node, master } = await askAt(reach, endpoint, (client) => client.status());
+      if (master?.name !== node) return endpoint;
+      ofMaster = endpoint;
+    } catch (error) {
+      if (!(error instanceof UnreachableError)) throw error;
+      failed.push(...error.attempts);
+    }
+  if (ofMaster === undefined) throw new UnreachableError(failed);
+  return ofMaster;
+}
+
+async function ticketAt(reach: Reach, endpoint: string): Promise<TicketView> {
+  try {
+    return await askAt(reach, endpoint, (client) => client.consoleTicket());
+  } catch (cause) {
+    if (!isMissing(cause)) throw cause;
+    throw new UsageError(
+      `the agent at ${endpoint} is too old to have a console: upgrade it, or name another with --api URL`,
+      { cause },
+    );
+  }
+}
+
+async function askAt<T>(
+  reach: Reach,
+  endpoint: string,
+  ask: (client: ApiClient) => Promise<T>,
+): Promise<T> {
+  const client = clientOf({ ...reach, endpoints: [endpoint] });
+  try {
+    return await ask(client);
+  } finally {
+    client.close();
+  }
+}
+
+async function certificateRemark(agent: TrustedAgent): Promise<string> {
+  const fingerprint = await fingerprintOf(agent).catch((error: unknown) => {
+    throw new UnreachableError([{ endpoint: agent.endpoint, reason: explainFault(error) }]);
+  });
+  return [
+    "Your browser does not know the cluster's authority and will warn you. Go on if it shows this SHA-256 fingerprint:",
+    `  ${fingerprint}`,
+    "With 'covey console --tunnel' there is no warning, because covey checks the certificate.",
+  ].join("\n");
+}
+
+async function listen(tunnel: ConsoleTunnel, port: number): Promise<string> {
+  try {
+    return await tunnel.listen(port);
+  } catch (cause) {
+    throw new UsageError(
+      `the tunnel cannot listen on port ${port} (${errorMessage(cause)}): name another, or none for any free port`,
+      { cause },
+    );
+  }
+}
+
+/** Does nothing on a machine without a screen, where the user copies the printed link. */
+function openInBrowser(link: string, { env, error }: Terminal): void {
+  const program = browserOf(env);
+  if (program === undefined) return;
+  // The cluster's token is none of the browser's business.
+  const { COVEY_TOKEN: _token, ...rest } = env;
+  spawn(program, [link], { env: rest, stdio: "ignore", detached: true })
+    .once("error", () => error(`covey: '${program}' cannot be started: open the link yourself\n`))
+    .unref();
+}
+
+function browserOf(env: Terminal["env"]): string | undefined {
+  if (env["BROWSER"]) return env["BROWSER"];
+  if (process.platform === "darwin") return "open";
+  return env["DISPLAY"] || env["WAYLAND_DISPLAY"] ? "xdg-open" : undefined;
+}
+
+/** A commander argument parser for a port. */
+function port(text: string): number {
+  if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
+  throw new InvalidArgumentError("It must be a port, such as 8440.");
+}
