@@ -32,7 +32,7 @@ export async function newPage(browser: Browser, look: BrowserContextOptions = {}
   return context.newPage();
 }
 
-interface Door {
+export interface Door {
   /** `https://NODE:7440` */
   readonly url: string;
   readonly token: string;

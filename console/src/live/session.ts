@@ -12,6 +12,11 @@ apiEvents.addEventListener("unauthorized", () => {
   if (session.value) end("your session has ended");
 });
 
+// A link with a ticket that is pasted into an open console changes only the end of its address.
+addEventListener("hashchange", () => {
+  if (location.hash.startsWith("#ticket=")) location.reload();
+});
+
 export function may(action: ConsoleAction): boolean {
   return session.value?.may[action] ?? false;
 }

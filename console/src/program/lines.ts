@@ -31,14 +31,18 @@ export function linesOfCall({ method, name, properties }: Call, edits: Edits = {
     const before = properties[key];
     const after = set[key] ?? before;
     const line = (value: string | undefined, mark: ProgramLine["mark"]): ProgramLine[] =>
-      value === undefined ? [] : [{ text: `  ${key}: ${value},`, mark }];
+      value === undefined
+        ? []
+        : [{ text: `  ${key}: ${value},${mark === "review" ? " // Check this." : ""}`, mark }];
     return after === before
       ? line(before, review.includes(key) ? "review" : undefined)
       : [...line(before, "removed"), ...line(after, "added")];
   });
+  const unlisted = review.filter((key) => properties[key] === undefined);
   return [
     { text: `cluster.${method}(${quoted(name)}, {` },
     ...body,
+    ...unlisted.map((key): ProgramLine => ({ text: `  // Check ${key}.`, mark: "review" })),
     { text: "  // Other properties stay as they are." },
     { text: "});" },
   ];

@@ -5,7 +5,7 @@ import { formatNumber } from "../text/amounts";
 export interface Column<Row> {
   readonly title: string;
   readonly cell: (row: Row) => ComponentChildren;
-  /** prose: sentences, which take the width that is left. actions: buttons, without a heading. */
+  /** prose: sentences, left out if no row has one. actions: buttons, without a heading. */
   readonly kind?: "prose" | "actions";
 }
 
@@ -23,9 +23,10 @@ const moreRows = 200;
 
 /** The first column names the row. On a phone each row becomes a small card. */
 export function Table<Row>(props: TableProps<Row>): VNode {
-  const { label, columns, rows, keyOf, firstRows = 50 } = props;
+  const { label, rows, keyOf, firstRows = 50 } = props;
   const [shown, setShown] = useState(firstRows);
   const hidden = rows.length - shown;
+  const columns = props.columns.filter(({ kind, cell }) => kind !== "prose" || rows.some(cell));
   return (
     <div class="card table">
       <table aria-label={label}>

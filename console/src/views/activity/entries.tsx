@@ -6,7 +6,7 @@ import { sentence } from "../../text/words";
 import { Section } from "../../ui/page";
 import { RelativeTime } from "../../ui/time";
 
-const recentEntries = 7;
+const recentEntries = 9;
 
 const linksByKind: Partial<Record<ActivityKind, (name: string) => string>> = {
   service: links.service,
@@ -36,7 +36,15 @@ export function EntryText({ entry }: { readonly entry: ActivityView }): VNode {
   return (
     <span class="entry-text">
       {actor !== undefined && <strong>{actor} </strong>}
-      {href === undefined || at < 0 ? text : <>{text.slice(0, at)}<a href={href}>{name}</a>{text.slice(at + `'${name}'`.length)}</>}
+      {href === undefined || at < 0 ? (
+        text
+      ) : (
+        <>
+          {text.slice(0, at)}
+          <a href={href}>{name}</a>
+          {text.slice(at + `'${name}'`.length)}
+        </>
+      )}
     </span>
   );
 }

@@ -16,12 +16,20 @@ import { Callout, Empty, Page, Pending, Section } from "../../ui/page";
 import { type Column, Table } from "../../ui/table";
 import { Elapsed } from "../../ui/time";
 import { editsForFailure, editsForRefusals } from "../why/advice";
+import { inBrief } from "../why/brief";
 import { LastLines } from "../why/failures";
 import { Refusals } from "../why/refusals";
 import { StepGraph } from "./graph";
 import { Backfill, PauseOrResume, Retry, RunNow } from "./job-actions";
 import { Dots, Lateness, NextTime } from "./job-parts";
-import { canRetry, jobStanding, runStandings, triggerOf } from "./standing";
+import {
+  canRetry,
+  jobStanding,
+  runsByHand,
+  runStandings,
+  triggerOf,
+  volumeOfJob,
+} from "./standing";
 
 export const jobList = { label: "Jobs", href: links.jobs };
 
@@ -47,7 +55,7 @@ export function JobPage({ name }: { readonly name: string }): VNode {
         <>
           {schedule !== undefined && <Backfill job={name} />}
           <PauseOrResume job={job} />
-          <RunNow job={name} />
+          {runsByHand(job) && <RunNow job={name} />}
         </>
       }
     >
@@ -60,6 +68,7 @@ function JobBody({ job }: { readonly job: LiveJob }): VNode {
   const { spec, last } = job;
   const why = useAnswer<JobWhyView>(v1`/jobs/${spec.name}/why`, [job]).value;
   const refusals = why?.refusals ?? [];
+  const volume = volumeOfJob(job);
   const edits = editsForRefusals(refusals) ?? editsForFailure(last?.message ?? "", spec.memMiB);
   return (
     <>
@@ -70,7 +79,13 @@ function JobBody({ job }: { readonly job: LiveJob }): VNode {
       <div class="columns">
         {job.nextMs.length > 0 && <NextRuns job={job} />}
         <Section title={edits ? "What to change" : "In your program"}>
-          <Program call={jobCall(job)} edits={edits} />
+          {volume === undefined ? (
+            <Program call={jobCall(job)} edits={edits} />
+          ) : (
+            <p class="card pending">
+              The volume <a href={links.volume(volume)}>{volume}</a> declares this job.
+            </p>
+          )}
         </Section>
       </div>
     </>
@@ -91,7 +106,7 @@ function Verdict({ job, summary }: VerdictProps): VNode | null {
   const task = failed?.attempts.findLast(({ state }) => state !== "TASK_FINISHED")?.task;
   const retry = failed && <Retry job={spec.name} run={failed} label="Retry" />;
   return (
-    <Callout tone={tone} title={sentence(summary)} actions={retry}>
+    <Callout tone={tone} title={sentence(inBrief(summary))} actions={retry}>
       {task !== undefined && <LastLines task={task} />}
     </Callout>
   );
@@ -118,7 +133,7 @@ const runColumns: readonly Column<RunView>[] = [
   },
   { title: "State", cell: ({ state }) => <Status {...runStandings[state]} /> },
   { title: "Cause", cell: ({ cause }) => cause },
-  { title: "Late by", cell: (run) => <Lateness run={run} /> },
+  { title: "Start", cell: (run) => <Lateness run={run} /> },
   { title: "Took", cell: (run) => <Elapsed {...run} /> },
   { title: "Why", kind: "prose", cell: ({ message }) => message !== "" && sentence(message) },
 ];

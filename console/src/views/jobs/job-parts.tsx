@@ -8,6 +8,8 @@ import { RelativeTime } from "../../ui/time";
 import { knownRuns, latenessMs, runStandings } from "./standing";
 
 const dotsShown = 20;
+/** A container needs a moment to start. */
+const onTimeWithinMs = 5000;
 
 /** The last results, oldest first. The job's page lists them for keyboards and screen readers. */
 export function Dots({ job }: { readonly job: LiveJob }): VNode {
@@ -62,5 +64,10 @@ export function NextTime({ job, atMs }: NextTimeProps): VNode {
 export function Lateness({ run }: { readonly run: RunResult | undefined }): VNode {
   // Only a run that still waits needs the clock, which draws it anew each second.
   const lateMs = latenessMs(run, run?.state === "waiting" ? nowMs.value : 0);
-  return <>{lateMs === undefined ? "–" : formatDuration(lateMs)}</>;
+  if (lateMs === undefined) return <>–</>;
+  return lateMs < onTimeWithinMs ? (
+    <span class="quiet">on time</span>
+  ) : (
+    <>{formatDuration(lateMs)} late</>
+  );
 }

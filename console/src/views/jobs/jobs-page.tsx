@@ -12,7 +12,7 @@ import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
 import { PauseOrResume, RunNow } from "./job-actions";
 import { Dots, Lateness, NextTime } from "./job-parts";
-import { jobStanding, triggerOf } from "./standing";
+import { jobStanding, runsByHand, triggerOf } from "./standing";
 
 const columns: readonly Column<LiveJob>[] = [
   {
@@ -31,7 +31,7 @@ const columns: readonly Column<LiveJob>[] = [
     cell: ({ lastSuccessMs }) =>
       lastSuccessMs === undefined ? "–" : <RelativeTime atMs={lastSuccessMs} />,
   },
-  { title: "Late by", cell: ({ last }) => <Lateness run={last} /> },
+  { title: "Last start", cell: ({ last }) => <Lateness run={last} /> },
   {
     title: "Next run",
     cell: (job) =>
@@ -42,7 +42,7 @@ const columns: readonly Column<LiveJob>[] = [
     kind: "actions",
     cell: (job) => (
       <>
-        <PauseOrResume job={job} /> <RunNow job={job.spec.name} />
+        <PauseOrResume job={job} /> {runsByHand(job) && <RunNow job={job.spec.name} />}
       </>
     ),
   },

@@ -1,6 +1,7 @@
 import type { LiveJob, RunResult, RunState } from "../../contract";
 import { formatDuration, formatRelative } from "../../text/times";
 import type { Standing } from "../../ui/tone";
+import { inBrief } from "../why/brief";
 
 export const runStandings: Readonly<Record<RunState, Standing>> = {
   waiting: { tone: "busy", label: "Waiting" },
@@ -43,7 +44,7 @@ export function jobStanding(job: LiveJob, nowMs: number): Standing {
 export function jobSummary(job: LiveJob, nowMs: number): string {
   const { problem, last } = job;
   const waitedMs = overdueMs(job, nowMs);
-  if (problem !== undefined) return problem;
+  if (problem !== undefined) return inBrief(problem);
   if (waitedMs !== undefined) return `its run has waited for ${formatDuration(waitedMs)}`;
   if (!last) return "it has not run yet";
   const note = last.message === "" ? "" : `: ${last.message}`;
@@ -63,6 +64,16 @@ export function isOpen({ state }: RunResult): boolean {
 /** The agent repeats only a run that had a container. */
 export function canRetry({ state, startedMs }: RunResult): boolean {
   return state === "failed" || (state === "stopped" && startedMs !== undefined);
+}
+
+/** The volume that made this job for its backups or restores. undefined: a program declares it. */
+export function volumeOfJob({ spec }: LiveJob): string | undefined {
+  return spec.env["COVEY_VOLUME"];
+}
+
+/** A volume starts its own restores, with the backup to read. */
+export function runsByHand(job: LiveJob): boolean {
+  return volumeOfJob(job) === undefined || job.spec.schedule !== undefined;
 }
 
 /** `0 2 * * * (Europe/Berlin)`, `after ingest` */

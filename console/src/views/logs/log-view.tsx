@@ -7,7 +7,7 @@ import { formatClock } from "../../text/times";
 import { sentence, shortTaskId } from "../../text/words";
 import { Status } from "../../ui/badge";
 import { Filter, filterText } from "../../ui/filter";
-import { hueOf } from "../../ui/hue";
+import { hueAt, indexOfName } from "../../ui/hue";
 import type { Standing } from "../../ui/tone";
 import { filterLines, type KeptLine, splitAtWords } from "./log-book";
 import type { Log } from "./use-log";
@@ -118,7 +118,7 @@ function Line({ line, words, isMerged }: LineProps): VNode {
             class="log-source"
             href={links.task(origin.task)}
             tabIndex={-1}
-            style={{ "--hue": hueOf(origin.task) }}
+            style={{ "--hue": hueAt(indexOfName(origin.task)) }}
           >
             {origin.node} {shortTaskId(origin.task).slice(0, 4)}
           </a>

@@ -10,24 +10,27 @@ import { Status } from "../../ui/badge";
 import { Choice } from "../../ui/filter";
 import { Section } from "../../ui/page";
 import { ownerLink, ownerName } from "../tasks/standing";
-import { formatMeasure, hueOfOwner, litOwner, measure, occupancyOfNode } from "./map-state";
+import { colourOfOwner, formatMeasure, litOwner, measure, occupancyOfNode } from "./map-state";
 import { NodeBox } from "./node-box";
+import { troubleColour } from "./paint";
 import { nodeStanding } from "./standing";
 
-/** With more nodes than this, their boxes are smaller. */
+/** With more nodes than this, their boxes are smaller, and the legend comes before them. */
 const fewNodes = 12;
 const ownersInLegend = 12;
 
 export function ClusterMap(): VNode {
   const nodes = live.nodes.list.value;
+  const isDense = nodes.length > fewNodes;
   return (
     <Section title="Cluster map" aside={<MeasureChoice />}>
-      <ul class={`map ${nodes.length > fewNodes ? "dense" : ""}`}>
+      {isDense && <Legend />}
+      <ul class={isDense ? "map dense" : "map"}>
         {nodes.map((node) => (
           <NodeCard key={node.name} node={node} />
         ))}
       </ul>
-      <Legend />
+      {!isDense && <Legend />}
     </Section>
   );
 }
@@ -86,14 +89,14 @@ function Legend(): VNode {
           onPointerLeave={light(undefined)}
           onBlur={light(undefined)}
         >
-          <span class="swatch" style={{ "--hue": hueOfOwner(name) }} />
+          <span class="swatch" style={{ background: colourOfOwner(name) }} />
           {name}
         </a>
       ))}
       {owners.length > ownersInLegend && <span>and {owners.length - ownersInLegend} more</span>}
       <span class="legend-key">
-        <span class="swatch trouble" /> in trouble <span class="swatch reserved" /> reserved{" "}
-        <span class="swatch free" /> free
+        <span class="swatch" style={{ background: troubleColour }} /> in trouble{" "}
+        <span class="swatch reserved" /> reserved <span class="swatch free" /> free
       </span>
     </p>
   );

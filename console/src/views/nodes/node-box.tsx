@@ -9,7 +9,7 @@ import { isDark } from "../../ui/theme";
 import { ownerName, taskStanding, taskTitle } from "../tasks/standing";
 import { formatMeasure, litOwner, measure, occupancyOfNode } from "./map-state";
 import { paintTiles } from "./paint";
-import { tileAt, tileTasks } from "./tiles";
+import { type Box, type Tile, tileAt, tileTasks } from "./tiles";
 
 /** From the left: the node's tasks, what is reserved, and what is free. */
 export function NodeBox({ node }: { readonly node: NodeView }): VNode {
@@ -46,29 +46,26 @@ interface TasksProps {
   readonly share: number;
 }
 
+/** Lit tasks have a canvas of their own, so that a move of the pointer repaints only those. */
 function Tasks({ tasks, share }: TasksProps): VNode {
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const { width, height } = useSize(canvas);
+  const area = useRef<HTMLDivElement>(null);
+  const size = useSize(area);
   const [pointed, setPointed] = useState<LiveTask>();
   const same = useSameItems(tasks);
   const tiles = useMemo(
-    () => tileTasks(same, measure.value, { x: 0, y: 0, width, height }),
-    [same, measure.value, width, height],
+    () => tileTasks(same, measure.value, { x: 0, y: 0, ...size }),
+    [same, measure.value, size],
   );
-  useLayoutEffect(() => {
-    if (canvas.current)
-      paintTiles(canvas.current, tiles, { isDark: isDark.value, litOwner: litOwner.value });
-  }, [tiles, isDark.value, litOwner.value]);
   const point = (task: LiveTask | undefined): void => {
     setPointed(task);
     litOwner.value = task && ownerName(task);
   };
   useEffect(() => () => void (litOwner.value = undefined), []);
+  const lit = litOwner.value;
   return (
-    <canvas
-      ref={canvas}
-      width={Math.ceil(width * devicePixelRatio)}
-      height={Math.ceil(height * devicePixelRatio)}
+    <div
+      class="tasks"
+      ref={area}
       style={{ width: `${Math.min(share, 1) * 100}%` }}
       title={pointed && describe(pointed)}
       onPointerMove={({ offsetX, offsetY }) => point(tileAt(tiles, offsetX, offsetY))}
@@ -77,6 +74,32 @@ function Tasks({ tasks, share }: TasksProps): VNode {
         const task = tileAt(tiles, offsetX, offsetY);
         if (task) navigate(links.task(task.id));
       }}
+    >
+      <Layer tiles={tiles} size={size} />
+      {lit !== undefined && <Layer tiles={tiles} size={size} litOwner={lit} />}
+    </div>
+  );
+}
+
+type Size = Pick<Box, "width" | "height">;
+
+interface LayerProps {
+  readonly tiles: readonly Tile<LiveTask>[];
+  readonly size: Size;
+  readonly litOwner?: string;
+}
+
+function Layer({ tiles, size, litOwner }: LayerProps): VNode {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const look = { isDark: isDark.value, litOwner };
+  useLayoutEffect(() => {
+    if (canvas.current) paintTiles(canvas.current, tiles, look);
+  }, [tiles, look.isDark, litOwner]);
+  return (
+    <canvas
+      ref={canvas}
+      width={Math.ceil(size.width * devicePixelRatio)}
+      height={Math.ceil(size.height * devicePixelRatio)}
     />
   );
 }
@@ -96,7 +119,7 @@ function useSameItems<Item>(items: readonly Item[]): readonly Item[] {
   return last.current;
 }
 
-function useSize(element: RefObject<HTMLElement | null>): { width: number; height: number } {
+function useSize(element: RefObject<HTMLElement | null>): Size {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {

@@ -14,6 +14,21 @@ export interface Concern extends Standing {
   readonly href: string;
 }
 
+/** What the page behind a concern offers, by the label of its state. */
+const nextSteps: Readonly<Record<string, string>> = {
+  Failing: "See its last lines",
+  "No place": "See what to change",
+  "Rolled back": "See what failed",
+  Canary: "Compare the versions",
+  Failed: "See its output",
+  Drained: "See the node",
+  "Nearly full": "See what to change",
+};
+
+export function nextStepOf({ label, tone }: Concern): string {
+  return nextSteps[label] ?? (tone === "busy" ? "Follow it" : "See why");
+}
+
 interface Cluster {
   readonly nodes: readonly NodeView[];
   readonly services: readonly ServiceView[];

@@ -12,7 +12,7 @@ import { Meter } from "../../ui/meter";
 import { Callout, Page, Pending, Section } from "../../ui/page";
 import { RecentActivity } from "../activity/entries";
 import { ClusterMap } from "../nodes/cluster-map";
-import { type Concern, concernsOf } from "./concerns";
+import { type Concern, concernsOf, nextStepOf } from "./concerns";
 
 const firstConcerns = 6;
 
@@ -98,7 +98,8 @@ function Attention(): VNode {
   );
 }
 
-function ConcernRow({ tone, label, kind, name, summary, href }: Concern): VNode {
+function ConcernRow(concern: Concern): VNode {
+  const { tone, label, kind, name, summary, href } = concern;
   return (
     <li>
       <a class="concern" href={href}>
@@ -109,7 +110,10 @@ function ConcernRow({ tone, label, kind, name, summary, href }: Concern): VNode 
           <strong>{name}</strong> <span class="quiet">{kind}</span>
         </span>
         <span class="concern-text">{sentence(summary)}</span>
-        <Icon name="next" />
+        <span class="concern-next">
+          <span>{nextStepOf(concern)}</span>
+          <Icon name="next" />
+        </span>
       </a>
     </li>
   );

@@ -71,7 +71,7 @@ function Version({ service, group: { version, tasks }, role, entry }: VersionPro
   const isWanted = version === service.version;
   const isChecked = hasCheck(service);
   const ready = tasks.filter((task) => taskStanding(task, isChecked).tone === "good").length;
-  const wanted = wantedInstances(service);
+  const wanted = (isWanted ? service.canary?.wanted : undefined) ?? wantedInstances(service);
   const text = isWanted ? `${ready} of ${wanted} ready` : `${ready} serving`;
   return (
     <div class="card version">

@@ -7,13 +7,13 @@ import { live } from "../../live/cluster";
 import { useAnswer } from "../../live/use-answer";
 import { links } from "../../route/links";
 import { formatCpus, formatNumber, formatSize } from "../../text/amounts";
-import { sentence } from "../../text/words";
+import { sentence, shortTaskId } from "../../text/words";
 import { Meter } from "../../ui/meter";
 import { Callout, Page, Pending } from "../../ui/page";
 import { RelativeTime } from "../../ui/time";
 import { TaskLogs } from "../logs/logs";
 import { TerminalView } from "../terminal/terminal-view";
-import { ownerLink, ownerName, taskStanding, taskTitle } from "./standing";
+import { ownerLink, ownerName, taskStanding } from "./standing";
 import { mayOpenTerminal, NodeLink } from "./task-links";
 
 const usageEveryMs = 10_000;
@@ -33,7 +33,7 @@ export function TaskPage({ id, tab }: TaskPageProps): VNode {
   if (mayOpenTerminal(task)) tabs.push({ label: "Terminal", href: links.terminal(id) });
   return (
     <Page
-      title={taskTitle(task)}
+      title={task.service === undefined ? id : shortTaskId(id)}
       trail={[{ label: ownerName(task), href: ownerLink(task) }]}
       standing={standing}
       facts={<Facts task={task} />}

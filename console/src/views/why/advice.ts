@@ -43,14 +43,6 @@ export function groupByRule(refusals: readonly Refusal[]): RuleGroup[] {
     .sort((a, b) => b.refusals.length - a.refusals.length);
 }
 
-/**
- * The master's sentence about a task without a place lists the nodes, and ends with a way out. The
- * console shows both in a table, so it keeps only the beginning.
- */
-export function withoutNodeList(summary: string): string {
-  return /^(.*?(?:no node|leave no node)[^:]*): [\w.-]+: /.exec(summary)?.[1] ?? summary;
-}
-
 /** The change to the program that would find the task a place. undefined: there is none. */
 export function editsForRefusals(refusals: readonly Refusal[]): Edits | undefined {
   const memMiB = mostFree(refusals, /^needs [\d.]+ MiB of memory, ([\d.]+) free/);

@@ -11,17 +11,20 @@ import { RelativeTime } from "../../ui/time";
 type Failure = WhyView["failures"][number];
 
 const lastLines = 10;
+const firstFailures = 3;
 
 /** The instances that ended, newest first. An exit code seldom explains one, so each has its log. */
 export function Failures({ failures }: Pick<WhyView, "failures">): VNode | null {
   const [chosen, setChosen] = useState<string>();
+  const [isWhole, setWhole] = useState(false);
   const [newest] = failures;
   if (!newest) return null;
   const open = chosen ?? newest.taskId;
+  const shown = isWhole ? failures : failures.slice(0, firstFailures);
   return (
     <Section title="What ended, and what it said last">
       <div class="card">
-        {failures.map((failure) => (
+        {shown.map((failure) => (
           <Ended
             key={failure.taskId}
             failure={failure}
@@ -29,6 +32,11 @@ export function Failures({ failures }: Pick<WhyView, "failures">): VNode | null 
             onToggle={() => setChosen(failure.taskId === open ? "" : failure.taskId)}
           />
         ))}
+        {shown.length < failures.length && (
+          <button class="more" onClick={() => setWhole(true)}>
+            Show the last {failures.length}
+          </button>
+        )}
       </div>
     </Section>
   );
@@ -58,7 +66,11 @@ export function LastLines({ task }: { readonly task: string }): VNode {
   const { value, problem } = useAnswer(v1`/tasks/${task}/logs?tail=${lastLines}`, [], readPlain);
   if (value === undefined || value === "") {
     const absence = value === "" ? "It wrote nothing." : sentence(problem ?? "Reading its log");
-    return <p class="last-lines quiet" aria-busy={value === undefined && problem === undefined}>{absence}</p>;
+    return (
+      <p class="last-lines quiet" aria-busy={value === undefined && problem === undefined}>
+        {absence}
+      </p>
+    );
   }
   return (
     <div class="last-lines">

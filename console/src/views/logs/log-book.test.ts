@@ -1,0 +1,45 @@
+import type { LogLine } from "../../contract";
+import { filterLines, linesKept, LogBook, splitAtWords } from "./log-book";
+
+function line(task: string, atMs: number, text: string): LogLine {
+  return { task, node: "n1", stream: "stdout", atMs, text };
+}
+
+const textsOf = ({ lines }: LogBook): string[] => lines.map(({ text }) => text);
+
+it("merges tasks by time, and keeps the order within one millisecond", () => {
+  const book = new LogBook();
+  book.add([line("a", 1, "z"), line("a", 1, "y"), line("a", 5, "last")]);
+  book.add([line("b", 3, "between")]);
+  expect(textsOf(book)).toEqual(["z", "y", "between", "last"]);
+});
+
+it("leaves out what a new connection repeats, but not a line that a task wrote twice", () => {
+  const book = new LogBook();
+  book.add([line("a", 1, "same"), line("a", 1, "same")]);
+  book.expectRepeats();
+  book.add([1, 1, 1].map((atMs) => line("a", atMs, "same")));
+  book.add([line("b", 1, "same")]);
+  expect(book.lines).toHaveLength(4);
+});
+
+it("keeps only the newest lines, without colours, and cuts endless ones", () => {
+  const book = new LogBook();
+  book.addText(Array.from({ length: linesKept }, (_, index) => `${index}`));
+  book.addText(["\u001b[31mred\u001b[0m\r", "x".repeat(1_000_000)]);
+  const texts = textsOf(book);
+  expect([texts.length, texts[0], texts.at(-2)]).toEqual([linesKept, "2", "red"]);
+  expect(texts.at(-1)).toHaveLength(4001);
+});
+
+it("filters by all words in any case, by task and by stream", () => {
+  const book = new LogBook();
+  book.add([line("a", 1, "GET /cart 500"), line("b", 2, "GET /cart 500"), line("a", 3, "GET /")]);
+  const count = (filter: object): number =>
+    filterLines(book.lines, { words: "", task: "", stream: "", ...filter }).length;
+  expect([{ words: "500 get" }, { task: "b" }, { stream: "stderr" }].map(count)).toEqual([2, 1, 0]);
+});
+
+it("takes the words of a filter literally", () => {
+  expect(splitAtWords("a.b (A.B) axb", "a.b (")).toEqual(["", "a.b", " ", "(", "", "A.B", ") axb"]);
+});

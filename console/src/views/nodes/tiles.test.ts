@@ -1,0 +1,45 @@
+import fc from "fast-check";
+import type { LiveTask } from "../../contract";
+import { occupancyOf, tileAt, tileTasks } from "./tiles";
+
+function task(id: string, memMiB: number, role = "services"): LiveTask {
+  return { id, service: id.charAt(0), memMiB, role } as LiveTask;
+}
+
+it("gives each task an area in proportion to its size, which no other task covers", () => {
+  const box = { x: 0, y: 0, width: 300, height: 100 };
+  const sizes = fc.array(fc.integer({ min: 4, max: 4096 }), { minLength: 1, maxLength: 40 });
+  fc.assert(
+    fc.property(sizes, (all) => {
+      const total = all.reduce((sum, size) => sum + size);
+      const tasks = all.map((size, index) => task(`${index % 3}.${index}`, size));
+      const tiles = tileTasks(tasks, "memMiB", box);
+      expect(tiles).toHaveLength(tasks.length);
+      for (const { item, x, y, width, height } of tiles) {
+        expect((width * height) / 30_000).toBeCloseTo(item.memMiB / total, 8);
+        expect(tileAt(tiles, x + width / 2, y + height / 2)).toBe(item);
+      }
+    }),
+  );
+});
+
+it("draws tasks that ask for nothing without dividing by zero", () => {
+  const tiles = tileTasks([task("a", 0), task("b", 0)], "memMiB", {
+    x: 0,
+    y: 0,
+    width: 8,
+    height: 2,
+  });
+  expect(tiles.map(({ width }) => width)).toEqual([4, 4]);
+});
+
+it("counts as reserved only what the role's own tasks leave of it", () => {
+  const reservations = [{ node: "n1", role: "eng", cpus: 0, memMiB: 300, diskMiB: 0 }];
+  const tasks = [task("a", 100, "eng/web"), task("b", 200, "engine")];
+  expect(occupancyOf({ total: 1000, used: 300, tasks, reservations }, "memMiB")).toEqual({
+    total: 1000,
+    used: 300,
+    reserved: 200,
+    free: 500,
+  });
+});
