@@ -6,6 +6,7 @@ import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { errorMessage } from "../../agent/src/model/error-message";
 import { runAllocatorBench } from "./allocator";
+import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { runElectionBench } from "./election";
 import { formatPage, formatRows, toRow, type Figure } from "./figure";
@@ -110,6 +111,13 @@ const benches: readonly Bench[] = [
     about: "the start of a task with a volume, and its synchronous writes, beside the plain disk",
     defaultRounds: 7,
     run: runVolumesBench,
+  },
+  {
+    name: "console",
+    about:
+      "the console of 50 simulated nodes and 5,000 tasks: bytes, first picture, cost for the master, beside polling",
+    defaultRounds: 3,
+    run: runConsoleBench,
   },
   {
     name: "kernel-failover",

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { InvalidArgumentError, type Command } from "commander";
 import { ConsoleTunnel, fingerprintOf, type TrustedAgent } from "../client/console-tunnel";
 import { consolePaths, type TicketView } from "../contract/console";
-import { errorMessage, explainFault, isMissing, UnreachableError } from "../contract/index";
+import { ApiError, errorMessage, explainFault, UnreachableError } from "../contract/index";
 import type { ApiClient, FailedAttempt } from "../contract/index";
 import { addConnectionOptions, clientOf, reachOf } from "./connection";
 import type { ConnectionOptions, Reach } from "./connection";
@@ -85,7 +85,7 @@ async function ticketAt(reach: Reach, endpoint: string): Promise<TicketView> {
   try {
     return await askAt(reach, endpoint, (client) => client.consoleTicket());
   } catch (cause) {
-    if (!isMissing(cause)) throw cause;
+    if (!(cause instanceof ApiError) || cause.problem.code !== "not-found") throw cause;
     throw new UsageError(
       `the agent at ${endpoint} is too old to have a console: upgrade it, or name another with --api URL`,
       { cause },

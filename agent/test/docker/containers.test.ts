@@ -207,6 +207,21 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
       "ready",
     ]);
     expect(await read({ tail: 1 })).toBe("bye\n");
+    const timed = await output.lines(
+      spec.id,
+      { ...all, stream: "stderr" },
+      new AbortController().signal,
+    );
+    const lines = [];
+    for await (const part of timed ?? []) lines.push(...part);
+    expect(lines).toEqual([
+      {
+        time: expect.stringMatching(/^\d{4}-.*\.\d{9}Z$/) as unknown,
+        stream: "stderr",
+        text: Buffer.from("err"),
+        isEnd: true,
+      },
+    ]);
     expect(await output.logs(`${spec.id}-none`, all, left.signal)).toBeUndefined();
   });
 

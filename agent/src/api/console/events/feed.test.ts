@@ -116,5 +116,5 @@ test("costly looks are further apart, so that they keep to their share", async (
   watch({ ...master.control, revision: () => ++revision }, clock, () => (spentMs += costMs));
   await bench.clock.advanceSettled(100_000);
   cpuUsage.mockRestore();
-  expect(spentMs / 100_000).toBeCloseTo(feedPace.share, 3);
+  expect(Math.abs(spentMs - 100_000 * feedPace.share)).toBeLessThanOrEqual(2 * costMs);
 });

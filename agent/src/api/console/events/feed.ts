@@ -8,7 +8,9 @@ export const feedPace = {
   /** How often the feed asks whether the master has done anything. */
   checkMs: 250,
   /** The share of one processor that looks may take. Costly looks are further apart. */
-  share: 0.004,
+  share: 0.003,
+  /** How much of its share a quiet feed saves up, so that it follows a deploy without delay. */
+  savedMs: 100,
   /** The longest time between two looks: a few things change without the master's event loop. */
   longestMs: 10_000,
 } as const;
@@ -50,13 +52,15 @@ class Watch {
   private readonly readers = new Map<Reader, () => void>();
   /** The master's revision at the last look. undefined: the next look is due in any case. */
   private revision: number | undefined;
-  private lookedMs = -Infinity;
-  private restMs = 0;
+  private lookedMs: number;
+  /** The processor time that looks may still take, as of `lookedMs`. */
+  private creditMs = 0;
   private timer: Timer | undefined;
   private isOver = false;
 
   constructor(private readonly world: World) {
     this.term = world.control().agent.status().term;
+    this.lookedMs = world.clock.nowMs();
     this.collections = mirroredCollections(world.clock, () => (this.revision = undefined));
   }
 
@@ -97,11 +101,12 @@ class Watch {
     }
     const { clock } = this.world;
     const sinceMs = clock.nowMs() - this.lookedMs;
-    const hasNews = master.revision() !== this.revision && sinceMs >= this.restMs;
+    const creditMs = Math.min(feedPace.savedMs, this.creditMs + sinceMs * feedPace.share);
+    const hasNews = master.revision() !== this.revision && creditMs > 0;
     if (isUrgent || hasNews || sinceMs >= feedPace.longestMs) {
       const costMs = processorTimeOf(clock, () => this.look(master));
-      // A snapshot is paid once, and says nothing about the cost of the next look.
-      if (!isUrgent) this.restMs = costMs / feedPace.share;
+      // A new reader must not slow the others down, and a debt must not last for long.
+      this.creditMs = isUrgent ? creditMs : Math.max(-feedPace.savedMs, creditMs - costMs);
     }
     this.timer?.cancel();
     this.timer = clock.after(feedPace.checkMs, () => this.step({ isUrgent: false }));

@@ -15,9 +15,17 @@ export interface Shape<Item> {
   service?(item: Item): string | undefined;
 }
 
+interface Held<Item> {
+  item: Item;
+  readonly entry: Entry;
+  /** The number of the last update that had the item. */
+  seenIn: number;
+}
+
 /** The last known state of a collection, which tells what has changed since. */
 export class Mirror<Item> {
-  private readonly held = new Map<string, { item: Item; readonly entry: Entry }>();
+  private readonly held = new Map<string, Held<Item>>();
+  private updates = 0;
 
   constructor(private readonly shape: Shape<Item>) {}
 
@@ -30,16 +38,16 @@ export class Mirror<Item> {
    * that is the same object as before costs one lookup.
    */
   update(items: readonly Item[]): Entry[] {
+    this.updates += 1;
     const changed: Entry[] = [];
     for (const item of items) {
       const entry = this.put(item);
       if (entry) changed.push(entry);
     }
     if (this.held.size === items.length) return changed;
-    const present = new Set(items.map((item) => this.shape.key(item)));
-    for (const [key, { entry }] of this.held) {
-      if (present.has(key)) continue;
-      this.held.delete(key);
+    for (const { entry, seenIn } of this.held.values()) {
+      if (seenIn === this.updates) continue;
+      this.held.delete(entry.key);
       changed.push({ ...entry, json: undefined });
     }
     return changed;
@@ -49,6 +57,7 @@ export class Mirror<Item> {
   private put(item: Item): Entry | undefined {
     const key = this.shape.key(item);
     const before = this.held.get(key);
+    if (before) before.seenIn = this.updates;
     if (before?.item === item) return undefined;
     const json = JSON.stringify(item);
     if (before?.entry.json === json) {
@@ -56,7 +65,7 @@ export class Mirror<Item> {
       return undefined;
     }
     const entry = { key, role: this.shape.role(item), service: this.shape.service?.(item), json };
-    this.held.set(key, { item, entry });
+    this.held.set(key, { item, entry, seenIn: this.updates });
     return entry;
   }
 }
