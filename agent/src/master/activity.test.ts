@@ -1,4 +1,4 @@
-import { type MasterBench, runningMaster } from "../../test/benches/master-bench";
+import { type MasterBench, runningMaster, servicesOf } from "../../test/benches/master-bench";
 import { serviceSpec } from "../../test/samples/specs";
 import { doerOf } from "../ports/control/watch";
 import type { Master } from "./master";
@@ -38,6 +38,21 @@ test("the log tells of masters and nodes, newest first, and survives a change of
     "node 'n1' has joined",
     "n1 became master in term 1",
   ]);
+});
+
+test("a rollback that nobody asked for is noted for the readers of services", async () => {
+  const { bench, master } = await runningMaster(serviceSpec("web", { rollback: true }));
+  await bench.clock.advanceSettled(120_000);
+  for (const agent of bench.agents.values()) agent.hasty = true;
+  const broken = serviceSpec("web", { rollback: true, image: "web:2" });
+  await bench.settled(servicesOf(master.control).putService(broken), 120_000);
+  expect(master.control.activity()[0]).toMatchObject({
+    cause: "cluster",
+    role: "services",
+    text: expect.stringMatching(
+      /^service 'web' was rolled back, because version \w+ failed$/,
+    ) as unknown,
+  });
 });
 
 test("a flood of changes takes few writes, and the store keeps only the newest", async () => {
