@@ -1,9 +1,16 @@
 /** A headless Chromium for the console's tests, pictures and benchmark. */
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import {
+  type Browser,
+  type BrowserContextOptions,
+  chromium,
+  type Page,
+  type Request,
+} from "playwright-core";
 import { consolePaths } from "../../agent/src/contract/console";
 import { findProgram } from "../programs";
 import { installPackages } from "./install-packages";
 
+const networkChanged = "net::ERR_NETWORK_CHANGED";
 const programs = ["chromium", "chromium-browser", "google-chrome"];
 
 /** Installs Debian's Chromium if no browser is on PATH. Playwright's own download is not used. */
@@ -45,9 +52,30 @@ export async function signedInPage(
   look?: BrowserContextOptions,
 ): Promise<Page> {
   const page = await newPage(browser, look);
-  await page.goto(url + consolePaths.page);
+  await load(page, url + consolePaths.page);
   await signIn(page, token);
   return page;
+}
+
+/**
+ * Chromium gives up the connections that it is making whenever an address of the machine changes,
+ * which each start of a container causes. A page that lost a file in that way is loaded again.
+ */
+export async function load(page: Page, url: string): Promise<void> {
+  const lost: Request[] = [];
+  const note = (request: Request): void => {
+    const isFile = !request.url().includes(consolePaths.api);
+    if (isFile && request.failure()?.errorText === networkChanged) lost.push(request);
+  };
+  page.on("requestfailed", note);
+  try {
+    await page.goto(url);
+  } catch (error) {
+    if (lost.length === 0) throw error;
+  } finally {
+    page.off("requestfailed", note);
+  }
+  if (lost.length > 0) await load(page, url);
 }
 
 export async function signIn(page: Page, token: string): Promise<void> {
@@ -58,7 +86,7 @@ export async function signIn(page: Page, token: string): Promise<void> {
 
 /** Opens a path below `/console`, and resolves when no part of the view is still loading. */
 export async function visit(page: Page, path: string): Promise<void> {
-  await page.goto(new URL(consolePaths.page + path, page.url()).href);
+  await load(page, new URL(consolePaths.page + path, page.url()).href);
   await page.locator("[data-ready]").waitFor();
   await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
 }

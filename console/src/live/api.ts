@@ -37,7 +37,10 @@ export async function send(path: string, request: Request = {}): Promise<Respons
     body: JSON.stringify(body),
     headers: { "content-type": "application/json" },
   };
-  const response = await fetch(path, { method, signal, ...content }).catch((cause: unknown) => {
+  const ask = (): Promise<Response> => fetch(path, { method, signal, ...content });
+  // A browser drops the requests that are connecting when its network changes. A read may be repeated.
+  const answer = method === "GET" ? ask().catch(ask) : ask();
+  const response = await answer.catch((cause: unknown) => {
     throw new Error(`the agent at ${location.host} does not answer`, { cause });
   });
   if (response.ok) return response;

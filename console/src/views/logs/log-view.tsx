@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { links } from "../../route/links";
 import { queryValue } from "../../route/router";
 import { counted, formatNumber } from "../../text/amounts";
@@ -11,10 +11,9 @@ import { hueAt, indexOfName } from "../../ui/hue";
 import type { Standing } from "../../ui/tone";
 import { filterLines, type KeptLine, splitAtWords } from "./log-book";
 import type { Log } from "./use-log";
+import { useTail } from "./use-tail";
 
 const linesDrawn = 1000;
-/** A reader who is further from the end than this is reading, and the lines stand still. */
-const endWithinPixels = 24;
 
 const standings: Readonly<Record<Log["state"], Standing>> = {
   connecting: { tone: "warn", label: "Connecting" },
@@ -32,27 +31,18 @@ interface LogViewProps {
 }
 
 export function LogView({ log, isMerged = false, children }: LogViewProps): VNode {
-  const [held, setHeld] = useState<readonly KeptLine[]>();
+  const { items: lines, isHeld, release, scroller } = useTail(log.lines);
   const words = filterText();
   const filter = { words, task: queryValue("task"), stream: queryValue("stream") };
-  const lines = held ?? log.lines;
   const matching = filterLines(lines, filter);
-  const screen = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    if (!held) screen.current?.scrollTo(0, screen.current.scrollHeight);
-  });
-  const onScroll = ({ scrollHeight, scrollTop, clientHeight }: HTMLElement): void => {
-    const isAtEnd = scrollHeight - scrollTop - clientHeight < endWithinPixels;
-    setHeld(isAtEnd ? undefined : lines);
-  };
   return (
     <>
       <div class="toolbar">
         <Filter label="Filter lines" />
         {children}
         <span class="toolbar-end">
-          {held && log.state === "live" ? (
-            <button onClick={() => setHeld(undefined)}>Follow new lines</button>
+          {isHeld && lines !== log.lines ? (
+            <button onClick={release}>Follow new lines</button>
           ) : (
             <Status {...standings[log.state]} />
           )}
@@ -60,12 +50,12 @@ export function LogView({ log, isMerged = false, children }: LogViewProps): VNod
       </div>
       <div
         class="card log"
-        ref={screen}
+
         role="log"
         aria-label="Lines"
         aria-live="off"
         tabIndex={0}
-        onScroll={({ currentTarget }) => onScroll(currentTarget)}
+        {...scroller}
       >
         {matching.slice(-linesDrawn).map((line) => (
           <Line key={line.number} line={line} words={words} isMerged={isMerged} />

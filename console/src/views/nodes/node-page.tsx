@@ -16,7 +16,7 @@ import { MeasureChoice } from "./cluster-map";
 import { Drain } from "./drain";
 import { formatMeasure, measure, occupancyOfNode } from "./map-state";
 import { NodeBox } from "./node-box";
-import { attributesText } from "./nodes-page";
+import { attributesText, dutyOf } from "./nodes-page";
 import { nodeStanding } from "./standing";
 
 const list = { label: "Nodes", href: links.nodes };
@@ -71,7 +71,7 @@ function Facts({ node }: { readonly node: NodeView }): VNode {
   return (
     <>
       <span class="mono">{node.address}</span>
-      {node.voter && <span>{node.master ? "master" : "voter"}</span>}
+      <span>{dutyOf(node)}</span>
       {attributes !== "" && <span>{attributes}</span>}
     </>
   );

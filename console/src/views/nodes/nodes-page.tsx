@@ -13,21 +13,20 @@ import { NodeLink } from "../tasks/task-links";
 import { nodeStanding } from "./standing";
 
 const columns: readonly Column<NodeView>[] = [
-  {
-    title: "Node",
-    cell: ({ name, master, voter }) => (
-      <>
-        <NodeLink name={name} /> {voter && <span class="tag">{master ? "master" : "voter"}</span>}
-      </>
-    ),
-  },
+  { title: "Node", cell: ({ name }) => <NodeLink name={name} /> },
   { title: "State", cell: (node) => <Status {...nodeStanding(node)} /> },
+  { title: "Duty", cell: dutyOf },
   { title: "Address", cell: ({ address }) => <span class="mono">{address}</span> },
   { title: "Tasks", cell: ({ tasks }) => tasks ?? "–" },
   { title: "Processors", cell: cpusMeter },
   { title: "Memory", cell: memoryMeter },
   { title: "Attributes", kind: "prose", cell: attributesText },
 ];
+
+export function dutyOf({ master, voter }: NodeView): string {
+  if (master) return "master";
+  return voter ? "voter" : "worker";
+}
 
 function cpusMeter({ used, total }: NodeView): VNode | string {
   if (!used || !total) return "–";

@@ -15,10 +15,9 @@ const columns: readonly Column<MemberProps>[] = [
   {
     title: "Volume",
     cell: ({ volume: { spec, members }, member }) => (
-      <>
-        <a href={links.volume(spec.name)}>{spec.name}</a>{" "}
-        {members.length > 1 && <span class="tag">member {member.member}</span>}
-      </>
+      <a href={links.volume(spec.name)}>
+        {members.length > 1 ? `${spec.name}, member ${member.member}` : spec.name}
+      </a>
     ),
   },
   {

@@ -1,0 +1,226 @@
+/** Every view of the console on simulated clusters: accessibility, phones, keyboards, 5,000 tasks. */
+import axe from "axe-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { ConsoleFiles } from "../../agent/src/contract/console";
+import type { SimulatedCluster } from "../../agent/test/benches/simulated-cluster";
+import { startSimulatedCluster } from "../../agent/test/benches/simulated-cluster";
+import { load, newPage, openBrowser, signedInPage, visit } from "../../scripts/console/browser";
+import { buildConsole } from "../../scripts/console/build";
+import { button, confirm, expectShown, watchForFaults } from "./console-browser";
+
+jest.setTimeout(600_000);
+
+const phone = { width: 390, height: 844 };
+const lists = ["", "/services", "/jobs", "/volumes", "/nodes", "/roles", "/activity"];
+
+let browser: Browser | undefined;
+let files: ConsoleFiles;
+let cluster: SimulatedCluster | undefined;
+let faults: string[] = [];
+
+beforeAll(async () => {
+  files = await buildConsole();
+  browser = await openBrowser();
+});
+
+afterEach(async () => {
+  for (const context of browser?.contexts() ?? []) await context.close();
+  const found = faults;
+  faults = [];
+  expect(found).toEqual([]);
+});
+
+afterAll(() => browser?.close());
+
+function simulate(size: "empty" | "shop" | "large"): void {
+  beforeAll(async () => {
+    cluster = await startSimulatedCluster({ size, files });
+  });
+  afterAll(() => cluster?.close());
+}
+
+async function open(look?: BrowserContextOptions): Promise<Page> {
+  const page = await signedInPage(browser!, cluster!, look);
+  watchForFaults(page, faults);
+  return page;
+}
+
+/** What axe finds by WCAG 2.2 AA and its best practices, and whether the page is too wide. */
+async function barriersOn(page: Page): Promise<string[]> {
+  await page.evaluate(axe.source);
+  const { violations } = await page.evaluate<axe.AxeResults>("axe.run()");
+  const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ""}`);
+  if (await page.evaluate<boolean>("document.documentElement.scrollWidth > innerWidth"))
+    found.push("the page is wider than the screen");
+  return found.map((barrier) => `${page.url()} ${barrier}`);
+}
+
+async function barriersAt(page: Page, paths: readonly string[]): Promise<string[]> {
+  const found: string[] = [];
+  for (const path of paths) {
+    await visit(page, path);
+    found.push(...(await barriersOn(page)));
+  }
+  return found;
+}
+
+describe("a new cluster", () => {
+  simulate("empty");
+
+  it("says what to do next, without barriers", async () => {
+    const page = await open();
+    await expectShown(page.getByText("has nothing to run yet"));
+    expect(await barriersAt(page, [...lists, "/jobs/none", "/nowhere"])).toEqual([]);
+    await visit(page, "/services");
+    await expectShown(page.getByText('cluster.addService("web"'));
+  });
+
+  it("has a sign-in without barriers, which explains a wrong token", async () => {
+    const page = await newPage(browser!, { viewport: phone });
+    await load(page, `${cluster!.url}/console`);
+    await page.getByLabel("Token").fill("wrong");
+    await page.keyboard.press("Enter");
+    await expectShown(page.getByRole("alert").getByText(/token/));
+    expect(await barriersOn(page)).toEqual([]);
+  });
+});
+
+describe("a shop with troubles", () => {
+  simulate("shop");
+
+  it.each([
+    ["light, on a desk", { colorScheme: "light" }],
+    ["dark, on a phone", { colorScheme: "dark", viewport: phone }],
+  ] as const)("has no barriers in any view: %s", async (_name, look) => {
+    const page = await open(look);
+    const found = await barriersAt(page, [
+      ...lists,
+      ...["", "/logs", "/history", "/change?instances=12"].map((tab) => `/services/web${tab}`),
+      "/services/search",
+      "/services/payments",
+      "/nodes/n1",
+      "/volumes/orders",
+      "/roles/services",
+      "/jobs/enrich",
+    ]);
+    await page.getByRole("table", { name: "Runs" }).getByRole("link").first().click();
+    await expectShown(page.getByText("Complete"));
+    found.push(...(await barriersOn(page)));
+
+    await visit(page, "/services/web");
+    await button(page, "Promote").click();
+    found.push(...(await barriersOn(page)));
+    await page.keyboard.press("Escape");
+    await page
+      .getByRole("link", { name: /^Terminal in/ })
+      .first()
+      .click();
+    await page.getByLabel("For a screen reader").check();
+    await button(page, "Connect").click();
+    await expectShown(page.locator(".xterm-accessibility"));
+    found.push(...(await barriersOn(page)));
+    await button(page, "Search").click();
+    found.push(...(await barriersOn(page)));
+    expect(found).toEqual([]);
+  });
+
+  it("names each node that refuses a service, its rule, and the line to change", async () => {
+    const page = await open();
+    await page.getByRole("link", { name: /No place search/ }).click();
+    const why = page.getByRole("region", { name: "Why no node takes it" });
+    await expectShown(why.getByRole("heading", { name: "Rule draining" }));
+    expect((await why.getByRole("link").allInnerTexts()).sort().join()).toBe("n1,n2,n3,n4,n5,n6");
+    await expectShown(page.locator("mark", { hasText: 'Constraint.unique("node")' }));
+  });
+
+  it("writes the lines for a change, and keeps the wish in the address", async () => {
+    const page = await open();
+    await visit(page, "/services/api/change");
+    await page.getByLabel("Memory in MiB").fill("4096");
+    await load(page, page.url());
+    await expectShown(page.locator("ins", { hasText: "memory: Size.gibibytes(4)," }));
+    await page.getByLabel("Instances").fill("many");
+    await expectShown(page.getByText("This must be a number"));
+    expect(await page.locator("ins").count()).toBe(1);
+  });
+
+  it("lets a keyboard alone find a canary, look at the question, and promote it", async () => {
+    const page = await open();
+    await page.keyboard.press("/");
+    await expectShown(page.locator("[role=combobox]:focus"));
+    await page.keyboard.type("web");
+    await page.keyboard.press("Enter");
+    await expectShown(page.getByRole("heading", { name: "Canary" }));
+    await expectShown(page.locator("main:focus"));
+    const focused = page.locator("button:focus", { hasText: "Promote" });
+    for (let tabs = 0; tabs < 12 && (await focused.count()) === 0; tabs++)
+      await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await expectShown(page.locator("dialog button:focus", { hasText: "Cancel" }));
+    await page.keyboard.press("Escape");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    await expectShown(focused);
+    await page.keyboard.press("Enter");
+    await expectShown(page.getByRole("dialog"));
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await expectShown(page.getByText("All 8 instances are healthy."));
+  });
+
+  it("holds the lines still for a reader who scrolls up", async () => {
+    const page = await open();
+    await visit(page, "/services/web/logs");
+    await expectShown(page.locator(".log-line").nth(99));
+    await page.getByRole("log").press("Home");
+    await expectShown(button(page, "Follow new lines"));
+    const held = await page.locator(".log-line").last().innerText();
+    await button(page, "Follow new lines").click();
+    await expectShown(page.getByText("Following"));
+    expect(await page.locator(".log-line").last().innerText()).not.toBe(held);
+  });
+
+  it("backfills a job, and backs up and snapshots a volume", async () => {
+    const page = await open({ timezoneId: "UTC" });
+    await visit(page, "/jobs/sitemap");
+    await button(page, "Backfill").click();
+    const daysAgo = (days: number): string =>
+      `${new Date(Date.now() - days * 86_400_000).toISOString().slice(0, 10)}T00:00`;
+    await page.getByLabel("From").fill(daysAgo(2));
+    await page.getByLabel("Until before").fill(daysAgo(3));
+    await button(page.getByRole("dialog"), "Backfill").click();
+    await expectShown(page.getByRole("alert").getByText(/from must be before to/i));
+    await page.getByLabel("From").fill(daysAgo(4));
+    await button(page.getByRole("dialog"), "Backfill").click();
+    await expectShown(page.getByText("Began 8 runs of sitemap."));
+
+    await visit(page, "/volumes/orders");
+    await confirm(page, "Take snapshot");
+    await expectShown(page.getByRole("cell", { name: /the last/ }));
+    await confirm(page, "Back up now");
+    await expectShown(page.locator(".page-title").getByText("Succeeded"));
+  });
+});
+
+describe("50 nodes with 5,000 tasks", () => {
+  simulate("large");
+
+  it("are all on the map, in a page that stays small", async () => {
+    const page = await open();
+    await expectShown(page.getByText("5,000 tasks"));
+    expect(await page.getByRole("img", { name: /tasks;/ }).count()).toBe(50);
+    for (const path of ["", "/services", "/services/ads-web", "/nodes/n1"]) {
+      await visit(page, path);
+      expect(await page.locator("main *").count()).toBeLessThan(1500);
+    }
+  });
+
+  it("light up a service on every node that has it, and lead to a task by a click", async () => {
+    const page = await open();
+    const tasks = page.locator(".node-box .tasks").first();
+    await tasks.hover({ position: { x: 2, y: 2 } });
+    await expectShown(page.locator(".node-box canvas + canvas").nth(49));
+    await tasks.click({ position: { x: 2, y: 2 } });
+    await expectShown(page.getByRole("log"));
+    expect(page.url()).toContain("/console/tasks/");
+  });
+});
