@@ -59,26 +59,22 @@ export function registerCommands(
   // Options after a task's name belong to the command that runs there.
   program.enablePositionalOptions();
   const add = (name: string, text: string): Command => program.command(name).description(text);
+  const world = { terminal, screen, fail };
 
   registerInit(
     add("init [host...]", "make a project here that describes a cluster of these hosts"),
-    {
-      ...{ terminal, workbench, fail },
-    },
+    { terminal, workbench, fail },
   );
   addStatus(add, inquire);
-  registerConsole(add("console", "open the web console in a browser, signed in"), {
-    terminal,
-    screen,
-    fail,
-  });
+  registerConsole(add("console", "open the web console in a browser, signed in"), world);
   addServices(add, inquire);
-  addTasks(add, inquire, { terminal, screen, fail });
+  addTasks(add, inquire, world);
   registerVolumes(add("volumes", "list the volumes"), inquire, tellerOf(terminal));
   registerJobs(add, inquire);
-  registerRun(add("run <job> [args...]", "run a job now, and show its output until it has ended"), {
-    ...{ terminal, screen, fail },
-  });
+  registerRun(
+    add("run <job> [args...]", "run a job now, and show its output until it has ended"),
+    world,
+  );
   inquire(
     add(
       "why <name>",

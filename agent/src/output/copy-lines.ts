@@ -7,7 +7,7 @@
  * Tag `P` means that the next line continues this one. Two kinds of lines are Covey's own: `gap`,
  * where output is missing, and `end` with the exit code.
  */
-import type { OutputLine } from "../ports/output-copies";
+import type { OutputLine } from "../ports/task-output";
 
 export interface CopyLine {
   readonly time: string;

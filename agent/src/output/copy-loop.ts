@@ -1,13 +1,8 @@
 import { errorMessage } from "../model/error-message";
 import { backOffMs, type Clock } from "../ports/clock";
 import type { Log } from "../ports/log";
-import type {
-  CopyKeeper,
-  CopyPiece,
-  CopyState,
-  OutputLine,
-  OutputSource,
-} from "../ports/output-copies";
+import type { CopyKeeper, CopyPiece, CopyState, OutputSource } from "../ports/output-copies";
+import type { OutputLine } from "../ports/task-output";
 import { type CopyLine, encodeLines, endAt, gapAt, ofTask } from "./copy-lines";
 import { KnownLines } from "./known-lines";
 import { LineQueue } from "./line-queue";

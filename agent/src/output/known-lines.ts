@@ -1,4 +1,5 @@
-import type { CopyState, OutputLine } from "../ports/output-copies";
+import type { CopyState } from "../ports/output-copies";
+import type { OutputLine } from "../ports/task-output";
 
 /**
  * The last lines of a copy, by their times. The engine returns them again when reading goes on

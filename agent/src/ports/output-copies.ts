@@ -1,16 +1,5 @@
 /** The ways of a task's output to the nodes that keep a copy of it, and back to its readers. */
-import type { OutputQuery } from "./task-output";
-
-/** A line of a task's output, or a part of a long one, as the engine has recorded it. */
-export interface OutputLine {
-  /** `2026-01-01T02:00:00.123456789Z`, always of this length, so that times compare as texts. */
-  readonly time: string;
-  readonly stream: "stdout" | "stderr";
-  /** Without the line's end. */
-  readonly text: Uint8Array;
-  /** The line ends here. */
-  readonly isEnd: boolean;
-}
+import type { OutputLine, OutputQuery } from "./task-output";
 
 /** Calendar time in the form of `OutputLine.time`. */
 export function outputTimeOf(wallMs: number): string {

@@ -1,4 +1,13 @@
-import type { OutputLine } from "./output-copies";
+/** A line of a task's output, or a part of a long one, as the engine has recorded it. */
+export interface OutputLine {
+  /** `2026-01-01T02:00:00.123456789Z`, always of this length, so that times compare as texts. */
+  readonly time: string;
+  readonly stream: "stdout" | "stderr";
+  /** Without the line's end. */
+  readonly text: Uint8Array;
+  /** The line ends here. */
+  readonly isEnd: boolean;
+}
 
 export interface OutputQuery {
   /** Continues with new output until the task ends. */

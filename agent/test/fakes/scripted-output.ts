@@ -1,5 +1,5 @@
-import { outputTimeOf, type OutputLine } from "../../src/ports/output-copies";
-import type { OutputQuery, TaskOutput, TaskUsage } from "../../src/ports/task-output";
+import { outputTimeOf } from "../../src/ports/output-copies";
+import type { OutputLine, OutputQuery, TaskOutput, TaskUsage } from "../../src/ports/task-output";
 
 /** One node's tasks and their output. A followed log continues until its signal aborts or `finish`. */
 export class ScriptedOutput implements TaskOutput {

@@ -1,5 +1,6 @@
 import type { Clock } from "../../src/ports/clock";
-import type { OutputLine, OutputSource, OutputStart } from "../../src/ports/output-copies";
+import type { OutputSource, OutputStart } from "../../src/ports/output-copies";
+import type { OutputLine } from "../../src/ports/task-output";
 import { outputTimeOf } from "../../src/ports/output-copies";
 
 /** How many lines the engine sends at once. */

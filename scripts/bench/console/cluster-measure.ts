@@ -10,6 +10,7 @@ export type Order =
   | { readonly kind: "start"; readonly options: SimulatedOptions }
   /** From now on, so many containers crash each second. */
   | { readonly kind: "crash"; readonly perSecond: number }
+  | { readonly kind: "collect" }
   | { readonly kind: "cost" };
 
 export interface Started extends Pick<SimulatedCluster, "url" | "ca" | "token"> {
@@ -27,6 +28,7 @@ async function obey(order: Order): Promise<Started | number> {
     return { url, ca, token, masterUrl: cluster.urlOf(world.master() ?? "") };
   }
   if (order.kind === "crash") crashesPerSecond = order.perSecond;
+  if (order.kind === "collect") globalThis.gc?.();
   // What the APIs have taken. The schedulers and the nodes are part of the simulation.
   return coreMs() - (cluster?.simulationMs() ?? 0);
 }

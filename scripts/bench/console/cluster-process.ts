@@ -6,6 +6,7 @@ import type { Order, Started } from "./cluster-measure";
 export interface ClusterProcess extends Started {
   readonly interrupted: AbortSignal;
   crash(perSecond: number): Promise<unknown>;
+  collectGarbage(): Promise<unknown>;
   /** The processor time that all its APIs have taken so far. */
   costMs(): Promise<number>;
 }
@@ -17,7 +18,7 @@ export async function withClusterProcess<T>(
   interrupted: AbortSignal,
   work: (cluster: ClusterProcess) => Promise<T>,
 ): Promise<T> {
-  const child = fork(bundle, { execArgv: [], serialization: "advanced" });
+  const child = fork(bundle, { execArgv: ["--expose-gc"], serialization: "advanced" });
   const exited = once(child, "exit");
   const ask = <Answer>(order: Order): Promise<Answer> => answerOf(child, order, exited);
   try {
@@ -25,6 +26,7 @@ export async function withClusterProcess<T>(
       ...(await ask<Started>({ kind: "start", options })),
       interrupted,
       crash: (perSecond) => ask({ kind: "crash", perSecond }),
+      collectGarbage: () => ask({ kind: "collect" }),
       costMs: () => ask({ kind: "cost" }),
     });
   } finally {

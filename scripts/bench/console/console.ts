@@ -16,8 +16,8 @@ import { withClusterProcess, type ClusterProcess } from "./cluster-process";
 const lists = ["nodes", "tasks", "services", "jobs", "volumes", "roles", "activity"];
 const pollEveryMs = 2000;
 const sampleMs = 20_000;
-/** After the snapshot, whose garbage is not part of a console that stays open. */
-const restMs = 3000;
+/** Until the collector's threads have finished. */
+const restMs = 2000;
 const crashesPerSecond = 5;
 
 /**
@@ -133,10 +133,8 @@ async function measureCost(
   const wait = (ms: number): Promise<void> => sleep(ms, undefined, { signal: cluster.interrupted });
   await cluster.crash(perSecond);
   const samples = await repeat(rounds, async () => {
-    await wait(restMs);
     const alone = await percentDuring(cluster, () => wait(sampleMs));
     const page = await signedInPage(browser, { url: cluster.masterUrl, token: cluster.token });
-    await wait(restMs);
     const watched = await percentDuring(cluster, () => wait(sampleMs));
     await page.context().close();
     const polled = await percentDuring(cluster, () =>
@@ -160,6 +158,9 @@ async function percentDuring(
   cluster: ClusterProcess,
   work: () => Promise<unknown>,
 ): Promise<number> {
+  // Otherwise a sample would pay for the garbage of the one before, or for that of a snapshot.
+  await cluster.collectGarbage();
+  await sleep(restMs, undefined, { signal: cluster.interrupted });
   const fromMs = performance.now();
   const beforeMs = await cluster.costMs();
   await work();

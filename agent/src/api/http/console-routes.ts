@@ -30,7 +30,7 @@ export const consoleRoutes = [
   { method: "GET", url: "/v1/tasks/:id/lines", answer: "taskLines" },
 ] as const;
 
-export type Handler = (request: FastifyRequest, reply: FastifyReply) => unknown;
+type Handler = (request: FastifyRequest, reply: FastifyReply) => unknown;
 
 export interface ConsoleDoor {
   readonly answers: Readonly<Record<(typeof consoleRoutes)[number]["answer"], Handler>>;

@@ -3,8 +3,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { taskLabels } from "../../../src/model/task/task-labels";
 import type { TaskSpec } from "../../../src/model/task/task";
 import type { FoundContainer } from "../../../src/ports/containers";
-import { outputTimeOf, type OutputLine } from "../../../src/ports/output-copies";
-import type { OutputQuery, TaskOutput, TaskUsage } from "../../../src/ports/task-output";
+import { outputTimeOf } from "../../../src/ports/output-copies";
+import type {
+  OutputLine,
+  OutputQuery,
+  TaskOutput,
+  TaskUsage,
+} from "../../../src/ports/task-output";
 import type { Machine } from "../../simulation/cluster-machine";
 
 export interface Program {

@@ -43,11 +43,7 @@ export async function deploy(
 }
 
 /** Lets time pass until `holds` neither throws nor returns false. */
-export async function until(
-  world: ClusterWorld,
-  what: string,
-  holds: () => boolean,
-): Promise<void> {
+async function until(world: ClusterWorld, what: string, holds: () => boolean): Promise<void> {
   const look = (): boolean => {
     try {
       return holds();

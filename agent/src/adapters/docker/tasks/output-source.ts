@@ -1,7 +1,8 @@
 /** The output of tasks' containers with its times, for the copies that other nodes keep. */
 import type Docker from "dockerode";
 import { ContainerError } from "../../../ports/containers";
-import type { OutputLine, OutputSource, OutputStart } from "../../../ports/output-copies";
+import type { OutputSource, OutputStart } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
 import { fine } from "../engine/docker-fault";
 import { connectEngine } from "../engine/engine-calls";
 import type { EngineCalls, EngineOptions } from "../engine/engine-calls";

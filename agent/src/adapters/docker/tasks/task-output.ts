@@ -1,8 +1,7 @@
 /** The logs and statistics of tasks' containers. They are read apart from the worker. */
 import type Docker from "dockerode";
 import { ContainerError } from "../../../ports/containers";
-import type { OutputLine } from "../../../ports/output-copies";
-import type { OutputQuery, TaskOutput, TaskUsage } from "../../../ports/task-output";
+import type { OutputLine, OutputQuery, TaskOutput, TaskUsage } from "../../../ports/task-output";
 import type { DockerOptions } from "../docker";
 import { connectEngine } from "../engine/engine-calls";
 import type { EngineCalls } from "../engine/engine-calls";

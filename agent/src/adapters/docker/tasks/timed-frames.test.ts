@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { OutputLine } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
 import { fullTime, readTimedFrames, unixTime } from "./timed-frames";
 
 function frame(stream: 1 | 2, entry: string): Buffer {

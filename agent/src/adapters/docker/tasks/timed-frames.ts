@@ -1,4 +1,4 @@
-import type { OutputLine } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
 
 const headerBytes = 8;
 const newline = 10;

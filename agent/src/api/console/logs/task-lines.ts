@@ -1,7 +1,7 @@
 /** `GET /v1/tasks/ID/lines`: a task's log as events, from the agent that has its container. */
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { LogEvents, LogLine } from "../../../contract/console";
-import type { OutputLine } from "../../../ports/output-copies";
+import type { OutputLine } from "../../../ports/task-output";
 import { parseQuery, partOf } from "../../http/input";
 import { mayBeRead, type TaskWorld } from "../../http/send-output";
 import { asked, otherPlace, taskId } from "../../http/task-place";
