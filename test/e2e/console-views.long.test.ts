@@ -137,6 +137,7 @@ describe("a shop with troubles", () => {
     const page = await open();
     await visit(page, "/services/api/change");
     await page.getByLabel("Memory in MiB").fill("4096");
+    await page.waitForURL(/memory=4096/);
     await load(page, page.url());
     await expectShown(page.locator("ins", { hasText: "memory: Size.gibibytes(4)," }));
     await page.getByLabel("Instances").fill("many");

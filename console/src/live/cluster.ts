@@ -65,6 +65,8 @@ export const tasksByService = computed(() => groupBy(live.tasks.values(), (task)
 export const cluster = signal<ClusterEvent | undefined>(undefined);
 /** Why the stream is broken. undefined: it is not. */
 export const streamProblem = signal<string | undefined>(undefined);
+/** Rises whenever the stream connects, after which other requests may work again too. */
+export const connections = signal(0);
 /** Why some collections are missing or old. */
 export const changesProblem = signal<string | undefined>(undefined);
 
@@ -94,14 +96,14 @@ export function followCluster(): () => void {
     changes: takeChanges,
     beat: ({ atMs }: ClusterEvents["beat"]) => setClock(atMs),
   };
-  const setProblem = (reason?: string): void => {
+  const onOpen = (): void => {
+    streamProblem.value = undefined;
+    connections.value++;
+  };
+  const onBreak = (reason: string): void => {
     streamProblem.value = reason;
   };
-  void follow<ClusterEvents>(
-    v1`/events`,
-    { on, onOpen: setProblem, onBreak: setProblem },
-    stop.signal,
-  );
+  void follow<ClusterEvents>(() => v1`/events`, { on, onOpen, onBreak }, stop.signal);
   return () => {
     stop.abort();
     forgetCluster();

@@ -22,7 +22,7 @@ interface Follower<Events> {
 
 /** Follows a stream of events, and connects again whenever it breaks, until `stop` is aborted. */
 export async function follow<Events>(
-  path: string,
+  pathOf: () => string,
   follower: Follower<Events>,
   stop: AbortSignal,
 ): Promise<void> {
@@ -33,7 +33,7 @@ export async function follow<Events>(
   };
   for (;;) {
     await untilVisible();
-    const failure = await readUntilBroken(path, { ...follower, onOpen }, stop).catch(
+    const failure = await readUntilBroken(pathOf(), { ...follower, onOpen }, stop).catch(
       (error: unknown) => error,
     );
     if (stop.aborted) return;

@@ -1,5 +1,5 @@
 import type { LogLine } from "../../contract";
-import { filterLines, linesKept, LogBook, splitAtWords } from "./log-book";
+import { filterLines, linesKept, LogBook, resumedPath, splitAtWords } from "./log-book";
 
 function line(task: string, atMs: number, text: string): LogLine {
   return { task, node: "n1", stream: "stdout", atMs, text };
@@ -42,4 +42,13 @@ it("filters by all words in any case, by task and by stream", () => {
 
 it("takes the words of a filter literally", () => {
   expect(splitAtWords("a.b (A.B) axb", "a.b (")).toEqual(["", "a.b", " ", "(", "", "A.B", ") axb"]);
+});
+
+it("asks for the lines since its last one after a break", () => {
+  const book = new LogBook();
+  expect(resumedPath("/lines?tail=100", book)).toBe("/lines?tail=100");
+  book.add([line("a", 70_000, "last")]);
+  expect(decodeURIComponent(resumedPath("/lines?tail=100", book))).toBe(
+    "/lines?tail=1000&since=1970-01-01T00:01:00.000Z",
+  );
 });

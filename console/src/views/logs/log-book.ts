@@ -91,3 +91,16 @@ export function splitAtWords(text: string, query: string): string[] {
   const literal = words.map((word) => word.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
   return text.split(new RegExp(`(${literal.join("|")})`, "i"));
 }
+
+/** Covers clocks that differ between nodes, and lines that were still on their way. */
+const overlapMs = 10_000;
+const resumedTail = 1000;
+
+/** After a break, asks for what was written meanwhile, which may be more than the first tail. */
+export function resumedPath(path: string, { lines }: LogBook): string {
+  const lastMs = lines.at(-1)?.origin?.atMs;
+  if (lastMs === undefined) return path;
+  const since = new Date(lastMs - overlapMs).toISOString();
+  const query = new URLSearchParams({ tail: String(resumedTail), since });
+  return `${path.replace(/\?.*/, "")}?${query.toString()}`;
+}

@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import type { AttemptView, RunView } from "../../contract";
 import { v1 } from "../../live/api";
+import { connections } from "../../live/cluster";
 import { queryValue } from "../../route/router";
 import { shortTaskId } from "../../text/words";
 import { Choice } from "../../ui/filter";
@@ -49,7 +50,7 @@ export function AttemptOutput({ run, attempt: { number, part, state } }: OutputP
     ...(part !== undefined && { part }),
   });
   const path = `${v1`/jobs/${run.job}/runs/${run.id}/output`}?${query.toString()}`;
-  return <LogView log={useLog(path, readText, state)} />;
+  return <LogView log={useLog(path, readText, `${state} ${connections.value}`)} />;
 }
 
 function StreamChoice(): VNode {

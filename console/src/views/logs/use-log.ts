@@ -4,7 +4,7 @@ import { send } from "../../live/api";
 import { follow } from "../../live/follow";
 import { linesOf } from "../../live/stream-text";
 import { messageOf } from "../../text/words";
-import { type KeptLine, LogBook } from "./log-book";
+import { type KeptLine, LogBook, resumedPath } from "./log-book";
 
 /** A talkative service must not make the page draw for each of its lines. */
 const drawEveryMs = 150;
@@ -49,7 +49,7 @@ export function useLog(path: string, read: Reader, cause?: unknown): Log {
 export const readLines: Reader = (path, update, stop) => {
   const book = new LogBook();
   return follow<LogEvents>(
-    path,
+    () => resumedPath(path, book),
     {
       on: {
         lines: (lines) => {

@@ -3,7 +3,7 @@
  * has tables and buttons for those, so a headline keeps only the cause.
  */
 const shortenings: readonly (readonly [whole: RegExp, brief: string])[] = [
-  [/^(.*?no node[^:]*): ([\w.-]+): ([^;]*?)(?:;|\. [A-Z]).*$/s, "$1. For example on $2: $3"],
+  [/^(.*?no node[^:]*): ([\w.-]+): ([^;]*?)(?:;|\. [A-Z]).*$/s, "$1. On $2: $3"],
   [
     /^instances of '.*?' end again and again, (\d+) so far; the last: (.*) \(task \S+ on (\S+)\);.*$/s,
     "instances end again and again, $1 so far. The last, on $3: $2",

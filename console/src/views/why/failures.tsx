@@ -34,7 +34,7 @@ export function Failures({ failures }: Pick<WhyView, "failures">): VNode | null 
         ))}
         {shown.length < failures.length && (
           <button class="more" onClick={() => setWhole(true)}>
-            Show the last {failures.length}
+            Show all {failures.length}
           </button>
         )}
       </div>
