@@ -1,3 +1,14 @@
+/** A line of a task's output, or a part of a long one, as the engine has recorded it. */
+export interface OutputLine {
+  /** `2026-01-01T02:00:00.123456789Z`, always of this length, so that times compare as texts. */
+  readonly time: string;
+  readonly stream: "stdout" | "stderr";
+  /** Without the line's end. */
+  readonly text: Uint8Array;
+  /** The line ends here. */
+  readonly isEnd: boolean;
+}
+
 export interface OutputQuery {
   /** Continues with new output until the task ends. */
   readonly follow: boolean;
@@ -28,6 +39,12 @@ export interface TaskOutput {
     query: OutputQuery,
     signal: AbortSignal,
   ): Promise<AsyncIterable<Uint8Array> | undefined>;
+  /** As `logs`, but line by line, each with its stream and time. */
+  lines(
+    taskId: string,
+    query: OutputQuery,
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<readonly OutputLine[]> | undefined>;
   /** The role whose share the task counts for. */
   roleOf(taskId: string): Promise<string | undefined>;
   usage(taskId: string): Promise<TaskUsage | undefined>;
