@@ -1,6 +1,6 @@
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -32,11 +32,13 @@ test("it prints a link that signs in, and the fingerprint that the browser will 
   expect(await AgentClient.browser(api, tls.ca).signIn({ ticket: ticketIn(out) })).toBe(200);
 });
 
-test("the browser gets the link, and not the token", async () => {
+test("the browser gets the link in a private file, and not the token", async () => {
   const folder = mkdtempSync(join(tmpdir(), "covey-browser-"));
   const browser = join(folder, "browser");
   writeFileSync(browser, '#!/bin/sh\necho "$1 [$COVEY_TOKEN]" >> "$0.opened"\n', { mode: 0o700 });
   covey.env["BROWSER"] = browser;
+  covey.env["XDG_CACHE_HOME"] = folder;
+  const page = join(folder, "covey/console.html");
   try {
     await covey.run("console", "--no-open");
     const { out } = await covey.run("console");
@@ -44,7 +46,9 @@ test("the browser gets the link, and not the token", async () => {
       "the browser",
       () => readFileSync(`${browser}.opened`, "utf8") || undefined,
     );
-    expect(opened).toBe(`${out.trim()} []\n`);
+    expect(opened).toBe(`file://${page} []\n`);
+    expect(readFileSync(page, "utf8")).toContain(`url=${out.trim()}"`);
+    expect(statSync(page).mode & 0o777).toBe(0o600);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -1,4 +1,3 @@
-import { spawn } from "node:child_process";
 import { InvalidArgumentError, type Command } from "commander";
 import { ConsoleTunnel, fingerprintOf, type TrustedAgent } from "../client/console-tunnel";
 import { consolePaths, type TicketView } from "../contract/console";
@@ -6,6 +5,7 @@ import { ApiError, errorMessage, explainFault, UnreachableError } from "../contr
 import type { ApiClient, FailedAttempt } from "../contract/index";
 import { addConnectionOptions, clientOf, reachOf } from "./connection";
 import type { ConnectionOptions, Reach } from "./connection";
+import { openInBrowser } from "./open-in-browser";
 import type { Screen } from "./screen";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -126,23 +126,6 @@ async function listen(tunnel: ConsoleTunnel, port: number): Promise<string> {
       { cause },
     );
   }
-}
-
-/** Does nothing on a machine without a screen, where the user copies the printed link. */
-function openInBrowser(link: string, { env, error }: Terminal): void {
-  const program = browserOf(env);
-  if (program === undefined) return;
-  // The cluster's token is none of the browser's business.
-  const { COVEY_TOKEN: _token, ...rest } = env;
-  spawn(program, [link], { env: rest, stdio: "ignore", detached: true })
-    .once("error", () => error(`covey: '${program}' cannot be started: open the link yourself\n`))
-    .unref();
-}
-
-function browserOf(env: Terminal["env"]): string | undefined {
-  if (env["BROWSER"]) return env["BROWSER"];
-  if (process.platform === "darwin") return "open";
-  return env["DISPLAY"] || env["WAYLAND_DISPLAY"] ? "xdg-open" : undefined;
 }
 
 /** A commander argument parser for a port. */
