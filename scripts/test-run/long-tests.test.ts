@@ -17,6 +17,12 @@ describe("the long tests", () => {
     expect(chosen.map(({ name }) => name).sort()).toEqual(["chaos", "simulations"]);
   });
 
+  it("are run by the name of their folder", () => {
+    const chosen = chooseLongTests(all, ["systems"]).map(({ name }) => name);
+    expect(chosen).toEqual(expect.arrayContaining(["rabbitmq", "spark", "zookeeper"]));
+    expect(chosen).not.toContain("chaos");
+  });
+
   it("are named where one is asked for that does not exist", () => {
     expect(() => chooseLongTests(all, ["chaso"])).toThrow(
       /no long test 'chaso'; there are: .*chaos/,
