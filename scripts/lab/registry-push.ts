@@ -6,6 +6,8 @@ import { run } from "../command";
 import { dockerSocket } from "../paths";
 
 const callWithinMs = 60_000;
+/** An image with Java has most of a gigabyte. */
+const saveWithinMs = 300_000;
 const media = "application/vnd.docker";
 
 interface Saved {
@@ -27,14 +29,10 @@ export async function pushImage(
   const base = `${registryUrl}/v2/${repository}`;
   const folder = mkdtempSync(join(labFolder, "push-"));
   try {
-    await run("sh", [
-      "-c",
-      'docker -H "$1" save "$2" | tar -xf - -C "$3"',
-      "sh",
-      `unix://${dockerSocket}`,
-      image,
-      folder,
-    ]);
+    const unpack = 'docker -H "$1" save "$2" | tar -xf - -C "$3"';
+    await run("sh", ["-c", unpack, "sh", `unix://${dockerSocket}`, image, folder], {
+      deadlineMs: saveWithinMs,
+    });
     const [saved] = JSON.parse(readFileSync(join(folder, "manifest.json"), "utf8")) as Saved[];
     if (!saved) throw new Error(`docker save ${image} left no manifest`);
     const config = await putBlob(base, readFileSync(join(folder, saved.Config)));
