@@ -113,8 +113,9 @@ function expectSums({ code, stdout, stderr }: CommandResult, exitCode = 0): void
   expect(code).toBe(exitCode);
 }
 
+/** Spark gives up on a dead executor only after its network timeout of two minutes. */
 function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 300_000, everyMs: 1000 }, look);
+  return waitFor({ what, deadlineMs: 420_000, everyMs: 1000 }, look);
 }
 
 function reached(gate: Gate, nodes = 1): Promise<true> {
