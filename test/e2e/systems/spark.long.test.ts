@@ -374,10 +374,12 @@ describe("with ZooKeeper", () => {
   });
 
   it("replaces the lost master on another host", async () => {
-    await eventually("three masters on hosts that are up", async () => {
-      const hosts = (await hostsOf("spark")).filter((name) => lab.host(name).isUp);
-      return hosts.length === 3 || undefined;
+    const hosts = await eventually("three masters on hosts that are up", async () => {
+      const up = (await hostsOf("spark")).filter((name) => lab.host(name).isUp);
+      return up.length === 3 ? up : undefined;
     });
+    const tasks = await runningTasks("spark");
+    expect(tasks.map(({ node }) => node).sort()).toEqual(hosts);
     await aliveWorkers(3);
   });
 
