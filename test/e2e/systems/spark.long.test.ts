@@ -113,8 +113,9 @@ function expectSums({ code, stdout, stderr }: CommandResult, exitCode = 0): void
   expect(code).toBe(exitCode);
 }
 
+/** Spark gives up on a dead executor only after its network timeout of two minutes. */
 function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 300_000, everyMs: 1000 }, look);
+  return waitFor({ what, deadlineMs: 420_000, everyMs: 1000 }, look);
 }
 
 function reached(gate: Gate, nodes = 1): Promise<true> {
@@ -373,10 +374,12 @@ describe("with ZooKeeper", () => {
   });
 
   it("replaces the lost master on another host", async () => {
-    await eventually("three masters on hosts that are up", async () => {
-      const hosts = (await hostsOf("spark")).filter((name) => lab.host(name).isUp);
-      return hosts.length === 3 || undefined;
+    const hosts = await eventually("three masters on hosts that are up", async () => {
+      const up = (await hostsOf("spark")).filter((name) => lab.host(name).isUp);
+      return up.length === 3 ? up : undefined;
     });
+    const tasks = await runningTasks("spark");
+    expect(tasks.map(({ node }) => node).sort()).toEqual(hosts);
     await aliveWorkers(3);
   });
 
