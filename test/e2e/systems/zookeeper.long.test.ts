@@ -19,6 +19,12 @@ jest.setTimeout(1_000_000);
 const place = new LabCluster();
 const { lab } = place;
 const password = 'it\'s "a" pass\\word: ü';
+const disposable = {
+  size: Size.mebibytes(500),
+  form: "directory",
+  onDestroy: "delete",
+  deleteAfter: Duration.seconds(0),
+} as const;
 const clients: ZooKeeperClient[] = [];
 let image: string;
 let haproxy: string;
@@ -37,11 +43,8 @@ function deploy(changes: ZooKeeperProps = {}): Promise<Outcome> {
       image: place.image(image),
       password,
       memory: Size.mebibytes(384),
-      size: Size.mebibytes(500),
-      form: "directory",
       replaceAfter: Duration.seconds(5),
-      onDestroy: "delete",
-      deleteAfter: Duration.seconds(0),
+      ...disposable,
       ...props,
     });
     cluster.addLoadBalancer("front", {
@@ -261,8 +264,7 @@ it("is deployed anew with one member and a generated password", async () => {
         quorumPort: 2889,
         electionPort: 3889,
         image: place.image(image),
-        size: Size.mebibytes(500),
-        form: "directory",
+        ...disposable,
       });
       cluster.addJob("look", {
         image: place.image(image),
