@@ -18,8 +18,7 @@ export async function openBrowser(): Promise<Browser> {
   if (findChromium() === undefined) await installPackages(["chromium"]);
   return chromium.launch({
     executablePath: findChromium() ?? "chromium",
-    // Without coloured edges on letters, pictures are sharper on other screens, and smaller.
-    args: ["--disable-gpu", "--disable-quic", "--disable-lcd-text"],
+    args: ["--disable-gpu", "--disable-quic"],
     // Its callers have more to clean up after a signal, and Playwright would end the process.
     handleSIGINT: false,
   });
