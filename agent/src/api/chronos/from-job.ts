@@ -23,8 +23,7 @@ export function fromJob(view: JobView, nameOf: (job: string) => string): object 
     ...kept,
     retries,
     ...resultsOf(view),
-    cpus,
-    mem,
+    ...{ cpus, mem },
     disabled: paused,
     softError: false,
     fetch: fetched,
@@ -82,9 +81,7 @@ function fetchOf({ url: uri, mode, extract, path, key }: Artifact): { readonly u
   const output = !extract && name !== "" && !uri.endsWith(`/${name}`) ? { output_file: name } : {};
   return {
     uri,
-    executable: mode === "755",
-    cache: !isForEachTask({ key }),
-    extract,
+    ...{ executable: mode === "755", cache: !isForEachTask({ key }), extract },
     ...output,
   };
 }

@@ -48,8 +48,6 @@ export function frameworkOf({ id, info, connected }: FrameworkView): {
       webui_url: info.webuiUrl,
       ...(info.principal !== undefined && { principal: info.principal }),
     },
-    active: connected,
-    connected,
-    recovered: false,
+    ...{ active: connected, connected, recovered: false },
   };
 }
