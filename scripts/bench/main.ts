@@ -102,7 +102,7 @@ const benches: readonly Bench[] = [
   {
     name: "https",
     about: "requests and new handshakes a second through a load balancer, beside plain HAProxy",
-    defaultRounds: 15,
+    defaultRounds: 31,
     run: runHttpsBench,
   },
   {

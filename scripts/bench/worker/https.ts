@@ -9,7 +9,7 @@ import { withOneAgent, type OneAgent } from "./one-agent";
 import { readRequests } from "./wrk";
 
 const ports = { ours: 8443, plain: 8444, web: 29_100 };
-const seconds = 3;
+const seconds = 1;
 const lossGoalPercent = 5;
 const runHaproxy = 'echo "$PEM" > /c.pem; echo "$CONFIG" > /c.cfg; exec haproxy -db -f /c.cfg';
 
@@ -32,7 +32,7 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
       PEM: own.certificate + own.key,
       CONFIG: plainConfig(node.address),
     };
-    const options = ["-d", "--network", "host", "-e", "PEM", "-e", "CONFIG"];
+    const options = ["-d", "--cpus", "1", "--network", "host", "-e", "PEM", "-e", "CONFIG"];
     const plain = await run("docker", ["run", ...options, haproxyImage, "sh", "-c", runHaproxy], {
       env,
     });
@@ -69,7 +69,7 @@ frontend web
   });
 }
 
-/** The same TLS, headers, log and retries. */
+/** The same TLS, headers, log, timeouts and retries. */
 function plainConfig(address: string): string {
   return `global
   log stdout format raw local0 notice
@@ -87,7 +87,10 @@ listen front
   timeout connect 2s
   timeout client 1m
   timeout server 1m
+  timeout http-keep-alive 10s
+  timeout http-request 10s
   retry-on conn-failure empty-response
+  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }
   http-request set-header x-forwarded-proto https
   server web ${address}:${ports.web} check`;
 }
@@ -124,18 +127,11 @@ async function requestsPerSecond(endpoint: string): Promise<number> {
   return Number(/Requests\/sec:\s*([\d.]+)/.exec(printed)?.[1]);
 }
 
-/** By openssl, because wrk resumes its sessions. */
+/** By openssl, because wrk resumes its sessions. One client alone would measure only latency. */
 async function handshakesPerSecond(endpoint: string): Promise<number> {
   const startedMs = performance.now();
-  const printed = await run("openssl", [
-    "s_time",
-    "-connect",
-    endpoint,
-    "-new",
-    "-time",
-    `${seconds - 1}`,
-  ]);
-  return (
-    (1000 * Number(/(\d+) connections in/.exec(printed)?.[1])) / (performance.now() - startedMs)
-  );
+  const words = ["s_time", "-connect", endpoint, "-new", "-time", `${seconds}`];
+  const printed = await Promise.all(Array.from({ length: 16 }, () => run("openssl", words)));
+  const counts = printed.map((one) => Number(/(\d+) connections in/.exec(one)?.[1]));
+  return (1000 * counts.reduce((a, b) => a + b)) / (performance.now() - startedMs);
 }
