@@ -2,6 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { attempt, run } from "../command";
+import { installFromCondaForge } from "../conda-forge";
 import { hashOf } from "../hash";
 import { dockerSocket } from "../paths";
 import { ensureDebianImage } from "./debian-image";
@@ -18,7 +19,7 @@ export const condaPrefix = "/opt/conda";
 /** All of these images share one Debian system, so the engine stores it once. */
 const base = {
   name: "covey-system-base:1",
-  describedIn: [],
+  describedIn: [__filename],
   packages: ["ca-certificates", "procps"],
   changes: ['CMD ["sh"]'],
 };
@@ -48,7 +49,7 @@ export interface SystemImage {
 
 /** Builds the image in this machine's engine, unless the engine has the current one. */
 export async function ensureSystemImage(image: SystemImage, say: Say): Promise<string> {
-  const { name, describedIn, files = {} } = image;
+  const { name, describedIn, condaPackages = [], files = {} } = image;
   const wanted = hashOf([__filename, ...describedIn, ...Object.keys(files)]).slice(0, 12);
   const format = `{{index .Config.Labels "${label}"}}`;
   const seen = await attempt("docker", [...docker, "image", "inspect", "-f", format, name]);
@@ -59,7 +60,13 @@ export async function ensureSystemImage(image: SystemImage, say: Say): Promise<s
   try {
     const context = join(work, "context");
     mkdirSync(context);
-    await installConda(image, join(context, "conda"), join(work, "mamba"));
+    if (condaPackages.length > 0)
+      await installFromCondaForge({
+        packages: condaPackages,
+        prefix: join(context, "conda"),
+        scratch: join(work, "mamba"),
+        options: ["--relocate-prefix", condaPrefix],
+      });
     for (const [index, here] of Object.keys(files).entries())
       cpSync(here, join(context, `file-${index}`), { recursive: true });
     writeFileSync(join(context, "Dockerfile"), dockerfile(image));
@@ -69,24 +76,6 @@ export async function ensureSystemImage(image: SystemImage, say: Say): Promise<s
     rmSync(work, { recursive: true, force: true });
   }
   return name;
-}
-
-/** Fills `folder` with packages whose paths are written for `condaPrefix`. */
-async function installConda(image: SystemImage, folder: string, cache: string): Promise<void> {
-  const { name, condaPackages = [] } = image;
-  if (condaPackages.length === 0) return;
-  if ((await attempt("micromamba", ["--version"])).code !== 0)
-    throw new Error(
-      `micromamba is missing, which fetches conda-forge's packages for the image ${name}; put it on PATH (https://mamba.readthedocs.io)`,
-    );
-  const where = ["--root-prefix", cache, "--prefix", folder, "--relocate-prefix", condaPrefix];
-  const from = ["--override-channels", "--channel", "conda-forge"];
-  // micromamba lists every prefix in the home folder, and this one is about to go.
-  const env = { ...process.env, HOME: cache };
-  await run("micromamba", ["create", "--yes", "--quiet", ...where, ...from, ...condaPackages], {
-    env,
-    deadlineMs,
-  });
 }
 
 function dockerfile(image: SystemImage): string {
@@ -108,5 +97,6 @@ function addUser({ name, id, home }: User): string {
 
 function installDebian(packages: readonly string[]): string {
   const install = "DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends";
-  return `RUN apt-get update && ${install} ${packages.join(" ")} && rm -rf /var/lib/apt/lists/*`;
+  const cleanUp = "apt-get clean && rm -rf /var/lib/apt/lists/*";
+  return `RUN apt-get update && ${install} ${packages.join(" ")} && ${cleanUp}`;
 }

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { attempt, run } from "../command";
+import { run } from "../command";
+import { installFromCondaForge } from "../conda-forge";
 import { cacheDir } from "../paths";
 import { inScratch } from "./debian-package";
 import { say } from "./say";
 
 const cachedTofu = join(cacheDir, "bin/tofu");
-const fetchWithinMs = 300_000;
 
 /** The Terraform that scripts/setup has found, else OpenTofu. */
 export async function ensureTerraform(): Promise<string> {
@@ -25,13 +25,7 @@ export async function ensureTofu(): Promise<string> {
 /** `folder` also has micromamba's cache, so nothing of it remains. */
 async function fetchTofu(folder: string): Promise<void> {
   const prefix = join(folder, "opentofu");
-  const where = ["--root-prefix", folder, "--prefix", prefix];
-  const from = ["--override-channels", "--channel", "conda-forge"];
-  const fetched = run(
-    "micromamba",
-    ["create", "--yes", "--quiet", ...where, ...from, "opentofu>=1.8"],
-    { deadlineMs: fetchWithinMs },
-  );
+  const fetched = installFromCondaForge({ packages: ["opentofu>=1.8"], prefix, scratch: folder });
   await fetched.catch((error: unknown) => {
     throw new Error(
       `OpenTofu cannot be fetched; install it, or Terraform, and try again. ${error instanceof Error ? error.message : String(error)}`,
@@ -42,6 +36,4 @@ async function fetchTofu(folder: string): Promise<void> {
   await run(program, ["version"]);
   mkdirSync(dirname(cachedTofu), { recursive: true });
   renameSync(program, cachedTofu);
-  // Removes this environment from the user's list.
-  await attempt("micromamba", ["env", "remove", "--yes", "--quiet", ...where]);
 }

@@ -1,11 +1,10 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { attempt, run } from "../../command";
+import { installFromCondaForge } from "../../conda-forge";
 import { hashOf } from "../../hash";
 import { cacheDir } from "../../paths";
 
 const pyspark = "pyspark=4.1.2";
-const fetchDeadlineMs = 900_000;
 
 /** The folders that the package has in common with /opt/spark of the official image. */
 const folders = ["bin", "sbin", "jars", "examples", "data", "python/lib"];
@@ -46,18 +45,9 @@ export async function ensureSparkHome(say: (line: string) => void): Promise<stri
 }
 
 async function fetchPackage(work: string): Promise<string> {
-  if ((await attempt("micromamba", ["--version"])).code !== 0)
-    throw new Error(
-      `micromamba is missing, which fetches ${pyspark} from conda-forge; put it on PATH (https://mamba.readthedocs.io)`,
-    );
   const prefix = join(work, "prefix");
-  const where = ["--root-prefix", join(work, "mamba"), "--prefix", prefix];
-  const from = ["--override-channels", "--channel", "conda-forge"];
-  await run("micromamba", ["create", "--yes", "--quiet", "--no-deps", ...where, ...from, pyspark], {
-    // micromamba lists every prefix in the home folder, and this one is about to go.
-    env: { ...process.env, HOME: work },
-    deadlineMs: fetchDeadlineMs,
-  });
+  const scratch = join(work, "mamba");
+  await installFromCondaForge({ packages: [pyspark], prefix, scratch, options: ["--no-deps"] });
   return join(prefix, "pyspark");
 }
 
