@@ -166,10 +166,21 @@ describe("with a deadline", () => {
     await expect(clientOf([agent]).agent({ signal })).resolves.toEqual({ node: "n1" });
   });
 
-  test("that passes, the last refusal is what is thrown", async () => {
-    const agent = await startAgent(() => problemOf(503, "no-master", "2 of 3 voters are missing"));
-    const signal = AbortSignal.timeout(250);
-    await expect(clientOf([agent]).nodes({ signal })).rejects.toThrow("2 of 3 voters are missing");
+  test.each([
+    [
+      "the last refusal",
+      problemOf(503, "no-master", "2 of 3 voters are missing"),
+      "2 of 3 voters are missing",
+    ],
+    ["the last fault of the network", "hang up" as const, "connection broken"],
+  ])("that passes in the middle of a request, %s is thrown", async (_name, first, message) => {
+    const deadline = new AbortController();
+    const agent = await startAgent(() => {
+      if (agent.seen.length > 1) deadline.abort();
+      return first;
+    });
+    await expect(clientOf([agent]).nodes({ signal: deadline.signal })).rejects.toThrow(message);
+    expect(agent.seen).toHaveLength(2);
   });
 
   test("Consul down is no reason to wait: the store says so at once", async () => {

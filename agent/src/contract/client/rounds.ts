@@ -36,12 +36,15 @@ export class Rounds {
   /** The answer's JSON; undefined if it has none. */
   async call(call: Call, deadline: AbortSignal | undefined): Promise<unknown> {
     let pauseMs = firstPauseMs;
+    let earlier: Error | undefined;
     for (;;) {
       const failed = await this.#round(call, deadline);
       if (failed.kind === "done") return failed.value;
       const error = failed.error;
       if (deadline === undefined || call.once || !failed.again) throw error;
-      if (deadline.aborted) throw error;
+      // A round that the deadline has cut short explains less than the whole one before it.
+      if (deadline.aborted) throw error instanceof ApiError ? error : (earlier ?? error);
+      earlier = error;
       await this.#pause(Math.max(pauseMs, failed.retryAfterMs), deadline, error);
       pauseMs = Math.min(pauseMs * 2, longestPauseMs);
     }
