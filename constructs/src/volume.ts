@@ -61,7 +61,7 @@ export interface DataVolumeProps {
   readonly backup?: Backup;
   /** A new volume starts with this backup: by default the latest of a volume with the same name. */
   readonly restoreFrom?: Repository & { readonly volume?: string; readonly backup?: string };
-  /** What happens when its node is declared gone. @default "wait" */
+  /** The reaction when its node is declared gone. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
   /** @default "keep" */
   readonly onDestroy?: "keep" | "delete";

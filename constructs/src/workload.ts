@@ -34,7 +34,7 @@ export interface Artifact {
   readonly mode?: string;
 }
 
-/** What services and jobs say about their containers. */
+/** The props by which services and jobs describe their containers. */
 export interface WorkloadProps {
   /** Volumes of the cluster: `[data.at("/data")]`. @default none */
   readonly volumes?: readonly VolumeMount[];

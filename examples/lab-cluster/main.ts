@@ -4,7 +4,7 @@ import { Cluster, Health, Host, Size } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import type { Construct } from "constructs";
 
-/** What `npm run lab -- up` writes down: hosts, the key that lets in, the registry they pull from. */
+/** The file that `npm run lab -- up` writes: the hosts, their SSH key, and their registry. */
 interface Lab {
   readonly keyFile: string;
   readonly registry: string;

@@ -23,7 +23,7 @@ interface LinkAgent {
   readonly tls: Awaited<ReturnType<TestAuthority["issue"]>>;
 }
 
-/** What an agent does with a command of the master. */
+/** An agent's reaction to a command of the master. */
 export type Obey = (
   node: string,
   message: MasterMessage,

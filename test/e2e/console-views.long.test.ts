@@ -45,7 +45,7 @@ async function open(look?: BrowserContextOptions): Promise<Page> {
   return page;
 }
 
-/** What axe finds by WCAG 2.2 AA and its best practices, and whether the page is too wide. */
+/** The findings of axe by WCAG 2.2 AA and its best practices, and whether the page is too wide. */
 async function barriersOn(page: Page): Promise<string[]> {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>("axe.run()");

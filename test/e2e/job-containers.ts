@@ -3,7 +3,7 @@ import type { JobContainer } from "../../agent/test/simulation/jobs-containers";
 import { label } from "../../agent/src/adapters/docker/spec-label";
 import { taskLabels } from "../../agent/src/model/task/task-labels";
 
-/** What Docker has seen of the containers of jobs in a cluster. It asks no agent. */
+/** The containers of a cluster's jobs, as Docker has seen them. It asks no agent. */
 export class ContainersOfJobs {
   readonly #events: EventWatch;
 

@@ -34,7 +34,7 @@ interface Plan extends Omit<JobInput, "name" | "image"> {
 
 const failsFirst = 'test "$COVEY_ATTEMPT" -gt 1';
 
-/** Those that queue are due less often: two processors start a few containers a second. */
+/** Jobs that queue are due less often: two processors start a few containers a second. */
 const plans: Readonly<Record<string, Plan>> = {
   skipping: { everySeconds: 1, script: "sleep 0.3" },
   replacing: { everySeconds: 4, script: "sleep 3.9", overlap: "replace", missed: "none" },

@@ -11,7 +11,7 @@ import { expectDone, type Outcome, TerraformProject } from "./terraform-project"
 export interface LabClusterOptions {
   /** @default 3 */
   readonly voters?: number;
-  /** What each node offers. @default 2 GiB */
+  /** The memory that each node offers. @default 2 GiB */
   readonly memory?: Size;
 }
 

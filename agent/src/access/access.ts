@@ -31,7 +31,7 @@ export interface Access {
   demand(right: Right, role: string, what: string): void;
 }
 
-/** What changes to nodes, voters and principals need. */
+/** The right that changes to nodes, voters and principals need. */
 export const operating = { right: "operate", role: everyRole } as const;
 
 /** `role` undefined: the thing belongs to no role, as a machine does, and everybody may see it. */

@@ -2,7 +2,7 @@ import { consoleActions, type ConsoleAction, type IdentityView } from "../contra
 import { ruleOf, type CommandedFramework } from "../ports/control";
 import { operating, type Access } from "./access";
 
-/** What the caller may do, by the very rules that `guardedMaster` enforces. */
+/** The caller's rights, by the same rules that `guardedMaster` enforces. */
 export function identityOf(
   access: Access,
   frameworks: readonly CommandedFramework<object>[],

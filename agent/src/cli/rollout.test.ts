@@ -6,7 +6,7 @@ import { registerRollout, showRollout } from "./rollout";
 
 const view = { ...sampleService(serviceSpec("web")), version: "v1" };
 
-/** What a command asks of the cluster, and what it shows. */
+/** Runs a command, and returns its requests and its output. */
 async function run(...words: string[]): Promise<{ asked: unknown[]; out: string }> {
   const said = { asked: [] as unknown[], out: "" };
   const answering =

@@ -41,7 +41,7 @@ export interface TicketView {
 /** The body of `POST /console/api/session`. */
 export type SignIn = { readonly ticket: string } | { readonly token: string };
 
-/** What the console has buttons and views for. All but `drain` are commands of a framework. */
+/** The actions that the console offers. All but `drain` are commands of a framework. */
 export const consoleActions = {
   services: ["services", "restartService", "promoteService", "rollbackService"],
   jobs: ["jobs", "startRun", "stopRun", "retryRun", "pauseJob", "resumeJob", "backfill"],
@@ -107,7 +107,7 @@ export interface LiveJob extends JobView {
   readonly results: readonly RunResult[];
 }
 
-/** What one node has reserved for one role. */
+/** The resources that one node has reserved for one role. */
 export interface ReservationView {
   readonly node: string;
   readonly role: string;
@@ -129,7 +129,7 @@ export interface ActivityView {
   readonly cause: "principal" | "token" | "cluster";
   /** The principal, if that is the cause. */
   readonly by?: string | undefined;
-  /** What it happened to. The name of a `cluster` is that of its master, or empty. */
+  /** The kind of its subject. The name of a `cluster` is that of its master, or empty. */
   readonly kind: ActivityKind;
   readonly name: string;
   /**

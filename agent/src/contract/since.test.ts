@@ -15,7 +15,7 @@ const knownAtFirst = read("0.1.0-parts.json") as readonly string[];
 describe("the table of versions", () => {
   it("has every part that 0.1.0 did not know: add those that are missing to contract/since.ts", () => {
     const parts = knownParts(values);
-    // What lies inside of a newer part needs no line of its own.
+    // A field inside of a newer part needs no line of its own.
     const isListed = (part: string): boolean =>
       Object.keys(since).some(
         (one) => part === one || (/^[.=[]/.test(part.slice(one.length)) && part.startsWith(one)),

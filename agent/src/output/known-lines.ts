@@ -17,7 +17,7 @@ export class KnownLines {
     this.since = last.map(({ time }) => time).sort()[0];
   }
 
-  /** Those of the lines that the copy lacks. */
+  /** The lines that the copy lacks. */
   lacked(lines: readonly OutputLine[]): readonly OutputLine[] {
     return this.left.size === 0 ? lines : lines.filter(({ time }) => !this.has(time));
   }

@@ -48,7 +48,7 @@ export class LineQueue {
     this.wakeSender();
   }
 
-  /** All that waits, as soon as there is something. undefined: the stream has ended. */
+  /** All waiting bytes, as soon as there are any. undefined: the stream has ended. */
   async take(): Promise<Uint8Array | undefined> {
     while (this.bytes === 0 && !this.isOver) await this.change();
     if (this.bytes === 0 && this.fault) throw this.fault;

@@ -33,7 +33,7 @@ const tidyEveryMs = 10_000;
  */
 const measureAfterMs = 3_600_000;
 const unmeasuredShare = 1 / 16;
-/** What a small file or folder takes on most disks. */
+/** The space that a small file or folder takes on most disks. */
 const entryBytes = 4096;
 /** Enough to find where a copy ends, even if its last line is long. */
 const tailBytes = 256 * 1024;

@@ -1,6 +1,6 @@
 import type { Resolver } from "./resolver";
 
-/** What getting certificates needs. Absent in a cluster that gets none, such as a simulated one. */
+/** The ports for getting certificates. A cluster without them, such as a simulated one, gets none. */
 export interface CertificateWorld {
   readonly authority?: Authority | undefined;
   readonly resolver?: Resolver | undefined;

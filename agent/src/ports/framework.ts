@@ -126,7 +126,7 @@ export interface Framework<Commands extends object = object> {
 export interface Step {
   /** The job. */
   readonly name: string;
-  /** What waits for it: `service/shop`. */
+  /** The workload that waits for it: `service/shop`. */
   readonly of: string;
   /** The job runs once for each version. */
   readonly version: string;

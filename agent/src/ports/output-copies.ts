@@ -26,7 +26,7 @@ export interface OutputSource {
   ): Promise<{ readonly time: string; readonly exitCode: number } | undefined>;
 }
 
-/** What one node sends to another that keeps a copy. */
+/** A piece of output that one node sends to another, which keeps a copy. */
 export interface CopyPiece {
   readonly task: string;
   /** A later container of the same task replaces the copy. */

@@ -17,7 +17,7 @@ interface Change {
   readonly after: number;
 }
 
-/** What a zone's clocks show, as if it were UTC. */
+/** The time that a zone's clocks show, as if it were UTC. */
 function clocksOf(timeZone: string): (ms: number) => number {
   const format = new Intl.DateTimeFormat("en-US", {
     timeZone,

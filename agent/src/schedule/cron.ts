@@ -71,7 +71,7 @@ function named(text: string): string {
   );
 }
 
-/** What a field is called, its highest number, and what it takes. */
+/** For each field: its name, its highest number, and the values that it takes. */
 const rules = {
   second: ["the second", 59, "0 to 59"],
   minute: ["the minute", 59, "0 to 59"],

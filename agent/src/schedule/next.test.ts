@@ -1,4 +1,4 @@
-/** What holds for the next time of every schedule, in every zone, after any moment. */
+/** Properties of the next time of every schedule, in every zone, after any moment. */
 import fc from "fast-check";
 import { someOf } from "../../test/share";
 import type { Schedule } from "./schedule";

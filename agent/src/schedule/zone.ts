@@ -63,7 +63,7 @@ export function changeWithin(zone: Zone, fromMs: number, toMs: number): number |
 /** IANA's names without a place. ICU takes other abbreviations too: its BST is Bangladesh's time. */
 const shortNames = /^(UTC|UCT|GMT|[CMEW]ET|[EMH]ST|PRC|ROC|ROK)$/i;
 
-/** What is wrong with the name of a zone. undefined: nothing. */
+/** The fault in the name of a zone; undefined if it has none. */
 export function zoneProblem(name: string): string | undefined {
   if (/^[A-Z]{3,4}$/i.test(name) && !shortNames.test(name) && !isPlace(name))
     return `is '${name}', which stands for several zones or none: name a place, such as 'Europe/Berlin'`;

@@ -33,7 +33,7 @@ export class CommandLine {
   typed: string[] | undefined;
   /** Called with each piece of output of a task, and with each sentence on stderr. */
   onShown: (text: string) => void = () => undefined;
-  /** What Ctrl-C does. */
+  /** Acts like Ctrl-C. */
   interrupt: () => void = () => undefined;
   #api: Api | undefined;
 

@@ -11,7 +11,7 @@ export class ProjectFolder {
   files: Record<string, string> = {};
   env: Record<string, string> = { PATH: "/bin", HOME: "/home/me", SSH_AUTH_SOCK: "/agent" };
   nodeVersion = "20.20.2";
-  /** What `ssh -G` prints for a host besides the typed options. undefined: ssh is not installed. */
+  /** The output of `ssh -G` besides the typed options. undefined: ssh is not installed. */
   ssh: Record<string, string> | undefined = {};
   /** Addresses of other machines by name. */
   addresses: Record<string, string> = {};

@@ -115,7 +115,7 @@ export class MemoryCatalog implements Catalog {
     this.world.held.clear();
   }
 
-  /** What DNS would answer: `address:port` of a service's passing entries on all nodes, sorted. */
+  /** The answer of DNS: `address:port` of a service's passing entries on all nodes, sorted. */
   passing(service: string): string[] {
     return this.world.seen
       .filter((held) => held.entry.service === service && this.isPassing(held))

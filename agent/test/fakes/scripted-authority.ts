@@ -8,7 +8,7 @@ const day = 86_400_000;
 export class ScriptedAuthority implements Authority {
   /** Domains of each new order. Continued ones are not among them. */
   readonly orders: (readonly string[])[] = [];
-  /** What the last order came with. */
+  /** The last order. */
   last: CertificateOrder | undefined;
   /** Called when an order is placed. What it throws is the authority's answer. */
   answer: (order: CertificateOrder) => void | Promise<void> = () => undefined;

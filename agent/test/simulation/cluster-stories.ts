@@ -102,7 +102,7 @@ export function others(world: ClusterWorld, ...names: readonly string[]): string
   return world.names.filter((name) => !names.includes(name));
 }
 
-/** What the engines have done since that time. */
+/** The engines' steps since that time. */
 export function stepsSince(world: ClusterWorld, sinceMs: number): string[] {
   return world.invariants.steps
     .filter(({ atMs }) => atMs >= sinceMs)

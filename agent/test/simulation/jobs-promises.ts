@@ -19,9 +19,9 @@ export interface WatchedJob extends Span {
   readonly spec: JobSpec;
   /** The calendar when it was defined and at the end. */
   readonly calendar: Span;
-  /** All that it has done. */
+  /** All containers that the job has had. */
   readonly containers: readonly JobContainer[];
-  /** All that the API remembers. */
+  /** All runs that the API remembers. */
   readonly runs: readonly RunView[];
   /** Keys of requests to run the job. Each was made until a master had answered. */
   readonly keys?: readonly string[];
@@ -82,7 +82,7 @@ function timesOf({ spec, calendar, schedules = [] }: WatchedJob): number[] {
   });
 }
 
-/** Those for which it must run, or say why not. */
+/** The times at which the job must run, or say why not. */
 function dueOf(job: WatchedJob): number[] {
   const { pauses = [] } = job;
   return timesOf(job).filter((time) =>
@@ -207,7 +207,7 @@ function whyNotAgain(
 function overlappingRuns(job: WatchedJob, history: JobsHistory): string[] {
   const { spec, containers } = job;
   if (spec.overlap === "allow") return [];
-  // What runs on a node that is away does not hold up these jobs.
+  // A task on a node that is away does not hold up these jobs.
   const leavesBehind = spec.mayRepeat === true || spec.everywhere === true;
   return containers.flatMap((next) =>
     containers

@@ -17,7 +17,7 @@ const lookMs = 200;
 const calmAfterMs = 5000;
 /** The scheduler looks at the calendar every 5 s, so it needs to see it before a time is due. */
 const aheadMs = 5300;
-/** What has begun must end within this time. Of missed times, 100 runs may wait for one another. */
+/** A run must end within this time. Of missed times, 100 runs may wait for one another. */
 const drainedMs = 7_200_000;
 
 interface KnownJob {
@@ -216,7 +216,7 @@ export class JobsYear {
     return { jobs, calm, nodes: world.names, timeOf: (ms) => this.timeOf(ms) };
   }
 
-  /** What has not ended. undefined: all has. */
+  /** Names the work that has not ended; undefined if there is none. */
   private busyWith(): string | undefined {
     const { paused, waiting } = this.people;
     if (paused + waiting > 0) return `${paused} pauses and ${waiting} requests`;

@@ -22,7 +22,7 @@ export interface MeshWorldOptions {
   readonly membership?: MembershipOptions;
   readonly faults?: NetworkFaults;
   readonly codec?: PacketCodec;
-  /** What each node runs when it starts; default: today's code as version 0.1.0. */
+  /** The release that each node runs when it starts; default: today's code as version 0.1.0. */
   readonly releaseOf?: (name: string) => Release;
 }
 

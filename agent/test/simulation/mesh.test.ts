@@ -22,7 +22,7 @@ function deathsTold(world: MeshWorld): string[] {
   );
 }
 
-/** What nodes report about blocked datagrams: observer, direction and member. */
+/** The nodes' reports of blocked datagrams: observer, direction and member. */
 function datagramsTold(world: MeshWorld): string[] {
   return world.events.flatMap(({ name, event }) => {
     if (event.kind === "datagrams-blocked")

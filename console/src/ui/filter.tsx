@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { queryValue, setQueryValue } from "../route/router";
 
-/** What the reader has typed into the page's filter. */
+/** The text that the reader has typed into the page's filter. */
 export function filterText(): string {
   return queryValue("q");
 }

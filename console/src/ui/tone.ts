@@ -1,4 +1,4 @@
-/** What a colour says: well, under way, needs a look, broken, or nothing in particular. */
+/** The meaning of a colour: well, under way, needs a look, broken, or nothing in particular. */
 export type Tone = "good" | "busy" | "warn" | "bad" | "idle";
 
 /** A state in one or two words. Colour never tells it alone. */

@@ -1,4 +1,4 @@
-/** What the plan takes and refuses of HTTPS and guards, and where their secrets go. */
+/** The settings of HTTPS and guards that a plan takes or refuses, and where their secrets go. */
 import { createPrivateKey } from "node:crypto";
 import { selfSigned } from "../../../scripts/self-signed";
 import { readOwnCertificate } from "../../src/resources/load-balancer/own-certificates";

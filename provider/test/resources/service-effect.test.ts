@@ -30,7 +30,7 @@ async function effectOf(change: Model, prior = web): Promise<unknown> {
 const rolling = "instances are replaced one by one";
 const health = { http: "/", port: "http" };
 
-/** What changes, and its effect. */
+/** Each change, and its effect. */
 const changes: readonly (readonly [Model, string])[] = [
   [{ instances: 5 }, "nothing restarts"],
   [{ tags: ["blue"], kill_grace_ms: 7, before_update: "migrate" }, "nothing restarts"],

@@ -26,7 +26,7 @@ withTerraform("the effect of a change, by the real terraform", () => {
     });
   }
 
-  /** What `terraform plan` shows people. */
+  /** The text that `terraform plan` shows people. */
   async function shown(...flags: string[]): Promise<string> {
     const { code, stdout, stderr } = await terraform.run(["plan", "-no-color", ...flags]);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });

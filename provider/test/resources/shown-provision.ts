@@ -5,7 +5,7 @@ import { token } from "./driver";
 
 export type Provision = NonNullable<ServiceInput["provision"]>;
 
-/** What an agent shows of a service's or job's provision. `owner` is the name, or `job NAME`. */
+/** A service's or job's provision as an agent shows it. `owner` is the name, or `job NAME`. */
 export function shownProvision(
   owner: string,
   provision: Provision | undefined,

@@ -14,7 +14,7 @@ import type { FakeBehaviour } from "./fake-agent";
 export class SshNodes {
   readonly directory = mkdtempSync(join(tmpdir(), "covey-ssh-node-"));
   readonly machines = new Machines();
-  /** What the provider has reported. */
+  /** The provider's reports. */
   told: string[] = [];
   private readonly made: { readonly over: Driver; readonly outcome: Outcome }[] = [];
 

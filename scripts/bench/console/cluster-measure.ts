@@ -29,7 +29,7 @@ async function obey(order: Order): Promise<Started | number> {
   }
   if (order.kind === "crash") crashesPerSecond = order.perSecond;
   if (order.kind === "collect") globalThis.gc?.();
-  // What the APIs have taken. The schedulers and the nodes are part of the simulation.
+  // The time that the APIs have taken. The schedulers and the nodes are part of the simulation.
   return coreMs() - (cluster?.simulationMs() ?? 0);
 }
 

@@ -12,7 +12,7 @@ import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 import { withClusterProcess, type ClusterProcess } from "./cluster-process";
 
-/** What a console without events would ask for again and again. */
+/** The lists that a console without events would poll. */
 const lists = ["nodes", "tasks", "services", "jobs", "volumes", "roles", "activity"];
 const pollEveryMs = 2000;
 const sampleMs = 20_000;

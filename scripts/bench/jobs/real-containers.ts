@@ -12,7 +12,7 @@ const steps = 6;
 const storedWithinMs = 30_000;
 const endsWithinMs = 120_000;
 
-/** What one node does with containers that end at once. */
+/** Samples from one node, with containers that end at once. */
 export interface RealSamples {
   /** Containers a second, from the request to the end of the last one. */
   readonly perSecond: number;

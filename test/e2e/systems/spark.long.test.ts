@@ -33,7 +33,7 @@ const mapTasks = 10;
 const workerHost = "h4";
 const notOnWorkerHost = [Constraint.unlike("node", workerHost)];
 
-/** What the program says at the moment. Each test changes a part of it. */
+/** The program's present settings. Each test changes a part of them. */
 const wanted = {
   spark: { workers: 1, webPassword: 'it\'s "a" pass:word ü' } as SparkProps,
   hasZooKeeper: false,

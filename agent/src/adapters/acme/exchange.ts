@@ -67,7 +67,7 @@ export function hostOf(url: string): string {
   return URL.canParse(url) ? new URL(url).host : "the authority";
 }
 
-/** What Node.js says when it does not trust a certificate. */
+/** The errors of Node.js for a certificate that it does not trust. */
 const distrust =
   /^(DEPTH_ZERO_SELF_SIGNED_CERT|SELF_SIGNED_CERT_IN_CHAIN|UNABLE_TO_(GET_ISSUER_CERT(_LOCALLY)?|VERIFY_LEAF_SIGNATURE))$/;
 

@@ -215,7 +215,7 @@ function environment(job: ChronosJob): Record<string, string> {
   return { ...environmentOf({ variables: job.environmentVariables }), ...ownEnvironment(job) };
 }
 
-/** What Chronos tells each task. Runs and attempts are in variables of Covey. */
+/** The variables that Chronos gives each task. Runs and attempts are in Covey's own. */
 export function ownEnvironment(
   job: Pick<ChronosJob, "name" | "owner" | "mem" | "cpus" | "disk">,
 ): Record<string, string> {

@@ -38,7 +38,7 @@ export interface ConsoleDoor {
   upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void>;
 }
 
-/** What the API gives the console. */
+/** The parts of the API that the console's routes use. */
 export interface ConsoleWorld extends TaskWorld {
   readonly frameworks: readonly BuiltInFramework[];
   readonly asker: AgentAsker;

@@ -97,7 +97,7 @@ function placeOf({ constraints, container, provision }: JobSpec): Properties {
   };
 }
 
-/** What Chronos itself tells a task, only where its command asks for it. */
+/** The job's environment. It has Chronos's own variables only if the command reads them. */
 function environmentOf({ env, command = [] }: JobSpec): Record<string, string> {
   const own = ownEnvironment({ name: "", owner: "", mem: 0, cpus: 0, disk: 0 });
   const text = command.join(" ");

@@ -14,7 +14,7 @@ const ended = sampleRun("ingest", "r1", {
 interface Cluster {
   /** Each look takes the next; the last one stays. */
   readonly looks: (RunView | Error)[];
-  /** What a node says, one stream after the other. The last one stays. An Error breaks the stream. */
+  /** A node's streams of output, in order. The last one stays. An Error breaks a stream. */
   readonly streams: (string | Error | Promise<never>)[][];
 }
 

@@ -23,7 +23,7 @@ const exited = (exitCode: number, more: Partial<AttemptView> = {}): AttemptView 
     ...more,
   });
 
-/** What the master tells of the run, look by look. */
+/** Sets the master's answers about the run, one for each request. */
 function tells(...looks: Partial<RunView>[]): void {
   const views = looks.map((look) => sampleRun("ingest", "r1", look));
   line.fake.jobs.looks.set("ingest/r1", views);

@@ -13,7 +13,7 @@ const nodeAwaitedMs = 60_000;
 /** How often the state of a task is asked for while its node is away. */
 const askAgainMs = 15_000;
 
-/** What the scheduler finds when it looks at the open runs of a job. */
+/** The result of one pass of the scheduler over a job's open runs. */
 export interface Progress {
   readonly calls: SchedulerCall[];
   /** When it must look again if nothing happens before, monotonic. */

@@ -15,7 +15,7 @@ export interface DueTimes {
 
 type Terms = Pick<JobSpec, "missed" | "missedWithinMs"> & Schedule;
 
-/** What is due at `wallMs`, when all times up to `decidedMs` have been decided. */
+/** The times that are due at `wallMs`, when all times up to `decidedMs` have been decided. */
 export function dueTimes(terms: Terms, decidedMs: number, wallMs: number): DueTimes {
   const first = next(terms, decidedMs);
   if (first === undefined || first > wallMs) return { run: [], leftOut: undefined, nextMs: first };

@@ -29,7 +29,7 @@ export interface JobRecord {
   /** Ended runs are remembered under their numbers: from `first` to below `next`. */
   first: number;
   next: number;
-  /** What nobody has taken yet. */
+  /** Notices that nobody has taken yet. */
   notices: JobNotice[];
 }
 

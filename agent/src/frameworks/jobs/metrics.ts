@@ -1,7 +1,7 @@
 import type { FrameworkMetrics, Instant } from "../../ports/framework";
 import type { JobState } from "./job-state";
 
-/** What monitoring wants to know of a job. Times are calendar time. */
+/** A job's figures for monitoring. Times are calendar time. */
 export interface JobFigures {
   readonly name: string;
   /** undefined: none has succeeded, and nobody knows since when there is the job. */

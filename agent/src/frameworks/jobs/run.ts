@@ -24,7 +24,7 @@ export interface Attempt {
  */
 type PartState = "waiting" | "started" | "succeeded" | "failed" | "lost" | "stopped" | "skipped";
 
-/** What one container of a run has to do. Most runs have one part. */
+/** The work of one container of a run. Most runs have one part. */
 export interface Part {
   /** The index of `parallel`, or the node of `everywhere`. */
   readonly key: string;
@@ -45,7 +45,7 @@ export interface Run {
   /** A skipped run may stand for several times: the last of them. */
   readonly untilMs?: number;
   readonly parts: Part[];
-  /** What the request has added. */
+  /** Arguments that the request has added. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** The job as it was when the run began, if it has changed since. */

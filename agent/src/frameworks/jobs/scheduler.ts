@@ -286,7 +286,7 @@ export class JobsScheduler {
     if (paused) record.paused = true;
     else {
       delete record.paused;
-      // What was due in the meantime is not made up for: somebody wanted it so.
+      // Runs that were due in the meantime are not made up for: the pause was wanted.
       // Successes of the jobs in `after` still count.
       if (!job.spec?.after) record.decidedMs = at.wallMs;
     }

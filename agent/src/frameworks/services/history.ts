@@ -115,7 +115,7 @@ export class History {
     const changes = this.unwritten;
     this.unwritten = new Map();
     for (const batch of batches(changes))
-      // What cannot be written now is lost, as if the master had died at that moment.
+      // Records that cannot be written now are lost, as if the master had died at that moment.
       await this.host.records.write(batch).catch(() => undefined);
   }
 }

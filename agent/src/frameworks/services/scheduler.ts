@@ -36,14 +36,14 @@ export interface KernelView {
   readonly agents?: ReadonlyMap<string, string> | undefined;
 }
 
-/** What the scheduler asks about versions of services, which it does not keep itself. */
+/** The scheduler's questions about versions of services, which it does not keep itself. */
 export interface VersionsKnown {
   /** The definition has been judged, and is kept as good. */
   isGood(spec: ServiceSpec): boolean;
   isPromoted: IsPromoted;
 }
 
-/** What the scheduler has found out about the present version of a service. */
+/** The scheduler's verdict on the present version of a service. */
 export interface ServiceVerdict {
   readonly spec: ServiceSpec;
   readonly version: string;

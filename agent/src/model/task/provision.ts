@@ -201,7 +201,7 @@ export function isForEachTask({ key = "" }: Pick<Artifact, "key">): boolean {
   return key.startsWith(eachTask);
 }
 
-/** What one task of a job needs, with files of its own where `eachTaskKey` made their keys. */
+/** The provision of a job's task, with its own files where `eachTaskKey` made their keys. */
 export function provisionOf(provision: Provision | undefined, task: string): Provision | undefined {
   const { artifacts = [] } = provision ?? {};
   if (!artifacts.some(isForEachTask)) return provision;

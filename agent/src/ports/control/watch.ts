@@ -4,7 +4,7 @@ import type { ListedTask } from "./figures";
 /** Something that has happened, in the words of the activity log. Never holds a secret. */
 export type Deed = Pick<ActivityView, "kind" | "name" | "text" | "role">;
 
-/** Who brought a deed about. */
+/** The cause of an activity, and the principal behind it. */
 export type Doer = Pick<ActivityView, "cause" | "by">;
 
 export const byCluster: Doer = { cause: "cluster" };

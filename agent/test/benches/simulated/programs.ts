@@ -1,4 +1,4 @@
-/** What the containers of a simulated cluster do: what they print, and when they end. */
+/** The programs in a simulated cluster's containers: their output, and when they end. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { taskLabels } from "../../../src/model/task/task-labels";
 import type { TaskSpec } from "../../../src/model/task/task";

@@ -1,4 +1,4 @@
-/** What the boxes of all nodes share. */
+/** The state that the boxes of all nodes share. */
 import { computed, signal } from "@preact/signals";
 import type { NodeView } from "../../contract";
 import { live, tasksByNode } from "../../live/cluster";

@@ -14,7 +14,7 @@ export interface Concern extends Standing {
   readonly href: string;
 }
 
-/** What the page behind a concern offers, by the label of its state. */
+/** The next step that the page behind a concern offers, by the label of its state. */
 const nextSteps: Readonly<Record<string, string>> = {
   Failing: "See its last lines",
   "No place": "See what to change",

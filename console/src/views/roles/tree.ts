@@ -25,7 +25,7 @@ function comparePaths([a, ...aRest]: string[], [b, ...bRest]: string[]): number 
 
 const kinds = ["cpus", "memMiB", "diskMiB", "gpus"] as const;
 
-/** Who takes from whom: a role either stays within what is kept for it, or uses what all share. */
+/** A role either stays within its guarantee, or uses resources that all roles share. */
 export function roleStanding({ consumed, guarantee, limit }: RoleView): Standing {
   if (!consumed) return { tone: "idle", label: "Not known yet" };
   const used = kinds.filter((kind) => consumed[kind] > 0);

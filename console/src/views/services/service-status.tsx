@@ -87,7 +87,7 @@ function Verdict({ service, history }: VerdictProps): VNode {
   );
 }
 
-/** What the trouble means for the service's clients. */
+/** The effect of the trouble on the service's clients. */
 function Impact({ service }: Pick<VerdictProps, "service">): VNode | null {
   const { healthy, updated, rolledBack, fallback } = service;
   if (rolledBack)

@@ -148,7 +148,7 @@ export class RabbitMQ {
   }
 }
 
-/** What brokers and coordinator need to find and trust each other. */
+/** The settings by which brokers and coordinator find and trust each other. */
 interface Erlang {
   readonly name: string;
   readonly epmdPort: number;

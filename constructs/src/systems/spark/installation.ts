@@ -12,7 +12,7 @@ import type { Share } from "./shares";
 
 const officialImage = "spark:4.1.2-scala2.13-java17-python3-ubuntu";
 
-/** What the masters, workers and drivers of one Spark have in common. */
+/** The settings that the masters, workers and drivers of one Spark have in common. */
 export class Installation {
   /** In messages: `Spark 'analytics'`. */
   readonly title: string;
@@ -22,7 +22,7 @@ export class Installation {
   readonly webPort: number;
   readonly webPassword: string;
   readonly workerSize: { readonly cpus: number; readonly memory: Size };
-  /** What each worker has for executors. */
+  /** The cores and heap that each worker has for executors. */
   readonly offer: Share;
   readonly #secret: string;
   readonly #conf: Settings;

@@ -3,7 +3,7 @@ import { Fn, Op, Token } from "../../engine";
 import { checked, isLate } from "../../late";
 import type { Size } from "../../size";
 
-/** What a worker offers, or an executor takes. */
+/** Cores and heap that a worker offers, or an executor takes. */
 export interface Share {
   readonly cores: number;
   readonly heapMib: number;
@@ -12,7 +12,7 @@ export interface Share {
 /** The part of the memory that becomes heap. Python's processes and buffers need the rest. */
 const heapShare = 0.75;
 
-/** What a Java process takes beside its heap. */
+/** The memory that a Java process takes beside its heap. */
 const jvmMib = 256;
 
 /** Spark starts no driver and no executor with much less. */

@@ -65,7 +65,7 @@ afterAll(async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-/** All that a fetch has left beside what it was for. */
+/** The files that a fetch has left beside the program. */
 const remains = (): string[] => readdirSync(cache).filter((name) => name !== "bin");
 
 test("ten nodes that ask at once get one download, and one of them tells of it", async () => {

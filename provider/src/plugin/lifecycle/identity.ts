@@ -62,7 +62,7 @@ export function identityType({ attributes }: IdentityDefinition): Type {
   return { kind: "object", attributes: Object.fromEntries(entries) };
 }
 
-/** What an operation needs to compute and check a resource's identity. */
+/** The values that an operation needs to compute and check a resource's identity. */
 export interface Identified {
   readonly definition: IdentityDefinition;
   /** The type of the resource's state. */

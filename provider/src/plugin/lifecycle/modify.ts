@@ -54,7 +54,7 @@ interface Place {
   readonly planning: Planning;
 }
 
-/** What modifiers can ask about the object that contains their attribute. */
+/** The modifiers' view of the object that contains their attribute. */
 type Holder = Pick<PlanModifierRequest<unknown>, "isNew" | "sibling">;
 
 function holderOf(attributes: Attributes, { prior, planned }: Versions, path: Path): Holder {

@@ -119,7 +119,7 @@ function nodesOf({ members }: VolumeView): string[] {
   return members.flatMap(({ node }) => node ?? []);
 }
 
-/** What is left of the volume when its nodes have done what they can. */
+/** The rest of the volume, once its nodes have done all they can. */
 async function closed(
   client: CoveyClient,
   name: string,

@@ -125,7 +125,7 @@ function computed(plan: File, id: string): Pick<File, "id" | "size" | "owner"> {
   return { id, size: Buffer.byteLength(plan.content), owner };
 }
 
-/** What the file does not hold, or what is about this run only. */
+/** Attributes that the file does not hold, or that concern only this run. */
 function unread(state: File): Pick<File, "fail" | "wait_for" | "guarded"> {
   return { fail: state.fail, wait_for: state.wait_for, guarded: state.guarded };
 }

@@ -263,7 +263,7 @@ export class OutsideFramework {
   }
 }
 
-/** What only the master's own process has. The services that run outside of it do without. */
+/** Ports that only the master's own process has. Services outside of it do without them. */
 const withoutMaster: Pick<
   FrameworkHost,
   "records" | "run" | "step" | "notify" | "readUrl" | "addressOf"

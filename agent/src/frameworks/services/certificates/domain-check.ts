@@ -1,7 +1,7 @@
 import { errorMessage } from "../../../model/error-message";
 import type { FrameworkHost } from "../../../ports/framework";
 
-/** Who should answer for a domain. */
+/** The nodes that should answer for a domain. */
 export interface Answerers {
   /** The service's name. */
   readonly service: string;

@@ -8,7 +8,7 @@ interface Equipped {
     { readonly secrets?: readonly Pick<SecretFile, "name" | "digest">[] | undefined } | undefined;
 }
 
-/** What a service needs for its certificate. */
+/** The secrets that a service needs for its certificate. */
 export interface Equipment {
   readonly thumbprint: string;
   /** undefined: none has been issued. */

@@ -33,7 +33,7 @@ const certificateFields = {
   }),
   /** An order under way, which the next master continues. `url`: the authority has it. */
   ordered: object({ optional: true, fields: { key: text({}), url: text({ optional: true }) } }),
-  /** What the authority said last, if it issued nothing. */
+  /** The authority's last answer, if it issued nothing. */
   refused: object({
     optional: true,
     fields: {

@@ -2,7 +2,7 @@ import type { CertificateTerms, ServiceSpec } from "../../../model/service";
 
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 
-/** Who wants a certificate, and how. */
+/** A certificate that services want, with their terms. */
 export interface Wish {
   readonly directory: string;
   readonly domains: readonly string[];
