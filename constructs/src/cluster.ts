@@ -22,7 +22,7 @@ import type { PostgresProps } from "./systems/postgres/postgres";
 import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
 import type { RabbitMQProps } from "./systems/rabbitmq/rabbitmq";
 import { Spark } from "./systems/spark/spark";
-import type { SparkProps } from "./systems/spark/spark";
+import type { SparkProps } from "./systems/spark/props";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { DataVolume } from "./volume";

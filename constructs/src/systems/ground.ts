@@ -10,3 +10,11 @@ export interface Ground {
   /** A secret that is the same in every deploy of this cluster. */
   secretFor(purpose: string): string;
 }
+
+/**
+ * The service's name as a reference, for the variables of its clients. Terraform then deploys a
+ * client when the service is ready, and destroys it first.
+ */
+export function nameForClients(service: Service): string {
+  return service.resource.name;
+}

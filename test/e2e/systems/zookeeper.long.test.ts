@@ -79,7 +79,12 @@ async function addressOf(name: string): Promise<string> {
   return address;
 }
 
-function newClient(env = zk.clientEnv(), secrets = zk.clientSecrets()): ZooKeeperClient {
+/** `clientEnv()` for a client that Terraform does not deploy. */
+function plainEnv(connectString = zk.connectString): Record<string, string> {
+  return { ...zk.clientEnv(), ZOOKEEPER_CONNECT: connectString };
+}
+
+function newClient(env = plainEnv(), secrets = zk.clientSecrets()): ZooKeeperClient {
   const nameServers = ["h4", "h5"].map((name) => lab.host(name).address);
   const made = new ZooKeeperClient({ image, nameServers, env, secrets });
   clients.push(made);
@@ -164,7 +169,7 @@ it("refuses a client without the password, and lets no client change the voters"
   const anonymous = newClient({ ZOOKEEPER_CONNECT: zk.connectString }, {});
   expect(await anonymous.ask("get /greeting", /^hello/)).toContain("failed to authenticate");
   const login = zk.clientSecrets()["zookeeper-jaas.conf"]?.replace("pass\\\\word", "guess") ?? "";
-  const guessing = newClient(zk.clientEnv(), { "zookeeper-jaas.conf": login });
+  const guessing = newClient(plainEnv(), { "zookeeper-jaas.conf": login });
   expect(await guessing.ask("get /greeting", /^hello/)).toMatch(/^KeeperErrorCode/);
   await Promise.all([anonymous.close(), guessing.close()]);
   expect(await client.ask("reconfig -remove 3", /^Committed/)).toMatch(/^Insufficient permission/);
@@ -249,7 +254,7 @@ it("grows again with members that have old data, and each gets the new data", as
   await writer?.stop();
   const children = await client.ask("stat /load", /^numChildren/);
   for (const member of [1, 2]) {
-    const only = { ...zk.clientEnv(), ZOOKEEPER_CONNECT: `zk--${member}.service.consul:2181` };
+    const only = plainEnv(`zk--${member}.service.consul:2181`);
     expect(await newClient(only).ask("stat /load", /^numChildren/)).toBe(children);
   }
 });

@@ -1,26 +1,19 @@
 import { Fn, Op, Token } from "../../engine";
 import { given } from "../../given";
 import { Health } from "../../health";
-import type { Service, ServiceProps } from "../../service";
+import type { Service } from "../../service";
 import { Size } from "../../size";
 import type { DataVolume, DataVolumeProps } from "../../volume";
+import { nameForClients } from "../ground";
 import type { Ground } from "../ground";
+import { volumePropsOf } from "../member-props";
+import type { MemberProps } from "../member-props";
 import { patroniProgram } from "./program";
 
-const ofVolume = [
-  "form",
-  "replaceAfter",
-  "snapshots",
-  "backup",
-  "restoreFrom",
-  "onDestroy",
-  "deleteAfter",
-] as const;
+const ofBackups = ["snapshots", "backup", "restoreFrom"] as const;
 
 export interface PostgresProps
-  extends
-    Pick<DataVolumeProps, (typeof ofVolume)[number]>,
-    Pick<ServiceProps, "constraints" | "registryAuth"> {
+  extends MemberProps, Pick<DataVolumeProps, (typeof ofBackups)[number]> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
   /** The password of the user `postgres`. @default generated from the cluster's token */
@@ -31,8 +24,6 @@ export interface PostgresProps
   readonly port?: number;
   /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 16 */
   readonly image?: string;
-  /** @default 1 */
-  readonly cpus?: number;
   /** @default 1 GiB */
   readonly memory?: Size;
   /** Settings of postgresql.conf, such as `shared_buffers`. */
@@ -54,9 +45,14 @@ export class Postgres {
     const { members = 3, size = Size.gibibytes(10), parameters = {} } = props;
     this.port = props.port ?? 5432;
     this.password = props.password ?? cluster.secretFor(`postgres/${name}`);
-    this.primary = `${name}--primary.service.consul`;
+    this.primary = primaryOf(name);
     this.replicas = `${name}--replica.service.consul`;
-    this.volume = cluster.addVolume(name, { size, members, ...given(props, ...ofVolume) });
+    this.volume = cluster.addVolume(name, {
+      size,
+      members,
+      ...volumePropsOf(props),
+      ...given(props, ...ofBackups),
+    });
     const patient = { timeoutMs: 3000 };
     this.service = cluster.addService(name, {
       image: "ghcr.io/zalando/spilo-16:3.3-p3",
@@ -100,11 +96,16 @@ export class Postgres {
 
   /** For `env` of a client: the variables that libpq reads. */
   clientEnv(): Record<string, string> {
-    return { PGHOST: this.primary, PGPORT: `${this.port}`, PGUSER: "postgres" };
+    const primary = primaryOf(nameForClients(this.service));
+    return { PGHOST: primary, PGPORT: `${this.port}`, PGUSER: "postgres" };
   }
 
   /** For `secrets` of a client: the file /run/secrets/postgres-password. */
   clientSecrets(): Record<string, string> {
     return { "postgres-password": this.password };
   }
+}
+
+function primaryOf(name: string): string {
+  return `${name}--primary.service.consul`;
 }

@@ -1,57 +1,35 @@
-import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
-import { Cluster, Host, Size } from "../../index";
+import { TerraformVariable } from "cdktf";
+import { synthesized } from "../../../test/synthesized";
+import { Size } from "../../index";
 import type { RabbitMQProps } from "../../index";
-
-interface Resource {
-  readonly name: string;
-  readonly env: Record<string, string>;
-  readonly secrets: Record<string, string>;
-  readonly depends_on: readonly string[];
-  readonly [attribute: string]: unknown;
-}
-
-/** The resources of a program, by `TYPE NAME`. */
-function synthesized(declare: (cluster: Cluster) => void): (key: string) => Resource {
-  const stack = new TerraformStack(new App(), "stack");
-  const cluster = new Cluster(stack, "prod", { voters: 1 });
-  cluster.addNode("a", Host.local());
-  declare(cluster);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
-    resource: Record<string, Record<string, Resource>>;
-  };
-  return (key) => {
-    const [type, name] = key.split(" ");
-    const found = Object.values(resource[`covey_${type}`] ?? {}).find((one) => one.name === name);
-    if (!found) throw new Error(`the program has no ${key}`);
-    return found;
-  };
-}
 
 const busWith = (props: RabbitMQProps) =>
   synthesized((cluster) => cluster.addRabbitMQ("bus", props));
-const confOf = (props: RabbitMQProps) => busWith(props)("service bus").secrets["rabbitmq.conf"];
+const confOf = (props: RabbitMQProps) => busWith(props)("service", "bus").secrets["rabbitmq.conf"];
 
 describe("RabbitMQ", () => {
   it("has three members of the official image, each with a volume", () => {
     const resource = busWith({});
-    expect(resource("service bus")).toMatchObject({
+    expect(resource("service", "bus")).toMatchObject({
       image: "rabbitmq:4.2.9-management",
       instances: 3,
       shared_ports: [5672, 4369],
     });
-    expect(resource("volume bus")).toMatchObject({ members: 3, size_mib: 10_240 });
+    expect(resource("volume", "bus")).toMatchObject({ members: 3, size_mib: 10_240 });
   });
 
   it("tells the number of members to the coordinator alone, so that no broker restarts for it", () => {
     const [three, five] = [busWith({ members: 3 }), busWith({ members: 5 })];
-    expect(five("service bus")).toEqual({ ...three("service bus"), instances: 5 });
-    expect(five("service bus-coordinator").env["MEMBERS"]).toBe("5");
+    expect(five("service", "bus")).toEqual({ ...three("service", "bus"), instances: 5 });
+    expect(five("service", "bus-coordinator").env["MEMBERS"]).toBe("5");
   });
 
   it("changes the coordinator before the volume, and the volume before the brokers", () => {
     const resource = busWith({});
-    expect(resource("volume bus").depends_on).toContainEqual(expect.stringMatching(/coordinator/));
-    expect(JSON.stringify(resource("service bus")["volumes"])).toContain("${covey_volume.");
+    expect(resource("volume", "bus").depends_on).toContainEqual(
+      expect.stringMatching(/coordinator/),
+    );
+    expect(JSON.stringify(resource("service", "bus")["volumes"])).toContain("${covey_volume.");
   });
 
   it("has passwords and settings only among its secrets", () => {
@@ -69,19 +47,19 @@ describe("RabbitMQ", () => {
       });
     });
     for (const name of ["bus", "bus-coordinator", "shop"]) {
-      const { secrets, ...rest } = resource(`service ${name}`);
+      const { secrets, ...rest } = resource("service", name);
       expect(JSON.stringify(secrets)).toContain("hidden");
       expect(JSON.stringify(rest)).not.toContain("hidden-");
       expect(JSON.stringify(rest)).not.toContain("hidden3");
     }
-    expect(resource("service shop")).toMatchObject({
-      env: { RABBITMQ_HOST: "bus.service.consul", RABBITMQ_PORT: "5672", RABBITMQ_USER: "admin" },
+    expect(resource("service", "shop")).toMatchObject({
+      env: { RABBITMQ_PORT: "5672", RABBITMQ_USER: "admin" },
       secrets: { "rabbitmq-password": "hidden-1" },
     });
   });
 
   it("generates a different secret for each purpose", () => {
-    const { secrets } = busWith({})("service bus");
+    const { secrets } = busWith({})("service", "bus");
     const generated = ["password", "metrics-password", "cookie"].map((name) => secrets[name]);
     expect(new Set(generated).size).toBe(3);
     for (const secret of generated) expect(secret).toContain("sha256(");
@@ -99,13 +77,13 @@ describe("RabbitMQ", () => {
   });
 
   it("takes numbers that Terraform knows only later", () => {
-    const resource = synthesized((cluster) => {
-      const late = new TerraformVariable(TerraformStack.of(cluster), "late", {}).numberValue;
+    const resource = synthesized((cluster, stack) => {
+      const late = new TerraformVariable(stack, "late", {}).numberValue;
       cluster.addRabbitMQ("bus", { members: late, port: late, memory: Size.mebibytes(late) });
     });
-    expect(resource("service bus-coordinator").env["MEMBERS"]).toBe("${var.late}");
-    expect(resource("service bus").secrets["rabbitmq.conf"]).toContain("$(HOST):${var.late}\n");
-    expect(JSON.stringify(resource("service bus"))).not.toMatch(/e\+\d{3}/);
+    expect(resource("service", "bus-coordinator").env["MEMBERS"]).toBe("${var.late}");
+    expect(resource("service", "bus").secrets["rabbitmq.conf"]).toContain("$(HOST):${var.late}\n");
+    expect(JSON.stringify(resource("service", "bus"))).not.toMatch(/e\+\d{3}/);
   });
 
   it.each([0, 2, 1.5, -1, 11])("refuses %d members", (members) => {

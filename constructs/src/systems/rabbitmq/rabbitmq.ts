@@ -5,8 +5,11 @@ import { checked } from "../../late";
 import { literal } from "../../literal";
 import type { Service, ServiceProps } from "../../service";
 import { Size } from "../../size";
-import type { DataVolume, DataVolumeProps } from "../../volume";
+import type { DataVolume } from "../../volume";
+import { nameForClients } from "../ground";
 import type { Ground } from "../ground";
+import { volumePropsOf } from "../member-props";
+import type { MemberProps } from "../member-props";
 import { coordinatorProgram } from "./coordinator-program";
 import { memberProgram } from "./member-program";
 import { rabbitmqConf } from "./settings";
@@ -14,12 +17,7 @@ import type { Settings } from "./settings";
 import { mostMembers, readyFile } from "./shared-program";
 import { coordinatorStart, escriptOf, memberStart } from "./start";
 
-const ofVolume = ["form", "replaceAfter", "onDestroy", "deleteAfter"] as const;
-
-export interface RabbitMQProps
-  extends
-    Pick<DataVolumeProps, (typeof ofVolume)[number]>,
-    Pick<ServiceProps, "constraints" | "registryAuth"> {
+export interface RabbitMQProps extends MemberProps {
   /** An odd number up to 9. From three on, a lost member is replaced. @default 3 */
   readonly members?: number;
   /** The password of the user `admin`. @default generated from the cluster's token */
@@ -39,8 +37,6 @@ export interface RabbitMQProps
   readonly epmdPort?: number;
   /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.2.9-management" */
   readonly image?: string;
-  /** @default 1 */
-  readonly cpus?: number;
   /** @default 1 GiB */
   readonly memory?: Size;
   /** Settings of rabbitmq.conf, such as `consumer_timeout`. They replace Covey's own. */
@@ -78,7 +74,7 @@ export class RabbitMQ {
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
   constructor(cluster: Ground, name: string, props: RabbitMQProps) {
     const members = checkedMembers(name, props.members ?? 3);
-    this.host = `${name}.service.consul`;
+    this.host = hostOf(name);
     this.port = props.port ?? 5672;
     this.password = props.password ?? cluster.secretFor(`rabbitmq/${name}`);
     this.management = `${name}--management`;
@@ -86,7 +82,7 @@ export class RabbitMQ {
     this.metricsPassword = props.metricsPassword ?? cluster.secretFor(`rabbitmq/${name}/metrics`);
     const erlang = erlangOf(cluster, name, props);
     const size = props.size ?? Size.gibibytes(10);
-    this.volume = cluster.addVolume(name, { size, members, ...given(props, ...ofVolume) });
+    this.volume = cluster.addVolume(name, { size, members, ...volumePropsOf(props) });
     this.service = cluster.addService(name, this.#brokers(erlang, members, props));
     this.coordinator = cluster.addService(`${name}-coordinator`, coordinatorOf(erlang, members));
     // Members start one after the other, and each may have to copy its queues.
@@ -97,7 +93,8 @@ export class RabbitMQ {
 
   /** For `env` of a client. */
   clientEnv(): Record<string, string> {
-    return { RABBITMQ_HOST: this.host, RABBITMQ_PORT: `${this.port}`, RABBITMQ_USER: this.user };
+    const host = hostOf(nameForClients(this.service));
+    return { RABBITMQ_HOST: host, RABBITMQ_PORT: `${this.port}`, RABBITMQ_USER: this.user };
   }
 
   /** For `secrets` of a client: the file /run/secrets/rabbitmq-password. */
@@ -146,6 +143,10 @@ export class RabbitMQ {
       killGraceMs: 60_000,
     };
   }
+}
+
+function hostOf(name: string): string {
+  return `${name}.service.consul`;
 }
 
 /** The settings by which brokers and coordinator find and trust each other. */

@@ -1,30 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
-import { Cluster, Constraint, Host, Schedule, Size } from "../../index";
+import { TerraformVariable } from "cdktf";
+import { synthesized } from "../../../test/synthesized";
+import { Constraint, Schedule, Size } from "../../index";
 import type { SparkApplication, SparkProps } from "../../index";
 import * as programs from "./programs";
-
-interface Resource {
-  readonly name: string;
-  readonly env: Record<string, string>;
-  readonly secrets: Record<string, string>;
-  readonly depends_on: string[];
-}
-
-function synthesized(declare: (cluster: Cluster, stack: TerraformStack) => void) {
-  const stack = new TerraformStack(new App(), "stack");
-  const cluster = new Cluster(stack, "prod", { voters: 1 });
-  cluster.addNode("a", Host.local());
-  declare(cluster, stack);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
-    resource: Record<string, Record<string, Resource>>;
-  };
-  return (type: string, name: string): Resource => {
-    const found = Object.values(resource[`covey_${type}`] ?? {}).find((one) => one.name === name);
-    if (!found) throw new Error(`there is no ${type} '${name}'`);
-    return found;
-  };
-}
 
 function withJob(props: SparkProps, application: Partial<SparkApplication> = {}) {
   const find = synthesized((cluster) => {

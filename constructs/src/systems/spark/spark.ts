@@ -1,5 +1,6 @@
 import type { JobProps } from "../../job";
 import type { Service } from "../../service";
+import { nameForClients } from "../ground";
 import type { Ground } from "../ground";
 import { driverJob } from "./application";
 import type { SparkApplication } from "./application";
@@ -7,8 +8,6 @@ import { addMasters, addWorkers } from "./daemons";
 import { Installation } from "./installation";
 import type { SparkProps } from "./props";
 import { webUser } from "./web-login";
-
-export type { SparkApplication, SparkProps };
 
 /** Spark in its standalone mode. Made by `Cluster.addSpark`. */
 export class Spark {
@@ -38,7 +37,6 @@ export class Spark {
    */
   submit(application: SparkApplication): JobProps {
     const job = driverJob(this.#installation, application);
-    // By this reference Terraform deploys the job after the workers, and destroys it before them.
-    return { ...job, env: { ...job.env, SPARK_WORKERS: this.workers.resource.name } };
+    return { ...job, env: { ...job.env, SPARK_WORKERS: nameForClients(this.workers) } };
   }
 }

@@ -1,26 +1,17 @@
-import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
-import { Cluster, Host, literal, Size, type ZooKeeperProps } from "../../index";
-
-interface Workload {
-  readonly env: Record<string, string>;
-  readonly secrets: Record<string, string>;
-  readonly [attribute: string]: unknown;
-}
+import { TerraformVariable, type TerraformStack } from "cdktf";
+import { synthesized } from "../../../test/synthesized";
+import { literal, Size, type ZooKeeper, type ZooKeeperProps } from "../../index";
 
 function declared(props: ZooKeeperProps | ((stack: TerraformStack) => ZooKeeperProps) = {}) {
-  const stack = new TerraformStack(new App(), "stack");
-  const cluster = new Cluster(stack, "prod", { voters: 1 });
-  cluster.addNode("a", Host.local());
-  const zk = cluster.addZooKeeper("zk", typeof props === "function" ? props(stack) : props);
-  const { resource } = JSON.parse(Testing.synth(stack)) as {
-    resource: Record<string, Record<string, Workload>>;
-  };
-  const only = (type: string) => Object.values(resource[type] ?? {})[0] as Workload;
+  let zk!: ZooKeeper;
+  const find = synthesized((cluster, stack) => {
+    zk = cluster.addZooKeeper("zk", typeof props === "function" ? props(stack) : props);
+  });
   return {
     zk,
-    service: only("covey_service"),
-    job: only("covey_job"),
-    volume: only("covey_volume"),
+    service: find("service", "zk"),
+    job: find("job", "zk-resize"),
+    volume: find("volume", "zk"),
   };
 }
 

@@ -4,10 +4,13 @@ import { given } from "../../given";
 import { Health } from "../../health";
 import type { Job } from "../../job";
 import { checked, isLate } from "../../late";
-import type { Service, ServiceProps } from "../../service";
+import type { Service } from "../../service";
 import { Size } from "../../size";
-import type { DataVolume, DataVolumeProps } from "../../volume";
+import type { DataVolume } from "../../volume";
+import { nameForClients } from "../ground";
 import type { Ground } from "../ground";
+import { volumePropsOf } from "../member-props";
+import type { MemberProps } from "../member-props";
 import { exporterProgram } from "./exporter";
 import { clientLogin, clientUser, escapedPassword, memberUser, serverLogin } from "./logins";
 import type { Passwords } from "./logins";
@@ -28,12 +31,7 @@ const memoryLeastMib = 384;
 /** The image's entrypoint would write the server id 1 into every member's volume first. */
 const inBash = { entrypoint: ["bash", "-c"] };
 
-const ofVolume = ["form", "replaceAfter", "onDestroy", "deleteAfter"] as const;
-
-export interface ZooKeeperProps
-  extends
-    Pick<DataVolumeProps, (typeof ofVolume)[number]>,
-    Pick<ServiceProps, "constraints" | "registryAuth"> {
+export interface ZooKeeperProps extends MemberProps {
   /** 1 to 9. Three survive the death of one machine, five of two. @default 3 */
   readonly members?: number;
   /** The password of the user `client`. @default generated from the cluster's token */
@@ -42,8 +40,6 @@ export interface ZooKeeperProps
   readonly size?: Size;
   /** ZooKeeper 3.8 or later in the official image's layout. @default "zookeeper:3.9.5-jre-17" */
   readonly image?: string;
-  /** @default 1 */
-  readonly cpus?: number;
   /** Half of it is Java's heap, which holds all data. At least 384 MiB. @default 1 GiB */
   readonly memory?: Size;
   /** The port for clients. @default 2181 */
@@ -101,7 +97,7 @@ export class ZooKeeper {
     this.volume = cluster.addVolume(name, {
       size: props.size ?? Size.gibibytes(5),
       members: this.#members,
-      ...given(props, ...ofVolume),
+      ...volumePropsOf(props),
     });
     this.resizeJob = this.#addResizeJob();
     this.service = this.#addService();
@@ -112,7 +108,7 @@ export class ZooKeeper {
   /** For `env` of a client. `zkCli.sh` reads `CLIENT_JVMFLAGS` by itself. */
   clientEnv(): Record<string, string> {
     return {
-      ZOOKEEPER_CONNECT: this.connectString,
+      ZOOKEEPER_CONNECT: connectStringOf(nameForClients(this.service), this.#members, this.port),
       ZOOKEEPER_USER: clientUser,
       CLIENT_JVMFLAGS: this.javaOptions,
     };
