@@ -15,7 +15,6 @@ import { stateFile } from "../../../scripts/lab/lab-state";
 import { repository } from "../../../scripts/paths";
 import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
-import { pullEverywhere } from "./pull-everywhere";
 
 const deadlineMs = 1_200_000;
 jest.setTimeout(deadlineMs + 60_000);
@@ -54,7 +53,6 @@ beforeAll(async () => {
     images.push(await ensure(() => undefined));
   await lab.up({ hosts: 5, diskMib: 8192 });
   for (const image of images) await lab.push(image);
-  await pullEverywhere(lab, images);
   const app = `tsx ${join(repository, "examples/data-platform/main.ts")}`;
   const project = { language: "typescript", app, projectId: "test", sendCrashReports: "false" };
   writeFileSync(join(folder, "cdktf.json"), JSON.stringify(project));

@@ -11,7 +11,6 @@ import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone, type Outcome } from "../terraform-project";
-import { pullEverywhere } from "./pull-everywhere";
 import { Writer, ZooKeeperClient } from "./zookeeper-client";
 
 jest.setTimeout(1_000_000);
@@ -140,7 +139,6 @@ beforeAll(async () => {
   image = await ensureZooKeeperImage(() => undefined);
   haproxy = await ensureHaproxyImage(() => undefined);
   await place.up(5, [image, haproxy]);
-  await pullEverywhere(lab, [image]);
 });
 afterAll(async () => {
   const stopped = writer?.stop();
