@@ -40,6 +40,8 @@ export const driverSettings: Settings = {
   "spark.ui.port": "0",
   "spark.log.level": "WARN",
   "spark.storage.decommission.enabled": "true",
+  // A task tries a dead host four times. Behind a router, each try would last two minutes.
+  "spark.shuffle.io.connectionCreationTimeout": "15s",
   "spark.executor.logs.rolling.strategy": "size",
   "spark.executor.logs.rolling.maxSize": `${10 * 1024 * 1024}`,
   "spark.executor.logs.rolling.maxRetainedFiles": "3",
