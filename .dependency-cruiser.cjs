@@ -5,6 +5,7 @@ const { readdirSync } = require("node:fs");
 const { join } = require("node:path");
 
 const escape = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
+const isSource = (name) => /\.tsx?$/.test(name);
 const packageFolders = {
   "@covey/agent/client": "agent/(src|dist)/client/",
   "@covey/agent/contract": "agent/(src|dist)/contract/",
@@ -12,7 +13,7 @@ const packageFolders = {
 
 /** Rules of one row: what is neither this folder, nor in `may`, nor in `npm`, nor (where `node`) a builtin, is forbidden. */
 function rulesOf(package_, folder, { may = [], npm = [], node = false }, all) {
-  const isFile = folder.endsWith(".ts");
+  const isFile = isSource(folder);
   const own = `^${package_}/src/${
     folder === "*"
       ? `(?!${Object.keys(all)
@@ -35,11 +36,11 @@ function rulesOf(package_, folder, { may = [], npm = [], node = false }, all) {
     : may.map((name) =>
         packageFolders[name]
           ? `^${packageFolders[name]}`
-          : `^${package_}/src/${escape(name)}${name.endsWith(".ts") ? "$" : "/"}`,
+          : `^${package_}/src/${escape(name)}${isSource(name) ? "$" : "/"}`,
       );
   return [
     rule("other folders", {
-      path: "^(agent|provider|constructs|examples|scripts)/",
+      path: `^(${Object.keys(layers).join("|")}|examples|scripts)/`,
       pathNot: [own, ...allowed, "node_modules"],
     }),
     rule("npm packages", {
@@ -53,7 +54,7 @@ function rulesOf(package_, folder, { may = [], npm = [], node = false }, all) {
 /** A folder without a row could import anything, so the table is refused until it lists every source file, and nothing that is gone. */
 function refuseGaps(package_, rows) {
   const source = join(__dirname, package_, "src");
-  const files = readdirSync(source, { recursive: true }).filter((file) => file.endsWith(".ts"));
+  const files = readdirSync(source, { recursive: true }).filter(isSource);
   const covers = (row, file) => row === "*" || file === row || file.startsWith(`${row}/`);
   const names = Object.keys(rows);
   const unlisted = files.filter(
@@ -66,34 +67,6 @@ function refuseGaps(package_, rows) {
     throw new Error(`layers.cjs has a row for ${package_}/src/${row}, which does not exist.`);
 }
 for (const [package_, rows] of Object.entries(layers)) refuseGaps(package_, rows);
-
-/** The console runs in a browser, and knows the agent by its contract alone. */
-const consoleRules = [
-  {
-    name: "console: the agent",
-    comment: "Only console/src/contract.ts imports from outside the console.",
-    from: { path: "^console/", pathNot: "^console/src/contract\\.ts$" },
-    to: { path: "^(agent|provider|constructs|examples|scripts)/" },
-  },
-  {
-    name: "console: the contract",
-    comment: "The console may import agent/src/contract, and nothing else of Covey.",
-    from: { path: "^console/" },
-    to: { path: "^(agent|provider|constructs|examples|scripts)/", pathNot: "^agent/src/contract/" },
-  },
-  {
-    name: "console: views",
-    comment: "Views use the shared folders, and only console/src/app puts views together.",
-    from: { path: "^console/src/(live|program|route|text|ui)/" },
-    to: { path: "^console/src/(app|views)/" },
-  },
-  {
-    name: "console: node builtins",
-    comment: "A browser has no Node.js.",
-    from: { path: "^console/" },
-    to: { dependencyTypes: ["core"] },
-  },
-].map((rule) => ({ ...rule, severity: "error" }));
 
 module.exports = {
   forbidden: [
@@ -111,7 +84,6 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true },
     },
-    ...consoleRules,
     ...Object.entries(layers).flatMap(([package_, rows]) =>
       Object.entries(rows).flatMap(([folder, row]) => rulesOf(package_, folder, row, rows)),
     ),

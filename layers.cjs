@@ -1,3 +1,5 @@
+const preact = ["preact", "@preact/signals"];
+
 /**
  * What each folder may import: `may` other folders (same package by short name, another package by its own),
  * `npm` packages, `node` builtins. Nothing else. If a rule is in your way, the design is asking a question.
@@ -144,5 +146,21 @@ module.exports = {
     },
     systems: { may: ["*"] },
     "*": { may: ["engine.ts", "generated", "bring-provider.ts", "systems"] },
+  },
+  // It runs in a browser, and knows the agent by its contract alone.
+  console: {
+    "contract.ts": { may: ["@covey/agent/contract"] },
+    "styles.d.ts": { may: [] },
+    text: { may: [] },
+    route: { may: ["contract.ts"], npm: ["@preact/signals"] },
+    live: { may: ["contract.ts", "text"], npm: preact },
+    ui: { may: ["contract.ts", "text", "route", "live"], npm: preact },
+    program: { may: ["contract.ts", "ui"], npm: preact },
+    views: {
+      may: ["contract.ts", "text", "route", "live", "ui", "program"],
+      npm: [...preact, "@dagrejs/dagre", "@xterm/xterm", "@xterm/addon-fit"],
+    },
+    app: { may: ["contract.ts", "text", "route", "live", "ui", "views"], npm: preact },
+    "main.tsx": { may: ["styles", "route", "live", "ui", "app"], npm: preact },
   },
 };
