@@ -30,6 +30,8 @@ export class MemoryStore {
   readonly records = new Map<string, string>();
   /** Called after each write of records, before its answer. */
   afterRecords: ((changes: ReadonlyMap<string, string | undefined>) => void) | undefined;
+  /** While set, writes of records wait for it, as on a slow disk. Reads do not. */
+  recordsWaitFor: Promise<void> | undefined;
   private holder: { readonly term: number; readonly node: string } | undefined;
   private readonly watchers = new Set<(state: DesiredState) => void>();
 
@@ -60,7 +62,10 @@ export class MemoryStore {
           changes.length === 0 ? { kind: "committed" } : this.commit(term, node, changes),
         ),
       readRecords: (term, folder) => inTerm(term, () => this.readRecords(term, node, folder)),
-      writeRecords: (term, changes) => inTerm(term, () => this.writeRecords(term, node, changes)),
+      writeRecords: (term, changes) => {
+        const write = () => inTerm(term, () => this.writeRecords(term, node, changes));
+        return this.recordsWaitFor ? this.recordsWaitFor.then(write) : write();
+      },
       watch: (listener, signal) => this.watch(listener, signal),
     };
   }

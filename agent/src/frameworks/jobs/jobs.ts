@@ -219,8 +219,11 @@ class JobsFramework implements Framework<JobsCommands> {
 
   /** Newest first. */
   private async endedRuns(job: string): Promise<Run[]> {
+    // Taken before the read, which may miss a write that ends while it is under way.
+    const unwritten = this.scheduler.unwrittenEndings(job);
     const found = await this.host.records.read(`runs/${job}/`);
-    return [...found.values()]
+    return [...new Map([...found, ...unwritten]).values()]
+      .filter((text) => text !== undefined)
       .map((text) => JSON.parse(text) as Run)
       .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
   }

@@ -37,6 +37,9 @@ interface BackfillTimes {
   readonly done: ReadonlySet<number>;
 }
 
+/** A record's name and its new text; undefined deletes it. */
+type RecordChange = readonly [name: string, text: string | undefined];
+
 /** The records of one job to write, as one change. */
 export interface JobWrite {
   readonly job: string;
@@ -225,6 +228,12 @@ export class JobsScheduler {
     return this.wanted(name)
       .record.open.map((run) => viewRun(name, run))
       .reverse();
+  }
+
+  /** The changes to the records of ended runs that the store may not have yet. */
+  unwrittenEndings(name: string): RecordChange[] {
+    const job = this.state.jobs.get(name);
+    return job ? endingsOf(job) : [];
   }
 
   /** The definition to store: it remembers since when its schedule or its parents count. */
@@ -508,13 +517,15 @@ function readRecord(text: string): Pick<JobState, "record"> | Pick<JobState, "re
 }
 
 function changesOf(job: JobState): Map<string, string | undefined> {
-  const { name, record, endings } = job;
+  const { name, record } = job;
   return new Map([
     [`state/${name}`, isGone(job) ? undefined : JSON.stringify(record)],
-    ...[...endings]
-      .slice(0, endingsAtOnce)
-      .map(([number, text]) => [`runs/${name}/${number}`, text] as const),
+    ...endingsOf(job).slice(0, endingsAtOnce),
   ]);
+}
+
+function endingsOf({ name, endings }: JobState): RecordChange[] {
+  return [...endings].map(([number, text]) => [`runs/${name}/${number}`, text]);
 }
 
 function numberIn(key: string): number | undefined {
