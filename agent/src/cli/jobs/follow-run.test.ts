@@ -1,9 +1,10 @@
+import { once } from "node:events";
 import { sampleAttempt, sampleRun } from "../../../test/samples/jobs";
 import { UnreachableError, type LogsQuery, type RunView } from "../../contract/index";
 import { RunFollower } from "./follow-run";
 
 const looks = { firstLookMs: 1, longestLookMs: 5 };
-const waits = { ...looks, quietMs: 50, giveUpMs: 500, againMs: 1, lateOutputMs: 100 };
+const waits = { ...looks, quietMs: 50, giveUpMs: 60_000, againMs: 1, lateOutputMs: 100 };
 const attempt = sampleAttempt("t.1");
 const running = sampleRun("ingest", "r1", { attempts: [attempt] });
 const ended = sampleRun("ingest", "r1", {
@@ -23,9 +24,12 @@ async function follow({ looks, streams }: Cluster) {
   const seen = { shown: "", told: [] as string[], queries: [] as LogsQuery[] };
   const next = <T>(all: T[]): T => (all.length > 1 ? all.shift()! : all[0]!);
   const client = {
-    findRun: () => {
+    findRun: async (_job: string, _run: string, { signal }: { signal?: AbortSignal } = {}) => {
       const look = next(looks);
-      return look instanceof Error ? Promise.reject(look) : Promise.resolve(look);
+      if (!(look instanceof Error)) return look;
+      // The real client goes on asking until its deadline.
+      if (signal?.aborted === false) await once(signal, "abort");
+      throw look;
     },
     whyJob: (job: string) =>
       Promise.resolve({ job, run: "r0", summary: "run r0 runs on n1", refusals: [] }),

@@ -1,8 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import {
-  ApiError,
   errorMessage,
-  UnreachableError,
   type ApiClient,
   type AttemptView,
   type LogsQuery,
@@ -11,6 +9,7 @@ import {
 } from "../../contract/index";
 import { Semaphore } from "../../model/semaphore";
 import { isTerminal } from "../../model/task/task";
+import { askPatiently } from "./ask-patiently";
 import { hearAttempt } from "./hear-attempt";
 import { PartLines } from "./part-lines";
 
@@ -31,11 +30,10 @@ const defaultWaits = {
   /** The pauses between two looks at the run grow while nothing happens. */
   firstLookMs: 200,
   longestLookMs: 2000,
-  /** A change of master takes less, and is not worth a word. */
   quietMs: 15_000,
   /** Without any answer of the cluster. */
   giveUpMs: 600_000,
-  /** Before a broken stream is read again. */
+  /** Before a broken stream is read again, or a refused request is repeated. */
   againMs: 1000,
   /** For output that nodes still owe when the run has ended. */
   lateOutputMs: 5000,
@@ -101,17 +99,16 @@ export class RunFollower {
 
   async #look(): Promise<RunView> {
     const { job, id } = this.run;
-    const { quietMs, giveUpMs } = this.waits;
-    const end = AbortSignal.any([AbortSignal.timeout(giveUpMs), this.#left.signal]);
-    for (let signal = AbortSignal.any([AbortSignal.timeout(quietMs), end]); ; signal = end)
-      try {
-        const run = await this.client.findRun(job, id, { signal });
-        if (run) return run;
-        throw new Error(`the cluster does not know run ${id} any more: was job ${job} deleted?`);
-      } catch (error) {
-        if (end.aborted || !isPassing(error)) throw error;
-        this.listener.tell(`${errorMessage(error)}. The run goes on without; trying again`);
-      }
+    const run = await askPatiently(
+      (signal) => this.client.findRun(job, id, { signal }),
+      this.waits,
+      {
+        tell: (reason) => this.listener.tell(`${reason}. The run goes on without; trying again`),
+        left: this.#left.signal,
+      },
+    );
+    if (run) return run;
+    throw new Error(`the cluster does not know run ${id} any more: was job ${job} deleted?`);
   }
 
   /** Says why nothing happens, unless the run simply takes its time. */
@@ -177,11 +174,4 @@ export class RunFollower {
       if (await Promise.race([all, sleep(lateOutputMs, false, { ref: false })])) return;
     }
   }
-}
-
-/** Whether the same question may be answered later. */
-function isPassing(error: unknown): boolean {
-  return (
-    error instanceof UnreachableError || (error instanceof ApiError && error.problem.status === 503)
-  );
 }

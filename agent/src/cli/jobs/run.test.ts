@@ -105,7 +105,10 @@ test.each([
   });
 });
 
-test("says nothing of a change of master", async () => {
+test.each([
+  ["the master", "recovering"],
+  ["Consul's leader", "store-unavailable"],
+] as const)("says nothing of a change of %s", async (_who, fault) => {
   line.typed = [];
   says(task, "done\n");
   tells({ state: "succeeded", attempts: [exited(0)] });
@@ -113,9 +116,21 @@ test("says nothing of a change of master", async () => {
   line.fake.jobs.onCall = (call) => {
     const [name = ""] = call.split(" ");
     if ((name === "start" || name === "run") && left[name]-- > 0)
-      throw new ControlError("recovering", "agents are still returning");
+      throw new ControlError(fault, "ask again in a moment");
   };
   expect(await line.run("run", "ingest")).toEqual({ code: 0, out: "done\n", error: "" });
+});
+
+test("repeats its start with the same key, so that one run starts", async () => {
+  const { jobs } = line.fake;
+  const startRun = jobs.startRun.bind(jobs);
+  const keys: unknown[] = [];
+  jobs.startRun = (job, request) => {
+    if (keys.push(request.key) === 1) throw new ControlError("store-unavailable", "no leader");
+    return startRun(job, request);
+  };
+  expect(await line.run("run", "ingest", "--detach")).toMatchObject({ code: 0 });
+  expect(keys).toEqual([expect.any(String), keys[0]]);
 });
 
 test("--detach prints the id alone", async () => {

@@ -1,9 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { InvalidArgumentError, type Command } from "commander";
-import type { ApiClient, RunState, RunView } from "../../contract/index";
+import { ApiError, type ApiClient, type RunState, type RunView } from "../../contract/index";
 import { addConnectionOptions, connect, type ConnectionOptions } from "../connection";
 import type { Screen } from "../screen";
 import type { Terminal } from "../terminal";
+import { askPatiently, type Patience } from "./ask-patiently";
 import { RunFollower } from "./follow-run";
 
 interface World {
@@ -21,6 +22,8 @@ interface RunOptions extends ConnectionOptions {
 const interruptedCode = 130;
 /** A change of master takes less. */
 const answerMs = 15_000;
+/** One dead machine may take the master and Consul's leader with it. */
+const forStart: Patience = { quietMs: answerMs, giveUpMs: 60_000, againMs: 500 };
 
 /**
  * `covey run`: exits with the code of the run's container, or with 1 or 2, like the other commands,
@@ -40,7 +43,7 @@ export function registerRun(command: Command, { terminal, screen, fail }: World)
       try {
         const client = connect(options, terminal);
         try {
-          const run = await start(client, job, { args, env: { ...options.env } });
+          const run = await start(client, job, { args, env: { ...options.env } }, terminal);
           if (options.detach === true) {
             terminal.out(`${run.id}\n`);
             return;
@@ -60,11 +63,18 @@ async function start(
   client: ApiClient,
   job: string,
   request: { readonly args: string[]; readonly env: Record<string, string> },
+  terminal: Terminal,
 ): Promise<RunView> {
-  // Fails at once where no cluster answers, while the start itself is repeated.
-  await client.findJob(job);
-  const key = randomBytes(4).toString("hex");
-  return client.startRun(job, { ...request, key }, { signal: AbortSignal.timeout(answerMs) });
+  // Fails at once where no agent answers. A refusal is an answer, too.
+  await client.agent().catch((error: unknown) => {
+    if (!(error instanceof ApiError)) throw error;
+  });
+  // With its key, a repeated request starts no second run.
+  const keyed = { ...request, key: randomBytes(4).toString("hex") };
+  return askPatiently((signal) => client.startRun(job, keyed, { signal }), forStart, {
+    tell: (reason) =>
+      terminal.error(`covey: the cluster has not confirmed the run yet: ${reason}\n`),
+  });
 }
 
 const ends: Readonly<Partial<Record<RunState, string>>> = {
