@@ -54,8 +54,12 @@ export class ConsoleCluster {
   }
 
   covey(node: string, ...words: string[]): Promise<string> {
-    const env = { ...projectEnvironment(), COVEY_CONFIG: this.configFile(node) };
-    return run("covey", words, { env });
+    return run("covey", words, { env: this.environmentOn(node) });
+  }
+
+  /** The variables with which the command `covey` runs as on this node. */
+  environmentOn(node: string): NodeJS.ProcessEnv {
+    return { ...projectEnvironment(), COVEY_CONFIG: this.configFile(node) };
   }
 
   /** The master, and a node that is not. */

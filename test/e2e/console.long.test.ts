@@ -1,5 +1,10 @@
 /** The web console in headless Chromium, against three real voters. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
+import { run } from "../../scripts/command";
 import {
   load,
   newPage,
@@ -59,6 +64,17 @@ it("the link of 'covey console' signs in once, and leaves no ticket in the addre
   expect(first.url()).toBe(link.split("#")[0]);
   await load(second, link);
   await expectShown(second.getByRole("alert").getByText("The link has been used"));
+});
+
+it("the private file that 'covey console' hands to the browser signs in", async () => {
+  const cache = mkdtempSync(join(tmpdir(), "covey-cache-"));
+  const env = { ...cluster.environmentOn("n1"), BROWSER: "true", XDG_CACHE_HOME: cache };
+  await run("covey", ["console"], { env });
+  const page = await newPage(browser!);
+  watchForFaults(page, faults);
+  await page.goto(pathToFileURL(join(cache, "covey/console.html")).href, { waitUntil: "commit" });
+  await expectShown(page.getByText("Nothing needs attention."));
+  rmSync(cache, { recursive: true });
 });
 
 it("a colleague's link leads to its view after the sign-in, and signing out ends the session", async () => {
