@@ -33,7 +33,7 @@ beforeAll(async () => {
   for (const job of [{ name: "huge", cpus: 5 }, { name: "hungry" }]) {
     const spec = toJobSpec(jobSchema.parse({ ...small, ...job }), () => "digest");
     await world.settled(jobs().putJob(spec));
-    await world.settled(jobs().startRun(job.name, {}));
+    await world.settled(jobs().startRun(job.name, { args: [], env: {} }));
   }
   for (let round = 0; round < 6; round++) {
     await world.advance(5000);

@@ -11,7 +11,7 @@ export interface Patience {
 
 interface Asker {
   /** Takes each new reason for the delay, once the quiet time is over. */
-  tell(reason: string): void;
+  readonly tell: (reason: string) => void;
   /** Ends the waiting early. */
   readonly left?: AbortSignal;
 }

@@ -4,7 +4,7 @@ import { JobsBench } from "../../../test/benches/jobs-bench";
 async function justEnded() {
   const bench = await JobsBench.with("n1", "n2", "n3");
   await bench.put({ name: "nightly", image: "backup:1" });
-  const { id } = await bench.settled(bench.jobs.startRun("nightly", {}), 1000);
+  const { id } = await bench.settled(bench.jobs.startRun("nightly", { args: [], env: {} }), 1000);
   await bench.pass(500);
   let write = (): void => undefined;
   bench.store.recordsWaitFor = new Promise((resolve) => (write = resolve));

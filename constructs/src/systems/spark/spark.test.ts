@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { TerraformVariable } from "cdktf";
-import { synthesized } from "../../../test/synthesized";
+import { synthesized, type Resource } from "../../../test/synthesized";
 import { Constraint, Schedule, Size } from "../../index";
 import type { SparkApplication, SparkProps } from "../../index";
 import * as programs from "./programs";
