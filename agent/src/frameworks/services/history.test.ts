@@ -26,6 +26,17 @@ describe("the history of a service", () => {
     expect(JSON.stringify(entries)).not.toContain("debug");
   });
 
+  it("has a change whose record is still being written", async () => {
+    let write = (): void => undefined;
+    bench.cluster.store.recordsWaitFor = new Promise((resolve) => (write = resolve));
+    await bench.deploy();
+    await bench.pass(100);
+    const entries = bench.services.serviceHistory("web");
+    await bench.pass(100);
+    write();
+    expect(await bench.cluster.settled(entries)).toHaveLength(1);
+  });
+
   it("keeps ten changes, and nothing of a service that was deleted", async () => {
     for (let instances = 1; instances <= 14; instances++) await bench.deploy({ instances });
     expect(await history()).toHaveLength(10);

@@ -35,6 +35,7 @@ export interface Change {
  */
 export class History {
   private unwritten = new Map<string, string | undefined>();
+  private written = Promise.resolve();
   private timer: Timer | undefined;
   private readonly noted = new Map<string, number>();
   private lastMs = 0;
@@ -109,11 +110,17 @@ export class History {
     if (old.length > 0) await this.host.records.write(new Map(old.map((key) => [key, undefined])));
   }
 
-  private async write(): Promise<void> {
+  /** Resolves when this write and all earlier ones have ended, so that a read finds them. */
+  private write(): Promise<void> {
     this.timer?.cancel();
     this.timer = undefined;
     const changes = this.unwritten;
     this.unwritten = new Map();
+    this.written = Promise.all([this.written, this.store(changes)]).then(() => undefined);
+    return this.written;
+  }
+
+  private async store(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
     for (const batch of batches(changes))
       // Records that cannot be written now are lost, as if the master had died at that moment.
       await this.host.records.write(batch).catch(() => undefined);
