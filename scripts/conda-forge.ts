@@ -12,16 +12,16 @@ interface Installation {
   readonly scratch: string;
   /** More options of `micromamba create`. */
   readonly options?: readonly string[];
+  /** @default 15 minutes */
+  readonly deadlineMs?: number;
 }
-
-const deadlineMs = 900_000;
 
 /**
  * Installs packages from conda-forge alone, whatever channels the user has set.
  * @throws Error if micromamba is missing or fails
  */
 export async function installFromCondaForge(installation: Installation): Promise<void> {
-  const { packages, prefix, scratch, options = [] } = installation;
+  const { packages, prefix, scratch, options = [], deadlineMs = 900_000 } = installation;
   if ((await attempt("sh", ["-c", "command -v micromamba"])).code !== 0)
     throw new Error(
       `micromamba is missing, which fetches ${packages.join(", ")} from conda-forge; put it on PATH (https://mamba.readthedocs.io)`,

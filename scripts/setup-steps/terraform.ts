@@ -7,6 +7,7 @@ import { inScratch } from "./debian-package";
 import { say } from "./say";
 
 const cachedTofu = join(cacheDir, "bin/tofu");
+const fetchWithinMs = 300_000;
 
 /** The Terraform that scripts/setup has found, else OpenTofu. */
 export async function ensureTerraform(): Promise<string> {
@@ -25,7 +26,12 @@ export async function ensureTofu(): Promise<string> {
 /** `folder` also has micromamba's cache, so nothing of it remains. */
 async function fetchTofu(folder: string): Promise<void> {
   const prefix = join(folder, "opentofu");
-  const fetched = installFromCondaForge({ packages: ["opentofu>=1.8"], prefix, scratch: folder });
+  const fetched = installFromCondaForge({
+    packages: ["opentofu>=1.8"],
+    prefix,
+    scratch: folder,
+    deadlineMs: fetchWithinMs,
+  });
   await fetched.catch((error: unknown) => {
     throw new Error(
       `OpenTofu cannot be fetched; install it, or Terraform, and try again. ${error instanceof Error ? error.message : String(error)}`,
