@@ -9,7 +9,7 @@ type VolumeProps = Pick<DataVolumeProps, (typeof ofVolume)[number]>;
 /** The props of every system whose members each keep their data in a volume. */
 export interface MemberProps
   extends VolumeProps, Pick<ServiceProps, "constraints" | "registryAuth"> {
-  /** Of each member. @default 1 */
+  /** The processors of each member. @default 1 */
   readonly cpus?: number;
 }
 

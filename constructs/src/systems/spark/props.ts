@@ -15,11 +15,11 @@ export interface SparkProps extends Pick<ServiceProps, "constraints" | "registry
   readonly masters?: number;
   /** Spark 4 in the layout of the official image. @default Spark 4.1.2 with Java 17 and Python */
   readonly image?: string;
-  /** Of each worker. Spark gets as many cores, rounded up. @default 1 */
+  /** The processors of each worker. Spark gets as many cores, rounded up. @default 1 */
   readonly cpus?: number;
-  /** Of each worker, with its executors. @default 2 GiB */
+  /** The memory of each worker, with its executors. @default 2 GiB */
   readonly memory?: Size;
-  /** Of each master. @default 768 MiB */
+  /** The memory of each master. @default 768 MiB */
   readonly masterMemory?: Size;
   /** Where masters may run. @default `constraints` */
   readonly masterConstraints?: readonly Constraint[];
