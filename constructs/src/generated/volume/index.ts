@@ -1235,8 +1235,8 @@ export class Volume extends cdktf.TerraformResource {
       terraformResourceType: 'covey_volume',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.2.0',
-        providerVersionConstraint: '0.2.0'
+        providerVersion: '0.3.0',
+        providerVersionConstraint: '0.3.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,
