@@ -23,7 +23,7 @@ const agentId = (value: string) => ({ agent_id: { value } });
 const patience = { deadlineMs: 60_000, everyMs: 200 };
 
 async function main(): Promise<void> {
-  const { version, agent } = await releasedVersion();
+  const { version, agent } = await releasedVersion("0.1.0");
   const cluster = new LocalAgents({ title: "recorded", net: "127.88.61", count: 4, voters: 1 });
   const watched: MesosClient[] = [];
   try {

@@ -2,24 +2,31 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   renameSync,
   rmSync,
   symlinkSync,
+  writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
+import type * as Constructs from "@covey/constructs";
 import { run } from "./command";
 import { coveyDir, providerSource, repository } from "./paths";
 
-/** The last released version, with which tests of upgrades begin. */
-const released = { version: "0.1.0", commit: "ca81a86" } as const;
+/** The commit of each release. Tests of upgrades begin with these versions. */
+const commits = { "0.1.0": "ca81a86", "0.2.0": "b845ba5" } as const;
+export type ReleasedVersion = keyof typeof commits;
+export const lastRelease: ReleasedVersion = "0.2.0";
+
+const releases = join(coveyDir, "releases");
 const platform = `linux_${process.arch === "x64" ? "amd64" : process.arch}`;
-const inside = join(providerSource, released.version, platform);
+const buildDeadlineMs = 600_000;
 
 export interface Release {
-  readonly version: string;
-  /** A filesystem mirror for Terraform that contains the provider. */
-  readonly mirror: string;
+  readonly version: ReleasedVersion;
+  /** For `TF_CLI_CONFIG_FILE`: with it, Terraform finds only this release's provider. */
+  readonly terraformConfig: string;
   /** The agent's bundle, beside the provider. */
   readonly agent: string;
 }
@@ -28,53 +35,83 @@ export interface Release {
  * Uses the folder of released builds beside the repository, if there is one; otherwise builds the
  * release once from the repository's history.
  */
-export async function releasedVersion(): Promise<Release> {
-  const beside = join(repository, "../shared/releases", released.version);
-  const own = join(coveyDir, "releases", released.version);
-  const mirror = existsSync(join(beside, inside)) ? beside : own;
-  if (!existsSync(join(mirror, inside))) await build(join(own, inside));
+export async function releasedVersion(version: ReleasedVersion): Promise<Release> {
+  const beside = providerIn(join(repository, "../shared/releases", version), version);
+  const provider = existsSync(beside) ? beside : providerIn(await built(version), version);
   return {
-    version: released.version,
-    mirror: forAnyTerraform(mirror),
-    agent: join(mirror, inside, "covey.js"),
+    version,
+    terraformConfig: configFor(provider, version),
+    agent: join(provider, "covey.js"),
   };
 }
 
-/**
- * OpenTofu looks for `covey/covey` under a host name of its own. In a mirror only the innermost folder may be a
- * link.
- */
-function forAnyTerraform(mirror: string): string {
-  const both = join(coveyDir, "releases", `${released.version}-mirror`);
-  for (const host of ["registry.terraform.io", "registry.opentofu.org"]) {
-    const link = join(both, host, "covey/covey", released.version, platform);
-    mkdirSync(dirname(link), { recursive: true });
-    if (!existsSync(link)) symlinkSync(join(mirror, inside), link);
-  }
-  return both;
+/** The release's constructs. They have today's types, so a program may use only what they had. */
+export async function releasedConstructs(version: ReleasedVersion): Promise<typeof Constructs> {
+  return (await import(
+    join(await built(version), "constructs/dist/index.js")
+  )) as typeof Constructs;
 }
 
-async function build(to: string): Promise<void> {
-  const tree = join(coveyDir, "releases", `${released.version}-source`);
-  const git = (...words: readonly string[]): Promise<string> =>
-    run("git", ["-C", repository, ...words]);
-  if (existsSync(tree)) await git("worktree", "remove", "--force", tree);
-  mkdirSync(dirname(tree), { recursive: true });
-  await git("worktree", "add", "--force", "--detach", tree, released.commit);
-  try {
-    linkPackages(tree);
-    await run(process.execPath, ["--import", "tsx", "scripts/build.ts"], { cwd: tree });
-    const unfinished = `${to}.new`;
-    rmSync(unfinished, { recursive: true, force: true });
-    mkdirSync(unfinished, { recursive: true });
-    const provider = `terraform-provider-covey_v${released.version}`;
-    cpSync(join(tree, "provider/dist/terraform-provider-covey"), join(unfinished, provider));
-    cpSync(join(tree, "provider/dist/lib"), join(unfinished, "lib"), { recursive: true });
-    cpSync(join(tree, "agent/dist/covey.js"), join(unfinished, "covey.js"));
-    renameSync(unfinished, to);
-  } finally {
-    await git("worktree", "remove", "--force", tree);
+function providerIn(mirror: string, version: string): string {
+  return join(mirror, providerSource, version, platform);
+}
+
+/**
+ * OpenTofu looks for `covey/covey` under a host name of its own. In a mirror only the innermost
+ * folder may be a link.
+ */
+function configFor(provider: string, version: string): string {
+  const mirror = join(releases, `${version}-mirror`);
+  for (const host of ["registry.terraform.io", "registry.opentofu.org"]) {
+    const link = join(mirror, host, "covey/covey", version, platform);
+    mkdirSync(dirname(link), { recursive: true });
+    if (!existsSync(link)) symlinkSync(provider, link);
   }
+  const file = `${mirror}.rc`;
+  const path = JSON.stringify(mirror);
+  writeFileSync(
+    file,
+    `provider_installation {\n  filesystem_mirror {\n    path = ${path}\n  }\n}\n`,
+  );
+  return file;
+}
+
+/** The folder with the release's provider and constructs. Tests may ask for it side by side. */
+async function built(version: ReleasedVersion): Promise<string> {
+  const folder = join(releases, `${version}-build`);
+  if (existsSync(folder)) return folder;
+  mkdirSync(releases, { recursive: true });
+  const tree = mkdtempSync(join(releases, `${version}-source-`));
+  try {
+    const archive = join(tree, "source.tar");
+    await run("git", ["-C", repository, "archive", "--output", archive, commits[version]]);
+    await run("tar", ["-xf", archive], { cwd: tree });
+    linkPackages(tree);
+    const building = { cwd: tree, deadlineMs: buildDeadlineMs };
+    await run(process.execPath, ["--import", "tsx", "scripts/build.ts"], building);
+    const finished = collect(tree, version);
+    if (!existsSync(folder)) renameSync(finished, folder);
+  } finally {
+    rmSync(tree, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+function collect(tree: string, version: string): string {
+  const folder = join(tree, "finished");
+  const provider = providerIn(folder, version);
+  const copies = {
+    "provider/dist/terraform-provider-covey": join(
+      provider,
+      `terraform-provider-covey_v${version}`,
+    ),
+    "provider/dist/lib": join(provider, "lib"),
+    "agent/dist/covey.js": join(provider, "covey.js"),
+    "constructs/dist": join(folder, "constructs/dist"),
+  };
+  for (const [from, to] of Object.entries(copies))
+    cpSync(join(tree, from), to, { recursive: true });
+  return folder;
 }
 
 /** Links today's packages, except the repository's own, which come from the tree. */

@@ -5,7 +5,7 @@ import { buildTestImage, engineProbe } from "../../agent/test/docker/engine";
 import { describeWith } from "../../agent/test/needs";
 import { LocalAgents } from "../../scripts/lab/local-agents";
 import { agentBundle } from "../../scripts/paths";
-import { releasedVersion } from "../../scripts/released";
+import { lastRelease, releasedVersion } from "../../scripts/released";
 import { waitFor } from "../../scripts/wait";
 
 /** Half of them are transfers of the master role, half are deaths of the master. */
@@ -61,7 +61,7 @@ describeWith("Docker", engineProbe, "a cluster of agents of two versions", () =>
       );
     beforeAll(async () => {
       buildTestImage();
-      ({ agent: old } = await releasedVersion());
+      ({ agent: old } = await releasedVersion(lastRelease));
       await cluster.startAll(old);
       for (const name of names) runs.set(name, old);
       await cluster.withClient(async (client) => {

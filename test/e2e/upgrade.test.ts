@@ -1,5 +1,5 @@
 /** An upgrade from the last release to today's version and back, by the provider. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { version } from "../../agent/src/contract/index";
@@ -23,7 +23,7 @@ describeWith("docker", dockerProbe, "a cluster of three that the last release ha
   let before = "";
 
   beforeAll(async () => {
-    release = await releasedVersion();
+    release = await releasedVersion("0.1.0");
     use("released");
     project.write({
       covey_cluster: { c: { name: "upgraded", voters: byName((_, end) => `${net}.${end}`) } },
@@ -76,13 +76,8 @@ describeWith("docker", dockerProbe, "a cluster of three that the last release ha
 
   /** Makes Terraform use this provider. */
   function use(provider: "released" | "today's"): void {
-    const file = join(folder, "released.rc");
-    const mirror = JSON.stringify(release.mirror);
-    writeFileSync(
-      file,
-      `provider_installation {\n  filesystem_mirror {\n    path = ${mirror}\n  }\n}\n`,
-    );
-    project.environment["TF_CLI_CONFIG_FILE"] = provider === "released" ? file : terraformConfig;
+    project.environment["TF_CLI_CONFIG_FILE"] =
+      provider === "released" ? release.terraformConfig : terraformConfig;
   }
 
   function covey(name: string, ...words: string[]): Promise<string> {

@@ -5,29 +5,48 @@ import { newestPart, olderAgents, since } from "./since";
 import { version } from "./version";
 import { isOlder } from "../model/node/version-order";
 
-/** Values that agents of 0.1.0 stored with every option in use, and all parts that 0.1.0 knew. */
+/** Values that released agents stored with every option in use, and all parts that they knew. */
 function read(name: string): unknown {
   return JSON.parse(readFileSync(join(__dirname, "../../test/stored", name), "utf8"));
 }
 const { values } = read("0.1.0.json") as { readonly values: Readonly<Record<string, unknown>> };
-const knownAtFirst = read("0.1.0-parts.json") as readonly string[];
+const parts = knownParts(values);
+const firstOf = (one: (typeof since)[string]): string =>
+  typeof one === "string" ? one : one.since;
+const kindOf = (part: string): string => part.split(/[.=[]/)[0] ?? "";
 
-describe("the table of versions", () => {
-  it("has every part that 0.1.0 did not know: add those that are missing to contract/since.ts", () => {
-    const parts = knownParts(values);
-    // A field inside of a newer part needs no line of its own.
+describe.each(["0.1.0", "0.2.0"])("the table of versions, compared with release %s", (release) => {
+  const knownThen = read(`${release}-parts.json`) as readonly string[];
+  const newer = Object.entries(since)
+    .filter(([, one]) => isOlder(release, firstOf(one)))
+    .map(([part]) => part);
+
+  it("has every newer part: give those that are missing a 'since' in their definition", () => {
+    // A field inside of a newer part needs no line of its own, and neither does a newer kind.
     const isListed = (part: string): boolean =>
-      Object.keys(since).some(
-        (one) => part === one || (/^[.=[]/.test(part.slice(one.length)) && part.startsWith(one)),
+      newer.some(
+        (one) =>
+          part === one ||
+          one === `${kindOf(part)}.name` ||
+          (/^[.=[]/.test(part.slice(one.length)) && part.startsWith(one)),
       );
-    const missing = parts.filter((part) => !knownAtFirst.includes(part) && !isListed(part));
+    const missing = parts.filter((part) => !knownThen.includes(part) && !isListed(part));
     expect(missing.map((part) => `"${part}": "${version}",`)).toEqual([]);
-    const ofThen = Object.keys(since).filter((part) => (part.split(".")[0] ?? "") in values);
-    expect(ofThen.filter((part) => !parts.includes(part))).toEqual([]);
   });
 
+  it("calls no part newer that the release knew", () => {
+    expect(newer.filter((part) => knownThen.includes(part))).toEqual([]);
+  });
+});
+
+it("today's agents know every part that the last release knew", () => {
+  const knownThen = read("0.2.0-parts.json") as readonly string[];
+  expect(knownThen.filter((part) => !parts.includes(part))).toEqual([]);
+});
+
+describe("the table of versions", () => {
   it("says no version that is still to come", () => {
-    const firsts = Object.values(since).map((one) => (typeof one === "string" ? one : one.since));
+    const firsts = Object.values(since).map(firstOf);
     expect(firsts.filter((first) => isOlder(version, first))).toEqual([]);
   });
 });

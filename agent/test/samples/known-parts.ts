@@ -2,7 +2,11 @@ import * as z from "zod";
 import { linkDescriptor } from "../../src/api/grpc/descriptor";
 import type { Messages } from "../../src/api/grpc/message-declaration";
 import { principalSchema, roleSchema, serviceSchema } from "../../src/contract/index";
+import type { Field } from "../../src/model/definition/field";
+import { object } from "../../src/model/definition/field";
+import { jobFields } from "../../src/model/job";
 import { StoredState } from "../../src/model/stored/state";
+import { recordFields } from "../../src/model/volume/record";
 
 /** The elements of zod's JSON schemas. */
 interface Shape {
@@ -24,8 +28,24 @@ export function knownParts(stored: Readonly<Record<string, unknown>>): string[] 
     const shape = z.toJSONSchema(schema, { io: "input", unrepresentable: "any" });
     return [...partsOfShape(kind, shape as Shape)];
   });
-  const parts = new Set([...asked, ...partsOnWire("services", "TaskSpec"), ...partsRead(stored)]);
+  const parts = new Set([
+    ...asked,
+    ...partsOnWire("services", "TaskSpec"),
+    ...partsOfField("jobs", object({ fields: jobFields })),
+    ...partsOfField("volumes", object({ fields: recordFields })),
+    ...partsRead(stored),
+  ]);
   return [...parts].sort();
+}
+
+function* partsOfField(path: string, field: Field): Iterable<string> {
+  if (field.kind === "choice") yield* field.words.map((word) => `${path}=${word}`);
+  if (field.kind === "list") yield* partsOfField(`${path}[]`, field.of);
+  if (field.kind !== "object") return;
+  for (const [name, inner] of Object.entries(field.fields)) {
+    yield `${path}.${name}`;
+    yield* partsOfField(`${path}.${name}`, inner);
+  }
 }
 
 function* partsOfShape(path: string, shape: Shape): Iterable<string> {
