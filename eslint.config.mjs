@@ -16,6 +16,7 @@ const pureFolders = [
   "master",
   "worker",
   "output",
+  "problems",
   "frameworks",
   "node",
 ].map((folder) => `agent/src/${folder}/**/*.ts`);

@@ -46,6 +46,7 @@ import { ConsulStart } from "./node/consul-start";
 import { CoveyNode, type NodeWorld } from "./node/node";
 import type { NodeOptions } from "./node/options";
 import { agentSamples, masterSamples, metricDefinitions } from "./metrics/index";
+import { problemMetric, problemSamples } from "./problems/metrics";
 import type { Member } from "./model/mesh/member";
 import { setsByName } from "./model/sharing/item-set";
 import { OutputCopier } from "./output/output-copier";
@@ -282,6 +283,7 @@ function metricsOf(control: () => Control, log: Log): Metrics {
   return createMetrics({
     definitions: [
       ...metricDefinitions,
+      problemMetric,
       ...frameworks.flatMap(({ metrics }) => metrics?.definitions ?? []),
     ],
     sources: [
@@ -290,6 +292,7 @@ function metricsOf(control: () => Control, log: Log): Metrics {
         const { master } = control();
         return master ? masterSamples(master.masterFigures()) : [];
       },
+      () => problemSamples(control(), frameworks),
       ...frameworks.map((one) => () => {
         const { master } = control();
         return (master && one.metrics?.samples(master.commandsOf(one))) ?? [];

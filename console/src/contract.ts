@@ -39,6 +39,7 @@ export type {
   RunView,
   ServiceVersionView,
   ServiceView,
+  StandingProblem,
   TaskStatsView,
   VolumeMemberView,
   VolumeView,

@@ -18,6 +18,7 @@ import { registerKeys } from "./keys";
 import type { Question } from "./question";
 import { registerMesosDoor } from "./mesos-door";
 import { registerPrincipals } from "./principals";
+import { problemsBelowStatus, problemsQuestion } from "./problems";
 import { registerRecover } from "./recover";
 import { processScreen, type Screen } from "./screen";
 import { showMembers, showNodes, showServices, showStatus, showTasks } from "./show";
@@ -117,8 +118,10 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
     () => ({
       ask: (client, call) => client.status(call),
       show: showStatus,
+      add: (_status, client, call) => problemsBelowStatus(client, call),
     }),
   );
+  inquire(add("problems", "list all that is wrong in the cluster"), () => problemsQuestion);
   inquire(add("nodes", "list the machines with their resources, usage and tasks"), () => ({
     ask: (client, call) => client.nodes(call),
     show: showNodes,

@@ -3,6 +3,7 @@
  * free of schemas and of Node.js.
  */
 import { mayIn, type Principal } from "../model/principal";
+import { problemKey, type StandingProblem } from "./standing-problem";
 import type { TaskPort, TaskState } from "../model/task/task";
 import type { RoleView } from "./frameworks";
 import type { JobView, RunView } from "./job";
@@ -154,6 +155,7 @@ export interface LiveItems {
   readonly volumes: VolumeView;
   readonly roles: RoleView;
   readonly activity: ActivityView;
+  readonly problems: StandingProblem;
 }
 
 export type Collection = keyof LiveItems;
@@ -169,6 +171,7 @@ export const keyOf: { readonly [Name in Collection]: (item: LiveItems[Name]) => 
   volumes: ({ spec }) => spec.name,
   roles: ({ name }) => name,
   activity: ({ id }) => id,
+  problems: problemKey,
 };
 
 export interface CollectionChange<Item> {

@@ -32,6 +32,7 @@ export type { FrameworkView, FrameworkWhyView, RoleInput, RoleView, Supply } fro
 export type { OffersQuery, OffersView, OfferView } from "./offers";
 export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
+export type { StandingProblem } from "./standing-problem";
 export { setPatterns } from "./set-patterns";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { nameDockerApi, progressFault } from "../model/node/docker-api";

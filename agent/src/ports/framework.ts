@@ -1,4 +1,4 @@
-import type { RunOutputQuery, Schema, Supply } from "../contract/index";
+import type { RunOutputQuery, Schema, StandingProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
 import type { TaskSpec } from "../model/task/task";
@@ -29,6 +29,8 @@ export interface BuiltInFramework<
   /** Absent: the master's own metrics say enough. */
   readonly metrics?: FrameworkMetrics<Commands>;
   readonly outputs?: readonly OutputRoute<Commands>[];
+  /** Its part of the cluster's standing problems. Throws ControlError. */
+  problems?(commands: Commands): readonly StandingProblem[];
   /** Called once for each term of the master. */
   begin(host: FrameworkHost): Framework<Commands>;
 }

@@ -57,6 +57,7 @@ export const live = {
   volumes: new LiveCollection("volumes"),
   roles: new LiveCollection("roles"),
   activity: new LiveCollection("activity"),
+  problems: new LiveCollection("problems"),
 } as const satisfies { [Name in Collection]: LiveCollection<Name> };
 
 export const tasksByNode = computed(() => groupBy(live.tasks.values(), ({ node }) => node));

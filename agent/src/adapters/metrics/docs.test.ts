@@ -7,6 +7,7 @@ import { jobMetrics } from "../../frameworks/jobs/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
 import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../metrics/index";
+import { problemMetric } from "../../problems/metrics";
 import { createMetrics } from "./metrics";
 
 const page = readFileSync(join(__dirname, "../../../../docs/metrics.md"), "utf8");
@@ -31,7 +32,12 @@ const described = page.split("\n").flatMap((line) => {
 
 async function exposed(): Promise<string> {
   const metrics = createMetrics({
-    definitions: [...metricDefinitions, ...jobMetrics.definitions, ...volumeMetrics.definitions],
+    definitions: [
+      ...metricDefinitions,
+      problemMetric,
+      ...jobMetrics.definitions,
+      ...volumeMetrics.definitions,
+    ],
     sources: [() => samples],
     log: silentLog,
   });

@@ -23,7 +23,7 @@ import { addMasterRoute } from "./add-master-route";
 import { type AgentRoute, agentRoutes } from "./agent-routes";
 import { AgentAsker } from "./ask-agent";
 import { answerBrokenRequest } from "./broken-request";
-import { builtInRoutes } from "./built-in-routes";
+import { builtInRoutes, problemsRoute } from "./built-in-routes";
 import { chronosRoutes } from "./chronos-routes";
 import { consoleRoutes, isConsolePath, LazyConsole } from "./console-routes";
 import type { LoadConsole } from "./console-routes";
@@ -116,6 +116,7 @@ export function createApi(options: ApiOptions): Api {
   const ofMaster = [
     ...masterRoutes,
     ...builtInRoutes(options.frameworks),
+    problemsRoute(options.frameworks),
     ...frameworkRoutes,
     ...activityRoutes,
     ...mesosRoutes,

@@ -1,10 +1,21 @@
 import { createHmac } from "node:crypto";
 import type { FastifyRequest } from "fastify";
 import type { BuiltInFramework, FrameworkRequest } from "../../ports/framework";
+import { standingProblems } from "../../problems/standing-problems";
 import { credentialsOf } from "./credentials";
 import { namedBody, parseBody, parseName, partOf } from "./input";
 import { get, type MasterRoute } from "./master-routes";
 import { refuse } from "./problems";
+
+/** A caller sees the problems of the frameworks whose lists it may read. */
+export function problemsRoute(frameworks: readonly BuiltInFramework[]): MasterRoute {
+  return {
+    method: "GET",
+    url: "/v1/problems",
+    answer: (master, _request, agent) =>
+      standingProblems({ master, frameworks, consul: agent.status().consul }),
+  };
+}
 
 /** The routes that built-in frameworks bring along. */
 export function builtInRoutes(frameworks: readonly BuiltInFramework[]): readonly MasterRoute[] {

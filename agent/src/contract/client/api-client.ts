@@ -1,3 +1,4 @@
+import type { StandingProblem } from "../standing-problem";
 import type { TicketView } from "../console";
 import type { FrameworkView, FrameworkWhyView, RoleInput, RoleView, Supply } from "../frameworks";
 import type {
@@ -91,6 +92,10 @@ export class ApiClient {
 
   members(call?: CallOptions): Promise<MemberView[]> {
     return this.#get("/v1/members", call, "agent");
+  }
+
+  problems(call?: CallOptions): Promise<StandingProblem[]> {
+    return this.#get("/v1/problems", call, "master");
   }
 
   nodes(call?: CallOptions): Promise<NodeView[]> {

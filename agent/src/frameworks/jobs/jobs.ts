@@ -26,6 +26,7 @@ import { Ledger } from "./ledger";
 import { jobMetrics } from "./metrics";
 import { NoticeSender } from "./notices";
 import { outputs } from "./output";
+import { jobProblems } from "./problems";
 import { type Run, viewRun } from "./run";
 import { JobsScheduler, unknownJob } from "./scheduler";
 import { frameworkName } from "./task";
@@ -39,6 +40,7 @@ export const jobsFramework: BuiltInFramework<JobsCommands> = {
   routes,
   metrics: jobMetrics,
   outputs,
+  problems: (commands) => commands.jobs().flatMap(jobProblems),
   begin: (host) => new JobsFramework(host),
 };
 

@@ -10,6 +10,7 @@ import { CanaryWatch } from "./canary-watch";
 import { Certificates, withoutOwn } from "./certificates/certificates";
 import { GoodVersions } from "./good-versions";
 import { type Change, History } from "./history";
+import { serviceProblems } from "./problems";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";
@@ -24,6 +25,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   name: frameworkName,
   rules,
   routes,
+  problems: (commands) => commands.services().flatMap(serviceProblems),
   begin: (host) => new ServicesFramework(host),
 };
 

@@ -15,6 +15,7 @@ import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
 import { MemberLoop } from "./member-loop";
 import { volumeMetrics } from "./metrics";
+import { volumeProblems } from "./problems";
 import { Registry } from "./registry";
 import { viewVolume } from "./views";
 
@@ -25,6 +26,7 @@ export const volumesFramework: BuiltInFramework<VolumesCommands> = {
   rules,
   routes,
   metrics: volumeMetrics,
+  problems: (commands) => commands.volumes().flatMap(volumeProblems),
   begin: (host) => new VolumesFramework(host),
 };
 

@@ -7,7 +7,14 @@ const job = { open: 0, failures: 0, paused: false, results: [] };
 
 /** The lists have only the fields that matter here. */
 function concerns(cluster: Record<string, unknown>): string[] {
-  const whole = { nodes: [], services: [], jobs: [], volumes: [], ...cluster } as never;
+  const whole = {
+    problems: [],
+    nodes: [],
+    services: [],
+    jobs: [],
+    volumes: [],
+    ...cluster,
+  } as never;
   return concernsOf(whole, nowMs).map(({ name, label }) => `${name}: ${label}`);
 }
 
@@ -59,4 +66,17 @@ it("calls a run late after a minute of waiting, unless it is a backfill", () => 
     waiting("past", "backfill", 900_000),
   ];
   expect(concerns({ jobs })).toEqual(["late: Late"]);
+});
+
+it("shows each problem of the master's list, in place of its own view of that thing", () => {
+  const problems = [
+    { kind: "volume", name: "data", cause: "other-backups", severity: "warning", message: "" },
+    { kind: "volume", name: "data", cause: "backup-fails", severity: "error", message: "" },
+    { kind: "node", name: "n1", cause: "lost", severity: "error", message: "" },
+  ];
+  expect(concerns({ problems, nodes: [{ name: "n1", status: "dead" }] })).toEqual([
+    "n1: Lost",
+    "data: Backup fails",
+    "data: Other backups",
+  ]);
 });

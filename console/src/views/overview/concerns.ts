@@ -1,10 +1,11 @@
-import type { LiveJob, NodeView, ServiceView, VolumeView } from "../../contract";
+import type { LiveJob, NodeView, ServiceView, StandingProblem, VolumeView } from "../../contract";
 import { links } from "../../route/links";
 import { compareTones, type Standing } from "../../ui/tone";
 import { jobStanding, jobSummary } from "../jobs/standing";
 import { nodeStanding } from "../nodes/standing";
 import { serviceStanding, serviceSummary } from "../services/standing";
 import { volumeStanding } from "../volumes/standing";
+import { inBrief } from "../why/brief";
 
 /** Something that is broken, waits for a person, or is under way. */
 export interface Concern extends Standing {
@@ -30,6 +31,8 @@ export function nextStepOf({ label, tone }: Concern): string {
 }
 
 interface Cluster {
+  /** The master's list. */
+  readonly problems: readonly StandingProblem[];
   readonly nodes: readonly NodeView[];
   readonly services: readonly ServiceView[];
   readonly jobs: readonly LiveJob[];
@@ -38,19 +41,40 @@ interface Cluster {
   readonly consul: string | undefined;
 }
 
-/** The most urgent first. Among equals, causes such as a lost node come before their effects. */
+const causesFirst = ["store", "node", "volume", "service", "job"];
+
+/**
+ * The master's problems, and the state of all else that is not at rest, such as a deploy. The most
+ * urgent first. Among equals, causes such as a lost node come before their effects.
+ */
 export function concernsOf(cluster: Cluster, nowMs: number): Concern[] {
-  const { nodes, services, jobs, volumes, consul } = cluster;
-  return [
+  const { problems, nodes, services, jobs, volumes, consul } = cluster;
+  const listed = new Set(problems.map(({ kind, name }) => `${kind} ${name}`));
+  const others = [
     ...(consul === undefined ? [] : [ofStore(consul)]),
     ...nodes.map(ofNode),
     ...volumes.map(ofVolume),
     ...services.map(ofService),
     // A job that runs is its normal work.
     ...jobs.map((job) => ofJob(job, nowMs)).filter(({ tone }) => tone !== "busy"),
-  ]
-    .filter(({ tone }) => tone !== "good" && tone !== "idle")
-    .sort((a, b) => compareTones(a.tone, b.tone));
+  ].filter(
+    ({ tone, kind, name }) => tone !== "good" && tone !== "idle" && !listed.has(`${kind} ${name}`),
+  );
+  return [...problems.map(ofProblem), ...others].sort(
+    (a, b) =>
+      compareTones(a.tone, b.tone) || causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind),
+  );
+}
+
+function ofProblem({ kind, name, member, cause, severity, message }: StandingProblem): Concern {
+  return {
+    kind,
+    name,
+    tone: severity === "error" ? "bad" : "warn",
+    label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
+    summary: `${member === undefined ? "" : `member ${member}: `}${inBrief(message)}`,
+    href: kind === "store" ? links.nodes : links[kind](name),
+  };
 }
 
 function ofStore(reason: string): Concern {

@@ -69,6 +69,7 @@ function Attention(): VNode {
   const [isWhole, setWhole] = useState(false);
   const concerns = concernsOf(
     {
+      problems: live.problems.list.value,
       nodes: live.nodes.list.value,
       services: live.services.list.value,
       jobs: live.jobs.list.value,
@@ -85,7 +86,7 @@ function Attention(): VNode {
       <div class="card">
         <ul class="rows">
           {shown.map((concern) => (
-            <ConcernRow key={`${concern.kind} ${concern.name}`} {...concern} />
+            <ConcernRow key={`${concern.kind} ${concern.name} ${concern.summary}`} {...concern} />
           ))}
         </ul>
         {shown.length < concerns.length && (

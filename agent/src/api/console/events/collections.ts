@@ -1,6 +1,7 @@
 /** Where each collection of the stream comes from, and who may see its items. */
 import { keyOf } from "../../../contract/console";
 import type { Collection, LiveItems, LiveTask, ReservationView } from "../../../contract/console";
+import { builtInFrameworks } from "../../../frameworks/built-in";
 import { jobsFramework } from "../../../frameworks/jobs/jobs";
 import { servicesFramework } from "../../../frameworks/services/services";
 import { volumesFramework } from "../../../frameworks/volumes/volumes";
@@ -10,6 +11,7 @@ import { sumResources } from "../../../model/sharing/resources";
 import type { Clock } from "../../../ports/clock";
 import type { MasterControl } from "../../../ports/control";
 import type { ReservedOnNode } from "../../../ports/control/operators";
+import { standingProblems } from "../../../problems/standing-problems";
 import { JobResults } from "./job-results";
 import { LiveTasks } from "./live-tasks";
 import { Mirror, type Entry, type Shape } from "./mirror";
@@ -29,8 +31,13 @@ const ofTasks: Omit<Shape<LiveTask>, "key"> = {
 /**
  * The collections for one term. `tasks` comes first, because it refuses while agents are still
  * reporting. `changed` is called when something has arrived from outside the master.
+ * `consul` tells why Consul does not answer.
  */
-export function mirroredCollections(clock: Clock, changed: () => void): readonly Mirrored[] {
+export function mirroredCollections(
+  clock: Clock,
+  changed: () => void,
+  consul: () => string | undefined,
+): readonly Mirrored[] {
   const tasks = new LiveTasks();
   const results = new JobResults(clock, changed);
   return [
@@ -51,6 +58,9 @@ export function mirroredCollections(clock: Clock, changed: () => void): readonly
     ),
     mirrored("roles", { role: ({ name }) => name }, (master) => master.roles()),
     mirrored("activity", { role: ({ role }) => role }, (master) => master.activity()),
+    mirrored("problems", { role: ({ role }) => role }, (master) =>
+      standingProblems({ master, frameworks: builtInFrameworks, consul: consul() }),
+    ),
   ];
 }
 

@@ -61,7 +61,11 @@ class Watch {
   constructor(private readonly world: World) {
     this.term = world.control().agent.status().term;
     this.lookedMs = world.clock.nowMs();
-    this.collections = mirroredCollections(world.clock, () => (this.revision = undefined));
+    this.collections = mirroredCollections(
+      world.clock,
+      () => (this.revision = undefined),
+      () => world.control().agent.status().consul,
+    );
   }
 
   isCurrent(): boolean {

@@ -1,0 +1,72 @@
+import { CommandLine } from "../../test/benches/command-line";
+import { sampleNode, sampleService } from "../../test/samples/views";
+import { serviceSchema, toServiceSpec } from "../contract/index";
+import { builtInFrameworks } from "../frameworks/built-in";
+import { ControlError, stillRecovering } from "../ports/control";
+import { problemSamples } from "../problems/metrics";
+
+let line: CommandLine;
+
+beforeAll(async () => {
+  line = await CommandLine.at("127.77.5.91");
+});
+beforeEach(() => line.start());
+afterEach(() => line.close());
+
+function breakCluster(): void {
+  const service = (name: string): ReturnType<typeof sampleService> =>
+    sampleService(toServiceSpec(serviceSchema.parse({ name, image: "nginx" }), () => ""));
+  const certificate = { domains: [], notAfterMs: 1, delivered: true, problem: "it was refused" };
+  line.fake.serviceViews = [
+    { ...service("front"), certificate },
+    { ...service("web"), phase: "failing", problem: "it ends\nat once" },
+    { ...service("new"), phase: "deploying" },
+  ];
+  line.fake.nodeViews = [
+    { ...sampleNode("n1"), draining: true },
+    { ...sampleNode("n2"), status: "dead" },
+    { ...sampleNode("n3"), status: "dead", gone: true },
+  ];
+}
+
+test("a cluster that is well has no problems", async () => {
+  expect((await line.run("problems")).out).toBe("no problems\n");
+});
+
+test("status, problems and the metric show one list: errors first, a cause before its effect", async () => {
+  breakCluster();
+  const list = [
+    "SEVERITY  OF             CAUSE        PROBLEM",
+    "error     node n2        lost         it is dead or cut off: check its machine",
+    "error     service web    failing      it ends at once",
+    "warning   service front  certificate  it was refused",
+    "",
+  ].join("\n");
+  expect((await line.run("problems")).out).toBe(list);
+  expect((await line.run("status")).out).toContain(`DOCKER   ok\n\n${list}`);
+  expect(problemSamples(line.fake.control(), builtInFrameworks)).toMatchObject([
+    { labels: { kind: "node", name: "n2", cause: "lost", severity: "error" }, value: 1 },
+    { labels: { kind: "service", name: "web", cause: "failing", severity: "error" } },
+    { labels: { kind: "service", name: "front", cause: "certificate", severity: "warning" } },
+  ]);
+});
+
+test("a store that cannot be read is a problem, and hides no other", async () => {
+  breakCluster();
+  line.fake.volumes = () => {
+    throw new ControlError("store-unavailable", "Consul has no leader");
+  };
+  const listed = JSON.parse((await line.run("problems", "--json")).out) as unknown[];
+  expect(listed.slice(0, 2)).toMatchObject([{ kind: "store", cause: "down" }, { name: "n2" }]);
+});
+
+test("a new master says that it has no list yet, and status still answers", async () => {
+  breakCluster();
+  line.fake.volumes = () => {
+    throw stillRecovering();
+  };
+  const { code, out } = await line.run("status");
+  expect(code).toBe(0);
+  expect(out).toMatch(/cannot be listed: .*the master has just changed/);
+  expect(problemSamples(line.fake.control(), builtInFrameworks)).toEqual([]);
+});

@@ -1,0 +1,20 @@
+/** `GET /v1/problems` (master): a fault that lasts until somebody or something mends it. */
+export interface StandingProblem {
+  readonly kind: "store" | "node" | "volume" | "service" | "job";
+  readonly name: string;
+  /** The volume's member, where the fault concerns only one. */
+  readonly member?: number | undefined;
+  /** A word for programs, such as `lost` or `backup-fails`. Later versions may add words. */
+  readonly cause: string;
+  /** `error`: work or data is affected. `warning`: it may be soon, or it was not done as asked. */
+  readonly severity: "error" | "warning";
+  /** One sentence for people, with the way out where there is one. */
+  readonly message: string;
+  /** Reading the entry needs `read` in this role. undefined: everybody may read it. */
+  readonly role?: string | undefined;
+}
+
+/** Stays the same while a problem stands, even if its message changes. */
+export function problemKey({ kind, name, member, cause }: StandingProblem): string {
+  return `${kind} ${name} ${cause} ${member ?? ""}`.trimEnd();
+}

@@ -1,0 +1,37 @@
+import type { StandingProblem, VolumeMemberView, VolumeView } from "../../contract/index";
+
+type Found = Omit<StandingProblem, "kind" | "name">;
+
+const nearlyFull = 0.9;
+
+/** The standing problems of a volume and its members. */
+export function volumeProblems(volume: VolumeView): StandingProblem[] {
+  const { spec, members, backupError } = volume;
+  const found = members.flatMap((one) =>
+    memberProblems(volume, one).map((problem): Found => {
+      return members.length > 1 ? { ...problem, member: one.member } : problem;
+    }),
+  );
+  if (backupError !== undefined)
+    found.push({
+      cause: "backup-fails",
+      severity: "error",
+      message: `its backup failed: ${backupError}`,
+    });
+  return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem }));
+}
+
+function memberProblems({ spec }: VolumeView, member: VolumeMemberView): Found[] {
+  const { state, summary, problem, usedMiB = 0 } = member;
+  if (state === "lost" || state === "unreachable")
+    return [{ cause: state, severity: "error", message: summary }];
+  const found: Found[] = [];
+  if (problem !== undefined) found.push({ cause: "stuck", severity: "error", message: problem });
+  if (usedMiB >= spec.sizeMiB * nearlyFull)
+    found.push({
+      cause: "nearly-full",
+      severity: "warning",
+      message: `it uses ${usedMiB} of ${spec.sizeMiB} MiB: give it a larger size`,
+    });
+  return found;
+}
