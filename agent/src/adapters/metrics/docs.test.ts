@@ -1,13 +1,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/figures";
+import { FakeControl } from "../../../test/fakes/control";
+import { sampleNode } from "../../../test/samples/views";
 import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
 import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../metrics/index";
-import { problemMetric } from "../../problems/metrics";
+import { problemMetric, problemSamples } from "../../problems/metrics";
 import { createMetrics } from "./metrics";
 
 const page = readFileSync(join(__dirname, "../../../../docs/metrics.md"), "utf8");
@@ -17,7 +19,10 @@ const volume = {
   spec: { name: "data", sizeMiB: 2, backup: {} },
   members: [{ member: 0, usedMiB: 1 }],
 };
+const control = new FakeControl();
+control.nodeViews = [{ ...sampleNode("n1"), status: "dead" }];
 const samples = [
+  ...problemSamples(control.control(), []),
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
   ...jobMetrics.samples(jobs),
