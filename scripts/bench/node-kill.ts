@@ -1,5 +1,5 @@
 import { Resolver } from "node:dns/promises";
-import { mkdirSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../command";
 import { consulVoters } from "../lab/consul-voters";
@@ -82,6 +82,7 @@ interface Kills {
 
 async function killAll(lab: Lab, { folder, rounds, signal }: Kills): Promise<readonly Kill[]> {
   await synthesizeExample(folder, lab.folder, instances);
+  keepReturnedHostsEmpty(join(folder, "main.tf.json"));
   await terraform(folder, signal, "init");
   await terraform(folder, signal, "apply", "-auto-approve");
   // At first each host has eight; after one has died, each of the others has ten.
@@ -93,6 +94,18 @@ async function killAll(lab: Lab, { folder, rounds, signal }: Kills): Promise<rea
     console.error(`round ${round}: ${JSON.stringify(kills.at(-1))}`);
   }
   return kills;
+}
+
+/**
+ * Instances would begin to move to a host ten seconds after its return. The next victim would have
+ * fewer than ten tasks, and a move would count as a restart that its death has caused.
+ */
+function keepReturnedHostsEmpty(file: string): void {
+  const program = JSON.parse(readFileSync(file, "utf8")) as {
+    readonly resource: { readonly covey_service: Record<string, { rebalance?: boolean }> };
+  };
+  for (const service of Object.values(program.resource.covey_service)) service.rebalance = false;
+  writeFileSync(file, JSON.stringify(program));
 }
 
 async function killAndBoot(

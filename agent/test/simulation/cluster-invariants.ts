@@ -24,6 +24,7 @@ type Rule =
   | "an exclusive service never runs twice"
   | "no node is booked beyond its size"
   | "a service has what it wants soon"
+  | "a host's death ends no task elsewhere"
   | "no task is killed because its value cannot be read"
   | "no machine makes a mistake"
   | "nothing runs hot";
@@ -58,6 +59,7 @@ export class ClusterInvariants {
   /** `node step` for commands with an old term. If the node carries one out soon, it has obeyed. */
   private readonly forbidden = new Map<string, number>();
   private services: ServiceBounds | undefined;
+  private spared: ReadonlySet<string> = new Set();
   private found: Violation | undefined;
   private second = { number: 0, lines: 0 };
 
@@ -89,6 +91,11 @@ export class ClusterInvariants {
     this.services = new ServiceBounds(this.world);
   }
 
+  /** No fault but the death of a host follows: these tasks of other hosts must not be killed. */
+  spare(tasks: readonly string[]): void {
+    this.spared = new Set(tasks);
+  }
+
   note(what: string): void {
     const line = `${this.world.clock.nowMs().toFixed(1)} ${what}`;
     this.trace.update(`${line}\n`);
@@ -109,6 +116,11 @@ export class ClusterInvariants {
 
   delivered(node: string, message: MasterMessage): void {
     if (message.kind === "kill") this.checkReadable(node, message);
+    if (message.kind === "kill" && this.spared.has(message.taskId))
+      this.violated(
+        "a host's death ends no task elsewhere",
+        `${message.taskId} on ${node}: ${message.reason}`,
+      );
     const seen = this.termSeen.get(node) ?? 0;
     this.termSeen.set(node, Math.max(seen, message.term));
     const step = stepOf(message);

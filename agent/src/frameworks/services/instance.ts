@@ -8,6 +8,8 @@ export interface Instance extends KnownTask {
   readonly version: string;
   /** It moves to a node with fewer instances: another one starts there first. */
   leaves?: boolean;
+  /** An earlier master launched it. */
+  isAdopted?: boolean;
 }
 
 export function launched(spec: TaskSpec, node: string, nowMs: number): Instance {

@@ -6,6 +6,7 @@ import { leavingRefusal } from "../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
 import { Placing } from "../kit/placement";
 import { launched } from "./instance";
+import type { Rebalancer } from "./rebalance";
 import type { SchedulerState } from "./scheduler-state";
 import type { ServiceState } from "./service-state";
 import { taskBuilder } from "./task";
@@ -13,12 +14,21 @@ import { taskBuilder } from "./task";
 export function useOffers(
   state: SchedulerState,
   offers: readonly Offer[],
+  rebalancer: Rebalancer,
   at: Instant,
 ): SchedulerCall[] {
   const pass = new OfferPass(offers, state.nodes, state.random);
   for (const service of seekers(state, at)) {
     for (const { node } of pass.leaving) service.refusals.set(node, leavingRefusal(node));
-    launchService(state, service, pass, at);
+    const target = rebalancer.targetOf(service.spec.name);
+    if (target === undefined) {
+      launchService(state, service, pass, at);
+      continue;
+    }
+    const rooms = pass.rooms.filter(({ node }) => node === target);
+    if (rooms.length === 0 || state.launchable(service, at) === 0) continue;
+    const placing = new Placing(state.placingTerms(service, rooms, at));
+    rebalancer.noteOffer(launcherOf(state, service, pass, at)(placing) === undefined);
   }
   return pass.calls();
 }

@@ -1,4 +1,5 @@
 import type { Supply } from "../../contract/index";
+import { stalledMsOf } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
 import type { Instant } from "../../ports/framework";
 import { forecast } from "../kit/forecast";
@@ -7,40 +8,151 @@ import type { Instance } from "./instance";
 import type { SchedulerState } from "./scheduler-state";
 import { isWhole, type ServiceState } from "./service-state";
 
-/** A move that finds no room in this time is given up. */
-const givenUpMs = 60_000;
+/** A move is given up if its target is not offered in this time. */
+const offeredWithinMs = 60_000;
+/** A longer absence is neither the restart of an agent nor its return to a new master. */
+const longAbsenceMs = 60_000;
 
-/**
- * Chooses one instance that moves to a node with at least two fewer of its service, as a node has
- * that joins or returns. Another one starts there first, so the number of healthy instances never
- * falls. undefined: all services are spread well.
- */
-export function chooseMove(
-  state: SchedulerState,
-  supply: () => Supply,
-  at: Instant,
-): Instance | undefined {
-  let free: Supply | undefined;
-  for (const service of state.services.values()) {
-    const found = mayMove(state, service, at) ? fullest(state, service) : undefined;
-    if (found && hasBetterPlace(state, service, found, (free ??= supply()))) return found;
-  }
-  return undefined;
+/** An instance on its way to a node with fewer instances. It ends when its successor is ready. */
+interface Move {
+  readonly instance: Instance;
+  readonly target: string;
+  readonly spec: ServiceSpec;
+  readonly sinceMs: number;
+  hasSuccessor: boolean;
 }
 
-/** Whether an instance is moving. A move that takes too long is given up. */
-export function isMoving(state: SchedulerState, at: Instant): boolean {
-  const { move } = state;
-  if (!move) return false;
-  const { service, taskId } = move.instance;
-  const present = state.counts(service).instances.get(taskId);
-  if (present && at.nowMs - move.sinceMs < givenUpMs) return true;
-  if (present)
-    state.alter(present, (one) => {
-      one.leaves = false;
+/** A node that has joined or returned. Times are monotonic. */
+interface Arrival {
+  readonly awaySinceMs: number;
+  readonly backMs: number;
+  /** Services whose move to this node was given up. They do not try again. */
+  readonly givenUp: Set<string>;
+}
+
+/**
+ * Moves instances to nodes that join or return, one at a time. Only an instance that was placed
+ * without the node moves there, so a new master, an upgrade or the death of a host moves nothing.
+ */
+export class Rebalancer {
+  private move: Move | undefined;
+  private readonly arrivals = new Map<string, Arrival>();
+  private readonly awaySinceMs = new Map<string, number>();
+  /** When the first node was reported. A node that was never reported has been away since then. */
+  private begunMs: number | undefined;
+
+  constructor(private readonly state: SchedulerState) {}
+
+  /** Call it before `KnownNodes.setFit`. */
+  noteNode(node: string, isFit: boolean, { nowMs }: Instant): void {
+    this.begunMs ??= nowMs;
+    if (isFit === this.state.nodes.fit.has(node)) return;
+    if (!isFit) {
+      this.awaySinceMs.set(node, nowMs);
+      return;
+    }
+    const awaySinceMs = this.awaySinceMs.get(node) ?? this.begunMs;
+    this.awaySinceMs.delete(node);
+    if (!this.arrivals.has(node))
+      this.arrivals.set(node, { awaySinceMs, backMs: nowMs, givenUp: new Set() });
+  }
+
+  /** Begins the next move unless one is under way. Returns false if nothing is left to move. */
+  advance(supply: () => Supply, at: Instant): boolean {
+    this.check(at);
+    if (this.move) return true;
+    let free: Supply | undefined;
+    for (const service of this.state.services.values()) {
+      if (!mayMove(this.state, service, at)) continue;
+      for (const [instance, target] of this.candidates(service.spec)) {
+        if (!hasRoom(this.state, service.spec, target, (free ??= supply()))) continue;
+        const { spec } = service;
+        this.move = { instance, target, spec, sinceMs: at.nowMs, hasSuccessor: false };
+        this.setLeaves(instance, true);
+        return true;
+      }
+    }
+    this.arrivals.clear();
+    return false;
+  }
+
+  /** The only node where the service's next instance may start. undefined: any node. */
+  targetOf(service: string): string | undefined {
+    return this.move?.spec.name === service ? this.move.target : undefined;
+  }
+
+  /** The target was offered, and has taken the successor or refused it. */
+  noteOffer(isLaunched: boolean): void {
+    if (!this.move) return;
+    if (isLaunched) this.move.hasSuccessor = true;
+    else this.giveUp(this.move);
+  }
+
+  /** Call it before each decision: a move ends no instance of a service that has other trouble. */
+  check(at: Instant): void {
+    const { move, state } = this;
+    if (!move) return;
+    const { instance, spec } = move;
+    const isPresent = state.instance(instance.spec) === instance;
+    if (!isPresent || state.services.get(spec.name) === undefined) this.move = undefined;
+    else if (instance.killAskedMs === undefined && !isUndisturbed(state, move, at))
+      this.giveUp(move);
+    // The next move does not wait for a kill that hangs.
+    else if (at.nowMs - move.sinceMs >= stalledMsOf(spec)) this.move = undefined;
+  }
+
+  private giveUp({ instance, target, spec }: Move): void {
+    this.move = undefined;
+    this.arrivals.get(target)?.givenUp.add(spec.name);
+    this.setLeaves(instance, false);
+  }
+
+  private setLeaves(instance: Instance, leaves: boolean): void {
+    this.state.alter(instance, (one) => {
+      one.leaves = leaves;
     });
-  state.move = undefined;
-  return false;
+  }
+
+  /** For each node that has arrived, emptiest first: the newest instance of the fullest node. */
+  private *candidates({ name }: ServiceSpec): Iterable<readonly [Instance, target: string]> {
+    const { instances, nodes } = this.state.counts(name);
+    const ordered = [...instances.values()]
+      .filter(isReady)
+      .sort((a, b) => nodes.on(b.node) - nodes.on(a.node) || b.knownSinceMs - a.knownSinceMs);
+    const most = nodes.on(ordered[0]?.node ?? "");
+    const targets = [...this.arrivals]
+      .filter(([node, { givenUp }]) => nodes.on(node) <= most - 2 && !givenUp.has(name))
+      .sort(([a], [b]) => nodes.on(a) - nodes.on(b));
+    for (const [target, arrival] of targets) {
+      const found = ordered.find((one) => wasPlacedWithout(one, arrival));
+      if (found && nodes.on(target) <= nodes.on(found.node) - 2 && isOpen(this.state, target))
+        yield [found, target];
+    }
+  }
+}
+
+function wasPlacedWithout(one: Instance, { awaySinceMs, backMs }: Arrival): boolean {
+  if (one.knownSinceMs > backMs) return false;
+  if (backMs - awaySinceMs >= longAbsenceMs) return true;
+  return !one.isAdopted && one.knownSinceMs >= awaySinceMs;
+}
+
+function isOpen({ nodes }: SchedulerState, node: string): boolean {
+  return nodes.fit.has(node) && !nodes.draining.has(node);
+}
+
+/** Whether nothing has happened to the service but the move itself. */
+function isUndisturbed(state: SchedulerState, move: Move, { nowMs }: Instant): boolean {
+  const { spec, target, sinceMs, hasSuccessor } = move;
+  const service = state.services.get(spec.name);
+  const { alive, good } = state.counts(spec.name);
+  return (
+    service?.version === move.instance.version &&
+    alive === service.spec.instances + Number(hasSuccessor) &&
+    alive - good === 1 &&
+    (hasSuccessor || isOpen(state, target)) &&
+    nowMs - sinceMs < (hasSuccessor ? stalledMsOf(spec) : offeredWithinMs)
+  );
 }
 
 function mayMove(state: SchedulerState, service: ServiceState, at: Instant): boolean {
@@ -62,36 +174,9 @@ function isBoundToNodes({
   return [everywhere, exclusive, sharedPorts?.length, writesToNode, volumes].some(Boolean);
 }
 
-/** The newest instance on the node that has most of them, if another node has two fewer. */
-function fullest(state: SchedulerState, { spec }: ServiceState): Instance | undefined {
-  const { instances, nodes } = state.counts(spec.name);
-  const [first] = [...instances.values()]
-    .filter(isReady)
-    .sort((a, b) => nodes.on(b.node) - nodes.on(a.node) || b.knownSinceMs - a.knownSinceMs);
-  if (!first) return undefined;
-  const open = [...state.nodes.fit.keys()].filter((node) => !state.nodes.draining.has(node));
-  return open.some((node) => nodes.on(node) <= nodes.on(first.node) - 2) ? first : undefined;
-}
-
-function hasBetterPlace(
-  state: SchedulerState,
-  { spec }: ServiceState,
-  leaving: Instance,
-  supply: Supply,
-): boolean {
-  const { instances, nodes } = state.counts(spec.name);
-  const held = state.heldPorts(spec);
-  const staying = [...instances.values()].filter((one) => one !== leaving);
-  const found = forecast({
-    need: spec,
-    count: 1,
-    supply,
-    staying,
-    going: [],
-    explainHeldPort: (node) => held.get(node),
-  });
-  return Object.entries(found.nodes).some(
-    ([node, count]) =>
-      node !== leaving.node && count > nodes.on(node) && count <= nodes.on(leaving.node) - 1,
-  );
+/** The instance that leaves counts for the constraints, because its successor starts first. */
+function hasRoom(state: SchedulerState, need: ServiceSpec, node: string, all: Supply): boolean {
+  const supply = { ...all, nodes: all.nodes.filter((one) => one.node === node) };
+  const staying = [...state.counts(need.name).instances.values()];
+  return forecast({ need, count: 1, supply, staying, going: [] }).placed === 1;
 }

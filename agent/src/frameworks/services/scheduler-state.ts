@@ -46,8 +46,6 @@ export class SchedulerState {
   readonly everywhere = new Set<string>();
   /** Wanted services that try out a new version first. */
   readonly careful = new Set<string>();
-  /** The instance that moves to a node with fewer of them. */
-  move: { readonly instance: Instance; readonly sinceMs: number } | undefined;
   private volumes: Volumes = new Map();
   /** For each service that is wanted or has instances. */
   private readonly countsByService = new Map<string, InstanceCounts>();

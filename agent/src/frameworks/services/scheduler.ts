@@ -18,7 +18,7 @@ import { killAgain, killOrphans, killSurplus } from "./kills";
 import { useOffers } from "./launch";
 import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
 import type { Balancer, Canary } from "./canary-watch";
-import { chooseMove, isMoving } from "./rebalance";
+import { Rebalancer } from "./rebalance";
 import { judge, type Verdict } from "./verdict";
 import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
 import { inheritVersion, sameConstraints, sameSpec } from "./version";
@@ -57,11 +57,12 @@ export interface ServiceVerdict {
  */
 export class ServicesScheduler {
   private readonly state: SchedulerState;
+  private readonly rebalancer: Rebalancer;
   private wanted: "unknown" | "copy" | "certain" = "unknown";
   private suppressed = false;
   private verdicts: ServiceVerdict[] = [];
-  /** Tasks that are reported before the first offer ran all along. */
-  private offersSeen = false;
+  /** All tasks are known. Those that were reported earlier ran all along. */
+  private isRecovered = false;
 
   constructor(
     random: Random,
@@ -70,6 +71,7 @@ export class ServicesScheduler {
   ) {
     const isPromoted: IsPromoted = (...version) => versions.isPromoted(...version);
     this.state = new SchedulerState(random, stepOf, isPromoted);
+    this.rebalancer = new Rebalancer(this.state);
   }
 
   /**
@@ -93,6 +95,12 @@ export class ServicesScheduler {
       for (const call of this.want(spec, unread.get(name), at)) calls.push(call);
     for (const call of this.decide(at)) calls.push(call);
     return calls;
+  }
+
+  /** The first offer says the same, but none comes while all services are whole. */
+  noteRecovered(): void {
+    if (!this.isRecovered) this.state.touchAll();
+    this.isRecovered = true;
   }
 
   /** Call it before `desired`. */
@@ -120,6 +128,7 @@ export class ServicesScheduler {
   /** `attributes` undefined: the node takes no tasks until further notice. */
   node(name: string, attributes: Attributes | undefined, at: Instant): SchedulerCall[] {
     const { nodes, everywhere, agenda } = this.state;
+    this.rebalancer.noteNode(name, attributes !== undefined, at);
     nodes.setFit(name, attributes);
     if (everywhere.size === 0) return [];
     for (const service of everywhere) agenda.touch(service);
@@ -185,16 +194,8 @@ export class ServicesScheduler {
    * due at the returned time, monotonic; undefined: when a node joins or returns.
    */
   rebalance(supply: () => Supply, at: Instant): number | undefined {
-    const { state } = this;
-    if (this.wanted !== "certain" || !this.offersSeen || isMoving(state, at))
-      return at.nowMs + moveCheckMs;
-    const instance = chooseMove(state, supply, at);
-    if (!instance) return undefined;
-    state.move = { instance, sinceMs: at.nowMs };
-    state.alter(instance, (one) => {
-      one.leaves = true;
-    });
-    return at.nowMs + moveCheckMs;
+    const mustWait = this.wanted !== "certain" || !this.isRecovered;
+    return mustWait || this.rebalancer.advance(supply, at) ? at.nowMs + moveCheckMs : undefined;
   }
 
   names(): string[] {
@@ -248,8 +249,8 @@ export class ServicesScheduler {
     const { state } = this;
     switch (event.kind) {
       case "offers":
-        this.offersSeen = true;
-        return useOffers(state, event.offers, at);
+        this.isRecovered = true;
+        return useOffers(state, event.offers, this.rebalancer, at);
       case "update":
         return this.takeStatus(event.status, event.spec, at);
       case "inverse-offers":
@@ -282,7 +283,8 @@ export class ServicesScheduler {
     const one = known ?? launched(spec, status.node, at.nowMs);
     if (known) state.alter(known, () => update(known, status, at.nowMs));
     else {
-      one.cameBack = this.offersSeen;
+      one.isAdopted = true;
+      one.cameBack = this.isRecovered;
       update(one, status, at.nowMs);
       state.add(one);
     }
@@ -294,6 +296,7 @@ export class ServicesScheduler {
   private decide(at: Instant): SchedulerCall[] {
     this.state.nodes.passTime(at);
     if (this.wanted === "unknown") return [];
+    this.rebalancer.check(at);
     const { state } = this;
     const calls: SchedulerCall[] = [];
     let seeksMore = false;
@@ -322,7 +325,7 @@ export class ServicesScheduler {
 
   private mayJudge({ spec, unread }: ServiceState): boolean {
     // After a change of master, instances that have not been reported look like missing ones.
-    return this.wanted === "certain" && this.offersSeen && !unread && !this.versions.isGood(spec);
+    return this.wanted === "certain" && this.isRecovered && !unread && !this.versions.isGood(spec);
   }
 
   /** Returns when the service must be judged again, monotonic. */

@@ -117,6 +117,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   }
 
   tick(at: Instant): SchedulerCall[] {
+    if (!this.host.recovering()) this.scheduler.noteRecovered();
     if (this.rebalanceMs <= at.nowMs)
       this.rebalanceMs = this.scheduler.rebalance(() => this.host.supply(), at) ?? Infinity;
     return this.passOn(this.scheduler.tick(at));

@@ -1,0 +1,41 @@
+import { eachCluster } from "./cluster-seeds";
+import { masterOf, others, served, tasksOf, webOf, within } from "./cluster-stories";
+import type { ClusterWorld } from "./cluster-world";
+
+jest.setTimeout(240_000);
+
+const web = webOf({ instances: 12, memMiB: 10, cpus: 0.01, health: undefined });
+/** Longer than the rebalancer waits after a node has attached to a new master. */
+const watchedMs = 25_000;
+
+/** The invariant fails if a task of another host is killed. */
+async function kill(world: ClusterWorld, victim: string): Promise<void> {
+  world.invariants.spare(tasksOf(world, ...others(world, victim)));
+  world.powerOff(victim);
+  await world.advance(watchedMs);
+  expect(tasksOf(world, ...others(world, victim))).toHaveLength(web.instances);
+  world.invariants.spare([]);
+}
+
+describe("the death of a host ends no task elsewhere", () => {
+  it("if it was the master's, and the instances are spread unevenly", async () => {
+    await eachCluster(3, { nodes: 5 }, async (world) => {
+      const notLast = { attribute: "node", operator: "UNLIKE", value: "n4|n5" } as const;
+      await served(world, { ...web, constraints: [notLast] });
+      await world.advance(15_000);
+      await world.put(web);
+      await kill(world, masterOf(world));
+    });
+  });
+
+  it("if an instance is just moving to a host that has returned", async () => {
+    await eachCluster(3, { nodes: 5 }, async (world) => {
+      // The pause keeps the move open until the mesh has noticed the death.
+      await served(world, { ...web, update: { pauseMs: 15_000 } });
+      await kill(world, "n5");
+      world.powerOn("n5");
+      await within(world, 60_000, "a move begins", () => tasksOf(world, "n5").length > 0);
+      await kill(world, "n4");
+    });
+  });
+});
