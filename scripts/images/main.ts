@@ -7,9 +7,10 @@ import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
+import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
-import { ensurePostgresImage, ensureResticImage } from "./volume-images";
+import { ensurePostgresImage } from "./volume-images";
 
 const say = (line: string): void => void process.stdout.write(`images: ${line}\n`);
 
@@ -18,6 +19,7 @@ async function main(): Promise<void> {
     ensureNodeImage,
     ensureHaproxyImage,
     ensureResticImage,
+    ensureOldResticImage,
     ensurePostgresImage,
     ensureRabbitMQImage,
     ensureSparkImage,

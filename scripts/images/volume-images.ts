@@ -3,12 +3,6 @@ import { ensureDebianImage } from "./debian-image";
 type Say = (line: string) => void;
 const common = { describedIn: [__filename], changes: ['CMD ["sh"]'] };
 
-/** Replaces Docker Hub's `restic/restic`. It also has fio, for the bench of volumes. */
-export function ensureResticImage(say: Say): Promise<string> {
-  const packages = ["restic", "openssh-client", "ca-certificates", "fio"];
-  return ensureDebianImage({ ...common, name: "covey-restic:1", packages }, say);
-}
-
 /** Replaces Spilo, with the parts of its layout that `addPostgres` uses. */
 export function ensurePostgresImage(say: Say): Promise<string> {
   const packages = ["postgresql", "python3-consul", "patroni"];

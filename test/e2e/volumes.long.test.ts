@@ -8,7 +8,7 @@ import {
   Size,
 } from "@covey/constructs";
 import type { VolumeView } from "../../agent/src/contract/index";
-import { ensureResticImage } from "../../scripts/images/volume-images";
+import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
 import { LabCluster } from "./lab-cluster";

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../command";
-import { ensureResticImage } from "../../images/volume-images";
+import { ensureOldResticImage } from "../../images/restic-image";
 import { waitFor } from "../../wait";
 import { type Figure, median } from "../figure";
 import { withOneAgent, type OneAgent } from "./one-agent";
@@ -21,7 +21,7 @@ interface Sample {
 
 /** Tasks with a volume of each form, beside one that mounts a plain folder of the same disk. */
 export async function runVolumesBench(rounds: number): Promise<Figure[]> {
-  const image = await ensureResticImage((line) => console.error(line));
+  const image = await ensureOldResticImage((line) => console.error(line));
   const folder = mkdtempSync(join(tmpdir(), "covey-bench-plain-"));
   return withOneAgent("bench-volumes", async (node) => {
     const samples: Record<Kind, Sample[]> = { plain: [], directory: [], image: [] };
