@@ -343,7 +343,15 @@ describe("whatever Terraform knows only later", () => {
       onDestroy: "delete",
       constraints: [Constraint.like("node", "n1")],
       snapshots: { every: hour, keep: 2 },
-      backup: { ...place, every: hour, keep: 2, before: ["a"], after: ["b"], notify: { url: "u" } },
+      backup: {
+        ...place,
+        every: hour,
+        keep: 2,
+        check: ["c"],
+        before: ["a"],
+        after: ["b"],
+        notify: { url: "u" },
+      },
       restoreFrom: { ...place, volume: "v", backup: "latest" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {

@@ -36,6 +36,8 @@ export interface Backup extends Repository, Pick<JobProps, "notify"> {
   readonly every?: Interval | Schedule;
   /** @default 28 */
   readonly keep?: number;
+  /** Runs in the volume's task. A member is backed up only if it is ready and this exits with 0. */
+  readonly check?: readonly string[];
   /** Runs in the volume's task before each snapshot, such as a database's dump. */
   readonly before?: readonly string[];
   /** Runs there after the snapshot. */
@@ -134,7 +136,7 @@ function backupConfig(backup: Backup): VolumeBackup {
   const schedule = every instanceof Schedule ? every : every && Schedule.every(durationOf(every));
   return {
     ...repositoryConfig(backup),
-    ...given(backup, "keep", "before", "after"),
+    ...given(backup, "keep", "check", "before", "after"),
     ...(schedule && { schedule: schedule.text, ...given(schedule, "timeZone") }),
     ...(notify && { notify: notifyConfig(notify) }),
   };

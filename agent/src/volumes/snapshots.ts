@@ -1,10 +1,12 @@
 import { Semaphore } from "../model/semaphore";
 import { mountOf } from "../model/volume/mount";
 import type { LocalCopy } from "../model/volume/order";
+import type { Hooks } from "../model/volume/volume";
 import type { FoundContainer } from "../ports/containers";
 import type { LocalCopies, VolumeWorld } from "./local-copies";
 
-const hookWithinMs = 3_600_000;
+const hour = { ms: 3_600_000, words: "an hour" };
+const hookLimits = { check: { ms: 60_000, words: "a minute" }, before: hour, after: hour };
 
 /** The name of the snapshot that a task reads. */
 export function snapshotFor(task: string): string {
@@ -38,6 +40,14 @@ export class Snapshots {
         throw error;
       }),
     );
+  }
+
+  /** The second check notices a member that lost its data while the files were copied. */
+  async takeChecked(copy: LocalCopy, name: string): Promise<void> {
+    const [writer] = await this.writers(copy);
+    await this.hook(copy, "check", writer);
+    await this.take(copy, name);
+    await this.hook(copy, "check", writer);
   }
 
   /** Resumes containers that stayed paused because the engine did not answer. */
@@ -75,17 +85,20 @@ export class Snapshots {
 
   private async hook(
     { hooks }: LocalCopy,
-    when: "before" | "after",
+    when: keyof Hooks,
     writer?: FoundContainer,
   ): Promise<void> {
     const command = hooks[when];
     if (!command) return;
     // Otherwise yesterday's dump would pass for today's backup.
     if (!writer) throw new Error(`no task uses the volume, so the command '${when}' cannot run`);
-    const { exitCode, output } = await this.world.containers.exec(writer.id, command, hookWithinMs);
+    const limit = hookLimits[when];
+    const { exitCode, output } = await this.world.containers.exec(writer.id, command, limit.ms);
     if (exitCode === 0) return;
     const end =
-      exitCode === undefined ? "did not end within an hour" : `ended with exit code ${exitCode}`;
+      exitCode === undefined
+        ? `did not end within ${limit.words}`
+        : `ended with exit code ${exitCode}`;
     throw new Error(`the command '${when}' ${end} in task ${writer.spec.id}: ${output}`);
   }
 

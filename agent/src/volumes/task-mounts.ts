@@ -1,6 +1,8 @@
 import { errorMessage } from "../model/error-message";
 import type { TaskSpec } from "../model/task/task";
+import { taskLabels } from "../model/task/task-labels";
 import type { LocalCopy } from "../model/volume/order";
+import { jobsOf } from "../model/volume/volume";
 import { ContainerError, type Mount } from "../ports/containers";
 import type { TaskVolumes, VolumeDriver } from "../ports/volumes";
 import type { LocalCopies } from "./local-copies";
@@ -30,7 +32,9 @@ export class TaskMounts implements TaskVolumes {
       let copy: LocalCopy | undefined;
       while (!(copy = this.claimed(task, volume)))
         if (await Promise.race([over, this.copies.nextClaims()])) return;
-      if (snapshot) await refusing(volume, this.snapshots.take(copy, snapshotFor(task.id)));
+      if (!snapshot) continue;
+      const take = task.labels[taskLabels.job] === jobsOf(volume).backup ? "takeChecked" : "take";
+      await refusing(volume, this.snapshots[take](copy, snapshotFor(task.id)));
     }
   }
 

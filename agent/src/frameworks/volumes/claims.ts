@@ -26,11 +26,11 @@ export const hold: Step = async (pass) => {
 };
 
 function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder {
-  const { before, after } = volume.backup ?? {};
+  const { check, before, after } = volume.backup ?? {};
   return {
     kind: "hold",
     claims,
-    hooks: { before, after },
+    hooks: { check, before, after },
     role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
     readOnly: volume.access === "read_only" && !fresh,
     close: volume.removed !== undefined && claims.length === 0 && !move,

@@ -29,10 +29,10 @@ const repositoryFields = {
     says: "A restic repository: a folder that exists on the nodes, `sftp:USER@HOST:PATH`, `s3:HOST/BUCKET` or `rest:URL`.",
   }),
   image: text({
-    default: "restic/restic:0.18.0",
+    default: "restic/restic:0.18.1",
     min: 1,
     max: 512,
-    says: "An image with `sh`, `ssh` and restic 0.14 or later.",
+    says: "An image with `ssh`, the tools of BusyBox and restic 0.14 or later. Sparse files need 0.15.",
   }),
   memMiB: whole({ ...jobFields.memMiB, default: 512, says: "Memory for restic." }),
 } as const;
@@ -56,6 +56,12 @@ const credentialFields = {
 } as const;
 
 export const hookFields = {
+  check: command({
+    optional: true,
+    since: "0.3.0",
+    max: taskLimits.commandWords,
+    says: "Runs in the task that uses the volume, before and after a backup's snapshot. A member is backed up only if its task is ready and this command exits with 0 within a minute.",
+  }),
   before: command({
     optional: true,
     max: taskLimits.commandWords,

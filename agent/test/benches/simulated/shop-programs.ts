@@ -53,7 +53,7 @@ export const shopPrograms: Readonly<Record<string, Program>> = {
   "shop/enrich:1.8": batch(7000, "asking for exchange rates", "joined 18,167 rows"),
   "shop/report:1.8": batch(5000, "summing by country", "sent the report to 4 people"),
   "shop/sitemap:1.1": batch(2000, "listing 1,312 products", "wrote sitemap.xml"),
-  "restic/restic:0.18.0": batch(900, "snapshot 4f1c09aa saved", "no errors were found"),
+  "restic/restic:0.18.1": batch(900, "snapshot 4f1c09aa saved", "no errors were found"),
 };
 
 export const failedEnrich: Program = {

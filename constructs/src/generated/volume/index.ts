@@ -203,11 +203,15 @@ export interface VolumeBackup {
   */
   readonly before?: string[];
   /**
+  * Runs in the task that uses the volume, before and after a backup's snapshot. A member is backed up only if its task is ready and this command exits with 0 within a minute.
+  */
+  readonly check?: string[];
+  /**
   * Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`.
   */
   readonly credentials?: { [key: string]: string };
   /**
-  * An image with `sh`, `ssh` and restic 0.14 or later.
+  * An image with `ssh`, the tools of BusyBox and restic 0.14 or later. Sparse files need 0.15.
   */
   readonly image?: string;
   /**
@@ -248,6 +252,7 @@ export function volumeBackupToTerraform(struct?: VolumeBackup | cdktf.IResolvabl
   return {
     after: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.after),
     before: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.before),
+    check: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.check),
     credentials: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.credentials),
     image: cdktf.stringToTerraform(struct!.image),
     keep: cdktf.numberToTerraform(struct!.keep),
@@ -275,6 +280,12 @@ export function volumeBackupToHclTerraform(struct?: VolumeBackup | cdktf.IResolv
     },
     before: {
       value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.before),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    check: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.check),
       isBlock: false,
       type: "list",
       storageClassType: "stringList",
@@ -365,6 +376,10 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.before = this._before;
     }
+    if (this._check !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.check = this._check;
+    }
     if (this._credentials !== undefined) {
       hasAnyValues = true;
       internalValueResult.credentials = this._credentials;
@@ -410,6 +425,7 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this.resolvableValue = undefined;
       this._after = undefined;
       this._before = undefined;
+      this._check = undefined;
       this._credentials = undefined;
       this._image = undefined;
       this._keep = undefined;
@@ -429,6 +445,7 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
       this.resolvableValue = undefined;
       this._after = value.after;
       this._before = value.before;
+      this._check = value.check;
       this._credentials = value.credentials;
       this._image = value.image;
       this._keep = value.keep;
@@ -471,6 +488,22 @@ export class VolumeBackupOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get beforeInput() {
     return this._before;
+  }
+
+  // check - computed: false, optional: true, required: false
+  private _check?: string[];
+  public get check() {
+    return this.getListAttribute('check');
+  }
+  public set check(value: string[]) {
+    this._check = value;
+  }
+  public resetCheck() {
+    this._check = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get checkInput() {
+    return this._check;
   }
 
   // credentials - computed: false, optional: true, required: false
@@ -797,7 +830,7 @@ export interface VolumeRestoreFrom {
   */
   readonly credentials?: { [key: string]: string };
   /**
-  * An image with `sh`, `ssh` and restic 0.14 or later.
+  * An image with `ssh`, the tools of BusyBox and restic 0.14 or later. Sparse files need 0.15.
   */
   readonly image?: string;
   /**
