@@ -10,7 +10,7 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
   registry: string;
   hosts: { address: string; hostKey: string }[];
 };
-const image = (name: string): string => `${lab.registry}/covey-${name}:1`;
+const image = (name: string, tag = 1): string => `${lab.registry}/covey-${name}:${tag}`;
 
 const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
@@ -30,7 +30,7 @@ const disposable = {
 } as const;
 
 // Each has three members. Without `image`, each runs a public image.
-const db = cluster.addPostgres("db", { image: image("postgres"), ...disposable });
+const db = cluster.addPostgres("db", { image: image("postgres", 2), ...disposable });
 const bus = cluster.addRabbitMQ("bus", { image: image("rabbitmq"), ...disposable });
 const zookeeper = cluster.addZooKeeper("zk", { image: image("zookeeper"), ...disposable });
 const spark = cluster.addSpark("spark", { image: image("spark"), workers: 2, zookeeper });

@@ -10,7 +10,7 @@ import { ensureRabbitMQImage } from "./rabbitmq-image";
 import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
-import { ensurePostgresImage } from "./volume-images";
+import { ensurePostgresImage } from "./postgres-image";
 
 const say = (line: string): void => void process.stdout.write(`images: ${line}\n`);
 

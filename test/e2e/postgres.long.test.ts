@@ -3,7 +3,7 @@ import { Resolver } from "node:dns/promises";
 import { Duration, type PostgresProps, Size } from "@covey/constructs";
 import { attempt, run } from "../../scripts/command";
 import { ensureResticImage } from "../../scripts/images/restic-image";
-import { ensurePostgresImage } from "../../scripts/images/volume-images";
+import { ensurePostgresImage } from "../../scripts/images/postgres-image";
 import { consulVoters } from "../../scripts/lab/consul-voters";
 import { waitFor } from "../../scripts/wait";
 import { LabCluster } from "./lab-cluster";

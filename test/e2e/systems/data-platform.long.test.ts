@@ -8,7 +8,7 @@ import { ensureExampleShopImage } from "../../../scripts/images/example-shop-ima
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
-import { ensurePostgresImage } from "../../../scripts/images/volume-images";
+import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { Lab } from "../../../scripts/lab/lab";
 import { stateFile } from "../../../scripts/lab/lab-state";
