@@ -44,9 +44,9 @@ module.exports = {
       "scripts/**/*.test.ts",
     ]),
     project("simulation", ["agent/test/simulation/**/*.test.ts"]),
-    // With Terraform, Consul and protoc, but without containers.
+    // With Terraform, Consul, protoc and rsync, but without containers.
     realProject("programs", [
-      "agent/test/{consul,mesos}/**/*.test.ts",
+      "agent/test/{consul,mesos,volumes}/**/*.test.ts",
       "provider/test/{plugin,release}/**/*.test.ts",
       "provider/test/*.test.ts",
       "constructs/test/**/*.test.ts",

@@ -262,7 +262,7 @@ function volumesOf(
       if (from === parts.node().control().agent.master()?.view.name) return keeper.obey(order);
       throw new Error(`it does not know '${from}' as the master`);
     },
-    send: async (from, peer) => driver.send(await keeper.source(from), from.snapshot, peer),
+    send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
   });
   return {
     volumes: keeper.tasks,

@@ -45,6 +45,20 @@ export const protocProbe: ToolProbe = programProbe(
   "protoc is not on PATH; install protobuf-compiler",
 );
 
+/** Whether rsync is installed, and apt can fetch an old one. */
+export const rsyncProbe: ToolProbe = programProbe(
+  "sh",
+  ["-c", "rsync --version && grep -q bookworm /etc/os-release"],
+  "it needs Debian 12, whose archive has rsync 3.2.7, with the package rsync",
+);
+
+/** Whether volumes of the form `image` can be made. */
+export const imageProbe: ToolProbe = programProbe(
+  "sh",
+  ["-c", 'test -w "$(losetup --find)" && mkfs.ext4 -V && rsync --version'],
+  "it needs root, loop devices and the packages e2fsprogs and rsync",
+);
+
 /** Whether a program exits with code 0 for `args`. */
 function programProbe(program: string, args: readonly string[], hint: string): ToolProbe {
   return () =>

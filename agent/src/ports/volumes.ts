@@ -6,6 +6,7 @@ import type {
   VolumeAnswer,
   VolumeOrder,
 } from "../model/volume/order";
+import type { Shortage } from "../model/volume/shortage";
 import type { VolumeForm } from "../model/volume/volume";
 import type { Mount } from "./containers";
 
@@ -29,6 +30,8 @@ export interface VolumeDriver {
   unmount(copy: LocalCopy): Promise<void>;
   /** undefined: it is still being measured. */
   usedMiB(copy: LocalCopy): Promise<number | undefined>;
+  /** undefined: tasks can still write to it. */
+  shortage(copy: LocalCopy): Promise<Shortage | undefined>;
   /** `isIdle`: no task has the copy, so it may be unmounted. */
   grow(copy: LocalCopy, sizeMiB: number, isIdle: boolean): Promise<void>;
   /** `still` runs its work while no task writes. A form with atomic snapshots does not need it. */
@@ -38,7 +41,10 @@ export interface VolumeDriver {
     still: (work: () => Promise<void>) => Promise<void>,
   ): Promise<void>;
   dropSnapshot(copy: LocalCopy, name: string): Promise<void>;
-  /** Makes the copy equal to the source, durably. The last pass compares all contents. */
+  /**
+   * Makes the copy equal to the source, durably. A pass before the last rejects if the source does
+   * not fit. The last pass resolves only after a comparison of both has found no difference.
+   */
   pull(
     copy: LocalCopy,
     from: DataSource,

@@ -1,4 +1,5 @@
 import type { DataSource, LocalCopy, MakeOrder } from "../../src/model/volume/order";
+import type { Shortage } from "../../src/model/volume/shortage";
 import type { Clock } from "../../src/ports/clock";
 import type { VolumeDriver } from "../../src/ports/volumes";
 
@@ -10,6 +11,7 @@ export class MemoryVolumes {
   /** Rows of Docker volumes, by name. */
   readonly named = new Map<string, number>();
   readonly mounted = new Set<string>();
+  shortage: Shortage | undefined;
   /** Called before the data of a copy is overwritten, unmounted or removed. */
   touching: (what: string, id: string) => void = () => undefined;
 }
@@ -36,6 +38,7 @@ export class MemoryDriver implements VolumeDriver {
   list = (): Promise<LocalCopy[]> => Promise.resolve([...this.disk.records.values()]);
   canAdopt = (name: string): Promise<boolean> => Promise.resolve(this.disk.named.has(name));
   usedMiB = (copy: LocalCopy): Promise<number> => this.mount(copy).then(() => 1);
+  shortage = (): Promise<Shortage | undefined> => Promise.resolve(this.disk.shortage);
   grow = ({ id }: LocalCopy): Promise<void> => this.alone(id, () => this.write(300));
 
   async save(copy: LocalCopy): Promise<void> {

@@ -1,10 +1,10 @@
 /** The ways in which a copy lies in its folder on the node. */
-import { chmod, lstat, mkdir, readdir, stat, statfs } from "node:fs/promises";
+import { chmod, chown, lstat, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { VolumeForm } from "../../model/volume/volume";
 import { longMs, run, succeeds } from "./program";
+import { mebibyte, needRoom } from "./room";
 
-const mebibyte = 1024 * 1024;
 const btrfsMagic = 0x9123683e;
 
 interface Form {
@@ -128,25 +128,20 @@ async function openFolder(path: string): Promise<void> {
   await chmod(path, 0o777);
 }
 
+/** `owner` is `UID` or `UID:GID`. The mode is that of a Docker volume. */
+export async function giveTo(owner: string, data: string): Promise<void> {
+  const [uid = 0, gid = uid] = owner.split(":").map(Number);
+  await chmod(data, 0o755);
+  await chown(data, uid, gid).catch((cause: unknown) => {
+    throw new Error(`it cannot get the owner ${owner}: run the agent as root`, { cause });
+  });
+}
+
 async function allocate(folder: string, sizeMiB: number): Promise<void> {
   const file = join(folder, "image");
   const { blocks } = await stat(file).catch(() => ({ blocks: 0 }));
   await needRoom(folder, sizeMiB - Math.floor((blocks * 512) / mebibyte));
   await run(["fallocate", "--length", `${sizeMiB}MiB`, file]);
-}
-
-/** Rejects if so much more would fill the disk, which would harm everything on the node. */
-export async function needRoom(folder: string, neededMiB: number): Promise<void> {
-  const { bavail, bsize } = await statfs(folder);
-  if (neededMiB > (0.95 * bavail * bsize) / mebibyte)
-    throw new Error(
-      `its disk has no room for ${neededMiB} MiB more: free some, or use another node`,
-    );
-}
-
-export async function countMiB(data: string): Promise<number> {
-  // 1: files have vanished meanwhile.
-  return parseInt(await run(["du", "-smx", data], { fine: [1], deadlineMs: longMs }));
 }
 
 async function isMounted(folder: string): Promise<boolean> {

@@ -10,16 +10,22 @@ import {
   localFields,
   type MakeOrder,
 } from "../../model/volume/order";
+import type { Shortage } from "../../model/volume/shortage";
 import type { VolumeForm } from "../../model/volume/volume";
 import type { VolumeDriver } from "../../ports/volumes";
-import { countMiB, forms, needRoom, removeSubvolumes, unmount } from "./forms";
+import { forms, giveTo, removeSubvolumes, unmount } from "./forms";
 import { removeTree, succeeds } from "./program";
-import { copyStill, flush, receive, send } from "./rsync";
+import { countMiB, needRoom, needRoomFor, shortageOf } from "./room";
+import { flush } from "./rsync";
+import { answer, copyStill, pullFirst, pullLast, type Question } from "./transfer";
 
 const recordFile = "copy.json";
 const idRule = /^[0-9a-f]{16}$/;
 /** Counting files reads all folders of a volume. */
 const countEveryMs = 300_000;
+
+/** A target's request to the node of its source. */
+type Request = DataSource & { readonly question?: Question };
 
 interface Options {
   /** Each copy has a folder here. It exists only while there are copies. */
@@ -27,7 +33,7 @@ interface Options {
   /** The folder of a Docker volume of the cluster. undefined: there is none. */
   findNamed(name: string): Promise<string | undefined>;
   /** A stream to `send` on the source's node. */
-  dial(from: DataSource): Duplex;
+  dial(request: Request): Duplex;
 }
 
 /** Volumes on the node's own disk: directories, image files and btrfs subvolumes. */
@@ -64,7 +70,8 @@ export class LocalDriver implements VolumeDriver {
     return (await this.options.findNamed(name)) !== undefined;
   }
 
-  async make(id: string, { form: wanted, sizeMiB, adopted }: MakeOrder): Promise<VolumeForm> {
+  async make(id: string, order: MakeOrder & { owner?: string }): Promise<VolumeForm> {
+    const { form: wanted, sizeMiB, adopted, owner } = order;
     const folder = this.folderOf(id);
     // Remains of an interrupted attempt.
     await this.clear(folder);
@@ -73,7 +80,9 @@ export class LocalDriver implements VolumeDriver {
     if (adopted !== undefined) return "directory";
     const form = await chooseForm(wanted, folder);
     await forms[form].make(folder, sizeMiB);
-    await synced(await forms[form].mount(folder));
+    const data = await forms[form].mount(folder);
+    if (owner !== undefined) await giveTo(owner, data);
+    await synced(data);
     return form;
   }
 
@@ -99,6 +108,10 @@ export class LocalDriver implements VolumeDriver {
         .then((usedMiB) => Object.assign(last, { usedMiB, atMs: performance.now() }));
     }
     return last.usedMiB;
+  }
+
+  async shortage(copy: LocalCopy): Promise<Shortage | undefined> {
+    return shortageOf(await this.pathOf(copy));
   }
 
   async grow(copy: LocalCopy, sizeMiB: number, isIdle: boolean): Promise<void> {
@@ -132,12 +145,21 @@ export class LocalDriver implements VolumeDriver {
   }
 
   async pull(...[copy, from, pass]: Parameters<VolumeDriver["pull"]>): Promise<void> {
-    await receive(await this.pathOf(copy), () => this.options.dial(from), pass);
+    const folder = await this.pathOf(copy);
+    const dial = (question?: Question): Duplex => this.options.dial({ ...from, question });
+    const target = { folder, dial, signal: pass.signal };
+    if (pass.last) await pullLast(target);
+    else await pullFirst(target, (source) => needRoomFor(source, folder, copy.form === "image"));
   }
 
   /** The other end of `pull`. */
-  async send(copy: LocalCopy, snapshot: string | undefined, peer: Duplex): Promise<void> {
-    await send(await this.pathOf(copy, snapshot), join(this.folderOf(copy.id), "rsync.conf"), peer);
+  async send(copy: LocalCopy, { snapshot, question }: Request, peer: Duplex): Promise<void> {
+    const folder = await this.pathOf(copy, snapshot);
+    await answer(
+      question,
+      { folder, configFile: join(this.folderOf(copy.id), "rsync.conf") },
+      peer,
+    );
   }
 
   /** An adopted Docker volume stays, as all Docker volumes do. */

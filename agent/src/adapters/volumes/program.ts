@@ -9,6 +9,8 @@ const packages: Readonly<Record<string, string>> = {
   btrfs: "btrfs-progs",
 };
 
+type Words = readonly [string, ...string[]];
+
 interface Options {
   readonly deadlineMs?: number;
   readonly signal?: AbortSignal;
@@ -18,13 +20,23 @@ interface Options {
   readonly talk?: { readonly stdio: StdioOptions; readonly connect: (child: ChildProcess) => void };
 }
 
+/** Ends a program with the agent, because the next agent repeats the order. */
+const withAgent = ["--pdeathsig", "TERM"] as const;
+let hasSetpriv: Promise<boolean> | undefined;
+
 /** Runs a program of the node and resolves to its output. Rejects with its first lines of errors. */
-export function run(words: readonly [string, ...string[]], options: Options = {}): Promise<string> {
+export async function run(words: Words, options: Options = {}): Promise<string> {
+  // util-linux has the option since 2.33.
+  hasSetpriv ??= succeeds(start("setpriv", ["setpriv", ...withAgent, "true"], {}));
+  // `env` ends with 127 for a missing program, as `setpriv` does.
+  const launcher: Words = (await hasSetpriv) ? ["setpriv", ...withAgent] : ["env"];
+  return start(words[0], [...launcher, ...words], options);
+}
+
+function start(program: string, [command, ...words]: Words, options: Options): Promise<string> {
   const { deadlineMs: timeout = usualMs, signal, fine = [], talk } = options;
-  const [program] = words;
   const env = { PATH: `${process.env["PATH"] ?? ""}:/usr/sbin:/sbin:/usr/bin:/bin`, LC_ALL: "C" };
-  // It ends with the agent, because the next agent repeats the order.
-  const child = spawn("setpriv", ["--pdeathsig", "TERM", ...words], {
+  const child = spawn(command, words, {
     env,
     timeout,
     signal,

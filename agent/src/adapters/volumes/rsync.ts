@@ -14,8 +14,19 @@ const rsync = [
 ] as const;
 /** Files that a running task removes or shortens during the first pass. */
 const changedMeanwhile = [23, 24];
-/** Tasks are paused for at most this long. */
-const stillMs = 300_000;
+/** Each changed file is emptied and written anew. Only then does every rsync get holes right. */
+const anew = "--whole-file";
+/**
+ * `first` and `quick` send the changed blocks of files whose size or time differs. That can leave old
+ * bytes: a write through a memory map may keep a file's time, and before 3.3.0 `--sparse --inplace`
+ * does not write the zeros at a file's end. `thorough` has neither fault, but reads all files.
+ * Leaving out `--sparse` would fill holes, and leaving out `--inplace` needs room for a file's double.
+ */
+const passes = {
+  first: { options: [], fine: changedMeanwhile },
+  quick: { options: ["--block-size=131072"], fine: [] },
+  thorough: { options: ["--checksum", anew], fine: [] },
+} as const;
 /** A "remote shell" that leads rsync to its descriptor 3. Like ssh, it ends when the peer does. */
 const toDescriptor = "sh -c 'exec 4<&0; cat <&4 >&3 2>&- & exec cat <&3'";
 
@@ -46,27 +57,30 @@ export async function send(folder: string, configFile: string, peer: Duplex): Pr
   peer.end();
 }
 
-/** The last pass compares checksums, because a write through a memory map may leave a file's time. */
+/** Fills a folder from `send` at the other end of the stream. */
 export async function receive(
-  folder: string,
-  dial: () => Duplex,
-  { last, signal }: { readonly last: boolean; readonly signal: AbortSignal },
+  target: { readonly folder: string; readonly signal: AbortSignal; dial(): Duplex },
+  pass: keyof typeof passes,
 ): Promise<void> {
+  const { folder, signal } = target;
+  const { options, fine } = passes[pass];
   await unlinkShared(folder);
-  const peer = dial();
+  const peer = target.dial();
   let broken: Error | undefined;
-  const compared = last ? ["--checksum", "--block-size=131072"] : [];
+  // The stream may fail before rsync has started.
+  peer.on("error", (error) => (broken ??= error));
   await run(
-    [...rsync, ...compared, "--blocking-io", "-e", toDescriptor, "peer::data/", `${folder}/`],
+    [...rsync, ...options, "--blocking-io", "-e", toDescriptor, "peer::data/", `${folder}/`],
     {
       deadlineMs: longMs,
       signal,
-      fine: last ? [] : changedMeanwhile,
+      fine,
       talk: {
         stdio: ["ignore", "ignore", "pipe", "pipe"],
         connect: (child) => {
           const own = child.stdio[3] as Duplex;
-          peer.on("error", (error) => own.destroy((broken = error)));
+          peer.on("error", () => own.destroy());
+          if (broken) own.destroy();
           own
             .on("error", () => undefined)
             .pipe(peer)
@@ -83,27 +97,20 @@ export async function receive(
   await flush(folder);
 }
 
-/** Copies a folder while tasks write to it, and then, while they stand still, what has changed. */
-export async function copyStill(
-  from: string,
-  to: string,
-  still: (work: () => Promise<void>) => Promise<void>,
-): Promise<void> {
+/** Copies a folder of this node. `copyAgain` will take files with a time after `sinceMs` in any case. */
+export async function copyFirst(from: string, to: string, sinceMs: number): Promise<void> {
   const long = { deadlineMs: longMs };
-  const since = `@${Math.floor(Date.now() / 1000) - 2}`;
-  // After a flush the first write through a memory map changes the file's time, but later ones may
-  // not. So files with a newer time are copied again in any case.
-  await flush(from);
-  await run([...rsync, `${from}/`, to], { ...long, fine: changedMeanwhile });
+  const since = `@${Math.floor(sinceMs / 1000)}`;
+  await run([...rsync, anew, `${from}/`, to], { ...long, fine: changedMeanwhile });
   await unlinkShared(to);
   await run(
     ["find", to, "-type", "f", "-newermt", since, "-exec", "touch", "-d", "@0", "{}", "+"],
     long,
   );
-  await still(async () => {
-    await run([...rsync, `${from}/`, to], { deadlineMs: stillMs });
-  });
-  await flush(to);
+}
+
+export async function copyAgain(from: string, to: string, signal: AbortSignal): Promise<void> {
+  await run([...rsync, anew, `${from}/`, to], { signal });
 }
 
 /** Two names of one file may be two files in the source by now. A write in place would change both. */

@@ -1,0 +1,37 @@
+/** Values on a stream, one JSON text a line. A last line tells a whole answer from one that was cut. */
+import { once } from "node:events";
+import type { Readable, Writable } from "node:stream";
+
+const lastLine = "end";
+/** An agent before 0.3.0 answers every question with the greeting of rsync's daemon. */
+const rsyncGreeting = "@RSYNCD";
+
+/** Leaves the stream open after a failure, so that it can still carry the error. */
+export async function writeLines(
+  stream: Writable,
+  values: AsyncIterable<object> | Iterable<object>,
+  signal: AbortSignal,
+): Promise<void> {
+  for await (const value of values)
+    if (!stream.write(Buffer.from(`${JSON.stringify(value)}\n`)))
+      await once(stream, "drain", { signal });
+  stream.end(Buffer.from(`${lastLine}\n`));
+}
+
+export async function* readLines<T>(stream: Readable): AsyncGenerator<T> {
+  const decoder = new TextDecoder();
+  let rest = "";
+  for await (const chunk of stream as AsyncIterable<Buffer>) {
+    const lines = (rest + decoder.decode(chunk, { stream: true })).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) {
+      if (line === lastLine) return;
+      if (line.startsWith(rsyncGreeting))
+        throw new Error(
+          "the source's agent is older than 0.3.0, so the copy cannot be compared: upgrade it first",
+        );
+      yield JSON.parse(line) as T;
+    }
+  }
+  throw new Error("the source's answer was cut off");
+}
