@@ -5,7 +5,7 @@ import type { SystemImage } from "./system-image";
 const home = "/var/lib/rabbitmq";
 
 const image: SystemImage = {
-  name: "covey-rabbitmq:1",
+  name: "covey-rabbitmq:2",
   describedIn: [__filename],
   users: [{ name: "rabbitmq", id: 999, home }],
   condaPackages: ["rabbitmq-server=4.2", "erlang=27"],

@@ -9,7 +9,9 @@ sed -i 's/^SYS_PREFIX=.*/SYS_PREFIX=/' /opt/rabbitmq/sbin/rabbitmq-defaults
 folders="/var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq /etc/rabbitmq/conf.d"
 mkdir -p $folders
 printf '%s\n' 'loopback_users.guest = false' 'log.console = true' >/etc/rabbitmq/conf.d/10-defaults.conf
-echo '[rabbitmq_management,rabbitmq_prometheus].' >/etc/rabbitmq/enabled_plugins
 chown -R rabbitmq:rabbitmq $folders
 chmod 1777 $folders
+# The official management image enables its plugin as root, which leaves this file to root.
+echo '[rabbitmq_management,rabbitmq_prometheus].' >/etc/rabbitmq/enabled_plugins
+chmod 644 /etc/rabbitmq/enabled_plugins
 ln -s /var/lib/rabbitmq/.erlang.cookie /root/.erlang.cookie

@@ -21,11 +21,13 @@ exec escript /tmp/program`;
 
 /**
  * Docker's limit of open files is too low on some machines, and on others so high that Erlang's start
- * takes minutes. Streams look for new members once a minute, unless they are told otherwise.
+ * takes minutes. Streams look for new members once a minute, unless they are told otherwise. In the
+ * official image root owns the list of plugins, so the user can only replace that file.
  */
 export const memberStart = `${prepare}
 ulimit -n 65536 2>/dev/null || ulimit -n "$(ulimit -H -n)"
 ln -s /run/secrets/rabbitmq.conf /etc/rabbitmq/conf.d/50-covey.conf
+rm -f /etc/rabbitmq/enabled_plugins
 echo "[$PLUGINS]." >/etc/rabbitmq/enabled_plugins
 export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-rabbit stream_tick_interval 5000"
 export RABBITMQ_DIST_PORT="$PORT_PEERS" ERL_EPMD_ADDRESS="$HOST"
