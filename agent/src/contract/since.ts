@@ -2,7 +2,7 @@ import type { Field, Fields } from "../model/definition/field";
 import { isOlder } from "../model/node/version-order";
 import { jobFields } from "../model/job";
 import { serviceFields } from "../model/service";
-import { volumeFields } from "../model/volume/volume";
+import { recordFields } from "../model/volume/record";
 
 /**
  * The version that first knew each part of a stored value or of a task. While the cluster has an
@@ -17,7 +17,7 @@ import { volumeFields } from "../model/volume/volume";
 export const since: Readonly<Record<string, string | Dispensable>> = {
   ...definedSince("services", serviceFields),
   ...definedSince("jobs", jobFields),
-  ...definedSince("volumes", volumeFields),
+  ...definedSince("volumes", recordFields),
 };
 
 function definedSince(path: string, fields: Fields): Record<string, string | Dispensable> {

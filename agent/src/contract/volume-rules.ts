@@ -14,9 +14,9 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
   const restores = onNodeGone === "restore";
   return [
     ...problemIf(
-      members > 1 && [adopt, restoreFrom, restores].some(Boolean),
+      members > 1 && [adopt, restores].some(Boolean),
       "members",
-      "members get their data from each other: adopt or restore with one member, and add the others afterwards",
+      "members get their data from each other: adopt with one member and add the others afterwards, and leave a gone node to the other members",
     ),
     ...problemIf(adopt && restoreFrom, "adopt", "contradicts a restore: leave out one of the two"),
     ...problemIf(

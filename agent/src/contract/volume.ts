@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { membersMax } from "../model/volume/mount";
-import type { Copy, Move } from "../model/volume/record";
+import type { Copy, Move, OldCopy } from "../model/volume/record";
 import { backupPattern, volumeInputFields, type VolumeSpec } from "../model/volume/volume";
 import { type ParsedOf, schemaOf } from "./from-definition";
 import { withRule } from "./rule";
@@ -48,12 +48,14 @@ export interface VolumeMemberView {
   readonly usedMiB: number | undefined;
   readonly tasks: readonly string[];
   readonly move: Move["phase"] | undefined;
+  /** A restore fills another copy, while the tasks go on with the present one. */
+  readonly staging?: true | undefined;
   /** Why its next step fails. */
   readonly problem: string | undefined;
-  /** Why the last move or snapshot was given up. */
+  /** Why the last move, snapshot or restore was given up. */
   readonly givenUp: string | undefined;
   readonly snapshots: Copy["snapshots"];
-  readonly oldCopies: readonly Pick<Copy, "id" | "node">[];
+  readonly oldCopies: readonly Pick<OldCopy, "id" | "node" | "foreign" | "doomed">[];
 }
 
 /** `GET /v1/volumes`, `GET /v1/volumes/NAME`. */

@@ -100,10 +100,16 @@ export class LocalCopies {
   }
 
   /** Containers that use the copy or may start to. Only the engine knows that after a restart. */
-  async users({ volume, member, adopted }: LocalCopy): Promise<FoundContainer[]> {
+  async users({ id, volume, member, adopted }: LocalCopy): Promise<FoundContainer[]> {
+    // A restore fills another copy of the same member beside the running task.
+    const filling = this.all()
+      .filter((one) => one.id !== id && one.role === "partial")
+      .filter((one) => one.volume === volume && one.member === member)
+      .flatMap(({ claims }) => claims.map(({ task }) => task));
     return (await this.world.containers.list()).filter(
       ({ spec, state }) =>
         state !== "exited" &&
+        !filling.includes(spec.id) &&
         (mountOf(spec, volume, member) ??
           spec.container?.volumes?.some(({ source }) => source === adopted)),
     );

@@ -62,19 +62,22 @@ export class VolumeKeeper {
     return this.copies.marked(copy, mark);
   }
 
-  private async find(name: string, adopt: string | undefined): Promise<VolumeAnswer> {
+  private async find(name: string | undefined, adopt: string | undefined): Promise<VolumeAnswer> {
     const all = this.copies.all();
     const isFree =
       adopt !== undefined && all.every((one) => one.adopted !== adopt || one.volume === name);
     const adoptable = isFree && (await this.world.driver.canAdopt(adopt));
-    return { kind: "found", copies: all.filter(({ volume }) => volume === name), adoptable };
+    const copies = all.filter(({ volume }) => volume === (name ?? volume));
+    return { kind: "found", copies, adoptable };
   }
 
   private async hold(order: HoldOrder & Addressed): Promise<CopyReport> {
     const { driver } = this.world;
     const { epoch, role, claims, readOnly, hooks = {} } = order;
     const known = this.copies.marked(order.copy, order.mark);
-    const copy = await this.copies.change(known, { epoch, role, claims, readOnly, hooks });
+    const uid = order.uid ?? known.uid;
+    const held = await this.copies.change(known, { epoch, uid, role, claims, readOnly, hooks });
+    const copy = await this.renamed(held, order);
     this.copies.confirm(copy.id);
     await this.snapshots.resumeForgotten(copy);
     const users = await this.usersOf(copy);
@@ -83,6 +86,13 @@ export class VolumeKeeper {
     const own = users.filter((user) => claims.some(({ task }) => task === user));
     if (own.length === 0) await driver.unmount(copy);
     return { kind: "done", copy, users: own };
+  }
+
+  /** Containers name the volume that they mount, so a new name would hide the copy's users. */
+  private async renamed(copy: LocalCopy, { volume, epoch }: HoldOrder & Addressed) {
+    if (volume === undefined || volume === copy.volume || copy.claims.length > 0) return copy;
+    const isUsed = copy.role === "current" && (await this.copies.users(copy)).length > 0;
+    return isUsed ? copy : this.copies.change(copy, { volume, epoch });
   }
 
   /** A task that has read a snapshot counts as a user until the snapshot is removed. */

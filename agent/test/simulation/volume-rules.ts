@@ -8,6 +8,7 @@ import type { VolumeOrder } from "../../src/model/volume/order";
 import { copiesOf } from "../../src/model/volume/record";
 import type { Machine } from "./cluster-machine";
 import type { ClusterWorld } from "./cluster-world";
+import { RestoreRules } from "./restore-rules";
 
 const writeEveryMs = 1400;
 const jobTakesMs = 2000;
@@ -18,6 +19,11 @@ interface Use extends Record<"volume" | "task" | "key" | "source", string> {
   readonly snapshot: boolean | undefined;
   readonly job: string | undefined;
   readonly isPaused: boolean;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+function isFilling({ job = "" }: Use): boolean {
+  return /^(restore|seed)-/.test(job);
 }
 
 export class VolumeRules {
@@ -28,6 +34,9 @@ export class VolumeRules {
   readonly backups = new Map<string, number>();
   /** Volumes whose present data an operator has given up. */
   readonly givenUp = new Set<string>();
+  readonly restores = new RestoreRules(this.broken, (name) => this.volumes().get(name));
+  /** By task: the copies that its container writes. */
+  private readonly writing = new Map<string, Use[]>();
   private readonly claimed = new Set<string>();
   private readonly stored = storedVolumes();
 
@@ -38,6 +47,7 @@ export class VolumeRules {
         afterChange?.(entry);
         const [verb, task = ""] = entry.split(" ");
         if (verb === "start") this.started(machine, task);
+        if (verb === "stop") this.stopped(task);
         if (verb === "start" || verb === "stop") this.write();
       };
       machine.volumes.touching = (what, id) => this.touching(what, id);
@@ -58,8 +68,9 @@ export class VolumeRules {
     if (order.kind !== "hold") return;
     const member = this.members().find((one) => copiesOf(one).some(({ id }) => id === order.copy));
     for (const { task } of order.claims.filter(({ releasing }) => !releasing)) {
+      const claims = [...(member?.claims ?? []), ...(member?.staged?.claims ?? [])];
       const isStored =
-        !member || member.epoch > order.epoch || member.claims.some((one) => one.task === task);
+        !member || member.epoch > order.epoch || claims.some((one) => one.task === task);
       if (!isStored) this.broken.push(`rule 1: the claim of ${task} is sent before it is stored`);
       this.claimed.add(`${task} ${order.copy}`);
     }
@@ -105,6 +116,7 @@ export class VolumeRules {
           volume,
           snapshot,
           task: spec.id,
+          env: spec.env,
           key: `${volume}/${member}`,
           job: spec.labels[taskLabels.job],
           isPaused: machine.engine.paused.has(id),
@@ -131,25 +143,49 @@ export class VolumeRules {
         this.broken.push(`rule 9: ${task} starts without a claim`);
       if (!use.snapshot) this.writerStarted(use);
     }
+    this.writing.set(
+      task,
+      own.filter((use) => !use.snapshot && !isFilling(use)),
+    );
     const [first] = own;
     if (first?.job) this.world.clock.after(jobTakesMs, () => this.jobEnds(first));
   }
 
-  private writerStarted({ machine, task, volume, key, source }: Use): void {
-    const { members = 1, access } = this.volumes().get(volume) ?? {};
-    const mayFork = members > 1 || this.givenUp.has(volume);
-    const other = this.uses().find(
-      (one) =>
-        one.task !== task && !one.snapshot && (mayFork ? one.source === source : one.key === key),
-    );
-    if (other && access === "single")
-      this.broken.push(`rules 5, 8 and 10: ${task} and ${other.task} both write ${key}`);
+  private stopped(task: string): void {
+    for (const use of this.writing.get(task) ?? [])
+      if (!this.givenUp.has(use.volume)) this.restores.writerStops(use);
+    this.writing.delete(task);
+  }
+
+  private writerStarted(use: Use): void {
+    this.refuseSecondWriter(use);
+    if (isFilling(use)) return;
+    const { machine, task, volume, key, source } = use;
     const [rows = NaN, before] = [machine.volumes.data.get(source), this.confirmed.get(key)];
-    if (before && rows !== before.rows && !this.mayLose(volume, before.source))
+    const isRestored = this.restores.writerStarts(use);
+    if (before && rows !== before.rows && !isRestored && !this.mayLose(volume, before.source))
       this.broken.push(
         `rules 6, 7 and 12: ${task} finds ${rows} of the ${before.rows} rows of ${key}`,
       );
     if (!this.isOld(source)) this.confirmed.set(key, { rows, source });
+  }
+
+  private refuseSecondWriter(use: Use): void {
+    const { task, volume, key, source } = use;
+    const { members = 1, access } = this.volumes().get(volume) ?? {};
+    const mayFork = (one: Use): boolean =>
+      members > 1 ||
+      this.givenUp.has(volume) ||
+      [one, use].some(isFilling) ||
+      this.restores.isRetired(volume, one.source);
+    const other = this.uses().find(
+      (one) =>
+        one.task !== task &&
+        !one.snapshot &&
+        (mayFork(one) ? one.source === source : one.key === key),
+    );
+    if (other && access === "single")
+      this.broken.push(`rules 5, 8 and 10: ${task} and ${other.task} both write ${key}`);
   }
 
   /** A member may be replaced, but its old copy stays. */
@@ -176,14 +212,17 @@ export class VolumeRules {
   }
 
   /** Stands in for restic. */
-  private jobEnds({ machine, task, job = "", volume, source, key }: Use): void {
+  private jobEnds(use: Use): void {
+    const { machine, task, job = "", volume, source, key } = use;
     if (!this.uses().some((one) => one.task === task)) return;
-    if (job.startsWith("backup-"))
+    if (job.startsWith("backup-")) {
+      this.restores.backedUp(use, source.split("/")[0] ?? "", this.confirmed.has(key));
       this.backups.set(volume, machine.volumes.data.get(source) ?? NaN);
-    const rows = /^(restore|seed)-/.test(job) ? this.backups.get(volume) : null;
+    }
+    const rows = isFilling(use) ? this.backups.get(volume) : null;
     if (typeof rows === "number") {
       machine.volumes.data.set(source, rows);
-      this.confirmed.set(key, { rows, source });
+      this.restores.jobFilled(source);
     }
     machine.engine.exit(task, { exitCode: rows === undefined ? 1 : 0 });
   }
@@ -191,6 +230,7 @@ export class VolumeRules {
   private touching(what: string, id: string): void {
     const user = this.uses().find(({ source }) => source === id);
     if (user) this.broken.push(`rules 4 and 11: copy ${id} is ${what} while ${user.task} uses it`);
+    if (what === "removed") this.restores.removed(id);
     const [key = "", last] = [...this.confirmed].find(([, { source }]) => source === id) ?? [];
     if (what === "unmounted" || !last || this.givenUp.has(key.split("/")[0] ?? "")) return;
     const isElsewhere = [...this.world.machines.values()].some(({ volumes: { records, data } }) =>

@@ -24,7 +24,7 @@ export async function follow(
   action: VolumeAction,
   tell: Tell,
 ): Promise<VolumeView> {
-  const isUnderWay = action.action === "restore-backup" ? await restoring(client, name) : copying;
+  const isUnderWay = await underWay(client, name, action);
   let [volume, told] = [await client.actOnVolume(name, action), ""];
   for (;;) {
     const member = volume.members[action.member ?? 0];
@@ -40,12 +40,19 @@ export async function follow(
   }
 }
 
-/** A restore begins when a task asks for the volume, so an unused volume stays pending. */
-async function restoring(client: ApiClient, name: string): Promise<typeof copying> {
+/** A volume without data is restored when a task asks for it, so an unused one stays pending. */
+async function underWay(
+  client: ApiClient,
+  name: string,
+  { action }: VolumeAction,
+): Promise<typeof copying> {
+  if (action === "restore-copy") return ({ state }) => state === "releasing";
+  if (action !== "restore-backup") return copying;
   const isUsed = (await client.volume(name)).members.some(({ tasks }) => tasks.length > 0);
-  return ({ state, problem }) => {
-    if (state === "restoring" && problem !== undefined) throw new Error(`${name}: ${problem}`);
-    return state === "making" || state === "restoring" || (state === "pending" && isUsed);
+  return ({ state, problem, staging }) => {
+    if (state === "restoring" && !staging && problem !== undefined)
+      throw new Error(`${name}: ${problem}`);
+    return ["making", "restoring", "releasing"].includes(state) || (state === "pending" && isUsed);
   };
 }
 

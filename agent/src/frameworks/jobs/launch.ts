@@ -56,7 +56,7 @@ function launchPart(
   const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, Number(part.key));
   const placing = new Placing<OfferedRoom>({
     need: spec,
-    explainVolumes: volumes && ((room) => volumes.explainForJob(room)),
+    explainVolumes: volumes && ((room) => volumes.explainForJob(room, spec.name)),
     rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     heldAgainst: (node) => heldAgainst(run, part, node),

@@ -2,13 +2,14 @@
 import { readStored } from "../../model/definition/read";
 import type { VolumeMount } from "../../model/volume/mount";
 import {
+  follows,
   isStopped,
   type Member,
   recordFields,
   titleOf,
   type Volume,
 } from "../../model/volume/record";
-import { volumesRole } from "../../model/volume/volume";
+import { jobsOf, volumesRole } from "../../model/volume/volume";
 import { explainNode } from "./constraints";
 import type { Candidate } from "./placement";
 import { StoredCollection } from "./stored-items";
@@ -34,6 +35,15 @@ export function explainHome(
   return refused && `volume '${volume.name}' has the constraint ${refused}`;
 }
 
+/** Tells an instance that its data was restored, and by which restore. */
+export const restoreVariable = "COVEY_RESTORE_ID";
+
+/** The same for all members. undefined: none of these volumes holds restored data. */
+export function restoreIdOf(volumes: Volumes, mounts: readonly VolumeMount[]): string | undefined {
+  const ids = mounts.flatMap(({ volume }) => volumes.get(volume)?.states[0]?.restoreId ?? []);
+  return ids.length > 0 ? ids.join("-") : undefined;
+}
+
 interface Use {
   readonly volume: Volume;
   readonly number: number;
@@ -45,6 +55,8 @@ interface Use {
 export class VolumeNeed {
   /** For the task's specification. */
   readonly mounts: VolumeMount[] = [];
+  /** For the environment of a service's instance. */
+  readonly env: Readonly<Record<string, string>>;
   private readonly uses: Use[] = [];
   private missing: string | undefined;
 
@@ -53,6 +65,8 @@ export class VolumeNeed {
     wanted: readonly VolumeMount[],
     private readonly task: number,
   ) {
+    const restoreId = restoreIdOf(volumes, wanted);
+    this.env = restoreId === undefined ? {} : { [restoreVariable]: restoreId };
     for (const mount of wanted) {
       const volume = volumes.get(mount.volume);
       const number = volume && volume.members > 1 ? task : 0;
@@ -70,9 +84,11 @@ export class VolumeNeed {
     return this.uses.some(({ volume }) => volume.members > 1);
   }
 
-  /** Whether a move keeps the task from starting for the moment. */
+  /** Whether a move or a restore keeps the task from starting for the moment. */
   get isStopped(): boolean {
-    return this.uses.some(({ member }) => isStopped(member));
+    return this.uses.some(
+      ({ volume, number, member }) => isStopped(member) || follows(volume, number),
+    );
   }
 
   /** Why an instance of a service could never start. Runs of a job take turns instead. */
@@ -91,7 +107,15 @@ export class VolumeNeed {
   }
 
   /** A move waits for running jobs, so no further one starts when it is ready to finish. */
-  explainForJob(candidate: Candidate): string | undefined {
+  explainForJob(candidate: Candidate, job: string): string | undefined {
+    for (const { volume } of this.uses) {
+      const { copy } = volume.states[0]?.staged ?? {};
+      const { backup, restore } = jobsOf(volume.name);
+      // A backup would prune the repository while the restore reads it.
+      if (copy && job === backup) return `volume '${volume.name}' is being restored`;
+      if (copy && job === restore)
+        return copy.node === candidate.node ? undefined : `it restores to node ${copy.node}`;
+    }
     const use = this.uses.find(
       ({ member }) => isStopped(member) || member.move?.phase === "copied",
     );
@@ -117,6 +141,7 @@ function explainUse(
   candidate: Candidate,
 ): string | undefined {
   const title = titleOf(volume, number);
+  if (follows(volume, number)) return `${title} waits for the restored member`;
   if (copy) return copy.node === candidate.node ? undefined : `${title} lies on node ${copy.node}`;
   if (!fresh) return `${title} is lost`;
   return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);

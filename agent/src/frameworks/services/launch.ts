@@ -42,7 +42,7 @@ function seekers(state: SchedulerState, at: Instant): ServiceState[] {
 /** Launches the next instance. undefined: it is launched; else why no node takes it. */
 type Launch = (
   placing: Placing<OfferedRoom>,
-  own?: Pick<TaskSpec, "member" | "volumes">,
+  own?: Pick<TaskSpec, "member" | "volumes" | "env">,
 ) => readonly Refusal[] | undefined;
 
 function launcherOf(
@@ -133,7 +133,8 @@ function launchMembers(
       explainVolumes: (room) =>
         need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
     });
-    const refusals = launch(placing, { member, volumes: need.mounts });
+    const env = { ...service.spec.env, ...need.env };
+    const refusals = launch(placing, { member, volumes: need.mounts, env });
     for (const refusal of refusals ?? []) service.refusals.set(refusal.node, refusal);
     unplaced ||= refusals !== undefined;
   }

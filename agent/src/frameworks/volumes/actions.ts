@@ -13,6 +13,8 @@ import { renewed } from "./copies";
 import type { DiskAccount } from "./disk-account";
 import { requestMove } from "./move-request";
 import { type Registry, withMember } from "./registry";
+import { broughtBack, requestRestore, withOldCopies } from "./restore";
+import { hasData } from "./rules";
 import { withSnapshot } from "./snapshots";
 
 interface Subject {
@@ -38,15 +40,11 @@ export function act(
       `volume '${name}' is still declared: remove it from your program first`,
     );
   }
-  const { length } = volume.states;
-  const number = asked.member ?? (length === 1 ? 0 : -1);
-  const member = volume.states[number];
-  if (!member)
-    throw new ControlError(
-      "invalid",
-      `volume '${name}' has the members 0 to ${length - 1}: name one by --member`,
-    );
-  const subject = { registry, account, volume, number, member };
+  const subject = { registry, account, volume, ...memberOf(volume, asked) };
+  const { number } = subject;
+  if (asked.action === "restore-backup")
+    return [requestRestore(registry, account, volume, asked.id)];
+  if (asked.action === "restore-copy") return [restoreCopy(subject, asked.id)];
   if (asked.action === "move")
     return requestMove(registry, account, {
       volume,
@@ -59,7 +57,29 @@ export function act(
   ];
 }
 
-type OfMember = Exclude<VolumeAction["action"], "move" | "delete-data">;
+function memberOf(
+  { name, states }: Volume,
+  asked: VolumeAction,
+): Pick<Subject, "number" | "member"> {
+  const isWhole = asked.action === "restore-backup";
+  if (isWhole && asked.member)
+    throw new ControlError("invalid", `a backup restores all of volume '${name}': name no member`);
+  const owner = states.findIndex(
+    ({ old }) => "id" in asked && old.some(({ id }) => id === asked.id),
+  );
+  const number = asked.member ?? (isWhole || states.length === 1 ? 0 : owner);
+  const member = states[number];
+  if (member) return { number, member };
+  throw new ControlError(
+    "invalid",
+    `volume '${name}' has the members 0 to ${states.length - 1}: name one by --member`,
+  );
+}
+
+type OfMember = Exclude<
+  VolumeAction["action"],
+  "move" | "delete-data" | "restore-backup" | "restore-copy"
+>;
 
 const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
   snapshot(subject) {
@@ -69,22 +89,11 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
   },
   replace(subject) {
     const { registry, volume, number, member } = subject;
-    if (registry.canSpare(volume, number)) return renewed(registry, volume, member);
+    if (registry.canSpare(volume, number)) return renewed(member);
     throw refusal(
       subject,
       "would start empty, so the other members must be a healthy majority, and they are not: bring them back, or see 'covey volumes restore --help'",
     );
-  },
-  "restore-backup"(subject, id) {
-    const { registry, volume, member } = subject;
-    if (volume.members > 1)
-      throw refusal(
-        subject,
-        "gets its data from the other members: restore the backup into a new volume",
-      );
-    if (!volume.backup)
-      throw refusal(subject, "has no 'backup': declare one, with the repository to restore from");
-    return renewed(registry, volume, member, id);
   },
   "restore-snapshot"(subject, id) {
     const { registry, account, volume, member } = subject;
@@ -106,31 +115,43 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
       move: { phase: "copying", group: other.id, other, snapshot: id },
     });
   },
-  "restore-copy"(subject, id) {
-    const rest = withoutCopy(subject.member);
-    const copy = named(
-      subject,
-      "old copy",
-      rest.old.filter(({ discard }) => !discard),
-      id,
-    );
-    if (!subject.registry.master.isAttached(copy.node))
+  "delete-copy"(subject, id) {
+    const { volume, member } = subject;
+    const copy = named(subject, "old copy", member.old, id);
+    if (!copy.discard && !hasOtherData(subject))
       throw refusal(
         subject,
-        `has that copy on node ${copy.node}, which is away: bring it back first`,
+        `has no other data that is known to work, so that copy may be the last: restore it first, or destroy the volume and run 'covey volumes rm ${volume.name}'`,
       );
-    const claims = copy.evicted.map((task) => ({ task, releasing: true }));
-    const old = rest.old.filter((one) => one !== copy);
-    return advanced(rest, { copy, claims, old, fresh: false, restore: undefined });
-  },
-  "delete-copy"(subject, id) {
-    const { member } = subject;
-    const copy = named(subject, "old copy", member.old, id);
+    // No other copy descends from a foreign one, so it is the last of its data.
+    const fate = copy.foreign ? { doomed: true } : { discard: true };
     return advanced(member, {
-      old: member.old.map((one) => (one === copy ? { ...one, discard: true } : one)),
+      old: member.old.map((one) => (one === copy ? { ...one, ...fate } : one)),
     });
   },
 };
+
+function hasOtherData({ registry, volume: { states } }: Subject): boolean {
+  const isThere = ({ copy, problem }: Member): boolean =>
+    copy !== undefined && problem === undefined && registry.master.isAttached(copy.node);
+  return !states[0]?.leads && states.some((one) => hasData(one) && isThere(one));
+}
+
+/** The old copy of a member that was replaced comes back alone. Others come back with their group. */
+function restoreCopy(subject: Subject, id: string): Volume {
+  const { registry, volume, number } = subject;
+  const rest = withoutCopy(subject.member);
+  const all = rest.old.filter(({ discard }) => !discard);
+  const copy = named(subject, "old copy", all, id);
+  if (!registry.master.isAttached(copy.node))
+    throw refusal(
+      subject,
+      `has that copy on node ${copy.node}, which is away: bring it back first`,
+    );
+  return copy.group === undefined && volume.members > 1
+    ? withMember(volume, number, advanced(rest, broughtBack(rest, copy)))
+    : withOldCopies(registry, volume, copy);
+}
 
 function named<T extends { readonly id: string }>(
   subject: Subject,
@@ -147,7 +168,8 @@ function named<T extends { readonly id: string }>(
 }
 
 function reachable(subject: Subject): Copy {
-  const { copy, fresh } = subject.member;
+  const { copy, fresh, staged } = subject.member;
+  if (staged) throw refusal(subject, "is being restored: try again afterwards");
   if (copy?.mark && !fresh && subject.registry.master.isAttached(copy.node)) return copy;
   throw refusal(
     subject,

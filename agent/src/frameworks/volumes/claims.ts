@@ -2,11 +2,13 @@
 import { taskLabels } from "../../model/task/task-labels";
 import { mountOf } from "../../model/volume/mount";
 import type { HoldOrder } from "../../model/volume/order";
-import { advanced, isStopped, type Member, runKeyOf, titleOf } from "../../model/volume/record";
+import { advanced, follows, isStopped, titleOf } from "../../model/volume/record";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { LiveTask } from "../../ports/master-access";
-import { explainHome } from "../kit/volume-places";
+import { explainHome, restoreIdOf, restoreVariable } from "../kit/volume-places";
 import type { Pass, Step } from "./pass";
+import { isInstance } from "./registry";
+import { outgoingTasks } from "./restore";
 import { newerOnNodes } from "./search";
 
 /** Tells the node the claims, and hears which containers use the copy. */
@@ -31,6 +33,8 @@ function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder
     kind: "hold",
     claims,
     hooks: { check, before, after },
+    volume: volume.formerNames && volume.name,
+    uid: volume.states[0]?.restoreId && volume.uid,
     role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
     readOnly: volume.access === "read_only" && !fresh,
     close: volume.removed !== undefined && claims.length === 0 && !move,
@@ -50,30 +54,30 @@ function misplaced({ volume, number, member }: Pass, { node, spec }: LiveTask): 
   const { copy, old } = member;
   if (isStopped(member)) return "is moving";
   if (old.some(({ evicted }) => evicted.includes(spec.id))) return "was replaced";
+  if (follows(volume, number)) return "waits for the restored member";
   if (copy) return copy.node === node ? undefined : `lies on node ${copy.node}`;
   const isTaken = explainHome({ ...volume, constraints: [] }, number, { node, attributes: {} });
   return isTaken && "needs a node of its own";
 }
 
-function unentitled(
-  { volume, member, report }: Pass,
-  { spec, status }: LiveTask,
-): string | undefined {
-  const claim = member.claims.find(({ task }) => task === spec.id);
+function unentitled(pass: Pass, task: LiveTask): string | undefined {
+  const { volume, member, report } = pass;
+  const { spec, status } = task;
+  const claim = member.claims.find((one) => one.task === spec.id);
   if (claim) return claim.releasing ? "was released" : undefined;
   const { restore, seed } = jobsOf(volume.name);
   const job = spec.labels[taskLabels.job];
   // These jobs empty the volume first.
-  if ((job === restore || job === seed) && ownerVariable in spec.env && !isRestoring(member, spec))
+  if ((job === restore || job === seed) && ownerVariable in spec.env && !pass.isRestoring(task))
     return "is not being restored: use 'covey volumes restore'";
+  if (isBeforeRestore(pass, task)) return "was restored";
   return report && status.state !== "TASK_STAGING" ? "is not claimed for this task" : undefined;
 }
 
-function isRestoring(member: Member, { labels }: LiveTask["spec"]): boolean {
-  return (
-    member.restore !== undefined &&
-    labels[taskLabels.run]?.endsWith(`-${runKeyOf(member)}`) === true
-  );
+/** An instance that was launched before a restore would take the data for what it was then. */
+function isBeforeRestore({ registry }: Pass, task: LiveTask): boolean {
+  const { env, volumes = [] } = task.spec;
+  return isInstance(task) && env[restoreVariable] !== restoreIdOf(registry.volumes, volumes);
 }
 
 export const release: Step = (pass) => {
@@ -124,11 +128,16 @@ function readsSnapshot({ volume, number }: Pass, { spec }: LiveTask): boolean {
 function mayClaim(pass: Pass, task: LiveTask): boolean {
   const { volume, member, report } = pass;
   const { claims, fresh } = member;
-  if (fresh && !isRestoring(member, task.spec)) return false;
-  if (!holdsEarlierVolumes(pass, task)) return false;
+  if (fresh && !pass.isRestoring(task)) return false;
+  if (!holdsEarlierVolumes(pass, task) || !isHandedOver(pass)) return false;
   if (readsSnapshot(pass, task) || volume.access !== "single") return true;
   const isClaimed = (user: string): boolean => claims.some((one) => one.task === user);
   return claims.every(({ snapshot }) => snapshot) && report?.users?.every(isClaimed) === true;
+}
+
+/** Whether all tasks have ended that had the volume before a restore, or under its former name. */
+function isHandedOver({ registry, volume, report }: Pass): boolean {
+  return report?.copy?.volume === volume.name && outgoingTasks(registry, volume).length === 0;
 }
 
 /** All tasks claim their volumes in the order of the names, so that no two wait for each other. */

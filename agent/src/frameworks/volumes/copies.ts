@@ -1,20 +1,11 @@
 /** The life of a member's copies: made, filled, grown, replaced, and removed. */
-import {
-  advanced,
-  type Member,
-  type OldCopy,
-  runKeyOf,
-  type Volume,
-  withoutCopy,
-} from "../../model/volume/record";
-import { jobsOf } from "../../model/volume/volume";
+import { advanced, type Member, type OldCopy, withoutCopy } from "../../model/volume/record";
 import { waitingTasks } from "./claims";
 import type { Pass, Step } from "./pass";
-import type { Registry } from "./registry";
+import { restoredInPlace } from "./restore";
 
 /** A copy without data waits this long for its node. */
 const freshPatienceMs = 30_000;
-const restoreAgainMs = 60_000;
 
 /** The first task decides the node. */
 export const place: Step = (pass) => {
@@ -38,24 +29,6 @@ export const make: Step = async (pass) => {
   return copy && advanced(member, { copy, fresh: member.restore !== undefined });
 };
 
-/** Runs the job that fills a fresh copy. A failed restore never leaves an empty volume to a task. */
-export const fill: Step = async (pass) => {
-  const { member, registry } = pass;
-  const { restore } = member;
-  if (!restore || !pass.report || pass.volume.removed) return undefined;
-  const { job, backup } = restore;
-  const run = await registry.master
-    .jobs()
-    .startRun(job, { key: runKeyOf(member), args: [], env: { BACKUP: backup } });
-  if (run.state === "succeeded") return advanced(member, { fresh: false, restore: undefined });
-  const hasFailed = ["failed", "stopped", "skipped"].includes(run.state);
-  if (pass.hasLasted("restore failed", hasFailed, restoreAgainMs))
-    return { ...member, restore: { ...restore, key: registry.host.random.hex(8) } };
-  if (hasFailed) throw new Error(`its restore failed (${run.message}): see 'covey logs ${job}'`);
-  pass.isBusy = true;
-  return undefined;
-};
-
 export const grow: Step = async (pass) => {
   const { member, volume, report } = pass;
   const { copy } = member;
@@ -73,18 +46,9 @@ export const grow: Step = async (pass) => {
   return undefined;
 };
 
-/** The member starts anew: with a backup, or else empty. Its data stays as an old copy. */
-export function renewed(
-  { host }: Registry,
-  { name }: Volume,
-  member: Member,
-  backup?: string,
-): Member {
-  const restore =
-    backup === undefined
-      ? undefined
-      : { job: jobsOf(name).restore, backup, key: host.random.hex(8) };
-  return advanced(withoutCopy(member), { fresh: true, restore });
+/** The member starts empty. Its data stays as an old copy. */
+export function renewed(member: Member): Member {
+  return advanced(withoutCopy(member), { fresh: true, restore: undefined });
 }
 
 /** Only a member that others replicate is replaced after a time. Any other volume waits for its node. */
@@ -95,14 +59,13 @@ export const replace: Step = (pass) => {
   const isOverdue = pass.hasLasted("away", isAway, volume.replaceAfterMs);
   if (!isAway || !isWanted(pass)) return undefined;
   const isGone = copy !== undefined && registry.isGone(copy.node);
-  if (isGone && volume.onNodeGone === "restore") return renewed(registry, volume, member, "latest");
-  return (isGone || isOverdue) && registry.canSpare(volume, number)
-    ? renewed(registry, volume, member)
-    : undefined;
+  if (isGone && volume.onNodeGone === "restore")
+    return restoredInPlace(registry, volume, "latest").states[number];
+  return (isGone || isOverdue) && registry.canSpare(volume, number) ? renewed(member) : undefined;
 };
 
-function isWanted({ volume, number }: Pass): boolean {
-  return !volume.removed && number < volume.members;
+function isWanted({ volume, number, member }: Pass): boolean {
+  return !volume.removed && number < volume.members && !member.staged;
 }
 
 /** Data is deleted on an explicit word, after its grace period, and never while a task may use it. */

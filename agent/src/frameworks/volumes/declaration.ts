@@ -1,11 +1,12 @@
 /** Declaring a volume, and taking the declaration back. */
 import type { JobSpec } from "../../model/job";
-import { freshMember, type Volume, withoutCopy } from "../../model/volume/record";
+import { freshMember, type Member, type Volume, withoutCopy } from "../../model/volume/record";
 import { jobsOf, ownerVariable, type VolumeSpec } from "../../model/volume/volume";
-import { type JobView, newestPart, olderAgents } from "../../contract/index";
+import type { JobView } from "../../contract/index";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
+import { hasData } from "./rules";
 import { firstRecord, seedOf } from "./search";
 
 export async function declare(
@@ -45,17 +46,7 @@ export async function undeclare(registry: Registry, name: string): Promise<void>
 
 /** The store would refuse it, too, but older agents would fail the search before. */
 function refuseForOlder(registry: Registry, spec: VolumeSpec): void {
-  const agents = [...(registry.host.agents?.() ?? [])].map(([name, version]) => ({
-    name,
-    version,
-  }));
-  const part = newestPart("volumes", spec);
-  const older =
-    part &&
-    olderAgents(
-      part,
-      agents.filter(({ name }) => !registry.isGone(name)),
-    );
+  const older = registry.olderAgents(spec);
   if (older) throw new ControlError("conflict", `volume '${spec.name}' is not stored: ${older}`);
 }
 
@@ -66,18 +57,31 @@ function changed(registry: Registry, before: Volume, spec: VolumeSpec): Volume {
       `the data of volume '${spec.name}' is being deleted: try again when 'covey volumes' does not list it`,
     );
   const length = Math.max(spec.members, before.states.length);
-  const states = Array.from({ length }, (_, number) => {
-    const member = before.states[number] ?? freshMember;
-    // A corrected `restoreFrom` applies as long as no task has had the volume.
-    const isUnused =
-      member.fresh && (member.epoch === 0 || member.restore?.job === jobsOf(spec.name).seed);
-    const isSame =
-      JSON.stringify(before.restoreFrom) === JSON.stringify(spec.restoreFrom) && !member.problem;
-    return isUnused && !isSame
-      ? { ...withoutCopy(member), restore: seedOf(registry, spec), problem: undefined }
-      : member;
-  });
-  return { ...spec, uid: before.uid, states };
+  const [first = freshMember] = before.states;
+  const states = Array.from({ length }, (_, number) =>
+    number === 0
+      ? seeded(registry, { before, first }, spec)
+      : (before.states[number] ?? freshMember),
+  );
+  return { ...spec, uid: before.uid, formerNames: before.formerNames, states };
+}
+
+/** A corrected `restoreFrom` applies as long as no task has had the volume. */
+function seeded(
+  registry: Registry,
+  { before, first }: { readonly before: Volume; readonly first: Member },
+  spec: VolumeSpec,
+): Member {
+  const isUnused =
+    first.fresh &&
+    (first.epoch === 0 || first.restore?.job === jobsOf(spec.name).seed) &&
+    !before.states.some(hasData);
+  const isSame =
+    JSON.stringify(before.restoreFrom) === JSON.stringify(spec.restoreFrom) && !first.problem;
+  if (isUnused && !isSame)
+    return { ...withoutCopy(first), ...seedOf(registry, spec), problem: undefined };
+  // Members that are added during a restore wait for it, too.
+  return first.restore ? { ...first, leads: spec.members > 1 } : first;
 }
 
 function refuseSize(account: DiskAccount, { states }: Volume, { name, sizeMiB }: VolumeSpec): void {

@@ -3,17 +3,19 @@ import type { Member } from "../../model/volume/record";
 import { backOffMs, type Timer } from "../../ports/clock";
 import { afterInTerm } from "../kit/term-timer";
 import { claim, evict, hold, release } from "./claims";
-import { clearOld, destroy, fill, grow, make, place, replace } from "./copies";
+import { clearOld, destroy, grow, make, place, replace } from "./copies";
 import type { DiskAccount } from "./disk-account";
+import { fill, lead, stage } from "./fill";
 import { move } from "./move";
 import { type Memory, Pass, type Step } from "./pass";
 import { type Registry, withMember } from "./registry";
+import { checkChange } from "./rules";
 import { snapshot } from "./snapshots";
 
 /** The first step that has something to store ends the pass. One that fails does not stop the others. */
 const steps: readonly Step[] = [
   ...[replace, destroy, place, make, hold, evict, release, grow, claim],
-  ...[fill, move, snapshot, clearOld],
+  ...[fill, stage, lead, move, snapshot, clearOld],
 ];
 
 const busyPause = { firstMs: 25, maxMs: 500 };
@@ -79,7 +81,8 @@ export class MemberLoop {
     // A step that is being tried again has not succeeded yet.
     const isNews =
       problem === undefined ? member.problem && !pass.isWorking : this.isNew(problem, member);
-    if (next ?? isNews) await this.store(pass, { ...(next ?? member), problem });
+    if (next ?? isNews)
+      await pass.store(withMember(volume, number, { ...(next ?? member), problem }));
     return next ? 0 : this.pauseAfter(pass, problem);
   }
 
@@ -92,14 +95,6 @@ export class MemberLoop {
     const pause = problem === undefined ? isBusy && busyPause : failedPause;
     return Math.min(dueInMs, pause ? backOffMs(pause, this.passes) : idleMs);
   }
-
-  /** Only if the volume is still as the pass saw it. Otherwise the next pass decides again. */
-  private store({ volume }: Pass, next: Member): Promise<void> {
-    const { registry, name, number } = this;
-    return registry.update(() =>
-      registry.volumes.get(name) === volume ? [withMember(volume, number, next)] : [],
-    );
-  }
 }
 
 async function takeSteps(pass: Pass): Promise<{ next?: Member; problem: string | undefined }> {
@@ -107,7 +102,9 @@ async function takeSteps(pass: Pass): Promise<{ next?: Member; problem: string |
   for (const step of steps)
     try {
       const next = await step(pass);
-      if (next) return { next, problem };
+      if (!next) continue;
+      checkChange(pass.volume, withMember(pass.volume, pass.number, next));
+      return { next, problem };
     } catch (error) {
       problem ??= errorMessage(error);
     }

@@ -1,5 +1,6 @@
+import { taskLabels } from "../../model/task/task-labels";
 import type { CopyOrder, CopyReport } from "../../model/volume/order";
-import type { Copy, Member, Volume } from "../../model/volume/record";
+import { type Copy, type Member, runKeyOf, type Volume } from "../../model/volume/record";
 import type { LiveTask } from "../../ports/master-access";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
@@ -22,6 +23,8 @@ export class Pass {
   readonly number: number;
   readonly member: Member;
   readonly tasks: readonly LiveTask[];
+  /** The tasks of a staged restore. They are not among `tasks`, because they get another copy. */
+  readonly fillers: readonly LiveTask[];
   /** The node's answer to `hold` in this pass. undefined: it has not confirmed the record. */
   report: CopyReport | undefined;
   /** Something is under way, so the next pass comes soon. */
@@ -38,7 +41,22 @@ export class Pass {
     seen: Pick<Pass, "volume" | "number" | "member">,
   ) {
     ({ volume: this.volume, number: this.number, member: this.member } = seen);
-    this.tasks = registry.tasksOf(this.volume.name, this.number);
+    const all = registry.tasksOf(this.volume.name, this.number);
+    this.fillers = this.member.staged ? all.filter((task) => this.isRestoring(task)) : [];
+    this.tasks = all.filter((task) => !this.fillers.includes(task));
+  }
+
+  /** Whether the task belongs to the run that fills the member's copy, or its staged one. */
+  isRestoring({ spec }: LiveTask): boolean {
+    const { member } = this;
+    const run = spec.labels[taskLabels.run] ?? "";
+    return (member.restore ?? member.staged) !== undefined && run.endsWith(`-${runKeyOf(member)}`);
+  }
+
+  /** Only if the volume is still as the pass saw it. Otherwise the next pass decides again. */
+  store(next: Volume): Promise<void> {
+    const { registry, volume } = this;
+    return registry.update(() => (registry.volumes.get(volume.name) === volume ? [next] : []));
   }
 
   isThere({ node }: Copy): boolean {

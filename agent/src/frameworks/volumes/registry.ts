@@ -1,3 +1,4 @@
+import { newestPart, olderAgents } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
@@ -11,6 +12,7 @@ import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
+import { checkChange } from "./rules";
 
 /** The stored volumes, the tasks that mount them, and the way to their nodes, during one term. */
 export class Registry {
@@ -52,8 +54,14 @@ export class Registry {
   update(change: () => readonly (Volume | string)[]): Promise<void> {
     return this.writing.run(async () => {
       await this.host.settled();
+      const changed = change();
+      for (const one of changed) {
+        if (typeof one === "string") continue;
+        const before = this.volumes.get(one.name);
+        if (before) checkChange(before, one);
+      }
       await this.host.commit(
-        change().map((one) =>
+        changed.map((one) =>
           typeof one === "string"
             ? this.stored.remove(one)
             : this.stored.put(one.name, readStored(recordFields, one)),
@@ -94,6 +102,19 @@ export class Registry {
       (one, index) => index !== number && index < members && this.isServed(one),
     );
     return others.length > members / 2;
+  }
+
+  /** Names the agents that could not read this record, or a part of one. undefined: all can. */
+  olderAgents(record: Partial<Volume>): string | undefined {
+    const part = newestPart("volumes", record);
+    const agents = [...(this.host.agents?.() ?? [])].filter(([name]) => !this.isGone(name));
+    return (
+      part &&
+      olderAgents(
+        part,
+        agents.map(([name, version]) => ({ name, version })),
+      )
+    );
   }
 
   isGone(node: string): boolean {

@@ -62,7 +62,7 @@ export async function firstRecord(registry: Registry, spec: VolumeSpec): Promise
 
 function firstMember(registry: Registry, volume: Volume, adoptable: readonly string[]): Member {
   const { name, adopt, constraints } = volume;
-  if (adopt === undefined) return { ...freshMember, restore: seedOf(registry, volume) };
+  if (adopt === undefined) return { ...freshMember, ...seedOf(registry, volume) };
   const nodes = registry.host
     .supply()
     .nodes.filter((one) => adoptable.includes(one.node) && !explainNode(constraints, one))
@@ -82,10 +82,15 @@ function firstMember(registry: Registry, volume: Volume, adoptable: readonly str
   );
 }
 
-export function seedOf({ host }: Registry, { name, restoreFrom }: VolumeSpec): Member["restore"] {
-  return (
-    restoreFrom && { job: jobsOf(name).seed, backup: restoreFrom.backup, key: host.random.hex(8) }
-  );
+/** How member 0 of a volume without data gets the backup that `restoreFrom` names. */
+export function seedOf({ host }: Registry, spec: VolumeSpec): Partial<Member> {
+  const { name, members, restoreFrom } = spec;
+  const restore = restoreFrom && {
+    job: jobsOf(name).seed,
+    backup: restoreFrom.backup,
+    key: host.random.hex(8),
+  };
+  return { restore, restoreId: restore?.key, leads: restore && members > 1 };
 }
 
 /** The higher epoch wins: the store may have been restored to an earlier state. */
@@ -101,5 +106,6 @@ export async function newerOnNodes({
   if (!newer) return undefined;
   const old = withoutCopy({ ...member, fresh: false }).old.filter(({ id }) => id !== newer.id);
   const copy = member.copy?.id === newer.id ? member.copy : copyOf(newer);
-  return { epoch: Math.max(...own.map(({ epoch }) => epoch)) + 1, copy, claims: newer.claims, old };
+  const epoch = Math.max(...own.map((one) => one.epoch)) + 1;
+  return { epoch, copy, claims: newer.claims, old, restoreId: member.restoreId };
 }

@@ -1,15 +1,19 @@
 import type { VolumeMemberView, VolumeState, VolumeView } from "../../contract/index";
+import { readStored } from "../../model/definition/read";
 import {
   type Copy,
+  follows,
   isSwitched,
   type Member,
   type Move,
+  retired,
   type Volume,
 } from "../../model/volume/record";
-import { jobsOf } from "../../model/volume/volume";
+import { jobsOf, volumeFields } from "../../model/volume/volume";
 import { findJob } from "./declaration";
 import type { Memory } from "./pass";
 import type { Registry } from "./registry";
+import { outgoingTasks } from "./restore";
 
 interface Seen {
   readonly registry: Registry;
@@ -24,7 +28,8 @@ export function viewVolume(
   volume: Volume,
   memories: readonly Memory[],
 ): VolumeView {
-  const { uid, removed, states, ...spec } = volume;
+  const { uid, removed, states } = volume;
+  const spec = readStored(volumeFields, volume);
   const job = spec.backup && findJob(registry, jobsOf(spec.name).backup);
   const { lastSuccessMs, failures = 0, lastEnded } = job ?? {};
   return {
@@ -41,8 +46,8 @@ export function viewVolume(
 
 function viewMember(seen: Seen): VolumeMemberView {
   const { epoch, copy, claims, move, old, problem, givenUp } = seen.member;
-  const [state, summary] = stateOf(seen);
-  const source = move && isSwitched(move) ? [move.other] : [];
+  const [state, summary] = restoreState(seen) ?? stateOf(seen);
+  const source = move && isSwitched(move) ? [retired(move.other, false)] : [];
   return {
     member: seen.number,
     state,
@@ -56,14 +61,27 @@ function viewMember(seen: Seen): VolumeMemberView {
     usedMiB: copy && seen.memory?.usedMiB,
     tasks: claims.map(({ task }) => task),
     move: move?.phase,
-    oldCopies: [...old.filter(({ discard }) => !discard), ...source].map(({ id, node }) => ({
-      id,
-      node,
-    })),
+    staging: seen.member.staged && true,
+    oldCopies: [...old, ...source]
+      .filter(({ discard }) => !discard)
+      .map(({ id, node, foreign, doomed }) => ({ id, node, foreign, doomed })),
   };
 }
 
 type Said = [VolumeState, string];
+
+function restoreState({ registry, volume, number, member }: Seen): Said | undefined {
+  const { staged, claims } = member;
+  if (staged)
+    return [
+      "restoring",
+      `job '${staged.job}' fills a new copy on node ${staged.copy.node}; the present data stays in use until that has succeeded`,
+    ];
+  const [outgoing] = claims.length === 0 ? outgoingTasks(registry, volume) : [];
+  if (outgoing) return ["releasing", `it waits until the container of ${outgoing} has ended`];
+  if (!follows(volume, number) || volume.removed) return undefined;
+  return ["pending", "it starts empty when member 0 is ready with the restored data"];
+}
 
 function stateOf(seen: Seen): Said {
   const { registry, volume, member } = seen;

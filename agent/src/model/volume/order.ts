@@ -47,6 +47,10 @@ export interface HoldOrder {
   readonly hooks?: Hooks;
   /** Unmount it as soon as the tasks in `claims` have ended. */
   readonly close?: boolean;
+  /** The volume was renamed. The copy takes this name as soon as no task has it under its old one. */
+  readonly volume?: string | undefined;
+  /** The copy may have come from other data, and belongs to this volume from now on. */
+  readonly uid?: string | undefined;
 }
 
 /** The data of a copy, or of one of its snapshots. */
@@ -74,8 +78,12 @@ export interface Addressed {
 
 export type VolumeOrder =
   | (CopyOrder & Addressed)
-  /** Asks for the node's copies of a volume, and whether it has this Docker volume. */
-  | { readonly kind: "find"; readonly volume: string; readonly adopt?: string | undefined };
+  /** Asks for the node's copies of one volume or of all, and whether it has this Docker volume. */
+  | {
+      readonly kind: "find";
+      readonly volume: string | undefined;
+      readonly adopt?: string | undefined;
+    };
 
 export interface CopyReport {
   readonly kind: "done";

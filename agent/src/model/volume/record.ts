@@ -5,6 +5,7 @@ import { volumeFields, volumeForms } from "./volume";
 
 export const count = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const maybe = flag({ optional: true, unless: false });
+const newer = { optional: true, since: "0.3.0" } as const;
 const many = { default: [], max: Infinity } as const;
 
 /** A member's data on one node. */
@@ -57,6 +58,24 @@ const oldFields = {
   /** Its node has confirmed that nothing mounts it. */
   sealed: maybe,
   discard: maybe,
+  /** Copies that members had at the same time share a group, and come back together. */
+  group: text({ ...newer, withoutIt: "members come back one by one" }),
+  /** The volume's `restoreId` while this copy was in use, if it has changed since. Empty: it had none. */
+  restoreId: text({ ...newer, withoutIt: "the copy comes back as if it was never restored" }),
+  /** A node brought it along after the volume had started with other data. */
+  foreign: flag({ ...newer, unless: false, withoutIt: "it is an ordinary old copy" }),
+  /** It is discarded after the volume's `deleteAfterMs`. */
+  doomed: flag({ ...newer, unless: false, withoutIt: "the copy is kept" }),
+} as const;
+
+/** `key` names the job's run. */
+const restoreFields = { job: text({}), backup: text({}), key: text({}) } as const;
+
+const stagedFields = {
+  ...restoreFields,
+  copy: object({ fields: copyFields }),
+  /** The tasks of the job that were given the copy. */
+  claims: list({ ...many, of: object({ fields: claimFields }) }),
 } as const;
 
 const memberFields = {
@@ -64,8 +83,14 @@ const memberFields = {
   epoch: count,
   /** There is no data to wait for. Only then may a copy start empty. */
   fresh: maybe,
-  /** The job that fills a fresh copy before any other task gets it. `key` names its run. */
-  restore: object({ optional: true, fields: { job: text({}), backup: text({}), key: text({}) } }),
+  /** The job that fills a fresh copy before any other task gets it. */
+  restore: object({ optional: true, fields: restoreFields }),
+  /** Member 0: a job fills another copy, while the tasks go on with the present one. */
+  staged: object({ ...newer, fields: stagedFields }),
+  /** Member 0: names the last restore of the volume's present data. Instances see it. */
+  restoreId: text({ ...newer, withoutIt: "instances do not learn of the restore" }),
+  /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
+  leads: flag({ ...newer, unless: false }),
   copy: object({ optional: true, fields: copyFields }),
   claims: list({ ...many, of: object({ fields: claimFields }) }),
   move: object({ optional: true, fields: moveFields }),
@@ -73,7 +98,7 @@ const memberFields = {
   old: list({ ...many, of: object({ fields: oldFields }) }),
   /** Why its next step fails. */
   problem: text({ optional: true }),
-  /** Why the last move or snapshot was given up. */
+  /** Why the last move, snapshot or restore was given up. */
   givenUp: text({ optional: true }),
 } as const;
 
@@ -81,6 +106,8 @@ export const recordFields = {
   ...volumeFields,
   /** Tells its data from that of an earlier volume with the same name. */
   uid: text({}),
+  /** Its names before it was renamed. Backups and copies on nodes may still bear them. */
+  formerNames: list({ ...newer, max: Infinity, of: text({}) }),
   /** Nobody declares it any more. */
   removed: choice({ optional: true, words: volumeFields.onDestroy.words }),
   /** By member. Members beyond `members` keep their data. */
@@ -91,13 +118,14 @@ export type Volume = StoredOf<typeof recordFields>;
 export type Member = StoredOf<typeof memberFields>;
 export type Copy = StoredOf<typeof copyFields>;
 export type OldCopy = StoredOf<typeof oldFields>;
+export type Staged = StoredOf<typeof stagedFields>;
 export type Move = StoredOf<typeof moveFields>;
 export type Claim = StoredOf<typeof claimFields>;
 
 export const freshMember: Member = { epoch: 0, fresh: true, claims: [], old: [] };
 
-export function copiesOf({ copy, move, old }: Member): Copy[] {
-  return [copy ?? [], move?.other ?? [], old].flat();
+export function copiesOf({ copy, move, staged, old }: Member): Copy[] {
+  return [copy ?? [], move?.other ?? [], staged?.copy ?? [], old].flat();
 }
 
 /** Whether a move keeps all tasks away at present. */
@@ -115,7 +143,8 @@ export function advanced(member: Member, changes: Partial<Member>): Member {
 }
 
 /** Names the run that fills the member's copy. A run that has filled another copy does not count. */
-export function runKeyOf({ restore, copy }: Member): string {
+export function runKeyOf({ restore, copy, staged }: Member): string {
+  if (staged) return `${staged.key}${staged.copy.id}`;
   return `${restore?.key ?? ""}${copy?.id ?? ""}`;
 }
 
@@ -133,9 +162,20 @@ export function withoutMove(member: Member): Member {
   });
 }
 
+/** The member without the restore that is being staged. Its copy is discarded. */
+export function withoutStaged(member: Member, why: string): Member {
+  const { staged, old } = member;
+  if (!staged) return member;
+  return advanced(member, {
+    staged: undefined,
+    givenUp: why,
+    old: [...old, retired(staged.copy, true, staged.claims)],
+  });
+}
+
 /** The member without a copy. Its data becomes an old copy. */
 export function withoutCopy(before: Member): Member {
-  const member = withoutMove(before);
+  const member = withoutStaged(withoutMove(before), "its restore was given up for another change");
   const { copy, claims, old, fresh = false } = member;
   if (!copy) return member;
   return advanced(member, {
@@ -143,6 +183,11 @@ export function withoutCopy(before: Member): Member {
     claims: [],
     old: [...old, retired(copy, fresh, claims)],
   });
+}
+
+/** Whether the member would start empty, and must wait until the restored member is ready. */
+export function follows({ states }: Volume, number: number): boolean {
+  return number > 0 && states[0]?.leads === true && states[number]?.fresh === true;
 }
 
 /** In messages: `volume 'db'`, or `member 1 of volume 'db'`. */

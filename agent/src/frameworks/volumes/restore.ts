@@ -1,0 +1,166 @@
+/**
+ * Gives a whole volume other data: a backup, or old copies. The present data stays as old copies, so
+ * each such change can be undone.
+ */
+import { explainShortage, noResources } from "../../model/sharing/resources";
+import {
+  advanced,
+  type Member,
+  type OldCopy,
+  type Staged,
+  type Volume,
+  withoutCopy,
+} from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
+import { ControlError } from "../../ports/control";
+import { explainNode } from "../kit/constraints";
+import type { DiskAccount } from "./disk-account";
+import { type Registry, withMember } from "./registry";
+import { hasData } from "./rules";
+
+/** Member 0 gets the backup. Throws ControlError if that cannot work. */
+export function requestRestore(
+  registry: Registry,
+  account: DiskAccount,
+  volume: Volume,
+  backup: string,
+): Volume {
+  const [first] = volume.states;
+  if (!first || !volume.backup || volume.removed)
+    throw refusal(volume, "has no 'backup': declare one, with the repository to restore from");
+  if (first.staged?.backup === backup) return volume;
+  const hasOwnData = !first.restore && volume.states.some(hasData);
+  const node = hasOwnData ? chooseNode(registry, account, volume) : undefined;
+  if (node !== undefined) {
+    if (first.staged) throw refusal(volume, "is being restored: try again afterwards");
+    const copy = registry.newCopy(volume, node);
+    const staged = { ...restoreOf(registry, volume, backup), copy, claims: [] };
+    const staging = withMember(volume, 0, advanced(first, { staged, givenUp: undefined }));
+    if (!registry.olderAgents(staging)) return staging;
+  }
+  // No task can go on with the present data, or an older master would not know a staged copy.
+  return restoredInPlace(registry, volume, backup);
+}
+
+/** The volume gives up its data at once, and its next task waits for the backup. */
+export function restoredInPlace(registry: Registry, volume: Volume, backup: string): Volume {
+  const restore = restoreOf(registry, volume, backup);
+  return changed(registry, volume, { restore }, restore.key);
+}
+
+function restoreOf({ host }: Registry, { name }: Volume, backup: string) {
+  return { job: jobsOf(name).restore, backup, key: host.random.hex(8) };
+}
+
+/** The staged copy is filled, and takes the place of the present data. */
+export function switched(registry: Registry, volume: Volume, { copy, key }: Staged): Volume {
+  const states = volume.states.map((member) => ({ ...member, staged: undefined }));
+  return changed(registry, { ...volume, states }, { copy, fresh: false }, key);
+}
+
+/** Brings this old copy back, and those that the other members had at the same time. */
+export function withOldCopies(registry: Registry, volume: Volume, named: OldCopy): Volume {
+  const isMeant = ({ id, group, discard }: OldCopy): boolean =>
+    id === named.id || (group !== undefined && group === named.group && !discard);
+  const back = (member: Member): Partial<Member> => {
+    const copy = member.old.find(isMeant);
+    return copy ? broughtBack(member, copy) : {};
+  };
+  const restoreId = named.restoreId ?? volume.states[0]?.restoreId ?? "";
+  const next = changed(registry, volume, {}, restoreId);
+  const states = next.states.map((member) => ({ ...member, ...back(member) }));
+  // An empty member 0 has nothing that the others could copy.
+  const leads = states.some(({ fresh }) => fresh) && !states[0]?.fresh && volume.members > 1;
+  return { ...next, states: states.map((one, number) => (number ? one : { ...one, leads })) };
+}
+
+/** The changes that make this old copy the member's copy. */
+export function broughtBack({ old }: Member, copy: OldCopy): Partial<Member> {
+  const claims = copy.evicted.map((task) => ({ task, releasing: true }));
+  const rest = old.filter(({ id }) => id !== copy.id);
+  return { copy, claims, old: rest, fresh: false, restore: undefined };
+}
+
+/** All members give up their data. `restoreId` is empty for data that was never restored. */
+function changed(
+  registry: Registry,
+  volume: Volume,
+  first: Partial<Member>,
+  restoreId: string,
+): Volume {
+  const leader = { ...first, restoreId: restoreId || undefined, leads: volume.members > 1 };
+  return {
+    ...volume,
+    states: emptied(registry, volume).map((one, number) => (number ? one : { ...one, ...leader })),
+  };
+}
+
+/** The members without their copies, which become one group of old copies. */
+export function emptied({ host }: Registry, { states }: Volume): Member[] {
+  const group = states.length > 1 ? host.random.hex(4) : undefined;
+  const restoreId = states[0]?.restoreId ?? "";
+  return states.map((member) => {
+    const rest = withoutCopy({ ...member, givenUp: undefined, problem: undefined });
+    const old = rest.old.map((one) => ({
+      ...one,
+      restoreId: one.restoreId ?? restoreId,
+      ...(one.id === member.copy?.id && { group }),
+    }));
+    return advanced(rest, { old, fresh: true, restore: undefined });
+  });
+}
+
+/** Tasks that still run on the data which a restore has replaced. */
+export function outgoingTasks({ master }: Registry, { states }: Volume): string[] {
+  return states
+    .flatMap(({ old }) => old)
+    .filter(({ node, restoreId }) => restoreId !== undefined && master.isAttached(node))
+    .flatMap(({ evicted }) => evicted.filter((task) => master.task(task)));
+}
+
+/**
+ * Prefers the nodes that have the data, because a repository in a folder may exist only there.
+ * undefined: no member's node is there, and the volume's next task must decide.
+ */
+function chooseNode(registry: Registry, account: DiskAccount, volume: Volume): string | undefined {
+  const { states, members, sizeMiB, backup } = volume;
+  const homes = states
+    .slice(0, members)
+    .flatMap(({ copy }) => (copy && registry.master.isAttached(copy.node) ? copy.node : []));
+  const roomy = account.free().filter(({ free }) => free.diskMiB >= sizeMiB);
+  const others = otherHomes(registry, volume, roomy).filter((node) => !homes.includes(node));
+  if (homes.length === 0) return others[0];
+  if (states.some(({ move }) => move)) throw refusal(volume, "is moving: try again afterwards");
+  const near = homes.filter((home) => roomy.some(({ node }) => node === home));
+  const [node] = backup?.repository.startsWith("/") ? near : [...near, ...others];
+  // Each member that runs needs room for a new copy.
+  if (node !== undefined && near.length + others.length >= homes.length) return node;
+  const full = homes.filter((home) => !near.includes(home)).join(", ");
+  throw refusal(
+    volume,
+    `needs ${sizeMiB} MiB more on node ${full}, because its present data is kept: make room there, undrain the node, or move the volume`,
+  );
+}
+
+/** The nodes to which the volume's services could follow it. Other volumes would hold them back. */
+function otherHomes(
+  { host }: Registry,
+  { name, constraints }: Volume,
+  nodes: ReturnType<DiskAccount["free"]>,
+): string[] {
+  const services = Object.values(host.desired().services).filter(({ volumes }) =>
+    volumes?.some(({ volume }) => volume === name),
+  );
+  const fits = (one: (typeof nodes)[number]): boolean =>
+    services.every(
+      ({ volumes, cpus, memMiB, constraints: own }) =>
+        volumes?.length === 1 &&
+        !explainNode(own, one) &&
+        !explainShortage(one.free, { ...noResources, cpus, memMiB }),
+    );
+  return nodes.filter((one) => !explainNode(constraints, one) && fits(one)).map(({ node }) => node);
+}
+
+function refusal({ name }: Volume, why: string): ControlError {
+  return new ControlError("conflict", `volume '${name}' ${why}`);
+}
