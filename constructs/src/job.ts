@@ -15,8 +15,9 @@ export interface JobProps extends WorkloadProps {
   /** When it runs. Cannot be combined with `after`. @default after other jobs, or on request */
   readonly schedule?: Schedule;
   /**
-   * The job runs once whenever all of these jobs have succeeded since its last run. A job that this
-   * program does not declare is given by its name.
+   * The job runs once for each round in which all of these jobs succeed, and gets the round's time in
+   * `COVEY_RUN_TIME`. If they do not descend from one job, it runs once whenever all have succeeded
+   * since its last run. A job that this program does not declare is given by its name.
    * @default none
    */
   readonly after?: readonly (Job | string)[];
@@ -26,6 +27,11 @@ export interface JobProps extends WorkloadProps {
   readonly retryDelay?: Duration;
   /** An attempt that runs longer is stopped and has failed. @default no limit */
   readonly timeout?: Duration;
+  /**
+   * A run that waits this long for a node or a volume has failed.
+   * @default 24 hours, or until the schedule's next time if the run would be in its way
+   */
+  readonly startWithin?: Duration;
   /**
    * What happens when a run is due while the previous one still runs: the new run is left out, or
    * waits; or the previous run is stopped; or both run.
@@ -116,10 +122,11 @@ type JobResourceConfig = ConstructorParameters<typeof JobResource>[2];
 
 function optional(props: JobProps): Partial<JobResourceConfig> {
   const { retryDelay, timeout, missedWithin, overlap, missed, keep, notify } = props;
-  const { mayRepeat, everywhere } = props;
+  const { startWithin, mayRepeat, everywhere } = props;
   return {
     ...(retryDelay && { retryDelayMs: retryDelay.toMilliseconds() }),
     ...(timeout && { timeoutMs: timeout.toMilliseconds() }),
+    ...(startWithin && { startWithinMs: startWithin.toMilliseconds() }),
     ...(missedWithin && { missedWithinMs: missedWithin.toMilliseconds() }),
     ...(overlap !== undefined && { overlap }),
     ...(missed !== undefined && { missed }),

@@ -311,6 +311,7 @@ describe("whatever Terraform knows only later", () => {
       everywhere: false,
       parallel: 3,
       keep: { runs: 5, outputKiB: 1 },
+      startWithin: Duration.minutes(1),
       notify: { url: "http://a/b", lateAfter: Duration.minutes(1) },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {

@@ -1,14 +1,11 @@
 import * as z from "zod";
 import type { ContainerOptions } from "../model/task/container";
-import { containerFields, containerPatterns } from "../model/task/container";
+import { containerFields } from "../model/task/container";
 import { schemaOf } from "./from-definition";
 import type { RuleProblem } from "./rule";
 import { withRule } from "./rule";
 
 const address = z.union([z.ipv4(), z.ipv6(), z.literal("host-gateway")]);
-
-const { envName } = containerPatterns;
-export const envNameSchema = z.string().regex(envName.regex, `must be ${envName.rule}`);
 
 export const containerSchema = withRule(schemaOf(containerFields), containerProblems);
 

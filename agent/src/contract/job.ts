@@ -1,8 +1,8 @@
 import * as z from "zod";
+import { list, text } from "../model/definition/field";
 import { readStored } from "../model/definition/read";
 import type { JobSpec } from "../model/job";
 import { jobFields, jobInputFields } from "../model/job";
-import { envNameSchema } from "./container";
 import type { Refusal } from "../model/sharing/scheduler";
 import type { TaskState } from "../model/task/task";
 import type { ShownProvision } from "../model/task/provision";
@@ -63,18 +63,22 @@ export function toJobSpec(job: Parsed, digestOf: DigestOf): JobSpec {
 }
 
 /** `POST /v1/jobs/NAME/runs`: runs the job now. */
-export const runRequestSchema = z.strictObject({
+export const runRequestSchema = schemaOf({
   /** Appended to the job's command. */
-  args: z.array(z.string().max(4096)).max(256).default([]),
+  args: list({ of: text({ max: 4096 }), max: 256, default: [] }),
   /** Added to the job's environment. */
-  env: z.record(envNameSchema, z.string().max(32_768)).default({}),
+  env: jobFields.env,
   /** Makes the request idempotent: the same key always names the same run. */
-  key: z
-    .string()
-    .regex(/^[a-z0-9]{1,32}$/, "must be 1 to 32 of a-z and 0-9")
-    .optional(),
+  key: text({
+    optional: true,
+    pattern: { regex: /^[a-z0-9]{1,32}$/, rule: "1 to 32 of a-z and 0-9" },
+  }),
 });
-export type RunRequest = z.output<typeof runRequestSchema>;
+export interface RunRequest {
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly key?: string | undefined;
+}
 export type RunRequestInput = z.input<typeof runRequestSchema>;
 
 /** `POST /v1/jobs/NAME/backfill`: runs the job for each time of its schedule in this range. */
@@ -144,6 +148,8 @@ export interface RunView {
   readonly endedMs: number | undefined;
   /** A skipped run may stand for several times: the last of them. */
   readonly untilMs?: number | undefined;
+  /** The run that began this run's round. Absent: this run begins one. */
+  readonly round?: { readonly job: string; readonly run: string } | undefined;
   /** Newest last. Of many attempts only the last ones are kept. */
   readonly attempts: readonly AttemptView[];
 }
@@ -172,6 +178,10 @@ export interface JobView {
   readonly failures: number;
   /** One sentence: what is wrong with the job now. undefined: nothing. */
   readonly problem: string | undefined;
+  /** How many runs were ever left out. A master of 0.2.0 does not say. */
+  readonly skipped?: number | undefined;
+  /** Notices that `notify` has refused since it last took one, and its last answer. */
+  readonly undelivered?: { readonly count: number; readonly answer: string } | undefined;
 }
 
 /** `GET /v1/jobs/NAME/why`: why the job, or its oldest open run, does not go on. */
@@ -184,7 +194,7 @@ export interface JobWhyView {
   readonly refusals: readonly Refusal[];
 }
 
-/** The body of a `notify` request. */
+/** The fields for programs in the body of a `notify` request. */
 export interface JobNotice {
   readonly job: string;
   readonly run: string;

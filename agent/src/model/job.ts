@@ -14,6 +14,8 @@ export const jobLimits = {
   runsKept: 1000,
   /** Runs that may wait for one another, and missed times that are caught up. */
   waiting: 100,
+  /** Bounds the default of `startWithinMs`. */
+  startWithin: { leastMs: 30_000, mostMs: 24 * 3_600_000 },
   outputKiB: 16 * 1024,
   longestMs: 366 * 24 * 3_600_000,
 } as const;
@@ -41,7 +43,7 @@ const notifyFields = {
     max: 4096,
     sensitive: true,
     pattern: { regex: /^https?:\/\/\S+$/, rule: "a URL of http or https" },
-    says: "The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again.",
+    says: "The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again. Webhooks of Slack, Discord, Teams and Google Chat take it.",
   }),
   lateAfterMs: whole({
     optional: true,
@@ -91,7 +93,7 @@ export const jobFields = {
     optional: true,
     of: text({ pattern: servicePattern }),
     max: jobLimits.parents,
-    says: "Names of other jobs. This job runs once whenever all of them have succeeded since its last run.",
+    says: "Names of other jobs. This job runs once for each round in which all of them succeed, and stands for the time of the run that began the round. If they do not descend from one job, it runs once whenever all of them have succeeded since its last run.",
   }),
   retries: whole({
     optional: true,
@@ -111,6 +113,14 @@ export const jobFields = {
     min: 1000,
     max: longest,
     says: "An attempt that runs longer is stopped and has failed. Default: no limit.",
+  }),
+  startWithinMs: whole({
+    optional: true,
+    min: 1000,
+    max: longest,
+    since: "0.3.0",
+    withoutIt: "an older master lets the run wait",
+    says: "A run that waits this long for a node or a volume, while none of its containers runs, has failed. Default: 24 hours, or until the schedule's next time if that would be skipped or would replace the run, but 30 seconds at least.",
   }),
   overlap: choice({
     words: ["skip", "queue", "replace", "allow"],

@@ -91,6 +91,8 @@ export class FakeJobs implements JobsCommands {
         name,
         successMs: lastSuccessMs,
         nextMs,
+        skipped: 0,
+        undelivered: 0,
         latenessMs: 0,
         failures,
         open,

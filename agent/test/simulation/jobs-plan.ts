@@ -31,7 +31,7 @@ export function weekly(random: SeededRandom): string {
 
 const timeoutMs = 8000;
 
-/** Jobs for a year: six with schedules, and four that follow them. */
+/** Jobs for a year: six with schedules, and five that follow them. */
 export function planYear(seed: string): JobInput[] {
   const random = new SeededRandom(`${seed}/jobs`);
   const timed = ["a", "b", "c", "d", "e", "f"].map((name) => {
@@ -44,7 +44,13 @@ export function planYear(seed: string): JobInput[] {
       ...(!schedule.startsWith("R") && { timeZone: random.pick(zones) }),
     };
   });
-  const following = { after_a: ["a"], after_b_c: ["b", "c"], last: ["after-b-c", "a"] };
+  const following = {
+    after_a: ["a"],
+    after_b_c: ["b", "c"],
+    last: ["after-b-c", "a"],
+    report: ["a", "after-a"],
+    end: ["last"],
+  };
   const followers = Object.entries(following).map(([name, after]) => ({
     ...jobWith(name.replaceAll("_", "-"), random),
     after,

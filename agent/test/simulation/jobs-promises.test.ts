@@ -83,4 +83,17 @@ describe("who watches jobs", () => {
     ] as const;
     expect(await brokenOf(jobs, well)).toContain(what);
   });
+
+  it("notices a follower that does not wait for a parent of its round", async () => {
+    const middle = { ...follower, name: "m", after: ["a"] };
+    const jobs = [
+      [daily, daily],
+      [middle, middle],
+      [
+        { ...follower, after: ["a"] },
+        { ...follower, after: ["a", "m"] },
+      ],
+    ] as const;
+    expect(await brokenOf(jobs, well)).toContain("started before m had succeeded in its round");
+  });
 });

@@ -7,6 +7,7 @@ import type { JobSpec } from "../../src/model/job";
 import { dueTimes } from "./jobs-calendar";
 import type { JobContainer } from "./jobs-containers";
 import type { Pause } from "./jobs-people";
+import { brokenRounds, rootOf, type RoundsJob } from "./jobs-rounds";
 
 /** Simulated time, which passes evenly. The calendar leaps where nothing is due. */
 export interface Span {
@@ -55,7 +56,7 @@ export function brokenPromises(history: JobsHistory): string[] {
       ...doubledRuns(job, history),
       ...overlappingRuns(job, history),
       ...incompleteRuns(job, history),
-      ...(job.spec.after ? followedRounds(job, history) : []),
+      ...(job.spec.after ? wrongFollowing(job, history) : []),
     ].map((what) => `${job.spec.name}: ${what}`),
   );
 }
@@ -248,6 +249,8 @@ function incompleteRuns(job: WatchedJob, history: JobsHistory): string[] {
 
 /** When a run succeeded at the earliest, and when the master knew it at the latest. */
 interface Success {
+  /** The calendar time that the run stands for. */
+  readonly forMs: number;
   readonly atMs: number;
   readonly knownMs: number;
   /** false: a node was lost meanwhile, so the master may have seen something else. */
@@ -273,12 +276,23 @@ function successesOf(job: WatchedJob, history: JobsHistory): Success[] {
       !job.spec.everywhere ||
       isCalm(history, Math.min(...containers.map(({ fromMs }) => fromMs)), knownMs - soonMs);
     const isSure = isPlain && all.every((attempts) => attempts.at(-1)?.exitCode === 0);
-    return [{ atMs, knownMs, isSure }];
+    return [{ forMs: containers[0]?.forMs ?? 0, atMs, knownMs, isSure }];
   });
 }
 
-/** "Followers once per round": one run for each time that all parents have succeeded anew. */
-function followedRounds(job: WatchedJob, history: JobsHistory): string[] {
+function wrongFollowing(job: WatchedJob, history: JobsHistory): string[] {
+  const jobs = new Map(
+    history.jobs.map((one): [string, RoundsJob] => [
+      one.spec.name,
+      { ...one, successes: successesOf(one, history) },
+    ]),
+  );
+  const { name } = job.spec;
+  return rootOf(name, jobs) === name ? followedRoots(job, history) : brokenRounds(name, jobs);
+}
+
+/** With different roots: one run for each time that all parents have succeeded anew. */
+function followedRoots(job: WatchedJob, history: JobsHistory): string[] {
   const { timeOf } = history;
   const { after = [] } = job.spec;
   const parents = after.map((name) => {

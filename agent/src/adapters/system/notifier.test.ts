@@ -65,9 +65,42 @@ test("a password in the URL is sent as a header", async () => {
   expect(authorization).toBe(`Basic ${Buffer.from(`covey:p@${secret}`).toString("base64")}`);
 });
 
-test.each([404, 500])("an answer of %d is a failure", async (status) => {
-  const url = await serve((_, response) => response.writeHead(status).end(secret));
-  expect(await failureOf(notifier.post(url, notice))).toBe(`${hostOf(server)} answered ${status}`);
+test.each([404, 500])(
+  "an answer of %d is a failure, and is shown without the URL",
+  async (status) => {
+    const url = await serve(({ url: path }, response) =>
+      response.writeHead(status).end(`Cannot\r\n\u001bPOST ${path ?? ""}`),
+    );
+    expect(await failureOf(notifier.post(url, notice))).toBe(
+      `${hostOf(server)} answered ${status}: Cannot POST /…/…?…=…`,
+    );
+  },
+);
+
+test.each([
+  [301, "refused"],
+  [302, "refused"],
+  [303, "taken"],
+  [307, "taken by POST"],
+  [308, "taken by POST"],
+])("after a redirect with %d a notice is %s", async (status, expected) => {
+  let arrived = "";
+  const url = await serve(({ url: path, method = "" }, response) => {
+    if (path === "/moved") arrived = ` by ${method}`;
+    response.writeHead(path === "/moved" ? 200 : status, { location: "/moved" }).end();
+  });
+  const outcome = await notifier.post(url, notice).then(
+    () => "taken",
+    () => "refused",
+  );
+  expect(outcome + arrived).toBe(expected);
+});
+
+test("only the start of a long answer is shown", async () => {
+  const url = await serve((_, response) =>
+    response.writeHead(400).end("x".repeat(195) + secret.repeat(9000)),
+  );
+  expect(await failureOf(notifier.post(url, notice))).toMatch(/400: x{195}…{6}$/);
 });
 
 test("a server that is not there is named without the rest of its URL", async () => {

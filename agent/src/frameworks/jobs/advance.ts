@@ -5,7 +5,8 @@ import { killAgainMs } from "../kit/known-task";
 import { earlierRun } from "./begin";
 import { endIfDone, tell } from "./end";
 import { type JobState, specOf } from "./job-state";
-import { type Attempt, liveAttempt, type Part, type Run } from "./run";
+import { type Attempt, dueOf, liveAttempt, type Part, type Run } from "./run";
+import { limitWaiting } from "./start-limit";
 import type { JobsState, LiveTask } from "./state";
 
 /** A node that takes no tasks for this long after the run's time does not hold up the run. */
@@ -27,7 +28,9 @@ export function advanceRuns(state: JobsState, job: JobState, at: Instant): Progr
   const progress: Progress = { calls: [], dueMs: Infinity, seeks: false };
   for (const run of [...job.record.open]) {
     const lateMs = noticeLateness(state, job, run, at);
-    progress.dueMs = Math.min(progress.dueMs, lateMs);
+    const seeks = seekingParts(state, job, run, at).length > 0;
+    const expiresMs = limitWaiting(state, job, run, { at, seeks });
+    progress.dueMs = Math.min(progress.dueMs, lateMs, expiresMs);
     for (const part of run.parts) {
       const place = { job, run, part };
       if (part.state === "waiting") advanceWaiting(state, place, at, progress);
@@ -48,12 +51,13 @@ interface Place {
 /** The parts that may start now, with their runs. */
 export function nextParts(state: JobsState, job: JobState, at: Instant): Place[] {
   return job.record.open.flatMap((run) =>
-    run.stop === undefined && !earlierRun(job, run)
-      ? run.parts
-          .filter((part) => part.state === "waiting" && state.retryAtMs(part) <= at.nowMs)
-          .map((part) => ({ job, run, part }))
-      : [],
+    seekingParts(state, job, run, at).map((part) => ({ job, run, part })),
   );
+}
+
+function seekingParts(state: JobsState, job: JobState, run: Run, at: Instant): Part[] {
+  if (run.stop !== undefined || earlierRun(job, run)) return [];
+  return run.parts.filter((part) => part.state === "waiting" && state.retryAtMs(part) <= at.nowMs);
 }
 
 function advanceWaiting(state: JobsState, place: Place, at: Instant, progress: Progress): void {
@@ -109,7 +113,7 @@ function hasEnded({ attempts }: Part): boolean {
 /** With `everywhere`: whether the part's node has left before the part could start there. */
 function isNodeClosed(state: JobsState, { job, run, part }: Place, at: Instant): boolean {
   if (!specOf(job, run)?.everywhere || state.recovering()) return false;
-  if (at.wallMs - run.nominalMs < nodeAwaitedMs) return false;
+  if (at.wallMs - dueOf(run) < nodeAwaitedMs) return false;
   return !state.nodes.fit.has(part.key) || state.nodes.draining.has(part.key);
 }
 
@@ -127,7 +131,7 @@ function ask(state: JobsState, { task, node }: Attempt, at: Instant, progress: P
 function noticeLateness(state: JobsState, job: JobState, run: Run, at: Instant): number {
   const { lateAfterMs } = specOf(job, run)?.notify ?? {};
   if (lateAfterMs === undefined || run.late) return Infinity;
-  const leftMs = run.nominalMs + lateAfterMs - at.wallMs;
+  const leftMs = dueOf(run) + lateAfterMs - at.wallMs;
   if (leftMs > 0) return at.nowMs + leftMs;
   run.late = true;
   const message = `it has not succeeded ${lateAfterMs / 1000} s after its time`;

@@ -9,21 +9,20 @@ import { dueTimes } from "./due-times";
 import { endRun, stopRun } from "./end";
 import type { JobRecord, JobState } from "./job-state";
 import { firstNotRun, hasRunFor, withRange } from "./ran-for";
-import { isAway, newPart, type Part, type Run } from "./run";
+import { isAway, isOpen, newPart, type Part, type Run } from "./run";
 import type { JobsState } from "./state";
 
-/** Begins the runs that are due by the schedule or by the success of other jobs. */
+/** Begins the runs that are due by the schedule. */
 export function beginDueRuns(state: JobsState, job: JobState, at: Instant): void {
   const { spec, record } = job;
   job.nextMs = job.nextMs !== undefined && job.nextMs > at.wallMs ? job.nextMs : undefined;
   if (!spec || (job.unread ?? job.damaged) !== undefined || record.paused) return;
   settleClock(state, job, spec, at);
   if (spec.schedule !== undefined) beginByTime(state, job, spec, at);
-  else if (spec.after) beginAfter(state, job, spec, at);
 }
 
 /** All times of the job up to this one have been decided, or are older than its definition. */
-function decidedOf({ decidedMs, sinceMs }: JobRecord, spec: JobSpec): number {
+export function decidedOf({ decidedMs, sinceMs }: JobRecord, spec: JobSpec): number {
   return sinceMs === spec.sinceMs ? decidedMs : Math.max(decidedMs, spec.sinceMs ?? 0);
 }
 
@@ -73,26 +72,6 @@ function beginByTime(state: JobsState, job: JobState, spec: JobSpec, at: Instant
   state.changed(job);
 }
 
-/** One run follows each round of successes. Successes during a run count for the next one. */
-function beginAfter(state: JobsState, job: JobState, spec: JobSpec, at: Instant): void {
-  const { record } = job;
-  const { after = [] } = spec;
-  if (spec.overlap !== "allow" && record.open.length > 0) return;
-  const marks = after.map((parent) => {
-    const success = state.jobs.get(parent)?.record.success;
-    const isNews =
-      success &&
-      (record.followed[parent] === undefined
-        ? success.atMs >= decidedOf(record, spec)
-        : record.followed[parent] !== success.mark);
-    return isNews ? ([parent, success.mark] as const) : undefined;
-  });
-  if (marks.some((one) => one === undefined)) return;
-  record.followed = Object.fromEntries(marks.flatMap((one) => (one ? [one] : [])));
-  const run = blankRun("after", at.wallMs, state.random.hex(4));
-  begin(state, job, { ...run, parts: partsFor(state, spec) }, { at, queues: true });
-}
-
 /** Begins a run that somebody wants now. It waits for earlier runs rather than being left out. */
 export function beginWanted(
   state: JobsState,
@@ -112,6 +91,7 @@ export function beginWanted(
   const run: Run = {
     ...blankRun(cause, nominalMs, key),
     parts: partsFor(state, spec),
+    ...(cause === "backfill" && { dueMs: at.wallMs }),
     ...(args.length > 0 && { args }),
     ...(Object.keys(env).length > 0 && { env }),
   };
@@ -128,18 +108,19 @@ export function earlierRun(job: JobState, run: Run): Run | undefined {
 }
 
 /** `queues`: the run waits for earlier ones, whatever the job's `overlap` says. */
-function begin(
+export function begin(
   state: JobsState,
   job: JobState,
   run: Run,
   { at, queues }: { readonly at: Instant; readonly queues: boolean },
 ): void {
   const { record, spec } = job;
-  const before = record.open.filter((one) => !(spec?.everywhere && isAway(one)));
-  const [earlier] = before;
-  const overlap = spec?.overlap ?? "skip";
-  if (earlier && overlap === "skip" && !queues) {
-    leaveOut(state, job, { ...run, message: `run ${earlier.id} had not ended` }, at);
+  const before = runsInTheWay(job);
+  const overlap = queues ? "queue" : (spec?.overlap ?? "skip");
+  const blocker = overlap === "skip" ? before.find((one) => !givesWay(one)) : undefined;
+  if (blocker) {
+    blocker.blocked = (blocker.blocked ?? 0) + 1;
+    leaveOut(state, job, { ...run, message: `run ${blocker.id} had not ended` }, at);
     return;
   }
   if (before.length >= jobLimits.waiting) {
@@ -147,25 +128,36 @@ function begin(
     leaveOut(state, job, { ...run, message }, at);
     return;
   }
-  if (overlap === "replace" && !queues)
-    for (const one of before) stopRun(state, job, one, `run ${run.id} replaces it`);
+  const reason = `${overlap === "skip" ? "the job has changed, and " : ""}run ${run.id} replaces it`;
+  if (overlap === "replace" || overlap === "skip")
+    for (const one of before) stopRun(state, job, one, reason);
   record.open.push(run);
   record.begunMs = Math.max(record.begunMs, run.nominalMs);
   state.changed(job);
 }
 
-function leaveOut(state: JobsState, job: JobState, run: Run, at: Instant): void {
+export function runsInTheWay({ spec, record }: JobState): Run[] {
+  return record.open.filter((one) => !(spec?.everywhere && isAway(one)));
+}
+
+/** A run that only waits to fail again by an earlier definition must not keep the new one out. */
+function givesWay({ spec, cause, parts }: Run): boolean {
+  const waitsForRetry = ({ state, failures }: Part): boolean => state === "waiting" && failures > 0;
+  return spec !== undefined && cause === "schedule" && parts.filter(isOpen).every(waitsForRetry);
+}
+
+export function leaveOut(state: JobsState, job: JobState, run: Run, at: Instant): void {
   endRun(state, job, { ...run, parts: [], state: "skipped" }, at);
 }
 
-function blankRun(cause: RunCause, nominalMs: number, key?: string): Run {
+export function blankRun(cause: RunCause, nominalMs: number, key?: string): Run {
   const time = compactTime(nominalMs);
   const id = key === undefined ? time : `${time}-${key}`;
   return { id, cause, nominalMs, parts: [], message: "" };
 }
 
 /** With `everywhere`, one for each node that takes tasks now. */
-function partsFor(state: JobsState, spec: JobSpec): Part[] {
+export function partsFor(state: JobsState, spec: JobSpec): Part[] {
   if (!spec.everywhere)
     return Array.from({ length: spec.parallel ?? 1 }, (_, index) => newPart(String(index)));
   const { fit, draining } = state.nodes;

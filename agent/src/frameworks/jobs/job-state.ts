@@ -2,7 +2,7 @@ import type { JobNotice } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { RanFor } from "./ran-for";
-import type { Run } from "./run";
+import type { Round, Run } from "./run";
 
 /** A job's own record in the store. */
 export interface JobRecord {
@@ -14,12 +14,16 @@ export interface JobRecord {
   /** `sinceMs` of the definition by which they were decided. */
   sinceMs?: number | undefined;
   paused?: true;
-  /** Its last success. The mark differs for each. */
-  success?: { readonly mark: string; readonly atMs: number };
+  /** Its last success, and the earlier ones that some follower may not have heard of. */
+  success?: Success & { readonly earlier?: readonly Success[] };
   /** Failed runs since then. */
   failures: number;
+  /** Says how the last of them failed. */
+  failure?: string;
   /** By parent: the success that the last run followed. */
   followed: Record<string, string>;
+  /** Absent unless the job's parents have one root. */
+  rounds?: Rounds;
   /** By what waits for it: the last version whose step has begun. */
   steps: Record<string, StoredStep>;
   /** Runs that have not ended, in the order in which they may start. */
@@ -29,8 +33,37 @@ export interface JobRecord {
   /** Ended runs are remembered under their numbers: from `first` to below `next`. */
   first: number;
   next: number;
+  /** The numbers of those that were skipped. They do not count against `keep.runs`. */
+  skips: number[];
+  /** How many runs were ever skipped. */
+  skipped: number;
   /** Notices that nobody has taken yet. */
   notices: JobNotice[];
+  /** The receiver's last answer, until it takes a notice again. */
+  refusal?: { readonly answer: string; givenUp: number };
+}
+
+export interface Success {
+  /** Differs for each success. */
+  readonly mark: string;
+  readonly atMs: number;
+  /** Absent if a master of 0.2.0 stored the success. */
+  readonly round?: Round;
+}
+
+export interface Rounds {
+  /** By parent: the mark of the last success that has entered `waiting`. */
+  readonly heard: Record<string, string>;
+  /** Rounds for which the job has no run yet, in the order of their first success. */
+  waiting: WaitingRound[];
+  /** The record's `followed` as JSON. It differs after a master of 0.2.0 has begun a run. */
+  followed: string;
+}
+
+export interface WaitingRound {
+  readonly round: Round;
+  /** The parents that have succeeded in the round. */
+  readonly done: string[];
 }
 
 export type StepEnd =
@@ -53,6 +86,8 @@ export interface JobState {
   /** Why its record cannot be read. Nothing begins. */
   readonly damaged?: string;
   readonly record: JobRecord;
+  /** `record.success` as the store has it. Followers go by this one. */
+  storedSuccess: JobRecord["success"];
   /** The next time of its schedule. */
   nextMs: number | undefined;
   /** The next times, as last shown. */
@@ -78,6 +113,8 @@ export function newRecord(): JobRecord {
     open: [],
     first: 0,
     next: 0,
+    skips: [],
+    skipped: 0,
     notices: [],
   };
 }
@@ -88,6 +125,7 @@ export function newJob(name: string, record: JobRecord): JobState {
     record,
     spec: undefined,
     unread: undefined,
+    storedSuccess: record.success,
     nextMs: undefined,
     revision: 0,
     written: 0,

@@ -388,7 +388,7 @@ describe("somebody to notify", () => {
     await bench.end("nightly.20260101T020000Z.0.1");
     await bench.pass(minute);
     const told = { job: "nightly", run: "20260101T010000Z" };
-    expect(bench.notifier.sent.map(({ body }) => body)).toEqual([
+    expect(bench.notifier.sent.map(({ body }) => body)).toMatchObject([
       {
         ...told,
         event: "late",

@@ -60,9 +60,13 @@ class JobsFramework implements Framework<JobsCommands> {
   private unread: ControlError | undefined;
 
   constructor(private readonly host: FrameworkHost) {
-    this.scheduler = new JobsScheduler(host.random, () => host.recovering());
+    this.scheduler = new JobsScheduler(
+      host.random,
+      () => host.recovering(),
+      () => host.refusals(),
+    );
     this.ledger = new Ledger(host, this.scheduler);
-    this.notices = new NoticeSender(host, this.scheduler, () => this.ledger.flush());
+    this.notices = new NoticeSender(host, this.scheduler.outbox, () => this.ledger.flush());
     this.steps = {
       ensure: (step, at) => {
         const state = this.scheduler.step(step, at);
@@ -84,7 +88,7 @@ class JobsFramework implements Framework<JobsCommands> {
       backfill: (job, range) => this.backfill(job, range),
       whyJob: (name) => {
         this.refuseEarly();
-        return this.scheduler.why(name, this.now(), host.refusals());
+        return this.scheduler.why(name, this.now());
       },
       figures: () => this.scheduler.figures(this.now()),
     };
@@ -124,10 +128,8 @@ class JobsFramework implements Framework<JobsCommands> {
 
   /** After each step of the scheduler: writes its records and sends its notices. */
   private passOn(calls: SchedulerCall[]): SchedulerCall[] {
-    if (this.scheduler.hasChanges) {
-      this.ledger.flush();
-      this.notices.send();
-    }
+    if (this.scheduler.hasChanges) this.ledger.flush();
+    this.notices.send();
     return calls;
   }
 

@@ -8,7 +8,7 @@ import { Placing } from "../kit/placement";
 import { VolumeNeed } from "../kit/volume-places";
 import { nextParts } from "./advance";
 import { type JobState, specOf } from "./job-state";
-import { addAttempt, liveAttempt, type Part, type Run } from "./run";
+import { addAttempt, dueOf, liveAttempt, type Part, type Run } from "./run";
 import type { JobsState } from "./state";
 import { taskOf } from "./task";
 
@@ -34,7 +34,11 @@ export function useOffers(
 }
 
 function longestWaiting({ seeking, jobs }: JobsState): JobState[] {
-  const since = ({ record }: JobState): number => record.open[0]?.nominalMs ?? 0;
+  const since = ({
+    record: {
+      open: [run],
+    },
+  }: JobState): number => (run ? dueOf(run) : 0);
   return [...seeking].flatMap((name) => jobs.get(name) ?? []).sort((a, b) => since(a) - since(b));
 }
 

@@ -1,5 +1,7 @@
 import type { FrameworkMetrics, Instant } from "../../ports/framework";
 import type { JobState } from "./job-state";
+import { undeliveredOf } from "./outbox";
+import { dueOf } from "./run";
 
 /** A job's figures for monitoring. Times are calendar time. */
 export interface JobFigures {
@@ -11,26 +13,28 @@ export interface JobFigures {
   readonly latenessMs: number;
   readonly failures: number;
   readonly open: number;
+  readonly skipped: number;
+  readonly undelivered: number;
 }
 
-export function figuresOf(
-  { name, spec, record, nextMs }: JobState,
-  { wallMs }: Instant,
-): JobFigures {
-  const { open, success, failures } = record;
+export function figuresOf(job: JobState, { wallMs }: Instant): JobFigures {
+  const { name, spec, record, nextMs } = job;
+  const { open, success, failures, skipped } = record;
   // A backfill is about the past, so its runs are not late.
   const late = open.find(({ startedMs, cause }) => startedMs === undefined && cause !== "backfill");
   return {
     name,
     successMs: success?.atMs ?? spec?.sinceMs,
     nextMs,
-    latenessMs: late === undefined ? 0 : Math.max(0, wallMs - late.nominalMs),
+    latenessMs: late === undefined ? 0 : Math.max(0, wallMs - dueOf(late)),
     failures,
     open: open.length,
+    skipped,
+    undelivered: undeliveredOf(job)?.count ?? 0,
   };
 }
 
-/** Whole ones, of which a text is made much faster. */
+/** Rounds to whole seconds, because integers format faster. */
 function seconds(ms: number | undefined): number | undefined {
   return ms === undefined ? undefined : Math.round(ms / 1000);
 }
@@ -38,6 +42,7 @@ function seconds(ms: number | undefined): number | undefined {
 const metrics: readonly {
   readonly name: string;
   readonly help: string;
+  readonly kind?: "counter";
   readonly read: (job: JobFigures) => number | undefined;
 }[] = [
   {
@@ -61,10 +66,26 @@ const metrics: readonly {
     read: ({ failures }) => failures,
   },
   { name: "covey_job_runs_open", help: "Runs that have not ended.", read: ({ open }) => open },
+  {
+    name: "covey_job_runs_skipped_total",
+    help: "Runs that were left out. Times that pass while there is no master count as one.",
+    kind: "counter",
+    read: ({ skipped }) => skipped,
+  },
+  {
+    name: "covey_job_notices_undelivered",
+    help: "Notices that the job's webhook has refused since it last took one.",
+    read: ({ undelivered }) => undelivered,
+  },
 ];
 
 export const jobMetrics: FrameworkMetrics<{ figures(): readonly JobFigures[] }> = {
-  definitions: metrics.map(({ name, help }) => ({ name, help, kind: "gauge", labels: ["job"] })),
+  definitions: metrics.map(({ name, help, kind }) => ({
+    name,
+    help,
+    kind: kind ?? "gauge",
+    labels: ["job"],
+  })),
   samples: function* (commands) {
     const jobs = commands.figures();
     for (const { name, read } of metrics)

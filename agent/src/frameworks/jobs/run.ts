@@ -37,6 +37,13 @@ export interface Part {
   attempts: Attempt[];
 }
 
+/** The run that began a round. The runs that follow it stand for the same time. */
+export interface Round {
+  readonly job: string;
+  readonly run: string;
+  readonly nominalMs: number;
+}
+
 /** One execution of a job, as it is stored. Changed in place, like all that the scheduler knows. */
 export interface Run {
   readonly id: string;
@@ -44,6 +51,10 @@ export interface Run {
   readonly nominalMs: number;
   /** A skipped run may stand for several times: the last of them. */
   readonly untilMs?: number;
+  /** Absent: the run begins a round. */
+  round?: Round;
+  /** When it could have begun, if that is not its nominal time. Its lateness counts from then. */
+  readonly dueMs?: number;
   readonly parts: Part[];
   /** Arguments that the request has added. */
   readonly args?: readonly string[];
@@ -52,6 +63,10 @@ export interface Run {
   spec?: JobSpec;
   /** Why it is being stopped. */
   stop?: string;
+  /** It is being stopped because it could not start in time, so it has failed. */
+  expired?: true;
+  /** How many later times were skipped because it had not ended. */
+  blocked?: number;
   /** Somebody was told that it is late. */
   late?: true;
   message: string;
@@ -81,6 +96,10 @@ export function liveAttempt(part: Part): Attempt | undefined {
   return part.state === "started" ? part.attempts.at(-1) : undefined;
 }
 
+export function dueOf({ dueMs, nominalMs }: Run): number {
+  return dueMs ?? nominalMs;
+}
+
 export function isOpen(part: Part): boolean {
   return part.state === "waiting" || part.state === "started";
 }
@@ -101,7 +120,9 @@ export function stateOf(run: Run): RunState {
 
 /** How a run ends whose parts have all ended. */
 export function endOf(run: Run): { readonly state: RunState; readonly message: string } {
-  const { parts, stop } = run;
+  const { parts, stop, expired } = run;
+  if (expired && parts.some(({ state }) => state !== "succeeded"))
+    return { state: "failed", message: stop ?? "" };
   const worst = (["failed", "lost", "stopped"] as const).find((state) =>
     parts.some((part) => part.state === state),
   );
@@ -117,7 +138,7 @@ export function endOf(run: Run): { readonly state: RunState; readonly message: s
 }
 
 export function viewRun(job: string, run: Run): RunView {
-  const { id, cause, nominalMs, untilMs, message, startedMs, endedMs, parts } = run;
+  const { id, cause, nominalMs, untilMs, round, message, startedMs, endedMs, parts } = run;
   return {
     job,
     id,
@@ -128,6 +149,7 @@ export function viewRun(job: string, run: Run): RunView {
     startedMs,
     endedMs,
     ...(untilMs !== undefined && { untilMs }),
+    ...(round && { round: { job: round.job, run: round.run } }),
     attempts: parts.flatMap((part) => part.attempts.map((one) => viewAttempt(one, part, parts))),
   };
 }

@@ -8,14 +8,18 @@ import type { Random } from "../../ports/random";
 import { nextTimes } from "../../schedule/schedule";
 import type { StoredItems } from "../kit/stored-items";
 import type { Volumes } from "../kit/volume-places";
+import { noRoomFor } from "./admission";
 import { advanceRuns } from "./advance";
 import { beginDueRuns, beginWanted, isOverdue } from "./begin";
 import { forget, stopRun } from "./end";
 import { type JobRecord, type JobState, newJob, newRecord } from "./job-state";
 import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
+import { Outbox } from "./outbox";
+import { beginFollowing } from "./rounds";
 import { type Run, viewRun } from "./run";
 import { JobsState } from "./state";
+import { addMissingRounds } from "./successes";
 import { takeStatus } from "./take-status";
 import { explainJob, viewJob } from "./views";
 
@@ -53,17 +57,20 @@ export interface JobWrite {
  * both jobs and records have been read from the store in this term.
  */
 export class JobsScheduler {
+  readonly outbox: Outbox;
   private readonly state: JobsState;
   private isLoaded = false;
   private isCertain = false;
+  private hasRounds = false;
   private stored: StoredItems<JobSpec> | undefined;
   private suppressed = false;
   private early: SchedulerEvent[] = [];
   private wallAheadMs: number | undefined;
   private nextClockCheckMs = -Infinity;
 
-  constructor(random: Random, recovering: () => boolean) {
-    this.state = new JobsState(random, recovering);
+  constructor(random: Random, recovering: () => boolean, refusals: () => readonly Refusal[]) {
+    this.state = new JobsState(random, recovering, refusals);
+    this.outbox = new Outbox(this.state);
   }
 
   get isReady(): boolean {
@@ -74,7 +81,8 @@ export class JobsScheduler {
   load(records: ReadonlyMap<string, string>, at: Instant): SchedulerCall[] {
     for (const [name, text] of records) {
       const known = this.state.jobs.get(name);
-      const job = { ...newJob(name, newRecord()), ...readRecord(text) };
+      const read = readRecord(text);
+      const job = { ...newJob(name, read.record), ...read };
       this.state.jobs.set(name, { ...job, spec: known?.spec, unread: known?.unread });
       if (job.record.notices.length > 0) this.state.telling.add(name);
       this.state.agenda.touch(name);
@@ -212,8 +220,8 @@ export class JobsScheduler {
     return viewJob(this.state, this.wanted(name), at);
   }
 
-  why(name: string, at: Instant, refusals: readonly Refusal[]): JobWhyView {
-    return explainJob(this.state, this.wanted(name), at, refusals);
+  why(name: string, at: Instant): JobWhyView {
+    return explainJob(this.state, this.wanted(name), at);
   }
 
   figures(at: Instant): JobFigures[] {
@@ -255,6 +263,8 @@ export class JobsScheduler {
     const same = known.find(({ id }) => key !== undefined && id.endsWith(`-${key}`));
     if (same) return viewRun(name, same);
     if (!spec) throw unknownJob(name);
+    const full = noRoomFor(job, request);
+    if (full !== undefined) throw new ControlError("conflict", full);
     const wanted = { spec, cause: "request", nominalMs: at.wallMs, key, request } as const;
     return viewRun(name, beginWanted(this.state, job, wanted, at));
   }
@@ -277,7 +287,16 @@ export class JobsScheduler {
         "conflict",
         `run '${ended.id}' is ${ended.state ?? "open"}: only what has failed can be tried again. 'covey run ${name}' begins another run`,
       );
-    const { state: _state, stop: _stop, endedMs: _endedMs, ...again } = ended;
+    const full = noRoomFor(job, ended);
+    if (full !== undefined) throw new ControlError("conflict", full);
+    const {
+      state: _state,
+      stop: _stop,
+      expired: _expired,
+      blocked: _blocked,
+      endedMs: _endedMs,
+      ...again
+    } = ended;
     const parts = ended.parts.map((part) =>
       part.state === "succeeded" ? part : { ...part, state: "waiting" as const, failures: 0 },
     );
@@ -311,7 +330,7 @@ export class JobsScheduler {
     const job = this.wanted(name);
     const { schedule, timeZone, sinceMs } = job.spec ?? {};
     if (!job.spec || schedule === undefined)
-      throw new ControlError("invalid", `job '${name}' has no schedule, so it has no missed times`);
+      throw new ControlError("invalid", noScheduleSentence(name, job.spec));
     const { fromMs, toMs, done } = range;
     const times = nextTimes(
       { schedule, timeZone, sinceMs },
@@ -345,6 +364,8 @@ export class JobsScheduler {
     const { record, spec } = job;
     let step = record.steps[of];
     if (step?.version !== version) {
+      // The step would be left out, and then never end. It begins when it is asked for again.
+      if (noRoomFor(job) !== undefined) return { state: "running" };
       const wanted = { spec, cause: "update", nominalMs: at.wallMs } as const;
       step = { version, run: beginWanted(this.state, job, wanted, at).id };
       record.steps[of] = step;
@@ -353,27 +374,6 @@ export class JobsScheduler {
     const { end, run } = step;
     if (!end) return { state: "running" };
     return end.state === "succeeded" ? end : { ...end, run };
-  }
-
-  /** The notices that nobody has taken, by job. */
-  notices(): { readonly url: string; readonly job: string; readonly notice: unknown }[] {
-    const { telling, jobs } = this.state;
-    return [...telling].flatMap((job) => {
-      const { spec, record } = jobs.get(job) ?? {};
-      const url = spec?.notify?.url;
-      if (record?.notices.length === 0 || url === undefined) telling.delete(job);
-      return url === undefined
-        ? []
-        : (record?.notices ?? []).map((notice) => ({ url, job, notice }));
-    });
-  }
-
-  /** Somebody has taken the notice, or it is given up. */
-  noticed(name: string, notice: unknown): void {
-    const job = this.state.jobs.get(name);
-    if (!job?.record.notices.some((one) => one === notice)) return;
-    job.record.notices = job.record.notices.filter((one) => one !== notice);
-    this.state.changed(job);
   }
 
   private take(event: SchedulerEvent, at: Instant): SchedulerCall[] {
@@ -399,6 +399,8 @@ export class JobsScheduler {
     const { state } = this;
     state.nodes.passTime(at);
     if (!this.isReady) return [];
+    if (!this.hasRounds) for (const job of state.jobs.values()) addMissingRounds(state, job);
+    this.hasRounds = true;
     const calls = this.early.splice(0).flatMap((event) => this.take(event, at));
     this.checkClock(at);
     let seeksMore = false;
@@ -422,7 +424,10 @@ export class JobsScheduler {
     if (!job.spec && job.unread === undefined)
       for (const run of record.open) stopRun(state, job, run, "the job was deleted");
     const waits = job.spec?.everywhere === true && this.state.recovering();
-    if (!waits) beginDueRuns(state, job, at);
+    if (!waits) {
+      beginDueRuns(state, job, at);
+      beginFollowing(state, job, at);
+    }
     const progress = advanceRuns(state, job, at);
     calls.push(...progress.calls);
     if (isOver(job) && record.first < record.next) {
@@ -480,13 +485,8 @@ export class JobsScheduler {
   private want(job: JobState, spec: JobSpec | undefined): void {
     const { state } = this;
     if (job.spec === spec && job.unread === undefined) return;
-    const { spec: before } = job;
     if (spec) this.pin(job.name);
-    for (const parent of before?.after ?? []) state.followers.get(parent)?.delete(job.name);
-    for (const parent of spec?.after ?? []) {
-      const followers = state.followers.get(parent) ?? new Set();
-      state.followers.set(parent, followers.add(job.name));
-    }
+    state.lineage.set(job.name, spec?.after ?? []);
     Object.assign(job, { spec, unread: undefined, nextMs: undefined });
     state.agenda.touch(job.name);
   }
@@ -530,6 +530,12 @@ function endingsOf({ name, endings }: JobState): RecordChange[] {
 
 function numberIn(key: string): number | undefined {
   return key.startsWith("runs/") ? Number(key.slice(key.lastIndexOf("/") + 1)) : undefined;
+}
+
+function noScheduleSentence(name: string, spec: JobSpec | undefined): string {
+  const [parent] = spec?.after ?? [];
+  const wayOut = parent ? `: backfill the jobs that it follows, such as '${parent}'` : "";
+  return `job '${name}' has no schedule, so it has no missed times${wayOut}`;
 }
 
 export function unknownJob(name: string): ControlError {

@@ -1,11 +1,13 @@
-import type { SchedulerCall } from "../../model/sharing/scheduler";
+import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
 import type { Random } from "../../ports/random";
 import { Agenda } from "../kit/agenda";
 import type { KnownTask } from "../kit/known-task";
 import { KnownNodes } from "../kit/nodes";
+import { mergeRefusals } from "../kit/refusals";
 import type { Volumes } from "../kit/volume-places";
 import type { JobState } from "./job-state";
-import type { Part } from "./run";
+import { Lineage } from "./lineage";
+import type { Part, Run } from "./run";
 
 /** A task that runs or was launched, beside what is stored of its attempt. */
 export interface LiveTask extends KnownTask {
@@ -27,8 +29,7 @@ interface Gate {
  */
 export class JobsState {
   readonly jobs = new Map<string, JobState>();
-  /** By job: the jobs that follow it. */
-  readonly followers = new Map<string, Set<string>>();
+  readonly lineage = new Lineage();
   /** By task id. */
   readonly tasks = new Map<string, LiveTask>();
   /** When the master was last asked about a task that nobody has reported, monotonic. */
@@ -47,11 +48,22 @@ export class JobsState {
   /** When a part may be tried again, monotonic. A new master begins without pauses. */
   private readonly retries = new WeakMap<Part, number>();
 
+  /** Since when a run has been unable to start, monotonic, and how long it may be. */
+  readonly waits = new WeakMap<Run, { readonly sinceMs: number; readonly limitMs: number }>();
+
   /** `recovering`: agents still return after a change of master, so some nodes are not known yet. */
   constructor(
     readonly random: Random,
     readonly recovering: () => boolean,
+    readonly masterRefusals: () => readonly Refusal[],
   ) {}
+
+  /** Why no node takes the job's container, once for each node. */
+  refusalsOf({ refusals }: JobState): Refusal[] {
+    const own = new Map(refusals.map((one) => [one.node, one]));
+    const merged = mergeRefusals(own, this.masterRefusals());
+    return [...new Map([...own, ...merged.map((one) => [one.node, one] as const)]).values()];
+  }
 
   retryAtMs(part: Part): number {
     return this.retries.get(part) ?? -Infinity;

@@ -6,15 +6,19 @@ import type { Instant } from "../../ports/framework";
 import { nextTimes } from "../../schedule/schedule";
 import { formatTime } from "../../schedule/time";
 import { earlierRun } from "./begin";
+import { describeEnd } from "./end";
 import type { JobState } from "./job-state";
+import { undeliveredOf } from "./outbox";
+import { awaited } from "./rounds";
 import { isAway, liveAttempt, type Run, stateOf, viewRun } from "./run";
+import { volumeWaitOf } from "./start-limit";
 import type { JobsState } from "./state";
 
 const timesShown = 3;
 
 export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
   const { name, spec, record } = job;
-  const { open, last, success, failures, paused = false } = record;
+  const { open, last, success, failures, skipped, paused = false } = record;
   const newest = open.at(-1) ?? last;
   return {
     spec: shownSpec(spec ?? unreadableSpec(name)),
@@ -25,7 +29,9 @@ export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
     lastEnded: last && viewRun(name, last),
     lastSuccessMs: success?.atMs,
     failures,
-    problem: problemOf(state, job),
+    skipped,
+    problem: withUndelivered(job, problemOf(state, job)),
+    undelivered: undeliveredOf(job),
   };
 }
 
@@ -59,38 +65,58 @@ function problemOf(state: JobsState, job: JobState): string | undefined {
   const missing = spec?.after?.find((parent) => !state.jobs.get(parent)?.spec);
   if (missing !== undefined) return `it follows job '${missing}', which does not exist`;
   const [oldest] = record.open;
-  return (oldest && problemOfRun(job, oldest)) ?? lastFailure(job);
+  return (oldest && problemOfRun(state, job, oldest)) ?? lastFailure(job);
 }
 
-function problemOfRun({ name, refusals }: JobState, run: Run): string | undefined {
+function problemOfRun(
+  state: JobsState,
+  { name, refusals }: JobState,
+  run: Run,
+): string | undefined {
+  const { id, blocked } = run;
   if (isAway(run)) return awaySentence(run);
-  return refusals.length > 0 && stateOf(run) === "waiting"
-    ? `run ${run.id} finds no node: 'covey why ${name}' says why`
-    : undefined;
+  if (refusals.length > 0 && stateOf(run) === "waiting")
+    return `run ${id} finds no node: 'covey why ${name}' says why`;
+  if (blocked === undefined) return isOutdated(run) ? outdatedSentence(name, run) : undefined;
+  const cause = volumeWaitOf(state, run);
+  return `run ${id} has not ended, so ${blocked} later ${blocked === 1 ? "time was" : "times were"} skipped${cause ? `: ${cause}` : ""}`;
 }
 
-function lastFailure({ record: { last, failures } }: JobState): string | undefined {
-  if (failures === 0 || !last) return undefined;
-  return `run ${last.id} ${last.state ?? "failed"}: ${last.message}`;
+/** Whether the run has failed by a definition that has changed since. */
+function isOutdated({ spec, parts }: Run): boolean {
+  return spec !== undefined && parts.some(({ failures }) => failures > 0);
+}
+
+function outdatedSentence(job: string, { id }: Run): string {
+  return `run ${id} repeats the job as it was before its last change: 'covey stop ${job} ${id}' ends it`;
+}
+
+/** A record of 0.2.0 has only the last run. */
+function lastFailure({ record: { last, failures, failure } }: JobState): string | undefined {
+  return failures === 0 ? undefined : (failure ?? (last && describeEnd(last)));
+}
+
+export function undeliveredSentence(job: JobState): string | undefined {
+  const { count, answer } = undeliveredOf(job) ?? {};
+  if (count === undefined) return undefined;
+  return `${count} ${count === 1 ? "notice has" : "notices have"} not arrived (${answer}): check the URL in 'notify'`;
+}
+
+function withUndelivered(job: JobState, sentence: string | undefined): string | undefined {
+  return [sentence, undeliveredSentence(job)].filter(Boolean).join("; ") || undefined;
 }
 
 /** Why the job's oldest open run does not go on, or why none begins. */
-export function explainJob(
-  state: JobsState,
-  job: JobState,
-  at: Instant,
-  refused: readonly Refusal[],
-): JobWhyView {
+export function explainJob(state: JobsState, job: JobState, at: Instant): JobWhyView {
   const [run] = job.record.open;
-  const { name: jobName } = job;
-  if (!run)
-    return { job: jobName, run: undefined, summary: idleSentence(state, job, at), refusals: [] };
-  const seeks = stateOf(run) === "waiting" && state.seeking.has(jobName);
-  const refusals = seeks ? [...job.refusals, ...refused] : [];
+  const seeks = run && stateOf(run) === "waiting" && state.seeking.has(job.name);
+  const refusals = seeks ? state.refusalsOf(job) : [];
+  const summary = run ? summaryOf(state, job, run, { at, refusals }) : idleSentence(state, job, at);
+  const outdated = run && isOutdated(run) ? `; ${outdatedSentence(job.name, run)}` : "";
   return {
-    job: jobName,
-    run: run.id,
-    summary: summaryOf(state, job, run, { at, refusals }),
+    job: job.name,
+    run: run?.id,
+    summary: withUndelivered(job, summary + outdated) ?? "",
     refusals,
   };
 }
@@ -111,7 +137,10 @@ function summaryOf(
   if (retryMs > 0) return `run ${run.id} is tried again in ${Math.ceil(retryMs / 1000)} s`;
   if (refusals.length > 0)
     return `no node takes a container of run ${run.id}: ask for less, relax the constraints, or add a node`;
-  return `a container of run ${run.id} is starting`;
+  const volume = volumeWaitOf(state, run);
+  return volume
+    ? `run ${run.id} waits, because ${volume}`
+    : `a container of run ${run.id} is starting`;
 }
 
 function idleSentence(state: JobsState, job: JobState, at: Instant): string {
@@ -121,6 +150,11 @@ function idleSentence(state: JobsState, job: JobState, at: Instant): string {
   if (problem !== undefined) return problem;
   const [next] = comingTimes(job, at);
   if (next !== undefined) return `nothing runs; the next run is due at ${formatTime(next)}`;
+  const waiting = record.rounds?.waiting.at(-1);
+  if (waiting) {
+    const { job: origin, run } = waiting.round;
+    return `nothing runs; the round of run ${run} of job '${origin}' waits for ${awaited(state, job, waiting).join(" and ")}`;
+  }
   if (spec?.after)
     return `nothing runs; the next run begins when ${spec.after.join(" and ")} have succeeded`;
   return spec?.schedule === undefined

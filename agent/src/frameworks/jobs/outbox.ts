@@ -1,0 +1,59 @@
+import type { JobNotice } from "../../contract/index";
+import type { JobState } from "./job-state";
+import type { JobsState } from "./state";
+
+/** The notices that no receiver has taken yet, and why, as the jobs' records keep them. */
+export class Outbox {
+  constructor(private readonly state: JobsState) {}
+
+  /** The jobs that may have a notice to send. */
+  jobs(): string[] {
+    return [...this.state.telling];
+  }
+
+  next(name: string): { readonly url: string; readonly notice: JobNotice } | undefined {
+    const { spec, record } = this.state.jobs.get(name) ?? {};
+    const [notice] = record?.notices ?? [];
+    if (notice && spec?.notify) return { url: spec.notify.url, notice };
+    // A new master may have read the job's record before its definition.
+    if (!notice || spec) this.state.telling.delete(name);
+    return undefined;
+  }
+
+  taken(name: string, notice: JobNotice): void {
+    this.change(name, ({ record }) => {
+      record.notices = record.notices.filter((one) => one !== notice);
+      delete record.refusal;
+    });
+  }
+
+  refused(name: string, answer: string): void {
+    if (this.state.jobs.get(name)?.record.refusal?.answer === answer) return;
+    this.change(name, ({ record }) => {
+      record.refusal = { givenUp: 0, ...record.refusal, answer };
+    });
+  }
+
+  giveUp(name: string, notice: JobNotice): void {
+    this.change(name, ({ record }) => {
+      record.notices = record.notices.filter((one) => one !== notice);
+      if (record.refusal) record.refusal.givenUp++;
+    });
+  }
+
+  private change(name: string, work: (job: JobState) => void): void {
+    const job = this.state.jobs.get(name);
+    if (!job) return;
+    work(job);
+    this.state.changed(job);
+  }
+}
+
+/** The notices that have not arrived since the receiver last took one. undefined: it refuses none. */
+export function undeliveredOf({
+  spec,
+  record: { refusal, notices },
+}: JobState): { readonly count: number; readonly answer: string } | undefined {
+  if (!refusal || !spec?.notify) return undefined;
+  return { count: notices.length + refusal.givenUp, answer: refusal.answer };
+}

@@ -1,0 +1,136 @@
+/** Begins the runs of jobs that follow other jobs: one for each round in which their parents succeed. */
+import { type JobSpec, jobLimits } from "../../model/job";
+import type { Instant } from "../../ports/framework";
+import { begin, blankRun, decidedOf, leaveOut, partsFor } from "./begin";
+import type { JobState, Rounds, WaitingRound } from "./job-state";
+import type { Round, Run } from "./run";
+import type { JobsState } from "./state";
+import { roundOf, successesAfter } from "./successes";
+
+/** Leaves room for the longest backfill, and for the schedule's rounds meanwhile. */
+const roundsKept = 2 * jobLimits.waiting;
+
+export function beginFollowing(state: JobsState, job: JobState, at: Instant): void {
+  const { name, spec, record } = job;
+  if (!spec || (job.unread ?? job.damaged) !== undefined) return;
+  if (state.lineage.rootOf(name) !== name) followRounds(state, job, spec, at);
+  else {
+    delete record.rounds;
+    if (spec.after?.length && hasRoom(job)) followRoots(state, job, spec, at);
+  }
+}
+
+function hasRoom({ spec, record: { open, paused } }: JobState): boolean {
+  return !paused && open.length < (spec?.overlap === "allow" ? jobLimits.waiting : 1);
+}
+
+/** Parents with different roots share no round. The job runs once all have succeeded anew. */
+function followRoots(state: JobsState, job: JobState, spec: JobSpec, at: Instant): void {
+  const { record } = job;
+  const { after = [] } = spec;
+  const marks = after.flatMap((parent) => {
+    const success = state.jobs.get(parent)?.storedSuccess;
+    const isNews =
+      success &&
+      (record.followed[parent] === undefined
+        ? success.atMs >= decidedOf(record, spec)
+        : record.followed[parent] !== success.mark);
+    return isNews ? [[parent, success.mark] as const] : [];
+  });
+  if (marks.length < after.length) return;
+  record.followed = Object.fromEntries(marks);
+  const run = blankRun("after", at.wallMs, state.random.hex(4));
+  begin(state, job, { ...run, parts: partsFor(state, spec) }, { at, queues: true });
+}
+
+function followRounds(state: JobsState, job: JobState, spec: JobSpec, at: Instant): void {
+  const rounds = roundsOf(job);
+  for (const parent of spec.after ?? []) hear(state, job, { spec, rounds, parent });
+  const take = (one: WaitingRound): Run => {
+    rounds.waiting = rounds.waiting.filter((other) => other !== one);
+    noteFollowed(state, job, rounds);
+    const { round } = one;
+    return { ...blankRun("after", round.nominalMs, state.random.hex(4)), round, dueMs: at.wallMs };
+  };
+  const complete = rounds.waiting.filter((one) => awaited(state, job, one).length === 0);
+  for (const one of complete) {
+    // As with a schedule, the rounds of a pause are not made up for. The last one still counts.
+    const isPassed = job.record.paused && one !== complete.at(-1);
+    const message = isPassed ? "the job was paused" : unmetParent(state, spec, one);
+    if (message !== undefined) leaveOut(state, job, { ...take(one), message }, at);
+    else if (hasRoom(job))
+      begin(state, job, { ...take(one), parts: partsFor(state, spec) }, { at, queues: true });
+  }
+  for (const one of rounds.waiting.slice(0, -roundsKept)) {
+    const [parent] = awaited(state, job, one);
+    const message =
+      parent === undefined
+        ? `${roundsKept} later rounds wait, the most allowed`
+        : `job '${parent}' did not succeed in this round`;
+    leaveOut(state, job, { ...take(one), message }, at);
+  }
+}
+
+/** A master of 0.2.0 keeps only `followed`, and each of its runs stands for all rounds before it. */
+function roundsOf({ record }: JobState): Rounds {
+  const followed = JSON.stringify(record.followed);
+  if (record.rounds?.followed !== followed)
+    record.rounds = { followed, heard: { ...record.followed }, waiting: [] };
+  return record.rounds;
+}
+
+/** Keeps `followed` true for a master of 0.2.0, and for the day when the parents' roots differ. */
+function noteFollowed(state: JobsState, { spec, record }: JobState, rounds: Rounds): void {
+  for (const parent of spec?.after ?? []) {
+    const last = state.jobs.get(parent)?.storedSuccess;
+    if (last && !findRound(rounds, roundOf(parent, last))) record.followed[parent] = last.mark;
+  }
+  rounds.followed = JSON.stringify(record.followed);
+}
+
+interface Hearing {
+  readonly spec: JobSpec;
+  readonly rounds: Rounds;
+  readonly parent: string;
+}
+
+function hear(state: JobsState, job: JobState, { spec, rounds, parent }: Hearing): void {
+  const heard = rounds.heard[parent];
+  for (const success of successesAfter(state.jobs.get(parent), heard)) {
+    rounds.heard[parent] = success.mark;
+    state.changed(job);
+    if (heard === undefined && success.atMs < decidedOf(job.record, spec)) continue;
+    const round = roundOf(parent, success);
+    const known = findRound(rounds, round);
+    if (known) known.done.push(parent);
+    else rounds.waiting.push({ round, done: [parent] });
+  }
+}
+
+function findRound({ waiting }: Rounds, { job, run }: Round): WaitingRound | undefined {
+  return waiting.find(({ round }) => round.job === job && round.run === run);
+}
+
+/** The parents that the round reaches and that have not succeeded in it. */
+export function awaited(state: JobsState, job: JobState, { round, done }: WaitingRound): string[] {
+  const { after = [] } = job.spec ?? {};
+  return after.filter((one) => !done.includes(one) && state.lineage.reaches(round.job, one));
+}
+
+/**
+ * A run by hand in the middle does not reach the parents above or beside it. Their last results
+ * count. A newer success belongs to another round, whose other steps may be running now.
+ */
+function unmetParent(
+  state: JobsState,
+  { after = [] }: JobSpec,
+  { round, done }: WaitingRound,
+): string | undefined {
+  const unmet = after.find((parent) => {
+    const { success, failures = 0 } = state.jobs.get(parent)?.record ?? {};
+    return !done.includes(parent) && (!success || failures > 0 || success.atMs > round.nominalMs);
+  });
+  return unmet === undefined
+    ? undefined
+    : `run ${round.run} of job '${round.job}' does not lead to job '${unmet}', which has no success from before it as its last result`;
+}

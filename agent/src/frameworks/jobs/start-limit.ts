@@ -1,0 +1,70 @@
+/** Fails a run that waits too long for a node or a volume. */
+import { jobLimits } from "../../model/job";
+import type { Instant } from "../../ports/framework";
+import { listRefusals } from "../kit/refusals";
+import { stopRun } from "./end";
+import { type JobState, specOf } from "./job-state";
+import { liveAttempt, type Run } from "./run";
+import type { JobsState } from "./state";
+
+/** The run ends this long before the schedule's next time, which would otherwise be skipped. */
+const aheadOfNextMs = 1000;
+
+/**
+ * `seeks`: a part of the run waits for a node. Returns when the run will fail, monotonic. A new
+ * master begins to count anew.
+ */
+export function limitWaiting(
+  state: JobsState,
+  job: JobState,
+  run: Run,
+  { at, seeks }: { readonly at: Instant; readonly seeks: boolean },
+): number {
+  if (run.stop !== undefined || !isHeldUp(state, run, seeks)) {
+    state.waits.delete(run);
+    return Infinity;
+  }
+  const wait = state.waits.get(run) ?? { sinceMs: at.nowMs, limitMs: limitOf(job, run, at) };
+  state.waits.set(run, wait);
+  const { sinceMs, limitMs } = wait;
+  if (at.nowMs < sinceMs + limitMs) return sinceMs + limitMs;
+  const cause =
+    volumeWaitOf(state, run) ?? (listRefusals(state.refusalsOf(job)) || "no node is up");
+  run.expired = true;
+  stopRun(state, job, run, `it could not start within ${Math.round(limitMs / 1000)} s: ${cause}`);
+  return Infinity;
+}
+
+/** A run with a container under way makes progress, even if its other parts must wait for room. */
+function isHeldUp(state: JobsState, run: Run, seeks: boolean): boolean {
+  const live = run.parts.flatMap((part) => liveAttempt(part) ?? []);
+  return live.length === 0 ? seeks : live.every(({ task }) => unclaimed(state, task) !== undefined);
+}
+
+function limitOf(job: JobState, run: Run, { wallMs }: Instant): number {
+  const { startWithinMs, overlap } = specOf(job, run) ?? {};
+  if (startWithinMs !== undefined) return startWithinMs;
+  const { leastMs, mostMs } = jobLimits.startWithin;
+  const isInTheWay = run.cause === "schedule" && (overlap === "skip" || overlap === "replace");
+  const nextMs = (isInTheWay ? job.nextMs : undefined) ?? Infinity;
+  return Math.min(mostMs, Math.max(leastMs, nextMs - wallMs - aheadOfNextMs));
+}
+
+/** Why a container of the run waits on its node for a volume. undefined: none does. */
+export function volumeWaitOf(state: JobsState, run: Run): string | undefined {
+  return run.parts.map((part) => unclaimed(state, liveAttempt(part)?.task ?? "")).find(Boolean);
+}
+
+function unclaimed({ tasks, volumes }: JobsState, taskId: string): string | undefined {
+  const task = tasks.get(taskId);
+  if (task?.state !== "TASK_STAGING") return undefined;
+  for (const { volume, member = 0 } of task.spec.volumes ?? []) {
+    const { claims = [], problem } = volumes.get(volume)?.states[member] ?? {};
+    if (claims.some((claim) => claim.task === taskId)) continue;
+    const holder = claims.find(({ snapshot }) => !snapshot)?.task;
+    const why =
+      problem ?? (holder ? `task ${holder} holds it` : `see 'covey volumes why ${volume}'`);
+    return `volume '${volume}' is not free: ${why}`;
+  }
+  return undefined;
+}
