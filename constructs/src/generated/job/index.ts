@@ -9,7 +9,7 @@ import * as cdktf from '../../engine';
 
 export interface JobConfig extends cdktf.TerraformMetaArguments {
   /**
-  * Names of other jobs. This job runs once whenever all of them have succeeded since its last run.
+  * Names of other jobs. This job runs once for each round in which all of them succeed, and stands for the time of the run that began the round. If they do not descend from one job, it runs once whenever all of them have succeeded since its last run.
   */
   readonly after?: string[];
   /**
@@ -132,6 +132,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no environment variable, label or disk of the node. A changed secret replaces the instances.
   */
   readonly secrets?: { [key: string]: string };
+  /**
+  * A run that waits this long for a node or a volume, while none of its containers runs, has failed. Default: 24 hours, or until the schedule's next time if that would be skipped or would replace the run, but 30 seconds at least.
+  */
+  readonly startWithinMs?: number;
   /**
   * The IANA time zone of the schedule, such as `Europe/Berlin`. Default: `UTC`.
   */
@@ -2188,7 +2192,7 @@ export interface JobNotify {
   */
   readonly lateAfterMs?: number;
   /**
-  * The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again.
+  * The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again. Webhooks of Slack, Discord, Teams and Google Chat take it.
   */
   readonly url: string;
 }
@@ -3149,6 +3153,7 @@ export class Job extends cdktf.TerraformResource {
     this._schedule = config.schedule;
     this._secretAccess.internalValue = config.secretAccess;
     this._secrets = config.secrets;
+    this._startWithinMs = config.startWithinMs;
     this._timeZone = config.timeZone;
     this._timeoutMs = config.timeoutMs;
     this._timeouts.internalValue = config.timeouts;
@@ -3656,6 +3661,22 @@ export class Job extends cdktf.TerraformResource {
     return this._secrets;
   }
 
+  // start_within_ms - computed: false, optional: true, required: false
+  private _startWithinMs?: number;
+  public get startWithinMs() {
+    return this.getNumberAttribute('start_within_ms');
+  }
+  public set startWithinMs(value: number) {
+    this._startWithinMs = value;
+  }
+  public resetStartWithinMs() {
+    this._startWithinMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get startWithinMsInput() {
+    return this._startWithinMs;
+  }
+
   // time_zone - computed: false, optional: true, required: false
   private _timeZone?: string;
   public get timeZone() {
@@ -3757,6 +3778,7 @@ export class Job extends cdktf.TerraformResource {
       schedule: cdktf.stringToTerraform(this._schedule),
       secret_access: jobSecretAccessToTerraform(this._secretAccess.internalValue),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
+      start_within_ms: cdktf.numberToTerraform(this._startWithinMs),
       time_zone: cdktf.stringToTerraform(this._timeZone),
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
       timeouts: jobTimeoutsToTerraform(this._timeouts.internalValue),
@@ -3951,6 +3973,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "map",
         storageClassType: "stringMap",
+      },
+      start_within_ms: {
+        value: cdktf.numberToHclTerraform(this._startWithinMs),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       time_zone: {
         value: cdktf.stringToHclTerraform(this._timeZone),

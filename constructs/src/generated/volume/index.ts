@@ -75,7 +75,7 @@ export interface VolumeBackupNotify {
   */
   readonly lateAfterMs?: number;
   /**
-  * The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again.
+  * The master sends a POST request with JSON there when a run fails, when one is late, and when the job succeeds again. Webhooks of Slack, Discord, Teams and Google Chat take it.
   */
   readonly url: string;
 }
