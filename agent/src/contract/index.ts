@@ -84,7 +84,7 @@ export type {
 } from "./job";
 export { jobInputFields } from "../model/job";
 export { localTime, readLocalTime } from "../schedule/local-time";
-export { next, nextTimes, scheduleProblem } from "../schedule/schedule";
+export { next, nextTimes, progressOf, scheduleProblem } from "../schedule/schedule";
 export { compactTime, formatTime, parseTime } from "../schedule/time";
 export type { Schedule, ScheduleProblem } from "../schedule/schedule";
 export { execControlSchema, execMessageBytesMax, execSchema, execStreams } from "./exec";

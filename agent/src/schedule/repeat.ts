@@ -84,13 +84,26 @@ type Since = Repeat & { readonly sinceMs: number | undefined };
 
 /** The first time of the schedule after this one. undefined: there is none. */
 export function nextRepeat(repeat: Since, zone: Zone, afterMs: number): number | undefined {
+  const { passed, nextMs } = placeIn(repeat, zone, afterMs);
+  return passed < repeat.times && nextMs <= latestMs ? nextMs : undefined;
+}
+
+/** A moment among the times of a repeat, as if it had no end. */
+export interface Place {
+  /** How many times lie at the moment or before it. */
+  readonly passed: number;
+  /** undefined: none has passed. */
+  readonly lastMs: number | undefined;
+  readonly nextMs: number;
+}
+
+export function placeIn(repeat: Since, zone: Zone, atMs: number): Place {
   const time = timesOf(repeat, zone);
   const mean = repeat.months * monthMs + repeat.days * dayMs + repeat.restMs;
-  let index = Math.max(0, Math.floor((afterMs - time(0)) / mean));
-  while (index > 0 && time(index - 1) > afterMs) index--;
-  while (time(index) <= afterMs) index++;
-  const found = time(index);
-  return index < repeat.times && found <= latestMs ? found : undefined;
+  let passed = Math.max(0, Math.floor((atMs - time(0)) / mean));
+  while (passed > 0 && time(passed - 1) > atMs) passed--;
+  while (time(passed) <= atMs) passed++;
+  return { passed, lastMs: passed > 0 ? time(passed - 1) : undefined, nextMs: time(passed) };
 }
 
 /** JavaScript's last date. */

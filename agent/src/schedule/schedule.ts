@@ -1,7 +1,7 @@
 import type { CronSchedule } from "./cron";
 import { isNever, nextCron, parseCron } from "./cron";
-import type { Repeat } from "./repeat";
-import { isRepeat, nextRepeat, parseRepeat } from "./repeat";
+import type { Place, Repeat } from "./repeat";
+import { isRepeat, nextRepeat, parseRepeat, placeIn } from "./repeat";
 import { zoneOf, zoneProblem } from "./zone";
 
 /** When a job runs. */
@@ -70,6 +70,17 @@ export function next(
   return "cron" in made
     ? nextCron(made.cron, zone, afterMs)
     : nextRepeat({ ...made.repeat, sinceMs }, zone, afterMs);
+}
+
+/** How far an ISO 8601 repeat has come at this moment. undefined: the schedule is no repeat. */
+export function progressOf(
+  { schedule, timeZone = "UTC", sinceMs }: Schedule,
+  atMs: number,
+): (Place & Pick<Repeat, "times">) | undefined {
+  const made = parse(schedule);
+  if ("cron" in made) return undefined;
+  const { repeat } = made;
+  return { times: repeat.times, ...placeIn({ ...repeat, sinceMs }, zoneOf(timeZone), atMs) };
 }
 
 /** The first times of the schedule after this one. */

@@ -119,6 +119,7 @@ describe("a job of Chronos", () => {
   it("that is disabled never runs, until it is enabled", async () => {
     const disabled = { name: "off", command: "true", container: docker, disabled: true };
     await ask("POST iso8601", disabled);
+    expect(await ask("PUT job/off")).toBeUndefined();
     await bench.pass(60_000);
     expect(await bench.runs("off")).toEqual([]);
     expect(await job("off")).toMatchObject({ disabled: true });
@@ -196,6 +197,7 @@ describe("a request", () => {
     expect(await found("name=WOR")).toEqual(["Work"]);
     expect(await found("command=res")).toEqual(["other"]);
     expect(await found("name=nothing&any=work")).toEqual(["Work"]);
+    expect(await found("any=rest")).toEqual(["other"]);
     expect(await found("limit=1&offset=1")).toHaveLength(1);
   });
 });
@@ -203,6 +205,7 @@ describe("a request", () => {
 it.each([
   [{ executor: "mine" }, "executor: own executors do not exist here"],
   [{ softError: true }, "softError: jobs that follow this one run only after a success"],
+  [{ command: "https://files.example/run.sh" }, "command: Chronos would download this address"],
   [{ cpus: "much" }, "cpus: must be a number"],
   [{ schedule: "0 2 * * *" }, "schedule is '0 2 * * *', but must be an ISO 8601 repeat"],
   [{ scheduleTimeZone: "Europe/Belin" }, "scheduleTimeZone is 'Europe/Belin', which is no IANA"],
@@ -233,11 +236,140 @@ it("a job without a container runs in the caller's image for commands", async ()
   expect(await job("bare")).not.toHaveProperty("container");
 });
 
-it("two names that are one in Covey are not mixed up", async () => {
-  await ask("POST iso8601", { name: "a_b", schedule: inAnHour(), container: docker });
-  const other = { name: "a.b", schedule: inAnHour(), container: docker };
-  await expect(ask("POST iso8601", other)).rejects.toThrow(
-    "name: 'a.b' is 'a-b' in Covey, as 'a_b' is: choose another",
-  );
-  await expect(job("a.b")).rejects.toMatchObject({ fault: "not-found" });
+const post = (name: string, more: object = {}): Promise<unknown> =>
+  ask("POST iso8601", { name, command: "work", schedule: inAnHour(), container: docker, ...more });
+const follow = (name: string, ...parents: string[]): Promise<unknown> =>
+  ask("POST dependency", { name, parents, container: docker });
+
+describe("two names that are one in Covey", () => {
+  const pairs = [
+    ["a_b", "a.b"],
+    ["db_export", "db-export"],
+    ["db-export", "db_export"],
+    ["Report", "report"],
+    ["1", "job-1"],
+  ];
+
+  it.each(pairs)("%s is not replaced, run, stopped or deleted as %s", async (first, second) => {
+    await post(first);
+    const before = await ask("GET jobs");
+    await expect(post(second, { command: "other" })).rejects.toThrow(
+      `in Covey, as '${first}' is: choose another`,
+    );
+    for (const request of ["GET job", "PUT job", "DELETE job", "DELETE task/kill", "GET job/stat"])
+      await expect(ask(`${request}/${second}`)).rejects.toMatchObject({ fault: "not-found" });
+    await expect(follow("child", second)).rejects.toThrow(`parents: '${second}' is`);
+    expect(await ask("GET jobs")).toEqual(before);
+  });
+
+  it.each(pairs)("a job that waits for %s does not get %s as its parent", async (first, second) => {
+    await follow("child", first);
+    expect(await job("child")).toMatchObject({ parents: [first] });
+    await expect(post(second)).rejects.toThrow("choose another");
+    await post(first);
+  });
+
+  it("are not both stored when they arrive at once", async () => {
+    const results = await Promise.allSettled([post("a_b"), post("a.b")]);
+    expect(results.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
+  });
+});
+
+describe("a name", () => {
+  it("with a line break is refused", async () => {
+    await expect(post("a\nb")).rejects.toThrow("name: must be one or more letters of ASCII");
+  });
+
+  it("forges no row, formula or edge in the graph, even from a label", async () => {
+    await post("-2-3");
+    const { provision: _files, notify: _notify, ...spec } = bench.jobs.job("job--2-3").spec;
+    for (const [name, label] of Object.entries({ a: '=1,x" ]; 1 -> 1;\nnode,fake', b: "other" }))
+      await bench.settled(
+        bench.jobs.putJob({ ...spec, name, containerLabels: { "chronos.name": label } }),
+        2000,
+      );
+    expect(
+      String(await ask("GET graph/csv"))
+        .split("\n")
+        .sort(),
+    ).toEqual(["", "node,'-2-3,fresh,idle", "node,a,fresh,idle", "node,b,fresh,idle"]);
+    expect(await ask("GET graph/dot")).not.toContain("->");
+  });
+});
+
+describe("a schedule", () => {
+  const ago = (ms: number): string => iso(bench.clock.wallMs() - ms);
+  const finish = async (ms: number): Promise<void> => {
+    for (let passed = 0; passed < ms; passed += 60_000) {
+      for (const task of bench.tasks()) await bench.end(task);
+      await bench.pass(60_000);
+    }
+  };
+
+  it.each([
+    ["R1", 180_000, 1],
+    ["R3", 90_000, 3],
+    ["R3", 40 * 86_400_000 + 90_000, 3],
+    ["R", 40 * 86_400_000 + 90_000, 5],
+  ])("%s from %d ms ago runs at once, and %d times in all", async (repeats, ms, runs) => {
+    const schedule = `${repeats}/${ago(ms)}/PT5M`;
+    await post("late", { schedule });
+    expect(await bench.runs("late")).toHaveLength(1);
+    await finish(600_000);
+    // A deploy posts the same job again.
+    await post("late", { schedule });
+    await finish(600_000);
+    expect(await bench.runs("late")).toHaveLength(runs);
+  });
+
+  it("counts down and moves its start, and the job is disabled after its last run", async () => {
+    const startMs = Math.floor(bench.clock.wallMs() / 1000) * 1000;
+    const from = (left: number, minutes: number): string =>
+      `R${left}/${iso(startMs + minutes * 60_000).replace(".000", "")}/PT5M`;
+    await post("twice", { schedule: "R2//PT5M" });
+    expect(await job("twice")).toMatchObject({ schedule: from(1, 5), disabled: false });
+    await finish(420_000);
+    expect(await job("twice")).toMatchObject({ schedule: from(0, 10), disabled: true });
+  });
+
+  it("with a period of zero runs", async () => {
+    await post("once", { schedule: "R1//PT0S" });
+    await finish(120_000);
+    expect(await bench.runs("once")).toHaveLength(1);
+  });
+
+  it.each([
+    ["PST", "2100-07-01T09:00:00Z"],
+    ["CST", "2100-07-01T07:00:00Z"],
+    ["JST", "2100-06-30T17:00:00Z"],
+    ["GMT+8", "2100-06-30T18:00:00Z"],
+    ["GMT-08:00", "2100-07-01T10:00:00Z"],
+    ["GMT+0530", "2100-06-30T20:30:00Z"],
+  ])("in the zone %s has Java's meaning", async (scheduleTimeZone, first) => {
+    await post("zoned", { schedule: "R/2100-07-01T02:00:00Z/P1D", scheduleTimeZone });
+    expect(bench.jobs.job("zoned").nextMs[0]).toBe(Date.parse(first));
+  });
+});
+
+it.each([
+  {
+    shell: false,
+    command: "/bin/echo",
+    arguments: ["echo", "a"],
+    container: { ...docker, type: "MESOS" },
+  },
+  { shell: false, command: "", arguments: ["--all"] },
+  { shell: true, command: "work", arguments: ["unused"] },
+  { schedule: "R0/2030-01-01T00:00:00Z/PT1H", disabled: false },
+  { schedule: "R/2100-01-01T00:00:00-08:00/PT1H", scheduleTimeZone: "PST" },
+  { schedule: "R2/2001-01-01T00:00:00Z/PT1H", disabled: true },
+  { gpus: 1 },
+])("a job with %j comes back as it was posted", async (fields) => {
+  await post("a", fields);
+  expect(await job("a")).toMatchObject(fields);
+});
+
+it("a job gets its GPUs", async () => {
+  await post("a", { gpus: "2" });
+  expect(bench.jobs.job("a").spec.gpus).toBe(2);
 });

@@ -5,6 +5,7 @@
 import type { JobView } from "../../contract/index";
 import type { JobsCommands } from "../../frameworks/jobs/commands";
 import { errorMessage } from "../../model/error-message";
+import { Semaphore } from "../../model/semaphore";
 import { type CommandedFramework, ControlError } from "../../ports/control";
 import type { ChronosDoor, ChronosRequest } from "../../ports/control/chronos-door";
 import { type ChronosJob, readChronosJob } from "./definition";
@@ -14,6 +15,7 @@ import { chronosName } from "./kept";
 import { jobNameOf } from "./names";
 import { removeJob } from "./remove-job";
 import { slowestJobs, statisticsOf } from "./statistics";
+import { storeJob } from "./store-job";
 import { type MadeJob, toJob } from "./to-job";
 
 export interface ChronosApiOptions {
@@ -28,20 +30,22 @@ interface Asked {
   readonly jobs: JobsCommands;
   readonly request: ChronosRequest;
   readonly options: ChronosApiOptions;
+  /** Jobs are stored one at a time, so that two names cannot both find one name of Covey free. */
+  readonly storing: Semaphore;
 }
 
 type Answer = (asked: Asked, name: string) => unknown;
 
 /** By method and path; `*` is a part of the path, which the answer gets. */
 const routes: Readonly<Record<string, Answer>> = {
-  "GET jobs": ({ jobs }) => shown(jobs.jobs()),
+  "GET jobs": (asked) => shown(asked, asked.jobs.jobs()),
   "GET jobs/search": search,
-  "GET jobs/summary": ({ jobs }) => summariesOf(jobs.jobs()),
+  "GET jobs/summary": ({ jobs, options }) => summariesOf(jobs.jobs(), options.wallMs()),
   "POST iso8601": put,
   "PUT iso8601": put,
   "POST dependency": put,
   "PUT dependency": put,
-  "GET job/*": ({ jobs }, name) => shown([find(jobs, name)], jobs)[0],
+  "GET job/*": (asked, name) => shown(asked, [find(asked.jobs, name)])[0],
   "PUT job/*": run,
   "DELETE job/*": ({ jobs }, name) => removeJob(jobs, find(jobs, name)),
   "GET job/stat/*": ({ jobs }, name) => statisticsOf(jobs, find(jobs, name)),
@@ -52,11 +56,12 @@ const routes: Readonly<Record<string, Answer>> = {
 };
 
 export function createChronosApi(options: ChronosApiOptions): ChronosDoor {
+  const storing = new Semaphore(1);
   return {
     answer: async (request, master) => {
       const jobs = master.commandsOf(options.jobs);
       const { answer, part } = routeOf(request);
-      return await answer({ jobs, request, options }, part);
+      return await answer({ jobs, request, options, storing }, part);
     },
   };
 }
@@ -76,59 +81,43 @@ function routeOf({ method, path }: ChronosRequest): {
   );
 }
 
-/** `jobs` finds the names of parents that are not among these. */
-function shown(views: readonly JobView[], jobs?: JobsCommands): object[] {
-  const names = new Map(views.map(({ spec }) => [spec.name, chronosName(spec)]));
-  const lacks = views.some(({ spec }) => spec.after?.some((parent) => !names.has(parent)));
-  if (jobs && lacks) for (const { spec } of jobs.jobs()) names.set(spec.name, chronosName(spec));
-  return views.map((view) => fromJob(view, (name) => names.get(name) ?? name));
+function shown({ jobs, options }: Asked, views: readonly JobView[]): object[] {
+  const namesOf = (all: readonly JobView[]): Map<string, string> =>
+    new Map(all.map(({ spec }) => [spec.name, chronosName(spec)]));
+  const names = namesOf(views.some(({ spec }) => spec.after) ? jobs.jobs() : []);
+  return views.map((view) => fromJob(view, (name) => names.get(name), options.wallMs()));
 }
 
 /** Throws ControlError `not-found` for a job that clients of Chronos know by another name. */
 function find(jobs: JobsCommands, name: string): JobView {
   const view = jobs.job(jobNameOf(name));
-  if (isCalled(view, name)) return view;
+  if (chronosName(view.spec) === name) return view;
   throw new ControlError("not-found", `there is no job '${name}': GET jobs lists those there are`);
 }
 
-function isCalled({ spec }: JobView, name: string): boolean {
-  return name === chronosName(spec) || name === spec.name;
-}
-
-function search({ jobs, request: { query } }: Asked): object[] {
-  const { name, command, any, limit, offset } = Object.fromEntries(query);
-  const has = (text: string, part = ""): boolean =>
-    part === "" || text.toLowerCase().includes(part.toLowerCase());
+function search(asked: Asked): object[] {
+  const {
+    name = "",
+    command = "",
+    any = "",
+    limit,
+    offset,
+  } = Object.fromEntries(asked.request.query);
+  const has = (text: string, part: string): boolean =>
+    text.toLowerCase().includes(part.toLowerCase());
+  const isAnyAlone = any !== "" && name + command === "";
   const from = Number(offset ?? 0);
-  const found = (shown(jobs.jobs()) as { name: string; command: string }[]).filter(
+  const found = (shown(asked, asked.jobs.jobs()) as { name: string; command: string }[]).filter(
     (job) =>
-      (has(job.name, name) && has(job.command, command)) ||
-      ((any ?? "") !== "" && (has(job.name, any) || has(job.command, any))),
+      (!isAnyAlone && has(job.name, name) && has(job.command, command)) ||
+      (any !== "" && (has(job.name, any) || has(job.command, any))),
   );
   return found.slice(from, from + Number(limit ?? 10));
 }
 
-async function put({ jobs, request, options }: Asked): Promise<void> {
+function put({ jobs, request, options, storing }: Asked): Promise<void> {
   const { job, made } = read(request, options);
-  const { spec, startsMs } = made;
-  const before = jobs.jobs().find((one) => one.spec.name === spec.name);
-  if (before && !isCalled(before, job.name))
-    throw new ControlError(
-      "invalid",
-      `name: '${job.name}' is '${spec.name}' in Covey, as '${chronosName(before.spec)}' is: choose another`,
-    );
-  if (job.disabled && !before?.paused) {
-    // A new job must not begin before it is disabled.
-    const { schedule: _schedule, timeZone: _zone, after: _after, ...idle } = spec;
-    if (!before) await jobs.putJob(idle);
-    await jobs.pauseJob(spec.name);
-  }
-  await jobs.putJob(spec);
-  if (job.disabled) return;
-  if (before?.paused) await jobs.resumeJob(spec.name);
-  // The key is that of this time, so a request that is sent again starts nothing more.
-  const key = startsMs?.toString(36);
-  if (key !== undefined) await jobs.startRun(spec.name, { args: [], env: {}, key });
+  return storing.run(() => storeJob(jobs, job, made));
 }
 
 function read(
@@ -145,7 +134,9 @@ function read(
 }
 
 async function run({ jobs, request }: Asked, name: string): Promise<void> {
-  const { spec } = find(jobs, name);
+  const { spec, paused } = find(jobs, name);
+  // Chronos takes the request, and drops the task of a disabled job.
+  if (paused) return;
   const words = request.query.get("arguments")?.trim() ?? "";
   await jobs.startRun(spec.name, { args: words === "" ? [] : [words], env: {} });
 }

@@ -3,6 +3,7 @@
  * that Chronos does not know are ignored, as there.
  */
 import * as z from "zod";
+import { namePattern } from "./names";
 
 /** Jackson takes numbers and words for each other, and Chronos' own examples have `"cpus": "0.5"`. */
 const text = z.union([z.string(), z.number(), z.boolean()], "must be text").transform(String);
@@ -69,11 +70,7 @@ const fetched = z.object({
 
 /** Chronos writes all of them for each job, and scripts compare them. */
 const scalars = {
-  /** Chronos 2 took spaces and '#' too. */
-  name: text.refine(
-    (name) => /^[\w\s.#-]+$/.test(name),
-    "must be one or more letters of ASCII, digits, '_', '.' and '-'",
-  ),
+  name: text.refine((name) => namePattern.regex.test(name), `must be ${namePattern.rule}`),
   command: or(text, ""),
   shell: or(flag, true),
   executor: or(text, ""),
@@ -96,21 +93,25 @@ const scalars = {
   runAsUser: or(text, ""),
 };
 
+const fields = {
+  ...scalars,
+  /** How late a run may start. Chronos 3 ignores it. */
+  epsilon: text.nullish(),
+  /** Forks of Chronos have it. */
+  gpus: or(number, 0),
+  arguments: listOf(text),
+  uris: listOf(text),
+  fetch: listOf(fetched),
+  environmentVariables: listOf(z.object({ name: text, value: or(text, "") })),
+  constraints: listOf(z.array(text)),
+  container: container.nullish(),
+  schedule: text.nullish(),
+  scheduleTimeZone: or(text, ""),
+  parents: z.array(text).nullish(),
+};
+
 const schema = z
-  .object({
-    ...scalars,
-    /** How late a run may start. Chronos 3 ignores it. */
-    epsilon: text.nullish(),
-    arguments: listOf(text),
-    uris: listOf(text),
-    fetch: listOf(fetched),
-    environmentVariables: listOf(z.object({ name: text, value: or(text, "") })),
-    constraints: listOf(z.array(text)),
-    container: container.nullish(),
-    schedule: text.nullish(),
-    scheduleTimeZone: or(text, ""),
-    parents: z.array(text).nullish(),
-  })
+  .object(fields)
   .transform(({ uris, ...job }) => ({ ...job, fetch: [...job.fetch, ...older(uris, job.fetch)] }));
 
 type Fetched = z.output<typeof fetched>;
@@ -123,6 +124,24 @@ function older(uris: readonly string[], fetch: readonly Fetched[]): Fetched[] {
 }
 
 export type ChronosJob = z.output<typeof schema>;
+
+/** Chronos writes these about a job's runs, and takes no orders from them. */
+const results = [
+  "successCount",
+  "errorCount",
+  "errorsSinceLastSuccess",
+  "lastSuccess",
+  "lastError",
+];
+
+/** The fields that ask for something which Covey does not read. */
+export function unknownFields(job: object): string[] {
+  const asksNothing = (value: unknown): boolean =>
+    ["null", "false", '"false"', "0", '""', "[]", "{}"].includes(JSON.stringify(value));
+  return Object.entries(job)
+    .filter(([name]) => !Object.hasOwn(fields, name) && !results.includes(name))
+    .flatMap(([name, value]) => (asksNothing(value) ? [] : [name]));
+}
 
 /** Throws Error: its message names the field, its value and the rule. */
 export function readChronosJob(value: unknown): ChronosJob {

@@ -3,15 +3,22 @@ import type { JobView } from "../../contract/index";
 import { formatTime } from "../../contract/index";
 import { isForEachTask, sandboxDirectory } from "../../model/task/provision";
 import { chronosName, keptFields, keptParameters } from "./kept";
-import { writeSchedule } from "./schedule";
-import { isShell } from "./shell";
+import { jobNameOf } from "./names";
+import { postedFields } from "./posted";
+import { restOf, writeSchedule } from "./schedule";
+import { callOf, isShell } from "./shell";
 import { ownEnvironment } from "./to-job";
 
 type Spec = JobView["spec"];
+type Timed = Pick<Spec, "schedule" | "timeZone" | "containerLabels">;
 
 /** `nameOf` finds the name by which Chronos' clients know a job. */
-export function fromJob(view: JobView, nameOf: (job: string) => string): object {
-  const { spec, paused } = view;
+export function fromJob(
+  view: JobView,
+  nameOf: (job: string) => string | undefined,
+  nowMs: number,
+): object {
+  const { spec } = view;
   const kept = keptFields(spec);
   const name = chronosName(spec);
   const { cpus, memMiB: mem, retries = 0, timeoutMs = 0 } = spec;
@@ -24,7 +31,8 @@ export function fromJob(view: JobView, nameOf: (job: string) => string): object 
     retries,
     ...resultsOf(view),
     ...{ cpus, mem },
-    disabled: paused,
+    ...(spec.gpus !== undefined && { gpus: spec.gpus }),
+    disabled: isDisabled(view, nowMs),
     softError: false,
     fetch: fetched,
     uris: fetched.map(({ uri }) => uri),
@@ -35,9 +43,14 @@ export function fromJob(view: JobView, nameOf: (job: string) => string): object 
     ...containerOf(spec),
     constraints: spec.constraints.flatMap(constraintOf),
     ...(spec.after
-      ? { parents: spec.after.map(nameOf) }
-      : { schedule: scheduleOf(spec), scheduleTimeZone: spec.timeZone ?? "" }),
+      ? { parents: spec.after.map((parent) => nameOf(parent) ?? postedParent(spec, parent)) }
+      : { schedule: scheduleOf(view, nowMs), scheduleTimeZone: zoneOf(spec) }),
   };
+}
+
+/** The name by which the job asked for this parent. */
+export function postedParent(spec: Spec, parent: string): string {
+  return postedFields(spec).parents?.find((name) => jobNameOf(name) === parent) ?? parent;
 }
 
 /** Only the last success is remembered for good, so there are no counts of all. */
@@ -53,23 +66,37 @@ function resultsOf({ failures, lastEnded, lastSuccessMs }: JobView): object {
 }
 
 /** A job that runs on request alone is one whose runs are used up. */
-export function scheduleOf({ schedule }: Spec): string {
-  return schedule === undefined ? "R0/1970-01-01T00:00:00Z/PT24H" : writeSchedule(schedule);
+export function postedSchedule(spec: Timed): string {
+  const { schedule = "R0/1970-01-01T00:00:00Z/PT24H" } = spec;
+  return postedFields(spec).schedule ?? writeSchedule(schedule);
+}
+
+export function zoneOf(spec: Timed): string {
+  return postedFields(spec).scheduleTimeZone ?? spec.timeZone ?? "";
+}
+
+/** Chronos moves the start and counts down at each run, which a disabled job does not make. */
+export function scheduleOf(view: JobView, nowMs: number): string {
+  return restOfJob(view, nowMs) ?? postedSchedule(view.spec);
+}
+
+/** Chronos disables a job after its last run. */
+export function isDisabled(view: JobView, nowMs: number): boolean {
+  return view.paused || (view.open === 0 && restOfJob(view, nowMs)?.startsWith("R0/") === true);
+}
+
+function restOfJob({ spec, paused }: JobView, nowMs: number): string | undefined {
+  const { schedule } = spec;
+  return schedule === undefined || paused ? undefined : restOf({ ...spec, schedule }, nowMs);
 }
 
 function timeOf(ms: number | undefined): string {
   return ms === undefined ? "" : formatTime(ms);
 }
 
-function commandOf({ container, command = [] }: Spec): {
-  readonly command: string;
-  readonly shell: boolean;
-  readonly arguments: readonly string[];
-} {
-  const { entrypoint = [] } = container ?? {};
-  if (isShell(entrypoint)) return { command: command.join(" "), shell: true, arguments: [] };
-  const [program = "", ...words] = [...entrypoint, ...command];
-  return { command: program, shell: false, arguments: words };
+function commandOf(spec: Spec): object {
+  const [command = "", ...words] = postedFields(spec).call ?? callOf(spec);
+  return { command, shell: isShell(spec.container?.entrypoint), arguments: words };
 }
 
 type Artifact = NonNullable<NonNullable<Spec["provision"]>["artifacts"]>[number];

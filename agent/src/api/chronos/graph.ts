@@ -1,18 +1,21 @@
 import type { JobView } from "../../contract/index";
-import { scheduleOf } from "./from-job";
+import { isDisabled, scheduleOf } from "./from-job";
 import { chronosName } from "./kept";
 
 /** As `GET /v1/scheduler/jobs/summary`. Chronos' `status` is the last result, and `state` the present. */
-export function summariesOf(views: readonly JobView[]): { readonly jobs: readonly object[] } {
+export function summariesOf(
+  views: readonly JobView[],
+  nowMs: number,
+): { readonly jobs: readonly object[] } {
   const names = namesOf(views);
   return {
     jobs: views.map((view) => ({
       name: chronosName(view.spec),
       status: lastState(view),
       state: presentState(view),
-      schedule: view.spec.after ? "" : scheduleOf(view.spec),
+      schedule: view.spec.after ? "" : scheduleOf(view, nowMs),
       parents: (view.spec.after ?? []).map((parent) => names.get(parent) ?? parent),
-      disabled: view.paused,
+      disabled: isDisabled(view, nowMs),
     })),
   };
 }
@@ -36,11 +39,16 @@ export function graphOf(views: readonly JobView[]): { readonly dot: string; read
     ]),
     csv: lines([
       ...views.map((view) =>
-        ["node", chronosName(view.spec), lastState(view), presentState(view)].join(),
+        row(["node", chronosName(view.spec), lastState(view), presentState(view)]),
       ),
-      ...links.map((link) => ["link", ...named(link, names)].join()),
+      ...links.map((link) => row(["link", ...named(link, names)])),
     ]),
   };
+}
+
+/** A spreadsheet takes a cell that begins with '-' for a formula. `namePattern` allows no other such sign. */
+function row(cells: readonly string[]): string {
+  return cells.map((cell) => cell.replace(/^(?= *-)/, "'")).join();
 }
 
 function namesOf(views: readonly JobView[]): ReadonlyMap<string, string> {

@@ -1,7 +1,7 @@
 /** Fields of Chronos without an effect here. Labels keep them, so that clients find them again. */
 import type { JobView } from "../../contract/index";
 import type { ChronosJob } from "./definition";
-import { jobNameOf } from "./names";
+import { jobNameOf, namePattern } from "./names";
 
 const defaults = {
   owner: "",
@@ -54,7 +54,9 @@ export function keptFields({ containerLabels: labels = {} }: Spec): Kept {
 
 /** The name by which Chronos' clients know the job. */
 export function chronosName({ name, containerLabels: labels = {} }: Spec): string {
-  return labels[`${prefix}name`] ?? name;
+  const kept = labels[`${prefix}name`] ?? name;
+  // Anybody may set a label, and it must not let a job pass for another.
+  return namePattern.regex.test(kept) && jobNameOf(kept) === name ? kept : name;
 }
 
 /** Options of `docker run`, as they were sent. */

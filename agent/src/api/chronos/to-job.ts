@@ -18,16 +18,20 @@ import { uriArtifacts } from "../mesos/tasks/task-uris";
 import type { ChronosJob } from "./definition";
 import { keptLabels } from "./kept";
 import { jobNameOf } from "./names";
-import { readSchedule, type ChronosSchedule } from "./schedule";
-import { shellEntrypoint } from "./shell";
+import { postedLabels } from "./posted";
+import { readSchedule, writeSchedule, type ChronosSchedule } from "./schedule";
+import { callOf, shellEntrypoint } from "./shell";
 
 /** Chronos' `--failure_retry`. */
 const retryDelayMs = 60_000;
 
+/** A job without a schedule runs at once, and only then. */
+const once = "R1//PT24H";
+
 export interface MadeJob {
   readonly spec: JobSpec;
-  /** The job's first time is now, and this is it. */
-  readonly startsMs: number | undefined;
+  /** As in `ChronosSchedule`. */
+  readonly dueMs: number | undefined;
 }
 
 interface Place {
@@ -47,6 +51,7 @@ export function toJob(job: ChronosJob, { nowMs, commandImage }: Place): MadeJob 
     env: environment(job),
     cpus: job.cpus,
     memMiB: Math.ceil(job.mem),
+    gpus: job.gpus,
     ...(Object.keys(options).length > 0 && { container: options }),
     containerLabels: keptLabels(job),
     constraints: job.constraints.map(constraintOf),
@@ -58,34 +63,52 @@ export function toJob(job: ChronosJob, { nowMs, commandImage }: Place): MadeJob 
     ...(when && { schedule: when.schedule, timeZone: when.timeZone }),
     ...(job.parents && { after: [...new Set(job.parents.map(jobNameOf))] }),
   };
-  return { spec: { ...checked(input), provision }, startsMs: when?.startsMs };
+  return { spec: withPosted({ ...checked(input), provision }, job), dueMs: when?.dueMs };
+}
+
+function withPosted(spec: JobSpec, job: ChronosJob): JobSpec {
+  const posted = {
+    schedule: job.parents ? "" : (job.schedule ?? once),
+    scheduleTimeZone: job.scheduleTimeZone,
+    parents: job.parents ?? [],
+    call: [job.command, ...job.arguments],
+  };
+  const labels = postedLabels(posted, {
+    schedule: writeSchedule(spec.schedule ?? ""),
+    scheduleTimeZone: spec.timeZone ?? "",
+    parents: [...(spec.after ?? [])],
+    call: callOf(spec),
+  });
+  if (Object.keys(labels).length === 0) return spec;
+  return { ...spec, containerLabels: { ...spec.containerLabels, ...labels } };
 }
 
 const lost = {
   executor: "own executors do not exist here: give the job a command and a container instead",
   softError:
     "jobs that follow this one run only after a success: let its command end with '|| true' instead",
+  url: "Chronos would download this address and run the file: put it into 'fetch' with 'executable', and name the file in the command",
 } as const;
 
 /** Fields that would change what runs. */
 function refuseLost(job: ChronosJob): void {
   if (job.executor !== "") throw new Error(`executor: ${lost.executor}`);
   if (job.softError) throw new Error(`softError: ${lost.softError}`);
+  if (/^(https?|ftps?):\/\//.test(job.command)) throw new Error(`command: ${lost.url}`);
   if (job.parents && (job.schedule ?? "") !== "")
     throw new Error("schedule and parents: a job has only one of them");
 }
 
-/** A job without a schedule runs at once, and only then. */
 function scheduleOf(
   { schedule, scheduleTimeZone }: ChronosJob,
   nowMs: number,
 ): ChronosSchedule | undefined {
-  return readSchedule(schedule ?? "R1//PT24H", scheduleTimeZone, nowMs);
+  return readSchedule(schedule ?? once, scheduleTimeZone, nowMs);
 }
 
-/** Chronos leaves out a run that it cannot start within a minute, or within `epsilon`. */
+/** Chronos 3 makes up for a run however late it is. Chronos 2 did so within `epsilon`. */
 function lateness({ epsilon }: ChronosJob): Pick<JobInput, "missed" | "missedWithinMs"> {
-  if (epsilon === undefined || epsilon === null) return { missed: "none" };
+  if (epsilon === undefined || epsilon === null) return { missed: "latest" };
   const schedule = `R/1970-01-01T00:00:00Z/${epsilon}`;
   if (scheduleProblem({ schedule }))
     throw new Error(`epsilon: '${epsilon}' must be a period of ISO 8601, such as PT15M`);

@@ -1,5 +1,4 @@
-import { readChronosJob, type ChronosJob } from "../../api/chronos/definition";
-import { jobNameOf } from "../../api/chronos/names";
+import { readChronosJob, unknownFields, type ChronosJob } from "../../api/chronos/definition";
 import { toJob } from "../../api/chronos/to-job";
 import { errorMessage } from "../../model/error-message";
 import type { JobSpec } from "../../model/job";
@@ -10,6 +9,10 @@ export const commandImage = "debian:12";
 export interface ImportedJob {
   readonly chronos: ChronosJob;
   readonly spec: JobSpec;
+  /** Its start has passed, so Chronos would run it at once. */
+  readonly isDue: boolean;
+  /** Fields that Covey does not read. */
+  readonly dropped: readonly string[];
 }
 
 export interface Import {
@@ -32,7 +35,7 @@ export function importJobs(exported: unknown, nowMs: number): Import {
       );
     const name = typeof given.name === "string" ? given.name : JSON.stringify(given.name);
     try {
-      waiting.set(name, readJob(one, name, { nowMs, waiting }));
+      waiting.set(name, readJob(given, name, { nowMs, waiting }));
     } catch (error) {
       leftOut.set(name, errorMessage(error));
     }
@@ -41,12 +44,12 @@ export function importJobs(exported: unknown, nowMs: number): Import {
 }
 
 function readJob(
-  one: unknown,
+  one: object,
   name: string,
   known: { readonly nowMs: number; readonly waiting: ReadonlyMap<string, ImportedJob> },
 ): ImportedJob {
   const chronos = readChronosJob(one);
-  const { spec } = toJob(chronos, { nowMs: known.nowMs, commandImage });
+  const { spec, dueMs } = toJob(chronos, { nowMs: known.nowMs, commandImage });
   const same = [...known.waiting.values()].find((other) => other.spec.name === spec.name);
   if (same)
     throw new Error(
@@ -54,25 +57,25 @@ function readJob(
         ? "the file has two jobs of this name"
         : `its name is '${spec.name}' in Covey, as that of '${same.chronos.name}' is: rename one`,
     );
-  return { chronos, spec };
+  return { chronos, spec, isDue: dueMs !== undefined, dropped: unknownFields(one) };
 }
 
-/** Moves jobs whose parents are missing to `leftOut`. */
+/** Moves jobs whose parents are missing to `leftOut`. Parents are found by their exact names. */
 function inOrder(waiting: Map<string, ImportedJob>, leftOut: Map<string, string>): ImportedJob[] {
   const ordered: ImportedJob[] = [];
   const done = new Set<string>();
   for (let found = true; found;) {
     found = false;
     for (const [name, job] of waiting) {
-      if (!(job.spec.after ?? []).every((parent) => done.has(parent))) continue;
+      if (!(job.chronos.parents ?? []).every((parent) => done.has(parent))) continue;
       ordered.push(job);
-      done.add(job.spec.name);
+      done.add(name);
       waiting.delete(name);
       found = true;
     }
   }
   for (const [name, { chronos }] of waiting) {
-    const lacking = (chronos.parents ?? []).filter((parent) => !done.has(jobNameOf(parent)));
+    const lacking = (chronos.parents ?? []).filter((parent) => !done.has(parent));
     leftOut.set(name, `it follows ${lacking.join(" and ")}, which is not imported`);
   }
   return ordered;

@@ -41,6 +41,7 @@ const program = `import { type Cluster, Constraint, Duration, Schedule, Size } f
 export function addJobs(cluster: Cluster): void {
   // Exports the database
   // bob@example.com
+  // Chronos would run it at once, because its start has passed: 'covey run db-export' does that.
   const dbExportJob = cluster.addJob("db-export", {
     image: "etl:4",
     command: ["export.sh"],
@@ -107,6 +108,43 @@ it("takes one job, with the files of an agent, a limited schedule and arguments"
   expect(out).toContain('entrypoint: ["/srv/run.sh"]');
   expect(out).toContain('Schedule.repeat("R3/2100-01-01T02:00:00/P1D", "Europe/Berlin")');
   expect(out).toContain('path: "/mnt/mesos/sandbox/run.sh", mode: "755"');
+});
+
+const programWith = (...jobs: object[]): string =>
+  importFile(JSON.stringify(jobs.map((job) => ({ name: "a", command: "x", ...job })))).program;
+
+it("keeps Terraform from reading any text of a job as a template", () => {
+  const out = programWith({
+    command: "set -- x; echo ${1} ${name}",
+    environmentVariables: [{ name: "FORMAT", value: "%{http_code}" }],
+    constraints: [["rack", "LIKE", "a${2}"]],
+  });
+  expect(out).toContain("Constraint, literal, Size }");
+  expect(out).toContain('command: [literal("set -- x; echo ${1} ${name}")]');
+  expect(out).toContain('FORMAT: literal("%{http_code}")');
+  expect(out).toContain('Constraint.like("rack", literal("a${2}"))');
+});
+
+it.each([
+  [{ gpus: 1 }, "gpus: 1,"],
+  [{ epsilon: "PT15M" }, "missedWithin: Duration.seconds(900),"],
+  [{ schedule: "R1//PT2M" }, "// Its schedule has no time left, so it runs on request."],
+  [{ schedule: "R1//PT2M" }, "// Chronos would run it at once"],
+  [{ schedule: "R3/2012-01-01T00:00:00Z/PT5H" }, 'Schedule.repeat("R3/2026-06-01T'],
+  [{ schedule: "R/2014-01-01T02:00:00Z/P1D", scheduleTimeZone: "PST" }, '"America/Los_Angeles")'],
+  [{ async: false, errorCount: 3, cpu: 2 }, "// Covey does not know these fields: cpu.\n"],
+])("carries %j over, or says what it does instead", (fields, said) => {
+  expect(programWith(fields)).toContain(said);
+});
+
+it("keeps similar names apart", () => {
+  const out = programWith(
+    ...["db_export", "db-export", "step-1", "step1"].map((name) => ({ name })),
+    { name: "report", parents: ["db-export"] },
+    { name: "last", parents: ["step-1", "step1"] },
+  );
+  expect(out).toContain("// report is left out: it follows db-export, which is not imported");
+  expect(out).toContain("after: [step1Job, step1Job2]");
 });
 
 describe("a file that people or Windows have saved", () => {

@@ -24,29 +24,29 @@ ${[body, lost.join("")].filter((part) => part !== "").join("\n")}}
 }
 
 function importsOf(body: string): string {
-  const used = ["Constraint", "Duration", "Schedule", "Size"].filter((name) =>
-    body.includes(`${name}.`),
-  );
+  const used = ["Constraint.", "Duration.", "literal(", "Schedule.", "Size."]
+    .filter((use) => body.includes(use))
+    .map((use) => use.slice(0, -1));
   return `import { ${["type Cluster", ...used].join(", ")} } from "covey";\n`;
 }
 
 /** Variables for the jobs that others follow, by the job's name. */
 function variablesOf(jobs: readonly ImportedJob[]): ReadonlyMap<string, string> {
   const followed = new Set(jobs.flatMap(({ spec }) => spec.after ?? []));
-  // The ending keeps them apart from the words of TypeScript.
-  return new Map(
-    [...followed].map((name) => [
-      name,
-      `${name.replace(/-+(.)/g, (_, letter: string) => letter.toUpperCase())}Job`,
-    ]),
-  );
+  const variables = new Map<string, string>();
+  const taken = new Set<string>();
+  for (const name of followed) {
+    // The ending keeps them apart from the words of TypeScript.
+    const plain = `${name.replace(/-+(.)/g, (_, letter: string) => letter.toUpperCase())}Job`;
+    // 'step-1' and 'step1' would be one variable.
+    variables.set(name, taken.has(plain) ? `${plain}${variables.size + 1}` : plain);
+    taken.add(plain);
+  }
+  return variables;
 }
 
-function statementOf(
-  { chronos, spec }: ImportedJob,
-  names: ReadonlyMap<string, string>,
-  nowMs: number,
-): string {
+function statementOf(job: ImportedJob, names: ReadonlyMap<string, string>, nowMs: number): string {
+  const { chronos, spec } = job;
   const variable = names.get(spec.name);
   const call = `${variable === undefined ? "" : `const ${variable} = `}cluster.addJob(${code(spec.name)}, `;
   const parents = (spec.after ?? []).map((parent) => names.get(parent) ?? "");
@@ -55,12 +55,26 @@ function statementOf(
     after: parents.length > 0 ? `[${parents.join(", ")}]` : undefined,
   };
   const { owner, ownerName, description } = chronos;
-  const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")]
+  const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")];
+  const comments = [...about, ...notesOn(job, when.schedule !== undefined)]
     .filter((one) => one !== "")
     .map((line) => comment(line, "  "));
-  const off = chronos.disabled ? [comment("It was disabled, so it runs on request.", "  ")] : [];
   const properties = { ...propertiesOf(spec), ...(chronos.disabled ? {} : when) };
-  return `${[...about, ...off].join("")}  ${call}${objectCode(properties, "  ")});\n`;
+  return `${comments.join("")}  ${call}${objectCode(properties, "  ")});\n`;
+}
+
+/** Says where the program does less than Chronos would. */
+function notesOn({ chronos, spec, isDue, dropped }: ImportedJob, isScheduled: boolean): string[] {
+  const notes =
+    dropped.length > 0 ? [`Covey does not know these fields: ${dropped.join(", ")}.`] : [];
+  if (chronos.disabled) return [...notes, "It was disabled, so it runs on request."];
+  if (!isScheduled && !spec.after)
+    notes.push("Its schedule has no time left, so it runs on request.");
+  if (isDue)
+    notes.push(
+      `Chronos would run it at once, because its start has passed: 'covey run ${spec.name}' does that.`,
+    );
+  return notes;
 }
 
 function scheduleCode({ schedule, timeZone }: JobSpec, nowMs: number): string | undefined {
@@ -78,13 +92,19 @@ function propertiesOf(spec: JobSpec): Properties {
     command: command && code(command),
     cpus: String(spec.cpus),
     memory: `Size.mebibytes(${spec.memMiB})`,
+    gpus: spec.gpus?.toString(),
     env: filled(environmentOf(spec)),
     network: spec.network === "host" ? code("host") : undefined,
     retries: retries > 0 ? String(retries) : undefined,
-    timeout: timeoutMs === undefined ? undefined : `Duration.seconds(${timeoutMs / 1000})`,
+    timeout: durationCode(timeoutMs),
+    missedWithin: durationCode(spec.missedWithinMs),
     overlap: spec.overlap === "allow" ? code("allow") : undefined,
     ...placeOf(spec),
   };
+}
+
+function durationCode(ms: number | undefined): string | undefined {
+  return ms === undefined ? undefined : `Duration.seconds(${ms / 1000})`;
 }
 
 function placeOf({ constraints, container, provision }: JobSpec): Properties {
@@ -148,13 +168,17 @@ function objectCode(properties: Properties, indent: string): string {
   return `{\n${lines.join("")}${indent}}`;
 }
 
-/** A value as Prettier writes it on one line. */
+/** A value as Prettier writes it on one line. Terraform must not take a text for its own template. */
 function code(value: unknown): string {
+  if (typeof value === "string" && /[$%]\{/.test(value)) return `literal(${JSON.stringify(value)})`;
   if (Array.isArray(value)) return `[${value.map(code).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   const fields = Object.entries(value)
     .filter(([, one]) => one !== undefined)
-    .map(([name, one]) => `${/^[A-Za-z_$][\w$]*$/.test(name) ? name : code(name)}: ${code(one)}`);
+    .map(
+      ([name, one]) =>
+        `${/^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name)}: ${code(one)}`,
+    );
   return `{ ${fields.join(", ")} }`;
 }
 
