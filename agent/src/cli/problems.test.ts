@@ -39,7 +39,7 @@ test("status, problems and the metric show one list: errors first, a cause befor
     "SEVERITY  OF             CAUSE        PROBLEM",
     "error     node n2        lost         it is dead or cut off: check its machine",
     "error     service web    failing      it ends at once",
-    "warning   service front  certificate  it was refused",
+    "warning   service front  certificate  its certificate expires at 1970-01-01T00:00:00.001Z: it was refused",
     "",
   ].join("\n");
   expect((await line.run("problems")).out).toBe(list);

@@ -17,6 +17,7 @@ async function run(...words: string[]): Promise<{ asked: unknown[]; out: string 
     };
   const client = {
     promoteService: answering("promote", view),
+    renewCertificate: answering("renew", view),
     rollbackService: answering("rollback", view),
     serviceHistory: answering("history", versions),
   } as unknown as ApiClient;
@@ -59,6 +60,12 @@ it("promotes a canary", async () => {
   const { asked, out } = await run("promote", "web");
   expect(asked).toEqual([["promote", "web", {}]]);
   expect(out).toBe("the other instances of web follow to version v1\n");
+});
+
+it("asks for a new certificate", async () => {
+  const { asked, out } = await run("renew", "web");
+  expect(asked).toEqual([["renew", "web", {}]]);
+  expect(out).toContain("'covey why web' shows the outcome");
 });
 
 it("goes back to the last good version, or to one of the history", async () => {

@@ -33,6 +33,13 @@ export function registerRollout(add: Add, inquire: Inquire): void {
   );
   addRollback(add("rollback <service>", "bring the last good version back"), inquire);
   inquire(
+    add("renew <service>", "order a new certificate for a load balancer or a service now"),
+    ([name = ""]) => ({
+      ask: (client, call) => client.renewCertificate(name, call),
+      show: () => `a new certificate for ${name} is due; 'covey why ${name}' shows the outcome\n`,
+    }),
+  );
+  inquire(
     add("history <service>", "list the last versions: who put them, when, and what changed"),
     ([name = ""]) => ({
       ask: (client, call) => client.serviceHistory(name, call),

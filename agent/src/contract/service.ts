@@ -137,6 +137,8 @@ export interface CertificateView {
   readonly domains: readonly string[];
   /** undefined: there is none yet. */
   readonly notAfterMs: number | undefined;
+  /** Present from `notAfterMs` on. */
+  readonly expired?: true;
   /** One sentence: why there is none, or why it could not be renewed, and the way out. */
   readonly problem: string | undefined;
   /** Whether the present version of the service has this certificate. */

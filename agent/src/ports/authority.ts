@@ -17,6 +17,23 @@ export interface Authority {
    * domain must answer. Rejects with AuthorityError.
    */
   order(order: CertificateOrder): Promise<IssuedCertificate>;
+  /**
+   * When the authority wants a certificate to be renewed (RFC 9773). undefined: it does not say.
+   * Rejects if it cannot be reached.
+   */
+  renewalWindow(question: RenewalQuestion): Promise<RenewalWindow | undefined>;
+}
+
+export interface RenewalQuestion extends Pick<CertificateOrder, "directory" | "directoryCa"> {
+  readonly chain: string;
+}
+
+/** Calendar times. They lie in the past if the certificate is revoked. */
+export interface RenewalWindow {
+  readonly startMs: number;
+  readonly endMs: number;
+  /** The pause that the authority wants before the next question. */
+  readonly retryAfterMs: number | undefined;
 }
 
 export interface CertificateOrder {
@@ -29,6 +46,8 @@ export interface CertificateOrder {
   readonly emails: readonly string[];
   readonly accountKey: string;
   readonly certificateKey: string;
+  /** The chain of the certificate that is renewed. undefined: this is the first. */
+  readonly replaces: string | undefined;
   /** An order that was placed with the same keys, perhaps by another agent. It is continued. */
   readonly url: string | undefined;
   /**

@@ -1,3 +1,4 @@
+import { isIPv4, isIPv6 } from "node:net";
 import { createHash } from "node:crypto";
 import { builtInFrameworks } from "../../src/frameworks/built-in";
 import type { ServicesCommands } from "../../src/frameworks/services/commands";
@@ -151,7 +152,10 @@ export class MasterBench {
       catalog: this.catalog,
       notifier: this.notifier,
       authority: this.authority,
-      resolver: { resolve: (name) => Promise.resolve(this.dns.get(name) ?? []) },
+      resolver: {
+        resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
+        resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),
+      },
       gate: this.links.gate(self, address, 7441),
       self,
       frameworks: this.frameworks,

@@ -435,6 +435,10 @@ export class FakeControl
     return this.changeService(name, `promote ${name}`);
   }
 
+  renewCertificate(name: string): Promise<ServiceView> {
+    return this.changeService(name, `renew ${name}`);
+  }
+
   rollbackService(name: string, to?: string): Promise<ServiceView> {
     return this.changeService(name, `rollback ${name} to ${to ?? "the last good version"}`);
   }

@@ -1,5 +1,11 @@
 import { createHash } from "node:crypto";
-import type { Authority, CertificateOrder, IssuedCertificate } from "../../src/ports/authority";
+import type {
+  Authority,
+  CertificateOrder,
+  IssuedCertificate,
+  RenewalQuestion,
+  RenewalWindow,
+} from "../../src/ports/authority";
 import type { Clock } from "../../src/ports/clock";
 
 const day = 86_400_000;
@@ -12,6 +18,8 @@ export class ScriptedAuthority implements Authority {
   last: CertificateOrder | undefined;
   /** Called when an order is placed. What it throws is the authority's answer. */
   answer: (order: CertificateOrder) => void | Promise<void> = () => undefined;
+  renewalWindow: (question: RenewalQuestion) => Promise<RenewalWindow | undefined> = () =>
+    Promise.resolve(undefined);
   lifetimeMs = 90 * day;
   private keys = 0;
   private readonly issued = new Map<string, IssuedCertificate>();

@@ -2,6 +2,7 @@ import { createHash, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import type { Authority } from "../../ports/authority";
 import { placeOrder } from "./order";
+import { askRenewalWindow } from "./renewal-info";
 
 const newKeyPair = promisify(generateKeyPair);
 
@@ -21,4 +22,5 @@ export const acmeAuthority: Authority = {
     return createHash("sha256").update(JSON.stringify({ crv, kty, x, y })).digest("base64url");
   },
   order: async (order) => placeOrder(await import("acme-client"), order),
+  renewalWindow: askRenewalWindow,
 };

@@ -1,9 +1,12 @@
 import { request } from "node:https";
+import { setTimeout as sleep } from "node:timers/promises";
 import { AuthorityError } from "../../ports/authority";
 
 const deadlineMs = 30_000;
 /** A chain for a hundred domains has some 10 KiB. */
 const answerBytesMost = 1024 * 1024;
+/** An authority that is asked too fast names a short pause. The master keeps longer ones. */
+const shortPauses = { longestMs: 10_000, most: 5 } as const;
 
 export interface Question {
   readonly method: string;
@@ -21,18 +24,39 @@ export interface Answer {
 export class Exchange {
   /** The last answer, if it was a refusal. */
   refusal: Answer | undefined;
+  /** From the last answer, and not used yet. */
+  private nonce: string | undefined;
 
   /** `ca`: PEM; only this authority is trusted. undefined: those that Node.js knows. */
   constructor(private readonly ca: string | undefined) {}
 
-  /** Rejects with AuthorityError if there is no answer. */
+  /**
+   * Rejects with AuthorityError if there is no answer. ACME uses HEAD only to get a nonce, of which
+   * Let's Encrypt gives 20 a second. Each answer brings one, too (RFC 8555, 6.5).
+   */
   async ask(url: string, question: Question): Promise<Answer> {
+    const { nonce } = this;
     this.refusal = undefined;
-    const answer = await this.send(url, question).catch((error: unknown) => {
+    this.nonce = undefined;
+    if (question.method === "HEAD" && nonce !== undefined)
+      return { status: 200, headers: { "replay-nonce": nonce }, text: "" };
+    const answer = await this.sendPatiently(url, question).catch((error: unknown) => {
       throw new AuthorityError(`${hostOf(url)} ${reasonOf(error)}`);
     });
     if (answer.status >= 400) this.refusal = answer;
+    if (question.method === "POST") this.nonce = answer.headers["replay-nonce"]?.toString();
     return answer;
+  }
+
+  private async sendPatiently(url: string, question: Question): Promise<Answer> {
+    for (let pauses = 0; ; pauses++) {
+      const answer = await this.send(url, question);
+      const isTooFast = answer.status === 503 || answer.status === 429;
+      const pauseMs = retryAfterMs(answer, Date.now()) ?? Infinity;
+      if (!isTooFast || pauseMs > shortPauses.longestMs || pauses === shortPauses.most)
+        return answer;
+      await sleep(pauseMs);
+    }
   }
 
   private send(url: string, { method, headers, body }: Question): Promise<Answer> {
@@ -61,6 +85,14 @@ export class Exchange {
 
 class TooLong extends Error {
   readonly code = "more than 1 MiB";
+}
+
+/** The header has seconds or a date (RFC 9110, 10.2.3). */
+export function retryAfterMs({ headers }: Answer, wallMs: number): number | undefined {
+  const header = headers["retry-after"];
+  if (typeof header !== "string") return undefined;
+  const afterMs = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - wallMs;
+  return afterMs > 0 ? afterMs : undefined;
 }
 
 export function hostOf(url: string): string {

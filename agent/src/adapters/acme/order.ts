@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type * as acmeClient from "acme-client";
-import type { Client, Order } from "acme-client";
+import type { Authorization, Client, Order } from "acme-client";
 import {
   AuthorityError,
   type CertificateOrder,
@@ -11,6 +11,7 @@ import {
 import { ControlError } from "../../ports/control";
 import { Exchange, hostOf } from "./exchange";
 import { objectionSentence, objectionsOf, refusalOf } from "./refusal";
+import { renewalInfoOf } from "./renewal-info";
 
 type Library = typeof acmeClient;
 
@@ -33,7 +34,7 @@ export async function placeOrder(
   const client = new library.Client({ directoryUrl: directory, accountKey, ...polls });
   try {
     return readCertificate(
-      await exchanges.run(exchange, () => issue(library, client, order)),
+      await exchanges.run(exchange, () => issue(library, client, order, exchange)),
       order,
     );
   } catch (error) {
@@ -67,13 +68,18 @@ function useExchanges({ axios }: Library): void {
 }
 
 /** Resolves to the chain. */
-async function issue(library: Library, client: Client, order: CertificateOrder): Promise<string> {
+async function issue(
+  library: Library,
+  client: Client,
+  order: CertificateOrder,
+  exchange: Exchange,
+): Promise<string> {
   const { domains, emails, certificateKey } = order;
   await client.createAccount({
     termsOfServiceAgreed: true,
     ...(emails.length > 0 && { contact: emails.map((email) => `mailto:${email}`) }),
   });
-  const placed = (await findOrder(client, order)) ?? (await newOrder(client, order));
+  const placed = (await findOrder(client, order)) ?? (await newOrder(client, order, exchange));
   await proveDomains(client, placed, hostOf(order.directory));
   const proven = await client.getOrder(placed);
   if (proven.status === "ready") {
@@ -103,30 +109,60 @@ async function findOrder(client: Client, { url }: CertificateOrder): Promise<Ord
   }
 }
 
-async function newOrder(client: Client, { domains, placed }: CertificateOrder): Promise<Order> {
+/** Names the certificate that it replaces, which exempts the order from rate limits (RFC 9773, 5). */
+async function newOrder(
+  client: Client,
+  { directory, domains, replaces, placed }: CertificateOrder,
+  exchange: Exchange,
+): Promise<Order> {
   const identifiers = domains.map((value) => ({ type: "dns", value }));
-  const order = await client.createOrder({ identifiers });
+  const old =
+    replaces === undefined ? undefined : await renewalInfoOf(exchange, directory, replaces);
+  const order = await client
+    .createOrder({ identifiers, ...(old && { replaces: old.id }) })
+    .catch((error: unknown) => {
+      // Another order may replace that certificate already, or another account may own it.
+      const status = exchange.refusal?.status ?? Infinity;
+      if (!old || status >= 429) throw error;
+      return client.createOrder({ identifiers });
+    });
   await placed(order.url);
   return order;
 }
 
 /** Lets the authority ask each domain, and waits for its verdict. */
 async function proveDomains(client: Client, order: Order, who: string): Promise<void> {
-  for (const { status, identifier, challenges } of await client.getAuthorizations(order)) {
+  let open = await unproven(client, order, order.authorizations);
+  for (const { identifier, challenges } of open) {
     const challenge = challenges.find(({ type }) => type === "http-01");
-    if (status === "valid") continue;
     if (!challenge) throw new AuthorityError(withoutHttp(who, identifier.value), { isFinal: true });
     if (challenge.status === "pending") await client.completeChallenge(challenge);
   }
   for (let poll = 0; poll < polls.backoffAttempts; poll++) {
-    const authorizations = await client.getAuthorizations(order);
-    if (authorizations.every(({ status }) => status === "valid")) return;
-    const objections = objectionsOf(authorizations);
+    open = await unproven(
+      client,
+      order,
+      open.map(({ url }) => url),
+    );
+    if (open.length === 0) return;
+    const objections = objectionsOf(open);
     if (objections.length > 0)
       throw new AuthorityError(objectionSentence(who, objections), { objections });
     await sleep(Math.min(polls.backoffMin * 2 ** poll, polls.backoffMax));
   }
   throw new AuthorityError(`${who} has not checked all domains within five minutes`);
+}
+
+/** Reads one authorization after the other. The library would read all at once, beyond rate limits. */
+async function unproven(
+  client: Client,
+  order: Order,
+  urls: readonly string[],
+): Promise<Authorization[]> {
+  const found: Authorization[] = [];
+  for (const url of urls)
+    found.push(...(await client.getAuthorizations({ ...order, authorizations: [url] })));
+  return found.filter(({ status }) => status !== "valid");
 }
 
 function withoutHttp(who: string, domain: string): string {

@@ -1,6 +1,6 @@
 import type { Authorization } from "acme-client";
 import { AuthorityError, type Objection } from "../../ports/authority";
-import type { Answer } from "./exchange";
+import { type Answer, retryAfterMs } from "./exchange";
 
 /** A problem document (RFC 8555, 6.7). */
 interface Problem {
@@ -22,13 +22,11 @@ const finalTypes = [
   "externalAccountRequired",
 ].map((type) => prefix + type);
 const detailMost = 400;
+const linksMost = 8000;
 
 /** `who`: the authority's name for people. */
-export function refusalOf(
-  who: string,
-  { status, headers, text }: Answer,
-  wallMs: number,
-): AuthorityError {
+export function refusalOf(who: string, answer: Answer, wallMs: number): AuthorityError {
+  const { status, text } = answer;
   const { type = "", detail, subproblems = [] } = problemIn(text);
   const objections = subproblems.flatMap(({ identifier, detail: reason }) =>
     identifier?.value === undefined ? [] : { domain: identifier.value, reason: line(reason) },
@@ -38,7 +36,7 @@ export function refusalOf(
   return new AuthorityError(first ? objectionSentence(who, objections) : `${who} ${said}`, {
     objections,
     isFinal: finalTypes.includes(type),
-    retryAfterMs: retryAfterMs(headers["retry-after"], wallMs),
+    retryAfterMs: retryAfterMs(answer, wallMs),
   });
 }
 
@@ -68,16 +66,17 @@ function problemIn(text: string): Problem {
   }
 }
 
-/** Seconds or a date (RFC 9110, 10.2.3). */
-function retryAfterMs(header: string | string[] | undefined, wallMs: number): number | undefined {
-  if (typeof header !== "string") return undefined;
-  const afterMs = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - wallMs;
-  return afterMs > 0 ? afterMs : undefined;
-}
-
-/** The words of others, as a part of one line. */
+/**
+ * The words of others, as a part of one line. A long text keeps its links, because the way out of a
+ * paused account is a long link at the end.
+ */
 function line(text: string | undefined): string {
   const words = text?.replace(/[\s\p{Cc}]+/gu, " ").trim() ?? "";
   if (words === "") return "it gives no reason";
-  return words.length > detailMost ? `${words.slice(0, detailMost)}...` : words;
+  if (words.length <= detailMost) return words;
+  const cut = Math.max(0, words.lastIndexOf(" ", detailMost));
+  const rest = words.slice(cut).trim();
+  const links = (rest.match(/\S*https?:\/\/\S+/g) ?? []).join(" ");
+  if (links.length > linksMost) return `${words.slice(0, cut)} ...`;
+  return links === rest ? words : `${words.slice(0, cut)} ... ${links}`.trim();
 }

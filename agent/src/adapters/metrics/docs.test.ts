@@ -2,10 +2,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/figures";
 import { FakeControl } from "../../../test/fakes/control";
-import { sampleNode } from "../../../test/samples/views";
+import { serviceSpec } from "../../../test/samples/specs";
+import { sampleNode, sampleService } from "../../../test/samples/views";
 import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
+import { certificateMetrics } from "../../frameworks/services/certificates/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
 import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../metrics/index";
@@ -19,12 +21,15 @@ const volume = {
   spec: { name: "data", sizeMiB: 2, backup: {} },
   members: [{ member: 0, usedMiB: 1 }],
 };
+const certificate = { domains: ["shop.test"], notAfterMs: 1000, problem: "no", delivered: true };
+const front = { ...sampleService(serviceSpec("front")), certificate };
 const control = new FakeControl();
 control.nodeViews = [{ ...sampleNode("n1"), status: "dead" }];
 const samples = [
   ...problemSamples(control.control(), []),
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
+  ...certificateMetrics.samples({ services: () => [front] }),
   ...jobMetrics.samples(jobs),
   ...volumeMetrics.samples({ volumes: () => [volume] } as never),
 ];
@@ -40,6 +45,7 @@ async function exposed(): Promise<string> {
     definitions: [
       ...metricDefinitions,
       problemMetric,
+      ...certificateMetrics.definitions,
       ...jobMetrics.definitions,
       ...volumeMetrics.definitions,
     ],

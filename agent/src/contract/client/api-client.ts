@@ -52,8 +52,8 @@ export interface CallOptions {
 /**
  * The agent's HTTP API as typed calls. Every method throws ApiError (the cluster refused) or
  * UnreachableError (no agent answered); `find...` return undefined if the thing does not exist.
- * All are idempotent except `leave`, `transfer`, `rotateKeys`, `restartService`, `promoteService` and
- * `rollbackService`, which are sent only once.
+ * All are idempotent except `leave`, `transfer`, `rotateKeys`, `restartService`, `promoteService`,
+ * `rollbackService` and `renewCertificate`, which are sent only once.
  */
 export class ApiClient {
   readonly #rounds: Rounds;
@@ -264,6 +264,11 @@ export class ApiClient {
     { to, ...call }: CallOptions & { readonly to?: string | undefined } = {},
   ): Promise<ServiceView> {
     return this.#changeOnce(name, "rollback", { to }, call);
+  }
+
+  /** Lets the master order a new certificate now. Sent only once: a second call might order another. */
+  renewCertificate(name: string, call?: CallOptions): Promise<ServiceView> {
+    return this.#changeOnce(name, "renew", {}, call);
   }
 
   /** The last versions, the newest first. */

@@ -24,6 +24,8 @@ export interface ServicesCommands {
   promoteService(name: string): Promise<ServiceView>;
   /** Brings an earlier version back. `to` undefined: the last that worked. */
   rollbackService(name: string, to?: string, by?: string): Promise<ServiceView>;
+  /** Resolves when a new certificate is due. The order follows, and then an update. */
+  renewCertificate(name: string): Promise<ServiceView>;
   /** The last changes, newest first. */
   serviceHistory(name: string): Promise<ServiceVersionView[]>;
   /** Resolves when the service is no longer wanted. Its tasks are then being killed. */
@@ -61,6 +63,11 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     right: "launch",
     doing: (name) => `take service '${name}' back`,
     done: (name) => deed("rolled back", name),
+  },
+  renewCertificate: {
+    right: "launch",
+    doing: (name) => `renew the certificate of service '${name}'`,
+    done: (name) => deed("asked for a new certificate of", name),
   },
   serviceHistory: { right: "read", doing: (name) => `see service '${name}'` },
   deleteService: {
@@ -104,6 +111,11 @@ export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
     url: "/v1/services/:name/rollback",
     answer: (services, request) =>
       services.rollbackService(request.name(), versionIn(request), request.caller),
+  },
+  {
+    method: "POST",
+    url: "/v1/services/:name/renew",
+    answer: (services, request) => services.renewCertificate(request.name()),
   },
   {
     method: "GET",

@@ -1,4 +1,10 @@
-import type { ServicePhase, ServiceView, StandingProblem } from "../../contract/index";
+import { formatTime } from "../../contract/index";
+import type {
+  CertificateView,
+  ServicePhase,
+  ServiceView,
+  StandingProblem,
+} from "../../contract/index";
 
 const causeByPhase: Partial<Record<ServicePhase, string>> = {
   failing: "failing",
@@ -19,6 +25,19 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       message: `its new version was taken back: ${rolledBack.why}`,
     });
   if (certificate?.problem !== undefined)
-    found.push({ cause: "certificate", severity: "warning", message: certificate.problem });
+    found.push({ cause: "certificate", ...certificateProblem(certificate) });
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
+}
+
+/** A failing renewal is a warning for as long as clients still accept the old certificate. */
+function certificateProblem({
+  notAfterMs,
+  expired,
+  problem,
+}: CertificateView): Pick<StandingProblem, "severity" | "message"> {
+  if (notAfterMs === undefined)
+    return { severity: "error", message: `it has no certificate yet: ${problem}` };
+  if (expired) return { severity: "error", message: `its certificate has expired: ${problem}` };
+  const message = `its certificate expires at ${formatTime(notAfterMs)}: ${problem}`;
+  return { severity: "warning", message };
 }

@@ -8,6 +8,7 @@ import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
 import { Certificates, withoutOwn } from "./certificates/certificates";
+import { certificateMetrics } from "./certificates/metrics";
 import { GoodVersions } from "./good-versions";
 import { type Change, History } from "./history";
 import { serviceProblems } from "./problems";
@@ -25,6 +26,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   name: frameworkName,
   rules,
   routes,
+  metrics: certificateMetrics,
   problems: (commands) => commands.services().flatMap(serviceProblems),
   begin: (host) => new ServicesFramework(host),
 };
@@ -89,6 +91,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
       restartService: (name, by) => this.restart(name, by),
       promoteService: (name) => this.promote(name),
       rollbackService: (name, to, by) => this.rollback(name, to, by),
+      renewCertificate: (name) => this.renew(name),
       serviceHistory: (name) => this.versionsOf(name),
       deleteService: (name) => this.remove(name),
       why: (name) => this.why(name),
@@ -200,6 +203,11 @@ class ServicesFramework implements Framework<ServicesCommands> {
         `service '${name}' tries out no new version, so version ${version} needs no promotion: see 'covey why ${name}'`,
       );
     await this.versions.promote(name, version);
+    return this.view(name);
+  }
+
+  private async renew(name: string): Promise<ServiceView> {
+    await this.certificates.renew(await this.stored(name, "given a new certificate"));
     return this.view(name);
   }
 

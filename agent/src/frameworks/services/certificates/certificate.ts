@@ -7,8 +7,16 @@ import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
 import { afterInTerm } from "../../kit/term-timer";
 import type { Account, Accounts } from "./accounts";
-import { type Answerers, checkDomain, type DomainProblem } from "./domain-check";
-import { checkAgainMs, mayDoubt, refusedBy, renewalMs, restMs } from "./pace";
+import { type Answerers, checkDomain, type DomainProblem, ipv6Hint } from "./domain-check";
+import {
+  adviceAgainMs,
+  advisedMs,
+  checkAgainMs,
+  mayDoubt,
+  refusedBy,
+  renewalMs,
+  restMs,
+} from "./pace";
 import type { CertificateRecords, StoredCertificate } from "./records";
 import type { Wish } from "./wishes";
 
@@ -41,6 +49,8 @@ export class Certificate {
   /** Why the authority has not been asked. */
   private hindrance: string | undefined;
   private isBusy = false;
+  /** When the authority is next asked for its renewal window, calendar time. */
+  private adviceMs = 0;
   private next: { readonly wallMs: number; readonly timer: Timer } | undefined;
 
   constructor(
@@ -89,7 +99,50 @@ export class Certificate {
       notAfterMs: issued?.notAfterMs,
       problem: why === "" ? undefined : issued ? `it could not be renewed: ${why}` : why,
       nextMs: this.next?.wallMs,
+      ...(issued && issued.notAfterMs <= this.now() && { expired: true }),
     };
+  }
+
+  /**
+   * Orders a certificate now. Only a pause that the authority has named still holds. Throws
+   * ControlError.
+   */
+  async renew(): Promise<void> {
+    await this.renewBy(this.now());
+    if (this.isBusy) return;
+    this.checkFailures = 0;
+    this.stored = { ...this.stored, doubtedMs: undefined };
+    this.tryAgain();
+  }
+
+  /** Moves the renewal to an earlier time. Throws ControlError. */
+  private async renewBy(renewMs: number): Promise<void> {
+    const { issued } = this.stored;
+    if (!issued || issued.renewMs <= Math.max(renewMs, this.now())) return;
+    if (this.isBusy)
+      throw new ControlError("conflict", "the certificate is being stored right now: try again");
+    this.isBusy = true;
+    try {
+      await this.save({ ...this.stored, issued: { ...issued, renewMs } });
+    } finally {
+      this.isBusy = false;
+      this.wakeAfter(0);
+    }
+  }
+
+  /** The authority may want an early renewal, for example because it revokes the certificate. */
+  private async takeAdvice({ directoryCa }: Wish): Promise<void> {
+    const { authority, host, orders } = this.parts;
+    const { directory, issued } = this.stored;
+    if (!issued || this.now() < this.adviceMs) return;
+    this.adviceMs = this.now() + adviceAgainMs();
+    const { chain } = issued;
+    const window = await orders.run(() =>
+      authority.renewalWindow({ directory, directoryCa, chain }),
+    );
+    if (!window || this.stored.issued?.chain !== chain) return;
+    this.adviceMs = this.now() + adviceAgainMs(window);
+    await this.renewBy(advisedMs(issued.renewMs, window, host.random.next()));
   }
 
   /** Somebody has changed the terms, perhaps because of the refusal. */
@@ -112,6 +165,8 @@ export class Certificate {
     const idleMs = restMs(this.stored, this.now());
     if (idleMs > 0) {
       this.wakeAfter(idleMs);
+      // Without advice the planned time holds.
+      await this.takeAdvice(this.wish).catch(() => undefined);
       return;
     }
     this.isBusy = true;
@@ -159,7 +214,7 @@ export class Certificate {
     doubt: DomainProblem | undefined,
   ): Promise<void> {
     const { authority, host } = this.parts;
-    const { directory, domains, refused } = this.stored;
+    const { directory, domains } = this.stored;
     const certificateKey = this.stored.ordered?.key ?? (await authority.newKey());
     const url = this.stored.ordered?.url;
     const place = (placed: string | undefined): Promise<void> =>
@@ -177,6 +232,7 @@ export class Certificate {
         emails,
         accountKey,
         certificateKey,
+        replaces: this.stored.issued?.chain,
         url,
         placed: place,
       });
@@ -187,19 +243,28 @@ export class Certificate {
         issued: { ...issued, key: certificateKey, notAfterMs, renewMs },
       });
       this.hindrance = undefined;
+      this.checkFailures = 0;
+      this.adviceMs = this.now() + adviceAgainMs();
       this.parts.issued();
     } catch (error) {
       // The store has failed, not the authority.
       if (error instanceof ControlError) throw error;
       const refusal =
         error instanceof AuthorityError ? error : new AuthorityError(errorMessage(error));
-      const before = { times: refused?.times ?? 0, wasDoubted: doubt !== undefined };
-      await this.save({
-        ...this.stored,
-        ordered: refusal.endsOrder ? undefined : this.stored.ordered,
-        refused: refusedBy(refusal, { ...before, wallMs: this.now() }),
-      });
+      await this.noteRefusal(refusal, doubt !== undefined);
     }
+  }
+
+  private async noteRefusal(refusal: AuthorityError, wasDoubted: boolean): Promise<void> {
+    const [objection] = refusal.objections;
+    const hint = objection && (await ipv6Hint(this.parts.host, objection.domain));
+    const times = this.stored.refused?.times ?? 0;
+    const refused = refusedBy(refusal, { times, wasDoubted, wallMs: this.now() });
+    await this.save({
+      ...this.stored,
+      ordered: refusal.endsOrder ? undefined : this.stored.ordered,
+      refused: hint === undefined ? refused : { ...refused, why: `${hint}; ${refused.why}` },
+    });
   }
 
   private async save(next: StoredCertificate): Promise<void> {

@@ -1,8 +1,11 @@
 import { DeployBench } from "../../../../test/benches/deploy-bench";
 import { AuthorityError } from "../../../ports/authority";
-import { renewalMs } from "./pace";
+import { serviceProblems } from "../problems";
+import { certificateMetrics } from "./metrics";
+import { checkAgainMs, mayDoubt, renewalMs } from "./pace";
 
 const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
 const shop = "shop.example.org";
 const web = { instances: 2, certificate: { domains: [shop] } };
 
@@ -107,6 +110,86 @@ describe("a certificate", () => {
     }
     expect(answer).toHaveBeenCalledTimes(times);
     expect(bench.view().certificate?.problem).toBe("too many orders");
+  });
+
+  it("is renewed at once on command, with a new key, also by the next master", async () => {
+    await deploy(web);
+    const first = authority.last;
+    await bench.cluster.settled(bench.services.renewCertificate("web"));
+    await bench.cluster.changeMaster();
+    await bench.pass(25_000);
+    expect(served()).toEqual(["order-2", "order-2"]);
+    expect(authority.last?.replaces).toContain("order-1");
+    expect(authority.last?.certificateKey).not.toBe(first?.certificateKey);
+  });
+
+  it.each([
+    ["ends the cluster's own pause", { isFinal: true }, 2],
+    ["keeps the pause that the authority has named", { retryAfterMs: dayMs }, 1],
+  ])("that is refused: the command %s", async (_, refusal, times) => {
+    const answer = jest.fn(() => Promise.reject(new AuthorityError("no", refusal)));
+    authority.answer = answer;
+    await deploy(web);
+    await bench.cluster.settled(bench.services.renewCertificate("web"));
+    await bench.pass(5000);
+    expect(answer).toHaveBeenCalledTimes(times);
+  });
+
+  it("cannot be renewed for a service without one", async () => {
+    await deploy({ instances: 1 });
+    await expect(bench.cluster.settled(bench.services.renewCertificate("web"))).rejects.toThrow(
+      "gets no certificate for service 'web'",
+    );
+  });
+
+  it.each([
+    ["at once if the authority has revoked it", -dayMs, "order-2"],
+    ["no earlier if the authority's window is far", 50 * dayMs, "order-1"],
+  ])("is renewed %s", async (_, inMs, order) => {
+    await deploy(web);
+    const startMs = (bench.view().certificate?.notAfterMs ?? NaN) - authority.lifetimeMs + inMs;
+    const window = { startMs, endMs: startMs + minuteMs, retryAfterMs: undefined };
+    const asked = jest.fn(() => Promise.resolve(window));
+    authority.renewalWindow = asked;
+    await bench.cluster.changeMaster();
+    await bench.pass(2 * minuteMs);
+    expect(served()).toEqual([order, order]);
+    expect(asked).toHaveBeenCalledTimes(1);
+  });
+
+  it("that cannot be renewed is in the metrics, and a warning until it expires", async () => {
+    authority.lifetimeMs = 6 * minuteMs;
+    const figures = () => [...certificateMetrics.samples(bench.services)].map(({ value }) => value);
+    await deploy(web);
+    const expirySeconds = Math.round((bench.view().certificate?.notAfterMs ?? NaN) / 1000);
+    expect(figures()).toEqual([expirySeconds, 0]);
+    authority.answer = () => Promise.reject(new AuthorityError("no"));
+    await bench.pass(5 * minuteMs);
+    expect(figures()).toEqual([expirySeconds, 1]);
+    expect(serviceProblems(bench.view())).toMatchObject([{ severity: "warning" }]);
+    await bench.pass(minuteMs);
+    expect(serviceProblems(bench.view())).toMatchObject([
+      { severity: "error", message: "its certificate has expired: it could not be renewed: no" },
+    ]);
+  });
+
+  it("that is refused for a domain with an IPv6 address names the AAAA record", async () => {
+    bench.cluster.dns.set(shop, ["2001:db8::1"]);
+    const objections = [{ domain: shop, reason: "404" }];
+    authority.answer = () => Promise.reject(new AuthorityError("not accepted", { objections }));
+    await deploy(web);
+    expect(bench.view().certificate?.problem).toMatch(/2001:db8::1.*AAAA record.*; not accepted$/);
+  });
+
+  it("for a domain that leads elsewhere for a year is asked for about once a day", () => {
+    const askedMs: number[] = [];
+    for (let failures = 1, nowMs = 0; nowMs < 365 * dayMs; nowMs += checkAgainMs(failures++)) {
+      const stored = { directory: "", domains: [shop], doubtedMs: askedMs.at(-1) };
+      if (mayDoubt(stored, failures, nowMs)) askedMs.push(nowMs);
+    }
+    expect(askedMs[1]).toBeLessThan(75 * minuteMs);
+    expect(askedMs.length).toBeGreaterThan(360);
+    expect(askedMs.length).toBeLessThan(380);
   });
 
   it.each([0, 70, 1000])("is never due at once, with a calendar %d minutes ahead", (ahead) => {

@@ -73,6 +73,20 @@ export class Certificates {
     void this.arrange();
   }
 
+  /** Orders a new certificate for the service now. Throws ControlError. */
+  async renew({ name, certificate }: ServiceSpec): Promise<void> {
+    if (!certificate)
+      throw new ControlError(
+        "conflict",
+        `the cluster gets no certificate for service '${name}': give it domains, or replace your own certificate by a deploy`,
+      );
+    await this.load();
+    // A certificate that is not known yet is ordered as soon as it is.
+    await this.certificates
+      .get(certificateKey(directoryOf(certificate), certificate.domains))
+      ?.renew();
+  }
+
   view(spec: ServiceSpec): CertificateView | undefined {
     const { certificate } = spec;
     if (!certificate) return undefined;
@@ -162,4 +176,9 @@ export class Certificates {
 const refuse = (): Promise<never> =>
   Promise.reject(new ControlError("conflict", "this master gets no certificates"));
 
-const noAuthority: Authority = { newKey: refuse, thumbprint: () => "", order: refuse };
+const noAuthority: Authority = {
+  newKey: refuse,
+  thumbprint: () => "",
+  order: refuse,
+  renewalWindow: refuse,
+};

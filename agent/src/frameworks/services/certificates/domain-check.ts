@@ -67,6 +67,16 @@ async function explain(
   };
 }
 
+/**
+ * A likely cause of the authority's objection to a domain that has passed the check, which uses
+ * IPv4. undefined: the domain has no IPv6 address.
+ */
+export async function ipv6Hint({ resolver }: Host, domain: string): Promise<string | undefined> {
+  const found = (await resolver?.resolveIpv6?.(domain).catch(() => [])) ?? [];
+  if (found.length === 0) return undefined;
+  return `${domain} also has the IPv6 address ${some(found)}, which authorities try first: remove its AAAA record, unless that leads to the service, too`;
+}
+
 /** The first few, because a service may run on very many nodes. */
 function some(names: readonly string[]): string {
   const [shown, more] = [names.slice(0, 3).join(", "), names.length - 3];

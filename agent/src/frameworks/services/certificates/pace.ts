@@ -1,4 +1,4 @@
-import type { AuthorityError, IssuedCertificate } from "../../../ports/authority";
+import type { AuthorityError, IssuedCertificate, RenewalWindow } from "../../../ports/authority";
 import { type BackOff, backOffMs } from "../../../ports/clock";
 import type { StoredCertificate } from "./records";
 
@@ -7,8 +7,13 @@ const hourMs = 60 * minuteMs;
 
 const checkPause: BackOff = { firstMs: 10_000, maxMs: 10 * minuteMs };
 const authorityPause: BackOff = { firstMs: minuteMs, maxMs: 12 * hourMs };
-/** Let's Encrypt refuses an account for an hour after five failures with one domain. */
-const doubtEveryMs = hourMs;
+/**
+ * Let's Encrypt refuses an account for an hour after five failures with one domain, and pauses it
+ * after 1,152 in a row. It forgives one a day.
+ */
+const doubtPause = { leastMs: hourMs, mostMs: 24 * hourMs };
+/** RFC 9773, 4.3.2, asks clients to bound the pause that the authority names. */
+const advicePause = { leastMs: hourMs, usualMs: 6 * hourMs, mostMs: 24 * hourMs };
 /** So many checks must fail before the authority is asked nevertheless. */
 const checksBeforeDoubt = 3;
 /** No authority wants a longer pause. It bounds the harm of a calendar that was wrong. */
@@ -34,8 +39,33 @@ export function mayDoubt(
   checkFailures: number,
   wallMs: number,
 ): boolean {
+  // Half of the time for which the check has failed.
+  const pauseMs = within(doubtPause, (checkFailures * checkPause.maxMs) / 2);
   // A calendar that was ahead must not forbid it for long.
-  return checkFailures >= checksBeforeDoubt && Math.abs(wallMs - doubtedMs) >= doubtEveryMs;
+  return checkFailures >= checksBeforeDoubt && Math.abs(wallMs - doubtedMs) >= pauseMs;
+}
+
+/** The pause before the authority is asked again when a certificate is due. */
+export function adviceAgainMs(window?: RenewalWindow): number {
+  return within(advicePause, window?.retryAfterMs ?? advicePause.usualMs);
+}
+
+/**
+ * A renewal moves into the authority's window if it is planned for later. It is never put off, so a
+ * wrong window cannot let a certificate expire. `chance` is in [0, 1).
+ */
+export function advisedMs(
+  plannedMs: number,
+  { startMs, endMs }: RenewalWindow,
+  chance: number,
+): number {
+  return plannedMs <= endMs
+    ? plannedMs
+    : Math.max(0, Math.round(startMs + (endMs - startMs) * chance));
+}
+
+function within(bounds: { readonly leastMs: number; readonly mostMs: number }, ms: number): number {
+  return Math.min(Math.max(ms, bounds.leastMs), bounds.mostMs);
 }
 
 /**
