@@ -46,6 +46,8 @@ export interface VolumeMemberView {
   readonly epoch: number;
   readonly form: Copy["form"];
   readonly usedMiB: number | undefined;
+  /** Its file system has no bytes or no inodes left: one sentence, with the way out. */
+  readonly full?: string | undefined;
   readonly tasks: readonly string[];
   readonly move: Move["phase"] | undefined;
   /** A restore fills another copy, while the tasks go on with the present one. */

@@ -81,7 +81,10 @@ export class VolumeKeeper {
     this.copies.confirm(copy.id);
     await this.snapshots.resumeForgotten(copy);
     const users = await this.usersOf(copy);
-    if (!order.close) return { kind: "done", copy, users, usedMiB: await driver.usedMiB(copy) };
+    if (!order.close) {
+      const [usedMiB, shortage] = [await driver.usedMiB(copy), await driver.shortage(copy)];
+      return { kind: "done", copy, users, usedMiB, shortage };
+    }
     // The others use its successor on this node.
     const own = users.filter((user) => claims.some(({ task }) => task === user));
     if (own.length === 0) await driver.unmount(copy);
@@ -122,7 +125,7 @@ export class VolumeKeeper {
         // After the last pass the master may have switched to this copy.
         if (copy.pulled) return copy;
         await driver.pull(copy, order.from, { last: order.last, signal });
-        return this.copies.change(copy, { pulled: order.last });
+        return this.copies.change(copy, { pulled: order.last, compared: order.last });
       case "snapshot":
         return this.snapshots.take(copy, order.snapshot);
       case "drop-snapshot":

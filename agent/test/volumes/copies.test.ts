@@ -57,7 +57,7 @@ afterEach(async () => {
   fs.rmSync(root, { recursive: true });
 });
 
-async function make(more: Partial<MakeOrder & { owner: string }> = {}): Promise<Made> {
+async function make(more: Partial<MakeOrder> = {}): Promise<Made> {
   const id = String(made.length).padStart(16, "0");
   const wish = { volume: "data", uid: "u", member: 0, sizeMiB: 16, ...more };
   const form = await driver.make(id, { form: "directory", ...wish, kind: "make" });

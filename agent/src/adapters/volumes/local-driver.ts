@@ -70,7 +70,7 @@ export class LocalDriver implements VolumeDriver {
     return (await this.options.findNamed(name)) !== undefined;
   }
 
-  async make(id: string, order: MakeOrder & { owner?: string }): Promise<VolumeForm> {
+  async make(id: string, order: MakeOrder): Promise<VolumeForm> {
     const { form: wanted, sizeMiB, adopted, owner } = order;
     const folder = this.folderOf(id);
     // Remains of an interrupted attempt.

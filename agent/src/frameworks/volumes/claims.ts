@@ -23,7 +23,8 @@ export const hold: Step = async (pass) => {
     if (newer) return newer;
     throw error;
   }
-  Object.assign(memory, { usedMiB: pass.report?.usedMiB, isClosed: order.close });
+  const { usedMiB, shortage } = pass.report ?? {};
+  Object.assign(memory, { usedMiB, shortage, isClosed: order.close });
   return undefined;
 };
 

@@ -1,4 +1,5 @@
 /** Chooses where a member moves, and which other volumes must move along. */
+import { isOlder } from "../../model/node/version-order";
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import { advanced, isSwitched, titleOf, type Volume, withoutMove } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
@@ -7,6 +8,8 @@ import { listRefusals } from "../kit/refusals";
 import { explainHome } from "../kit/volume-places";
 import type { DiskAccount } from "./disk-account";
 import { type Registry, withMember } from "./registry";
+
+const comparesSince = "0.3.0";
 
 interface Request {
   readonly volume: Volume;
@@ -22,7 +25,8 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
   const { move } = volume.states[number] ?? {};
   if (move && !isSwitched(move) && (to ?? move.other.node) === move.other.node) return [];
   const { volumes, services } = companionsOf(registry, volume);
-  const target = to === from ? undefined : chooseTarget(account, request, { volumes, services });
+  const target =
+    to === from ? undefined : chooseTarget({ registry, account }, request, { volumes, services });
   const group = registry.host.random.hex(4);
   return volumes.flatMap((one) => {
     const before = one.states[number];
@@ -38,6 +42,22 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
       advanced(withoutMove(before), { move: next, givenUp: undefined }),
     );
   });
+}
+
+/**
+ * Why data must not move between these nodes. Agents before 0.3.0 do not compare their copies, and
+ * an old rsync may corrupt them. Within one node the source is a snapshot, which is copied safely.
+ */
+export function explainUncompared(
+  { host }: Registry,
+  from: string,
+  to: string,
+): string | undefined {
+  const versions = host.agents?.();
+  const older = [from, to].find((node) => isOlder(versions?.get(node) ?? "", comparesSince));
+  return from === to || older === undefined
+    ? undefined
+    : `the agent of node ${older} is older than ${comparesSince} and cannot compare a copy with its source: upgrade it first`;
 }
 
 /** The volumes that services mount together with this one, and those services. */
@@ -57,7 +77,7 @@ function companionsOf(registry: Registry, { name }: Volume) {
 }
 
 function chooseTarget(
-  account: DiskAccount,
+  { registry, account }: { readonly registry: Registry; readonly account: DiskAccount },
   { volume, number, from, to }: Request,
   { volumes, services }: ReturnType<typeof companionsOf>,
 ): string {
@@ -88,6 +108,7 @@ function chooseTarget(
       const reasons = [
         ...volumes.map((moved) => explainHome(moved, number, one)),
         ...services.map(({ constraints }) => explainNode(constraints, one)),
+        explainUncompared(registry, from, one.node),
         explainShortage(one.free, need),
       ];
       return { node: one.node, rule: "volume", message: reasons.find(Boolean) ?? "" };

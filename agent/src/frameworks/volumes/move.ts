@@ -10,8 +10,10 @@ import {
   withoutMove,
 } from "../../model/volume/record";
 import { provenAfterMs } from "../kit/backoff";
+import { explainUncompared } from "./move-request";
 import type { Pass, Step } from "./pass";
 import { isInstance } from "./registry";
+import { insist } from "./rules";
 
 /** How long a node may be away, or a step may fail, before the move goes back. */
 const patienceMs = 30_000;
@@ -22,6 +24,8 @@ export const move: Step = async (pass) => {
   const { member, memory } = pass;
   const { move, copy } = member;
   if (!move || !copy) return undefined;
+  const refusal = !isSwitched(move) && explainUncompared(pass.registry, copy.node, move.other.node);
+  if (refusal) return givenUp(member, refusal);
   pass.isBusy = true;
   try {
     const away = isSwitched(move)
@@ -56,7 +60,13 @@ const phases: Record<Move["phase"], Phase> = {
   copied: (pass, move) => (mayStop(pass) ? enter(pass, move, "stopping") : undefined),
   stopping: (pass, move) => (isUnused(pass) ? enter(pass, move, "finishing") : undefined),
   async finishing(pass, move, copy) {
-    if (!isUnused(pass) || !(await pull(pass, move, copy))) return undefined;
+    const pulled = isUnused(pass) && (await pull(pass, move, copy));
+    if (!pulled) return undefined;
+    // An older agent may still restore a snapshot: that keeps its source in any case.
+    insist(
+      pulled.copy?.compared === true || move.snapshot !== undefined,
+      "it would switch to a copy that was not compared with its source",
+    );
     return advanced(pass.member, {
       copy: move.other,
       move: { ...move, phase: "switched", other: copy },
@@ -64,7 +74,7 @@ const phases: Record<Move["phase"], Phase> = {
   },
   switched(pass, move, copy) {
     const { member, tasks } = pass;
-    if (!hasService(pass)) return pass.report && finished(member, move);
+    if (!hasService(pass)) return finished(pass, move);
     const isIdle =
       tasks.length === 0 &&
       member.claims.length === 0 &&
@@ -82,7 +92,7 @@ const phases: Record<Move["phase"], Phase> = {
       ? pass.registry.isServed(pass.member)
       : pass.report !== undefined;
     return pass.hasLasted(`works ${copy.id}`, works, provenAfterMs)
-      ? finished(pass.member, move)
+      ? finished(pass, move)
       : undefined;
   },
 };
@@ -104,12 +114,14 @@ function isUnused({ member, report }: Pass): boolean {
   return member.claims.length + report.users.length === 0;
 }
 
-/** After a restore from a snapshot, the source has data that the target lacks. */
-function finished(member: Member, { other, snapshot }: Move): Member {
-  return advanced(member, {
-    move: undefined,
-    old: [...member.old, retired(other, snapshot === undefined)],
-  });
+/**
+ * The source is deleted only if the target has proved equal to it. Otherwise it stays as an old copy:
+ * after a restore from a snapshot, and after a switch that a master before 0.3.0 has made.
+ */
+function finished({ member, report }: Pass, { other, snapshot }: Move): Member | undefined {
+  if (!report) return undefined;
+  const isProven = snapshot === undefined && report.copy?.compared === true;
+  return advanced(member, { move: undefined, old: [...member.old, retired(other, isProven)] });
 }
 
 function hasService({ registry, volume, number }: Pass): boolean {

@@ -10,6 +10,7 @@ export interface Memory {
   /** Since when conditions have held, monotonic. */
   readonly since: Map<string, number>;
   usedMiB?: number | undefined;
+  shortage?: CopyReport["shortage"];
   /** Its copy is unmounted, because nobody declares the volume. */
   isClosed?: boolean;
 }

@@ -9,6 +9,7 @@ import {
   retired,
   type Volume,
 } from "../../model/volume/record";
+import { explainFull } from "../../model/volume/shortage";
 import { jobsOf, volumeFields } from "../../model/volume/volume";
 import { findJob } from "./declaration";
 import type { Memory } from "./pass";
@@ -59,6 +60,7 @@ function viewMember(seen: Seen): VolumeMemberView {
     form: copy?.form,
     snapshots: copy?.snapshots ?? [],
     usedMiB: copy && seen.memory?.usedMiB,
+    full: copy && explainFull(copy, seen.memory?.shortage),
     tasks: claims.map(({ task }) => task),
     move: move?.phase,
     staging: seen.member.staged && true,

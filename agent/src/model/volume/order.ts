@@ -2,6 +2,7 @@
 import type { StoredOf } from "../definition/field";
 import { choice, flag, list, object, text } from "../definition/field";
 import { type Claim, claimFields, count } from "./record";
+import type { Shortage } from "./shortage";
 import { hookFields, type Hooks, volumeForms, type VolumeSpec } from "./volume";
 
 /** The record that a node keeps beside the data of a copy. */
@@ -24,6 +25,8 @@ export const localFields = {
   hooks: object({ default: {}, fields: hookFields }),
   /** The last pass of its move has ended. */
   pulled: flag({ optional: true, unless: false }),
+  /** That pass has compared it with its source, and found them equal. Agents before 0.3.0 did not. */
+  compared: flag({ optional: true, unless: false }),
   /** Containers that are paused for a snapshot. An agent that starts lets them go on. */
   paused: list({ default: [], max: Infinity, of: text({}) }),
 } as const;
@@ -36,6 +39,7 @@ export interface MakeOrder extends Pick<
 > {
   readonly kind: "make";
   readonly form: VolumeSpec["form"];
+  readonly owner?: string | undefined;
 }
 
 /** Says which tasks may mount the copy. */
@@ -92,6 +96,7 @@ export interface CopyReport {
   /** After `hold`: tasks whose containers mount it, as the engine says. */
   readonly users?: readonly string[];
   readonly usedMiB?: number | undefined;
+  readonly shortage?: Shortage | undefined;
 }
 
 export type VolumeAnswer =

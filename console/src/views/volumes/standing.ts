@@ -28,6 +28,7 @@ export function memberStanding(member: VolumeMemberView, sizeMiB: number): Volum
   const usual = { ...byState[state], summary };
   if (usual.tone === "bad") return usual;
   if (problem !== undefined) return { tone: "bad", label: "Stuck", summary: problem };
+  if (member.full !== undefined) return { tone: "bad", label: "Full", summary: member.full };
   if (usedMiB < sizeMiB * nearlyFull) return usual;
   const full = `it is ${formatPercent(usedMiB / sizeMiB)} full: give it a larger size`;
   return { tone: "warn", label: "Nearly full", summary: full };

@@ -1,0 +1,82 @@
+import { VolumeKeeper } from "../../src/volumes/volume-keeper";
+import type * as Options from "./cluster-options";
+import { mounting, VolumeCluster } from "./volume-cluster";
+
+jest.setTimeout(120_000);
+// The agent of n4 says that it is a released one.
+jest.mock("./cluster-options", () => {
+  const actual = jest.requireActual<typeof Options>("./cluster-options");
+  const nodeOptions: typeof actual.nodeOptions = (...given) => {
+    const options = actual.nodeOptions(...given);
+    const { record } = options;
+    return record.name === "n4" ? { ...options, record: { ...record, version: "0.2.0" } } : options;
+  };
+  return { ...actual, nodeOptions };
+});
+
+let cluster: VolumeCluster;
+let home: string;
+let to: string;
+
+beforeEach(async () => {
+  cluster = await new VolumeCluster("moves").start();
+  const constraints = [{ attribute: "node", operator: "LIKE", value: "n[23]" }] as const;
+  await cluster.declare("data", { constraints });
+  await cluster.world.put(mounting("db", ["data"]));
+  await cluster.settled();
+  await cluster.declare("data");
+  home = cluster.member("data").node ?? "";
+  to = home === "n2" ? "n3" : "n2";
+});
+afterEach(() => jest.restoreAllMocks());
+
+const copiesOn = (node: string): number => cluster.world.machine(node).volumes.records.size;
+
+/** From now on, no node says that it has compared a copy. */
+function withholdProof(): void {
+  const obey = Reflect.get(VolumeKeeper.prototype, "obey");
+  jest.spyOn(VolumeKeeper.prototype, "obey").mockImplementation(async function (
+    this: VolumeKeeper,
+    order,
+  ) {
+    const answer = await obey.call(this, order);
+    if (answer.kind !== "done" || !answer.copy) return answer;
+    return { ...answer, copy: { ...answer.copy, compared: false } };
+  });
+}
+
+it("a move deletes its source once the target is compared and its service works", async () => {
+  await cluster.act("data", { action: "move", to });
+  await cluster.until("the source to go", () => copiesOn(home) === 0);
+  expect(cluster.member("data")).toMatchObject({ node: to, oldCopies: [] });
+});
+
+it("a move does not switch to a copy that was not compared", async () => {
+  withholdProof();
+  await cluster.act("data", { action: "move", to });
+  await cluster.until("the way back", () => cluster.member("data").givenUp !== undefined);
+  expect(cluster.member("data").givenUp).toContain("was not compared with its source");
+  await cluster.settled();
+  expect([cluster.member("data").node, cluster.rules.broken]).toEqual([home, []]);
+});
+
+it("a move that has switched without a comparison keeps its source", async () => {
+  await cluster.act("data", { action: "move", to });
+  await cluster.until("the switch", () => cluster.member("data").node === to);
+  withholdProof();
+  await cluster.until("its end", () => cluster.member("data").move === undefined);
+  await cluster.pass(10_000);
+  expect([cluster.member("data").oldCopies, copiesOn(home)]).toMatchObject([[{ node: home }], 1]);
+});
+
+it("a move to an agent that cannot compare is refused", async () => {
+  await expect(cluster.act("data", { action: "move", to: "n4" })).rejects.toThrow(
+    "the agent of node n4 is older than 0.3.0",
+  );
+});
+
+it("a volume without a free inode shows as full", async () => {
+  cluster.world.machine(home).volumes.shortage = "inodes";
+  await cluster.until("the report", () => cluster.member("data").full !== undefined);
+  expect(cluster.member("data").full).toContain("no inode left for another file");
+});
