@@ -14,7 +14,7 @@ async function main(argv: readonly string[]): Promise<void> {
   } else if (command === "names" && option !== undefined && file !== undefined) {
     // Only an agent starts this (adapters/consul/names/names-process.ts).
     const { serveNames } = await import("./adapters/consul/names/serve-names.js");
-    await serveNames(option, file);
+    await serveNames(option, file, more.includes("--replace-consul"));
   } else {
     const { runCommandLine } = await import("./command-line.js");
     await runCommandLine(argv);

@@ -2,7 +2,7 @@
 import { createSocket } from "node:dgram";
 import { Resolver } from "node:dns/promises";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { ManagedConsul } from "../../src/adapters/consul/process/managed-consul";
@@ -10,6 +10,7 @@ import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
 import { eventually } from "./eventually";
 import { ManagedServers, dnsPort, net } from "./managed-servers";
+import { Questions } from "./questions";
 
 jest.setTimeout(60_000);
 
@@ -71,7 +72,7 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
       port: 80,
       tags: [],
       meta: {},
-      check: { kind: "ttl", ttlMs: 60_000 },
+      check: { kind: "ttl", ttlMs: 600_000 },
     });
     await catalog.setHealth("covey-task-names", true, "");
   });
@@ -103,6 +104,29 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
     await consul.start();
     expect(pid()).toBe(before);
     expect(await resolverFrom().resolve4("example.org")).toEqual(["192.0.2.1"]);
+  });
+
+  test("is kept by an agent of another version", async () => {
+    const before = pid();
+    const file = join(servers.root, "n1/names.pid.json");
+    writeFileSync(file, readFileSync(file, "utf8").replace('"digest":"', '"digest":"older'));
+    consul.detach();
+    consul = await managed();
+    await consul.start();
+    expect(pid()).toBe(before);
+  });
+
+  test("takes the port from a Consul that had it, and answers until that is back", async () => {
+    await consul.stop({ leave: false });
+    const direct = await servers.start(await servers.options(0));
+    await eventually("an answer", () => resolverFrom().resolve4("web.service.consul"), 20_000);
+    direct.detach();
+    const questions = new Questions([`${address}:${dnsPort}`], "web.service.consul");
+    consul = await managed();
+    await consul.start();
+    await questions.flow(20);
+    await questions.stop();
+    expect(questions.failures).toEqual([]);
   });
 
   test("is started again when it is killed, and ends with Consul", async () => {

@@ -46,6 +46,10 @@ export function rcodeOf(answer: Buffer): number {
   return answer.readUInt8(3) & 0x0f;
 }
 
+export function hasRecords(answer: Buffer): boolean {
+  return answer.readUInt16BE(6) > 0;
+}
+
 /** Whether the message answers this question, and was not made up by a third party. */
 export function isAnswerTo(question: Buffer, end: number, answer: Buffer): boolean {
   return (

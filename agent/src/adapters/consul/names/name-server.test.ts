@@ -59,13 +59,16 @@ async function serve(options: {
   readonly isKnown?: boolean;
 }): Promise<{ readonly ask: Resolver; readonly at: Server }> {
   const at = { address: "127.0.0.1", port: await freePort() };
+  let nowMs = 0;
   const server = new NameServer({
+    time: { nowMs: () => nowMs, pause: (ms) => Promise.resolve(void (nowMs += ms)) },
     at,
     consul: options.consul ?? (await nameServer({ "web.service.consul": "10.0.0.1" })),
     resolvers: options.resolvers ?? (() => []),
     isKnown: () => Promise.resolve(options.isKnown ?? true),
   });
-  await server.listen();
+  await server.listen("udp");
+  await server.listen("tcp");
   opened.push(server);
   const ask = new Resolver({ timeout: 3000, tries: 1 });
   ask.setServers([`${at.address}:${at.port}`]);

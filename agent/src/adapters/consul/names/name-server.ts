@@ -5,6 +5,7 @@ import type { Socket } from "node:net";
 import { exchange, framed, framesOf } from "./exchange";
 import type { Protocol, Server } from "./exchange";
 import { emptyAnswer, questionOf, rcode, rcodeOf } from "./message";
+import { consulDeadlineMs, RestartingConsul, type Waiting } from "./restarting-consul";
 
 export interface NameServerOptions {
   /** Where the server listens, over UDP and TCP. */
@@ -15,10 +16,9 @@ export interface NameServerOptions {
   resolvers(): readonly Server[];
   /** Whether this address may ask for names outside the cluster. */
   isKnown(address: string): Promise<boolean>;
+  readonly time: Waiting;
 }
 
-/** Consul waits for a new leader for some seconds. */
-const consulDeadlineMs = 5000;
 /** Three tries fit into the 5 s after which most programs ask again. */
 const resolverDeadlineMs = 1500;
 const idleDeadlineMs = 10_000;
@@ -35,7 +35,10 @@ export class NameServer {
   private readonly udp = createSocket("udp4");
   private readonly tcp = createServer((socket) => void this.serve(socket));
 
+  private readonly consul: RestartingConsul;
+
   constructor(private readonly options: NameServerOptions) {
+    this.consul = new RestartingConsul(options.time);
     this.tcp.maxConnections = atMost;
     this.udp.on("message", (message, { address, port }) => {
       void this.answer(message, address, "udp").then((answer) => {
@@ -45,13 +48,12 @@ export class NameServer {
     });
   }
 
-  /** Rejects if the address is in use. */
-  async listen(): Promise<void> {
+  /** Rejects if the address is in use, and may then be repeated. */
+  async listen(protocol: Protocol): Promise<void> {
     const { address, port } = this.options.at;
-    this.tcp.listen(port, address);
-    await once(this.tcp, "listening");
-    this.udp.bind(port, address);
-    await once(this.udp, "listening");
+    const socket =
+      protocol === "udp" ? this.udp.bind(port, address) : this.tcp.listen(port, address);
+    await once(socket, "listening");
   }
 
   close(): void {
@@ -87,7 +89,9 @@ export class NameServer {
       const asked = { message, end: question.end };
       const zone = question.labels.at(-1);
       if (zone !== "consul" && zone !== "arpa") return await this.outside(asked, client, protocol);
-      const answer = await exchange(this.options.consul, protocol, asked, consulDeadlineMs);
+      const ask = (withinMs: number) => exchange(this.options.consul, protocol, asked, withinMs);
+      const answer = await (zone === "consul" ? this.consul.answer(ask) : ask(consulDeadlineMs));
+      if (!answer) return emptyAnswer(message, question.end, rcode.serverFailure);
       // The address belongs to no node of the cluster.
       const isForeign = zone === "arpa" && rcodeOf(answer) === rcode.nameError;
       return isForeign && (await this.options.isKnown(client))

@@ -4,12 +4,12 @@ import { closeSync, openSync, readFileSync, rmSync, statSync, writeFileSync } fr
 import { setTimeout as delay } from "node:timers/promises";
 import type { Clock, Timer } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
-import { findProcess, isRunning, terminate } from "../process/os-process";
+import { findProcess, isRunning, readText, terminate } from "../process/os-process";
 import type { OsProcess } from "../process/os-process";
 import { processFiles } from "../process/process-config";
 import type { ProcessFiles } from "../process/process-config";
 import { systemResolvers } from "./system-resolvers";
-import { readNamesPid } from "./serve-names";
+import { runningNames } from "./serve-names";
 import type { NamesSettings } from "./serve-names";
 
 export interface NamesProcessOptions extends NamesSettings {
@@ -21,7 +21,7 @@ export interface NamesProcessOptions extends NamesSettings {
   readonly clock: Clock;
 }
 
-const startDeadlineMs = 10_000;
+const startDeadlineMs = 20_000;
 const pollMs = 20;
 const toldBytes = 600;
 const lookIntervalMs = 2000;
@@ -31,29 +31,38 @@ export class NamesProcess {
   private running: OsProcess | undefined;
   private timer: Timer | undefined;
   private readonly files: ProcessFiles;
+  private readonly settings: string;
 
   constructor(private readonly options: NamesProcessOptions) {
     this.files = processFiles(options.dataDir);
+    const { at, consul, httpPort, resolvers } = options;
+    this.settings = JSON.stringify({ at, consul, httpPort, resolvers } satisfies NamesSettings);
   }
 
   /**
-   * Call this while Consul runs. Resolves when the name server answers; throws Error if it
-   * cannot.
+   * Call this while Consul runs. Resolves when the name server answers; throws Error if it cannot.
+   * A name server with the same settings is taken over even if its program is older, because its
+   * replacement would lose some questions.
    */
   async start(): Promise<void> {
-    const { at, consul, httpPort, resolvers, program, log } = this.options;
-    const settings = JSON.stringify({ at, consul, httpPort, resolvers } satisfies NamesSettings);
-    writeFileSync(this.files.names, settings, { mode: 0o600 });
+    const { at, resolvers, log } = this.options;
     if (resolvers.length === 0 && systemResolvers(at.address).length === 0)
       log.warn(
         "/etc/resolv.conf names no resolver: until it does, containers cannot resolve names outside the cluster",
       );
-    const programChangedMs = statSync(program.at(-1) ?? "").mtimeMs;
-    const digest = createHash("sha256").update(`${programChangedMs} ${settings}`).digest("hex");
-    const found = readNamesPid(this.files.namesPid);
-    if (found?.digest === digest && isRunning(found)) this.running = found;
-    else await this.launchAndWait(digest);
-    this.lookAgain(digest);
+    this.running = runningNames(this.files.namesPid);
+    if (!this.running || readText(this.files.names) !== this.settings) await this.launchAndWait();
+    this.lookAgain();
+  }
+
+  /**
+   * Call this before Consul is restarted. Today's name server then holds the questions until Consul
+   * is back. It ends a Consul that has its port, as that of version 0.1.0 does.
+   */
+  async beforeConsulRestarts(): Promise<void> {
+    const found = runningNames(this.files.namesPid);
+    if (found?.digest !== this.digest())
+      await this.launchAndWait(found ? [] : ["--replace-consul"]);
   }
 
   /** Leaves the name server running for the next agent, until Consul is stopped for good. */
@@ -63,43 +72,51 @@ export class NamesProcess {
 
   async stop(): Promise<void> {
     this.detach();
-    const running = readNamesPid(this.files.namesPid);
-    if (running && isRunning(running)) await terminate(running);
+    const running = runningNames(this.files.namesPid);
+    if (running) await terminate(running);
     rmSync(this.files.namesPid, { force: true });
   }
 
-  private lookAgain(digest: string): void {
+  private digest(): string {
+    const programChangedMs = statSync(this.options.program.at(-1) ?? "").mtimeMs;
+    return createHash("sha256").update(`${programChangedMs} ${this.settings}`).digest("hex");
+  }
+
+  private lookAgain(): void {
     const { clock, log } = this.options;
     this.timer?.cancel();
     this.timer = clock.after(lookIntervalMs, () => {
       if (!this.running || !isRunning(this.running)) {
         log.warn("the name server ended and is being restarted", { lastWords: this.said() });
-        this.running = this.launch(digest);
+        this.running = this.launch([]);
       }
-      this.lookAgain(digest);
+      this.lookAgain();
     });
   }
 
-  private async launchAndWait(digest: string): Promise<void> {
-    const launched = this.launch(digest);
+  private async launchAndWait(flags: readonly string[] = []): Promise<void> {
+    writeFileSync(this.files.names, this.settings, { mode: 0o600 });
+    const launched = this.launch(flags);
     for (let waitedMs = 0; waitedMs < startDeadlineMs; waitedMs += pollMs) {
       if (!launched || !isRunning(launched)) break;
-      if (readNamesPid(this.files.namesPid)?.pid === launched.pid) {
+      if (runningNames(this.files.namesPid)?.pid === launched.pid) {
         this.running = launched;
         return;
       }
       await delay(pollMs);
     }
+    // The previous name server may still run, and must not pass for one with these settings.
+    rmSync(this.files.names, { force: true });
     const { address, port } = this.options.at;
     throw new Error(`the name server does not listen at ${address}:${port}: ${this.said()}`);
   }
 
-  private launch(digest: string): OsProcess | undefined {
+  private launch(flags: readonly string[]): OsProcess | undefined {
     const { program, log } = this.options;
     const errors = openSync(this.files.namesErrors, "w", 0o600);
     try {
       const [command = "", ...more] = program;
-      const child = spawn(command, [...more, "names", this.files.names, digest], {
+      const child = spawn(command, [...more, "names", this.files.names, this.digest(), ...flags], {
         // Its own session, so that signals to our terminal or process group do not reach it.
         detached: true,
         stdio: ["ignore", "ignore", errors],

@@ -3,10 +3,10 @@ import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { createConsulCall, parseAnswer } from "../http";
 import type { OsProcess } from "../process/os-process";
-import { findProcess, isRunning, terminate } from "../process/os-process";
+import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";
 import { processFiles } from "../process/process-config";
 import { systemResolvers } from "./system-resolvers";
-import type { Server } from "./exchange";
+import type { Protocol, Server } from "./exchange";
 import { KnownClients, thisMachine } from "./known-clients";
 import { NameServer } from "./name-server";
 
@@ -19,16 +19,15 @@ export interface NamesSettings {
   readonly resolvers: readonly string[];
 }
 
-export interface NamesPid extends OsProcess {
+interface NamesPid extends OsProcess {
   /**
-   * SHA-256 of its settings and its program's modification time. An agent replaces a name server
-   * whose digest differs.
+   * SHA-256 of its settings and its program's modification time.
    */
   readonly digest: string;
 }
 
 const resolverPort = 53;
-const bindRetryMs = 20;
+const bindRetryMs = 1;
 const bindDeadlineMs = 5000;
 const lookIntervalMs = 1000;
 const callDeadlineMs = 2000;
@@ -38,11 +37,18 @@ const callDeadlineMs = 2000;
  * resolve names while no agent runs. It ends when Consul's pid file is removed, because Consul was
  * stopped for good or the node's data was deleted, and when Consul itself is configured to use its
  * port.
+ * @param replacesConsul the running Consul has the port, and is about to be restarted without it
  */
-export async function serveNames(settingsFile: string, digest: string): Promise<void> {
+export async function serveNames(
+  settingsFile: string,
+  digest: string,
+  replacesConsul: boolean,
+): Promise<void> {
   const files = processFiles(dirname(settingsFile));
   const settings = JSON.parse(readFileSync(settingsFile, "utf8")) as NamesSettings;
-  await listenAfterOthers(settings, files.namesPid);
+  await takeOver(nameServerFor(settings), () =>
+    replacesConsul ? findByConfig(files.config) : runningNames(files.namesPid),
+  );
   const pid: NamesPid = { pid: process.pid, startTicks: 0, ...findProcess(process.pid), digest };
   writeFileSync(files.namesPid, JSON.stringify(pid), { mode: 0o600 });
   while (existsSync(files.pid) && !isConsuls(settings.at, files.config))
@@ -66,39 +72,53 @@ export function isConsuls({ port }: Server, configFile: string): boolean {
   }
 }
 
-/**
- * The program is loaded by now, so names are unavailable only while the previous name server ends.
- */
-async function listenAfterOthers(settings: NamesSettings, pidFile: string): Promise<void> {
-  const { at, consul, httpPort, resolvers } = settings;
+function nameServerFor({ at, consul, httpPort, resolvers }: NamesSettings): NameServer {
   const nodes = (): Promise<readonly string[]> => nodesOf(`http://${at.address}:${httpPort}`);
   const clients = new KnownClients({ ...thisMachine, nodes });
-  const untilMs = performance.now() + bindDeadlineMs;
-  for (;;) {
-    const before = readNamesPid(pidFile);
-    if (before && isRunning(before)) await terminate(before);
-    const server = new NameServer({
-      at,
-      consul,
-      resolvers: () =>
-        (resolvers.length > 0 ? resolvers : systemResolvers(at.address)).map((address) => ({
-          address,
-          port: resolverPort,
-        })),
-      isKnown: (address) => clients.has(address),
-    });
-    try {
-      await server.listen();
-      return;
-    } catch (error) {
-      server.close();
-      if (performance.now() > untilMs) throw error;
-      await delay(bindRetryMs);
-    }
-  }
+  return new NameServer({
+    at,
+    consul,
+    resolvers: () =>
+      (resolvers.length > 0 ? resolvers : systemResolvers(at.address)).map((address) => ({
+        address,
+        port: resolverPort,
+      })),
+    isKnown: (address) => clients.has(address),
+    time: { nowMs: () => performance.now(), pause: delay },
+  });
 }
 
-export function readNamesPid(file: string): NamesPid | undefined {
+/**
+ * Two processes cannot share the port. The program is loaded by now and tries without a pause, so
+ * the port is closed only for about a millisecond.
+ * @param holder finds the process that must make way
+ */
+async function takeOver(server: NameServer, holder: () => OsProcess | undefined): Promise<void> {
+  let untilMs = Infinity;
+  const listen = async (protocol: Protocol): Promise<void> => {
+    for (;;)
+      try {
+        return await server.listen(protocol);
+      } catch (error) {
+        if (performance.now() > untilMs) throw error;
+        await delay(bindRetryMs);
+      }
+  };
+  const endHolder = async (): Promise<void> => {
+    const before = holder();
+    if (before) await terminate(before);
+    untilMs = performance.now() + bindDeadlineMs;
+  };
+  await Promise.all([listen("udp"), listen("tcp"), endHolder()]);
+}
+
+/** The name server of this Consul directory, if it runs. */
+export function runningNames(pidFile: string): NamesPid | undefined {
+  const found = readNamesPid(pidFile);
+  return found && isRunning(found) ? found : undefined;
+}
+
+function readNamesPid(file: string): NamesPid | undefined {
   try {
     return JSON.parse(readFileSync(file, "utf8")) as NamesPid;
   } catch {

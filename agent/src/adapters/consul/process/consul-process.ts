@@ -29,6 +29,8 @@ export interface ConsulProcessOptions extends ProcessSettings {
   readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
   readonly log: Log;
   readonly clock: Clock;
+  /** Called before a running Consul is ended because its configuration changed. */
+  readonly beforeRestart?: () => Promise<void>;
 }
 
 const startDeadlineMs = 20_000;
@@ -168,6 +170,7 @@ export class ConsulProcess {
     } else {
       if (found) {
         log.info("restarting Consul because its configuration changed", { pid: found.process.pid });
+        await this.options.beforeRestart?.();
         await terminate(found.process);
       }
       await this.launch();

@@ -19,8 +19,10 @@ export class ManagedConsul {
   constructor(options: ManagedConsulOptions) {
     const { address, dnsPort } = options;
     const consul = { address, port: portBehind(dnsPort) };
-    this.consul = new ConsulProcess({ ...options, dnsPort: consul.port });
     this.names = new NamesProcess({ ...options, at: { address, port: dnsPort }, consul });
+    // `start` tries again and reports a name server that fails. Consul must run without it, too.
+    const beforeRestart = () => this.names.beforeConsulRestarts().catch(() => undefined);
+    this.consul = new ConsulProcess({ ...options, dnsPort: consul.port, beforeRestart });
   }
 
   /** May be repeated after a failure. Throws Error if Consul or the name server cannot start. */

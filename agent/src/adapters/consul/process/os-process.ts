@@ -68,7 +68,8 @@ export async function isGoneWithin(target: OsProcess, deadlineMs: number): Promi
   return !isRunning(target);
 }
 
-function readText(path: string): string | undefined {
+/** undefined: the file cannot be read. */
+export function readText(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch {
