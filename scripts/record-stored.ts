@@ -8,22 +8,24 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { consulBinary } from "../agent/test/consul/consul-binary";
 import { MesosClient } from "../agent/test/benches/mesos-client";
+import { valuesIn } from "./consul-export";
 import { LocalAgents } from "./lab/local-agents";
-import { releasedVersion } from "./released";
+import { lastRelease, releasedVersion } from "./released";
 import { waitFor } from "./wait";
 import { operatorCall } from "../test/e2e/operator-call";
-import { principals, roles, services } from "../agent/test/stored/every-option";
-
-interface StoredPair {
-  readonly key: string;
-  readonly value: string;
-}
+import {
+  jobsSince020,
+  principals,
+  roles,
+  services,
+  servicesSince020,
+} from "../agent/test/stored/every-option";
 
 const agentId = (value: string) => ({ agent_id: { value } });
 const patience = { deadlineMs: 60_000, everyMs: 200 };
 
 async function main(): Promise<void> {
-  const { version, agent } = await releasedVersion("0.1.0");
+  const { version, agent } = await releasedVersion(lastRelease);
   const cluster = new LocalAgents({ title: "recorded", net: "127.88.61", count: 4, voters: 1 });
   const watched: MesosClient[] = [];
   try {
@@ -31,7 +33,8 @@ async function main(): Promise<void> {
     const versions = await cluster.withClient(async (client) => {
       for (const role of roles) await client.putRole(role);
       for (const principal of principals) await client.putPrincipal(principal);
-      for (const service of services) await client.putService(service);
+      for (const job of jobsSince020) await client.putJob(job);
+      for (const service of [...services, ...servicesSince020]) await client.putService(service);
       await client.rotateKeys();
       await client.setVoters(["n1"]);
       const all = await client.services();
@@ -119,13 +122,7 @@ async function stored(
   const copyFile = join(cluster.agent("n1").dataDir, "state/desired.json");
   return waitFor({ what: "all to be stored", ...patience }, () => {
     const text = execFileSync(consulBinary(), ["kv", "export", address, prefix], { env });
-    const pairs = JSON.parse(text.toString()) as StoredPair[];
-    const values = Object.fromEntries(
-      pairs.map(({ key, value }) => {
-        const json = Buffer.from(value, "base64").toString();
-        return [key.slice(prefix.length), JSON.parse(json) as unknown];
-      }),
-    );
+    const values = valuesIn(text.toString(), prefix);
     const missing = ["electorate", "kills/1", "gone/n4"].find((place) => !(place in values));
     if (missing !== undefined) throw new Error(`no ${missing}`);
     // The second line is the checksum.

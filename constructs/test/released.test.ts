@@ -9,25 +9,60 @@ import { TerraformStack, Testing } from "cdktf";
 import { run } from "../../scripts/command";
 import { providerVersion } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
-import released from "./released/0.1.0.json";
+import * as covey from "../src/index";
+import first from "./released/0.1.0.json";
+import second from "./released/0.2.0.json";
+import { announced } from "./released/announced";
 import { declareReleased } from "./released/program";
+import { declareSince020 } from "./released/program-0.2.0";
 
-describe("a program written against version 0.1.0", () => {
+/** Each attribute's JSON by `TYPE.ID.ATTRIBUTE`. Nested objects, such as `env`, go on with dots. */
+function attributesOf(value: unknown, path = ""): (readonly [string, string])[] {
+  if (typeof value !== "object" || value === null || Array.isArray(value))
+    return [[path, JSON.stringify(value)]];
+  const inner = Object.entries(value).flatMap(([name, one]) =>
+    attributesOf(one, path ? `${path}.${name}` : name),
+  );
+  return [[path, "{}"], ...inner];
+}
+
+function differences(before: object, after: object): string[] {
+  const [old, now] = [new Map(attributesOf(before)), new Map(attributesOf(after))];
+  return [...new Set([...old.keys(), ...now.keys()])].filter(
+    (path) => old.get(path) !== now.get(path),
+  );
+}
+
+const addressesOf = (resources: Readonly<Record<string, object>>): string[] =>
+  Object.entries(resources).flatMap(([type, all]) => Object.keys(all).map((id) => `${type}.${id}`));
+
+describe.each([
+  { release: "0.1.0", released: first, declare: declareReleased },
+  { release: "0.2.0", released: second, declare: declareSince020 },
+] as const)("a program written against version $release", ({ release, released, declare }) => {
   const folder = mkdtempSync(join(tmpdir(), "covey-released-"));
   const stack = new TerraformStack(Testing.app({ outdir: join(folder, "out") }), "released");
-  declareReleased(stack);
+  declare(stack, covey);
   const configuration = Testing.synth(stack);
+  const { terraform, resource, ...rest } = JSON.parse(configuration) as typeof released;
 
   afterAll(() => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("gives the same configuration as then, except for the provider's version", () => {
-    const { terraform, ...rest } = JSON.parse(configuration) as typeof released;
-    const { terraform: before, ...restBefore } = released;
+  it("has the same addresses and the same provider, in today's version", () => {
+    const { terraform: before, resource: resourceBefore, ...restBefore } = released;
+    expect(addressesOf(resource)).toEqual(addressesOf(resourceBefore));
     expect(rest).toEqual(restBefore);
-    const { covey } = before.required_providers;
-    expect(terraform.required_providers.covey).toEqual({ ...covey, version: providerVersion });
+    const provider = before.required_providers.covey;
+    expect(terraform.required_providers.covey).toEqual({ ...provider, version: providerVersion });
+  });
+
+  it("differs only as announced: add to released/announced.ts what a changeset tells users", () => {
+    const found = differences(released.resource, resource);
+    const patterns = announced[release];
+    expect(found.filter((path) => !patterns.some((one) => one.test(path)))).toEqual([]);
+    expect(patterns.filter((one) => !found.some((path) => one.test(path)))).toEqual([]);
   });
 
   it("is planned by today's provider", async () => {
@@ -37,7 +72,7 @@ describe("a program written against version 0.1.0", () => {
     const options = { cwd: folder, env: projectEnvironment() };
     await run("terraform", ["init", "-no-color"], options);
     const plan = await run("terraform", ["plan", "-no-color", "-input=false"], options);
-    const count = Object.values(released.resource).flatMap((all) => Object.keys(all)).length;
+    const count = addressesOf(released.resource).length;
     expect(plan).toContain(`Plan: ${count} to add, 0 to change, 0 to destroy.`);
   }, 60_000);
 });

@@ -1,12 +1,17 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Cluster, Host, type Repository, Size } from "@covey/constructs";
+import * as today from "@covey/constructs";
+import type { Cluster, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { run } from "../../scripts/command";
 import { Lab } from "../../scripts/lab/lab";
 import { projectEnvironment } from "../../scripts/project-environment";
-import { expectDone, type Outcome, TerraformProject } from "./terraform-project";
+import { releasedConstructs, type ReleasedVersion } from "../../scripts/released";
+import { type Outcome, TerraformProject } from "./terraform-project";
+
+/** `covey`: the constructs that made the cluster, which may be those of a release. */
+export type Program = (cluster: Cluster, covey: typeof today) => void;
 
 export interface LabClusterOptions {
   /** @default 3 */
@@ -20,14 +25,21 @@ export class LabCluster {
   readonly #folder = mkdtempSync(join(tmpdir(), "covey-lab-"));
   readonly lab = new Lab(join(this.#folder, "lab"));
   readonly project = new TerraformProject();
+  #constructs = today;
 
   constructor(private readonly options: LabClusterOptions = {}) {}
 
-  async up(hosts: number, images: readonly string[]): Promise<void> {
+  async up(hosts: number, images: readonly string[], release?: ReleasedVersion): Promise<void> {
     await this.lab.up({ hosts, diskMib: 8192 });
     for (const image of images) await this.lab.push(image);
     this.write(() => undefined);
-    expectDone(await this.project.init());
+    await this.use(release);
+  }
+
+  /** From now on, the provider and the constructs are those of this release, or else today's. */
+  async use(release?: ReleasedVersion): Promise<void> {
+    this.#constructs = release === undefined ? today : await releasedConstructs(release);
+    await this.project.use(release);
   }
 
   /** The image's name in the lab's registry. */
@@ -49,7 +61,8 @@ export class LabCluster {
     };
   }
 
-  write(program: (cluster: Cluster) => void): void {
+  write(program: Program): void {
+    const { Cluster, Host, Size } = this.#constructs;
     const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
     const { voters = 3, memory = Size.gibibytes(2) } = this.options;
     const cluster = new Cluster(stack, "c", { name: "lab", voters, mesh: "lan" });
@@ -59,12 +72,12 @@ export class LabCluster {
       cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
         resources,
       });
-    program(cluster);
+    program(cluster, this.#constructs);
     const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };
     this.project.write(resource);
   }
 
-  deploy(program: (cluster: Cluster) => void): Promise<Outcome> {
+  deploy(program: Program): Promise<Outcome> {
     this.write(program);
     return this.project.apply();
   }

@@ -4,7 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { attempt } from "../../scripts/command";
+import { terraformConfig } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
+import { type ReleasedVersion, releasedVersion } from "../../scripts/released";
 
 export interface Outcome {
   readonly code: number;
@@ -38,6 +40,14 @@ export class TerraformProject {
 
   init(): Promise<Outcome> {
     return this.terraform("init");
+  }
+
+  /** Installs the provider of this release, or else today's. */
+  async use(release?: ReleasedVersion): Promise<void> {
+    this.environment["TF_CLI_CONFIG_FILE"] =
+      release === undefined ? terraformConfig : (await releasedVersion(release)).terraformConfig;
+    const { code, text } = await this.terraform("init", "-upgrade");
+    if (code !== 0) throw new Error(text);
   }
 
   apply(...args: string[]): Promise<Outcome> {

@@ -1,4 +1,4 @@
-import type { PrincipalInput, RoleInput, ServiceInput } from "../../src/contract/index";
+import type { JobInput, PrincipalInput, RoleInput, ServiceInput } from "../../src/contract/index";
 
 const check = {
   path: "/ready?full=1",
@@ -99,6 +99,66 @@ export const services: readonly ServiceInput[] = [
     },
   },
   { name: "lone", image: "db:1", ...asked, exclusive: true },
+];
+
+const container = {
+  image: "team/tool:2",
+  cpus: 0.25,
+  memMiB: 32,
+  containerLabels: { team: "shop" },
+  provision: { secrets: { token: "example" }, secretAccess: { owner: "70", mode: "440" } },
+} as const;
+const headers = { host: "shop.example.org" };
+
+/** Jobs with every option that version 0.2.0 had, none of which becomes due in this century. */
+export const jobsSince020: readonly JobInput[] = [
+  { name: "migrate", image: "team/tool:2" },
+  {
+    ...container,
+    name: "nightly",
+    command: ["export", ""],
+    env: { MODE: "full" },
+    ports: [{ name: "debug", containerPort: 9229 }],
+    constraints: [{ attribute: "rack", operator: "LIKE", value: "r1" }],
+    schedule: "R/2101-01-01T02:00:00Z/P1D",
+    timeZone: "Europe/Berlin",
+    retries: 3,
+    retryDelayMs: 2000,
+    timeoutMs: 60_000,
+    overlap: "queue",
+    missed: "all",
+    missedWithinMs: 3_600_000,
+    mayRepeat: true,
+    parallel: 4,
+    keep: { runs: 5, outputKiB: 64 },
+    notify: { url: "https://hooks.example.org/covey", lateAfterMs: 120_000 },
+  },
+  { name: "sweep", image: "team/tool:2", after: ["nightly", "migrate"], everywhere: true },
+];
+
+/** Services with the options that version 0.2.0 added, but for volumes and certificates. */
+export const servicesSince020: readonly ServiceInput[] = [
+  {
+    ...container,
+    name: "careful",
+    instances: 0,
+    ports: [{ name: "http", containerPort: 80 }],
+    health: { kind: "http", port: "http", ...check, ...watched, headers },
+    readiness: { kind: "http", port: "http", ...check, headers },
+    dnsNames: [{ name: "leader", check: { kind: "http", port: "http", path: "/leads", headers } }],
+    consulToken: true,
+    beforeUpdate: "migrate",
+    rollback: false,
+    rebalance: false,
+    revision: "4f2a",
+    update: { atOnce: 2, pauseMs: 500, canary: 1, watchMs: 9000, promote: "manual" },
+  },
+  {
+    name: "daemon",
+    image: "team/tool:2",
+    everywhere: true,
+    constraints: [{ attribute: "rack", operator: "LIKE", value: "none" }],
+  },
 ];
 
 export const roles: readonly RoleInput[] = [

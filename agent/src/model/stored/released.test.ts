@@ -1,9 +1,21 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { services } from "../../../test/stored/every-option";
-import { secretPurpose, serviceSchema, toServiceSpec } from "../../contract/index";
+import {
+  jobsSince020,
+  services as firstServices,
+  servicesSince020,
+} from "../../../test/stored/every-option";
+import {
+  jobSchema,
+  secretPurpose,
+  serviceSchema,
+  toJobSpec,
+  toServiceSpec,
+} from "../../contract/index";
 import { sameSpec, specVersion } from "../../frameworks/services/version";
+import { readStored } from "../definition/read";
 import type { DesiredState } from "../desired-state";
+import { jobFields, type JobSpec } from "../job";
 import { writtenBy } from "./places";
 import { readCopy, StoredState } from "./state";
 
@@ -14,26 +26,45 @@ interface Stored {
   readonly copy: unknown;
 }
 
-const file = join(__dirname, "../../../test/stored/0.1.0.json");
-const { versions, values, copy } = JSON.parse(readFileSync(file, "utf8")) as Stored;
+function recordOf(release: string): Stored {
+  const file = join(__dirname, `../../../test/stored/${release}.json`);
+  return JSON.parse(readFileSync(file, "utf8")) as Stored;
+}
 
-function opened(): DesiredState {
+function opened(values: Stored["values"]): DesiredState {
   const stored = new StoredState();
   for (const [place, value] of Object.entries(values)) stored.takeValue(place, value);
   return stored.state((values["term"] as { readonly term: number }).term);
 }
 
-describe("what agents of 0.1.0 have stored, with every option used", () => {
-  const state = opened();
+/** Gives each secret the digest that was stored, which only the cluster's token could make. */
+function digestsIn({ provision }: Pick<JobSpec, "provision">): (what: string) => string {
+  const { secrets = [], registryAuth } = provision ?? {};
+  const digests = new Map([
+    ...secrets.map(({ name, digest }) => [secretPurpose.secret(name), digest] as const),
+    [secretPurpose.registryPassword, registryAuth?.password.digest ?? ""] as const,
+  ]);
+  return (what) => digests.get(what) ?? "";
+}
+
+describe.each([
+  { release: "0.1.0", services: firstServices, more: [] },
+  { release: "0.2.0", services: [...firstServices, ...servicesSince020], more: ["items"] },
+])("what agents of $release have stored, with every option used", ({ release, services, more }) => {
+  const { versions, values, copy } = recordOf(release);
+  const state = opened(values);
 
   it("is read whole, from the store and from a copy", () => {
     expect(state.unread).toBeUndefined();
     const { term, ...fields } = state;
     expect(term).toBeGreaterThan(0);
-    expect(Object.keys(fields).sort()).toEqual([
-      ...["electorate", "frameworks", "gone", "keyRing", "kills", "maintenance", "nodes"],
-      ...["principals", "reserved", "roles", "services", "wantedVoters"],
-    ]);
+    expect(Object.keys(fields).sort()).toEqual(
+      [
+        ...more,
+        ...["electorate", "frameworks", "gone", "keyRing", "kills", "maintenance", "nodes"],
+        ...["principals", "reserved", "roles", "services", "wantedVoters"],
+      ].sort(),
+    );
     expect(JSON.parse(JSON.stringify(readCopy(copy)))).toEqual(copy);
   });
 
@@ -49,12 +80,18 @@ describe("what agents of 0.1.0 have stored, with every option used", () => {
   it.each(services)("leaves the containers of $name alone, also at the next apply", (input) => {
     const stored = state.services[input.name]!;
     expect(specVersion(stored)).toBe(versions[input.name]);
-    const { secrets = [], registryAuth } = stored.provision ?? {};
-    const digests = new Map([
-      ...secrets.map(({ name, digest }) => [secretPurpose.secret(name), digest] as const),
-      [secretPurpose.registryPassword, registryAuth?.password.digest ?? ""] as const,
-    ]);
-    const put = toServiceSpec(serviceSchema.parse(input), (what) => digests.get(what) ?? "");
+    const put = toServiceSpec(serviceSchema.parse(input), digestsIn(stored));
     expect(sameSpec(put, stored)).toBe(true);
   });
 });
+
+it.each(jobsSince020)(
+  "job $name of 0.2.0 is read whole, and the next apply changes nothing",
+  (input) => {
+    const value = recordOf("0.2.0").values[`items/jobs%2F${input.name}`];
+    const stored = readStored(jobFields, value);
+    expect(stored).toEqual(value);
+    const put = toJobSpec(jobSchema.parse(input), digestsIn(stored));
+    expect({ ...put, sinceMs: stored.sinceMs }).toEqual(stored);
+  },
+);

@@ -1,0 +1,98 @@
+/**
+ * Records what a cluster of the last release stores after some use, what its API says about that,
+ * and its restic repository: `tsx scripts/record-in-use.ts`. It needs the same programs as the lab.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { ApiClient } from "../agent/src/contract/index";
+import { hostOfForm, ReleasedShop, runsIn } from "../test/e2e/released-shop";
+import { run } from "./command";
+import { textsIn, valuesIn } from "./consul-export";
+import { repository } from "./paths";
+import { projectEnvironment } from "./project-environment";
+import { lastRelease } from "./released";
+
+const stem = join(repository, "agent/test/stored", lastRelease);
+
+async function main(): Promise<void> {
+  const shop = new ReleasedShop();
+  try {
+    await shop.up();
+    for (const greeting of ["first", "second"]) {
+      const { code, text } = await shop.place.deploy(shop.program(greeting));
+      if (code !== 0) throw new Error(text);
+    }
+    const client = await shop.client();
+    try {
+      await useJobs(client);
+      await useVolumes(shop, client);
+      const recorded = { answers: await answers(client), ...(await stored(shop)) };
+      writeFileSync(
+        `${stem}-in-use.json`,
+        withoutKeys(`${JSON.stringify(recorded, undefined, 2)}\n`),
+      );
+    } finally {
+      client.close();
+    }
+    const packed = await shop.place.lab.host("h1").shell("tar -czC /tmp/backups . | base64");
+    writeFileSync(`${stem}-restic.tar.gz`, Buffer.from(packed, "base64"));
+  } finally {
+    await shop.place.down();
+  }
+}
+
+async function useJobs(client: ApiClient): Promise<void> {
+  for (const job of ["report", "broken", "long"]) await client.startRun(job, { key: "first" });
+  await runsIn(client, "mail", "succeeded");
+  await runsIn(client, "broken", "failed");
+  await runsIn(client, "long", "running");
+  await client.pauseJob("report");
+}
+
+/** Leaves two backups with one file each, a snapshot of each form, and an old copy. */
+async function useVolumes(shop: ReleasedShop, client: ApiClient): Promise<void> {
+  for (const [index, text] of ["first", "second"].entries()) {
+    await shop.inVolume("image", `echo ${text} > note`);
+    await client.startRun("backup-image", { key: text });
+    await runsIn(client, "backup-image", "succeeded", index + 1);
+  }
+  for (const form of Object.keys(hostOfForm)) await shop.place.covey("volumes", "snapshot", form);
+  const id = (await client.volume("btrfs")).members[0]?.snapshots[0]?.id ?? "";
+  await shop.place.covey("volumes", "restore", "btrfs", "--snapshot", id);
+}
+
+async function answers(client: ApiClient): Promise<object> {
+  const jobs = await client.jobs();
+  const runs = jobs.map(async ({ spec }) => [spec.name, await client.runs(spec.name)] as const);
+  return {
+    versions: Object.fromEntries(
+      (await client.services()).map((one) => [one.spec.name, one.version]),
+    ),
+    history: await client.serviceHistory("web"),
+    jobs,
+    runs: Object.fromEntries(await Promise.all(runs)),
+    volumes: await client.volumes(),
+  };
+}
+
+async function stored(shop: ReleasedShop): Promise<object> {
+  const { consul } = await shop.agentConfig();
+  const address = `-http-addr=http://${shop.place.lab.host("h1").address}:8500`;
+  const env = { ...projectEnvironment(), CONSUL_HTTP_TOKEN: consul.token };
+  const exported = (prefix: string) => run("consul", ["kv", "export", address, prefix], { env });
+  const [values, records] = ["covey/lab/", "covey/lab.records/"];
+  return {
+    values: valuesIn(await exported(values), values),
+    records: textsIn(await exported(records), records),
+  };
+}
+
+/** The lab's keys open nothing, but scanners for secrets would report them. */
+function withoutKeys(text: string): string {
+  return text.replace(/-----BEGIN [A-Z ]*PRIVATE KEY-----.*?PRIVATE KEY-----/g, "a private key");
+}
+
+main().catch((error: unknown) => {
+  process.stderr.write(`${error instanceof Error ? (error.stack ?? "") : String(error)}\n`);
+  process.exitCode = 1;
+});

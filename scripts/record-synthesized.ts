@@ -1,0 +1,23 @@
+/**
+ * Records what the constructs of the last release synthesize, for constructs/test/released.test.ts:
+ * `tsx scripts/record-synthesized.ts`.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { TerraformStack, Testing } from "cdktf";
+import { declareSince020 } from "../constructs/test/released/program-0.2.0";
+import { repository } from "./paths";
+import { lastRelease, releasedConstructs } from "./released";
+
+async function main(): Promise<void> {
+  const stack = new TerraformStack(Testing.app(), "released");
+  declareSince020(stack, await releasedConstructs(lastRelease));
+  const file = join(repository, `constructs/test/released/${lastRelease}.json`);
+  writeFileSync(file, `${Testing.synth(stack)}\n`);
+  process.stdout.write(`${file}\n`);
+}
+
+main().catch((error: unknown) => {
+  process.stderr.write(`${error instanceof Error ? (error.stack ?? "") : String(error)}\n`);
+  process.exitCode = 1;
+});

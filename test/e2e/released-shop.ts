@@ -1,0 +1,128 @@
+/** A shop on three hosts, in the words of release 0.2.0: HTTPS, jobs, and volumes of each form. */
+import { httpsExchange } from "../../agent/src/client/index";
+import { ApiClient } from "../../agent/src/contract/index";
+import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
+import { ensureOldResticImage } from "../../scripts/images/restic-image";
+import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
+import { demoImage, haproxyImage } from "../../scripts/paths";
+import { lastRelease } from "../../scripts/released";
+import { waitFor } from "../../scripts/wait";
+import { LabCluster, type Program } from "./lab-cluster";
+
+export const shopDomain = "shop.example.test";
+/** The host of each form's volume. The volume and the service that mounts it have the form's name. */
+export const hostOfForm = { directory: "h1", image: "h2", btrfs: "h3" } as const;
+
+export class ReleasedShop {
+  readonly place = new LabCluster();
+  /** The certificate of the ACME server's root. */
+  root = "";
+  #directory = "";
+  #restic = "";
+
+  /** Starts the hosts and the ACME server. The project then has the last release's provider. */
+  async up(moreImages: readonly string[] = []): Promise<void> {
+    const { lab } = this.place;
+    await ensureCaddy();
+    await ensureHaproxyImage(() => undefined);
+    this.#restic = await ensureOldResticImage(() => undefined);
+    await this.place.up(3, [haproxyImage, this.#restic, ...moreImages], lastRelease);
+    const volumes = "/var/lib/covey/lab/h3.volumes";
+    await lab
+      .host("h3")
+      .shell(
+        `truncate -s 2G /tmp/b && mkfs.btrfs -q /tmp/b && mkdir -p ${volumes} && mount -o loop /tmp/b ${volumes}`,
+      );
+    const line = `${lab.host("h2").address} ${shopDomain}`;
+    for (const host of lab.hosts) await host.shell(`echo '${line}' >> /etc/hosts`);
+    const authority = new AcmeServer(lab.host("h1"));
+    this.#directory = authority.directory;
+    this.root = await authority.start();
+  }
+
+  /** The load balancer is on h2: HTTP and HTTPS lead to `web`, port 7000 to one instance by TCP. */
+  program(greeting: string): Program {
+    return (cluster, covey) => {
+      const { Constraint, Health, Schedule, Size } = covey;
+      const image = this.place.image(demoImage);
+      const served = { image, port: 80, cpus: 0.25, health: Health.tcp() };
+      const on = (node: string) => ({ constraints: [Constraint.like("node", node)] });
+      const web = cluster.addService("web", {
+        ...served,
+        instances: 3,
+        constraints: [Constraint.unique("node")],
+        env: { GREETING: greeting },
+      });
+      const backup = { ...this.place.repository(this.#restic), memory: Size.mebibytes(256) };
+      for (const form of ["directory", "image", "btrfs"] as const) {
+        const volume = cluster.addVolume(form, {
+          size: Size.mebibytes(64),
+          form,
+          ...on(hostOfForm[form]),
+          ...(form === "image" && { backup }),
+        });
+        const command = ["sh", "-c", "echo up > /data/index.html; exec httpd -f -p 80 -h /data"];
+        cluster.addService(form, { ...served, command, volumes: [volume.at("/data")] });
+      }
+      const job = (script: string) => ({ image, cpus: 0.1, command: ["sh", "-c", script] });
+      const report = cluster.addJob("report", {
+        ...job("echo reported"),
+        schedule: Schedule.cron("0 3 29 2 *", "Asia/Shanghai"),
+      });
+      cluster.addJob("mail", { ...job("echo mailed"), after: [report], parallel: 2 });
+      cluster.addJob("broken", job("echo no; exit 3"));
+      cluster.addJob("long", job("while :; do sleep 1; done"));
+      cluster.addLoadBalancer("front", {
+        image: this.place.image(haproxyImage),
+        address: "any",
+        ...on("h2"),
+        listeners: [
+          { port: 80, service: web },
+          { port: 7000, mode: "tcp", service: "directory" },
+        ],
+        https: { domains: [shopDomain], directory: this.#directory, directoryCa: this.root },
+      });
+    };
+  }
+
+  /** The configuration of h1's agent, which has the cluster's secrets. */
+  async agentConfig(): Promise<AgentSecrets> {
+    const text = await this.place.lab.host("h1").shell("cat /var/lib/covey/lab/h1/agent.json");
+    return JSON.parse(text) as AgentSecrets;
+  }
+
+  /** The caller closes it. */
+  async client(): Promise<ApiClient> {
+    const { token, tls } = await this.agentConfig();
+    const endpoints = this.place.lab.hosts.map(({ address }) => `https://${address}:7440`);
+    return new ApiClient({ endpoints, token, exchange: httpsExchange(tls.ca), timeoutMs: 30_000 });
+  }
+
+  /** Runs a script in the directory of a form's volume. */
+  inVolume(form: string, script: string): Promise<string> {
+    return this.place.covey("exec", form, "sh", "-c", `cd /data; ${script}`);
+  }
+}
+
+interface AgentSecrets {
+  readonly token: string;
+  readonly tls: { readonly ca: string };
+  readonly consul: { readonly token: string };
+}
+
+/** Waits until the job has this many runs in this state. */
+export async function runsIn(
+  client: ApiClient,
+  job: string,
+  state: string,
+  count = 1,
+): Promise<void> {
+  await waitFor(
+    { what: `${count} ${state} of ${job}`, deadlineMs: 120_000, everyMs: 500 },
+    async () => {
+      const states = (await client.runs(job)).map((run) => run.state);
+      if (states.filter((one) => one === state).length < count) throw new Error(states.join(", "));
+      return true;
+    },
+  );
+}
