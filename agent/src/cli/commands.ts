@@ -8,6 +8,7 @@ import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "
 import { registerConsole } from "./console";
 import { registerExec } from "./exec";
 import { registerFrameworks } from "./frameworks";
+import { registerHelp } from "./help";
 import { addLogsOptions, logsQuestion } from "./logs";
 import { registerImport } from "./import/import";
 import { registerInit } from "./init/init";
@@ -104,6 +105,7 @@ export function registerCommands(
   registerImport(add("import", "make a program for a cluster from another scheduler's jobs"), {
     ...{ terminal, fail },
   });
+  registerHelp(program);
   endWithCodes(program, terminal);
 }
 
