@@ -338,6 +338,7 @@ describe("whatever Terraform knows only later", () => {
       access: "shared",
       members: 3,
       adopt: "old",
+      renamedFrom: "former",
       replaceAfter: hour,
       deleteAfter: hour,
       onNodeGone: "restore",

@@ -59,6 +59,8 @@ export interface DataVolumeProps {
   readonly constraints?: readonly Constraint[];
   /** The name of a Docker volume that a new volume takes over without copying. */
   readonly adopt?: string;
+  /** The former name. The volume takes over that one's data, even if it was destroyed and kept. */
+  readonly renamedFrom?: string;
   readonly snapshots?: { readonly every: Interval; readonly keep: number };
   readonly backup?: Backup;
   /** A new volume starts with this backup: by default the latest of a volume with the same name. */
@@ -93,6 +95,7 @@ export class DataVolume extends Construct {
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "onNodeGone", "onDestroy"),
+      ...given(config, "renamedFrom"),
       ...constraintsConfig(constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
       ...(deleteAfter && { deleteAfterMs: durationOf(deleteAfter).toMilliseconds() }),

@@ -20,6 +20,11 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
     ),
     ...problemIf(adopt && restoreFrom, "adopt", "contradicts a restore: leave out one of the two"),
     ...problemIf(
+      volume.renamedFrom === volume.name,
+      "renamedFrom",
+      "must be another name than its own",
+    ),
+    ...problemIf(
       restores && !backup,
       "backup",
       "is needed to restore the volume when its node is gone",

@@ -128,9 +128,14 @@ export class Driver {
     return this.#terraform.validate(this.type, config);
   }
 
-  async plan(config: Model, prior?: Outcome): Promise<TestPlan> {
+  plan(config: Model, prior?: Outcome): Promise<TestPlan> {
+    return this.planOf(this.type, config, prior);
+  }
+
+  /** Plans a resource of any type in the same provider. `config` null: it is destroyed. */
+  async planOf(type: string, config: Model | null, prior?: Outcome): Promise<TestPlan> {
     await this.#ready();
-    return this.#terraform.plan(this.type, config, prior?.prior);
+    return this.#terraform.plan(type, config, prior?.prior);
   }
 
   /** Whether a plan of this configuration would change anything. */

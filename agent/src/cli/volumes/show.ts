@@ -8,12 +8,21 @@ export function nameOf({ spec, members }: VolumeView, member: number): string {
 
 export function showVolumes(volumes: readonly VolumeView[]): string {
   const rows = volumes.flatMap((volume) =>
-    volume.members.map(({ member, state, node, form, usedMiB, problem }) => [
+    volume.members.map(({ member, state, node, form, usedMiB, problem, oldCopies }) => [
       ...[nameOf(volume, member), state, cell(node), cell(form), `${volume.spec.sizeMiB} MiB`],
-      ...[usedMiB === undefined ? "-" : `${usedMiB} MiB`, backupWords(volume), cell(problem)],
+      ...[
+        usedMiB === undefined ? "-" : `${usedMiB} MiB`,
+        backupWords(volume),
+        cell(problem ?? otherData(oldCopies)),
+      ],
     ]),
   );
   return table(["VOLUME", "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"], rows);
+}
+
+function otherData(oldCopies: VolumeMemberView["oldCopies"]): string | undefined {
+  const found = oldCopies.find(({ foreign, doomed }) => foreign && !doomed);
+  return found && `it has started without its data on ${found.node}: see 'covey volumes why'`;
 }
 
 function backupWords({ spec, lastBackupMs, backupError }: VolumeView): string {
@@ -47,6 +56,11 @@ function detailsOf({ problem, givenUp, form, snapshots, oldCopies }: VolumeMembe
     ...snapshots.map(
       ({ id, atMs, taken }) => `snapshot ${id}: ${taken ? fromNow(atMs) : "being taken"}`,
     ),
-    ...oldCopies.map(({ id, node }) => `old copy ${id} on ${node}`),
+    ...oldCopies.map((one) => `old copy ${one.id} on ${one.node}${fateOf(one)}`),
   ];
+}
+
+function fateOf({ foreign, doomed }: VolumeMemberView["oldCopies"][number]): string {
+  if (doomed) return ": it is deleted after the volume's 'deleteAfter', unless you restore it";
+  return foreign ? ": its node was away when the volume started without this data" : "";
 }

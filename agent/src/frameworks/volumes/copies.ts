@@ -3,6 +3,7 @@ import { advanced, type Member, type OldCopy, withoutCopy } from "../../model/vo
 import { waitingTasks } from "./claims";
 import type { Pass, Step } from "./pass";
 import { restoredInPlace } from "./restore";
+import { findOn } from "./search";
 
 /** A copy without data waits this long for its node. */
 const freshPatienceMs = 30_000;
@@ -92,6 +93,9 @@ export const clearOld: Step = async (pass) => {
 
 /** undefined: it is removed. */
 async function nextOld(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
+  const isDoomed = old.doomed === true && !old.discard;
+  if (pass.hasLasted(`doomed ${old.id}`, isDoomed, pass.volume.deleteAfterMs))
+    return { ...old, discard: true };
   if (!pass.isThere(old)) return old.discard && pass.registry.isGone(old.node) ? undefined : old;
   if (old.mark && !old.sealed)
     return (await seal(pass, old)) ? { ...old, sealed: true, evicted: [] } : old;
@@ -100,14 +104,13 @@ async function nextOld(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
 
 async function seal(pass: Pass, old: OldCopy): Promise<boolean> {
   const { registry, volume } = pass;
-  const found = await registry.order(old.node, { kind: "find", volume: volume.name });
-  const exists =
-    found.kind === "found" &&
-    found.copies.some(({ id, mark }) => id === old.id && mark === old.mark);
+  const { copies } = await findOn(registry, old.node, volume);
+  const exists = copies.some(({ id, mark }) => id === old.id && mark === old.mark);
   const claims = old.evicted.map((task) => ({ task, releasing: true }));
   const role = old.discard ? "partial" : "sealed";
+  const renamed = volume.formerNames && volume.name;
   const report = exists
-    ? await pass.order(old, { kind: "hold", role, claims, close: true })
+    ? await pass.order(old, { kind: "hold", role, claims, close: true, volume: renamed })
     : { users: [] };
   pass.isBusy = true;
   return report?.users?.length === 0 && !old.evicted.some((task) => registry.master.task(task));

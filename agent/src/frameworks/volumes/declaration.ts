@@ -1,13 +1,20 @@
 /** Declaring a volume, and taking the declaration back. */
 import type { JobSpec } from "../../model/job";
-import { freshMember, type Member, type Volume, withoutCopy } from "../../model/volume/record";
+import {
+  copiesOf,
+  freshMember,
+  type Member,
+  type Volume,
+  withoutCopy,
+} from "../../model/volume/record";
 import { jobsOf, ownerVariable, type VolumeSpec } from "../../model/volume/volume";
 import type { JobView } from "../../contract/index";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
+import { formerNamesOf, takenOver } from "./rename";
 import { hasData } from "./rules";
-import { firstRecord, seedOf } from "./search";
+import { foundRecord, newRecord, seedOf } from "./search";
 
 export async function declare(
   registry: Registry,
@@ -26,13 +33,47 @@ export async function declare(
         `volume '${spec.name}' needs a job '${name}', but another has that name: rename one of them`,
       );
   }
-  const first = registry.find(spec.name) ? undefined : await firstRecord(registry, spec);
+  const { name, renamedFrom = name } = spec;
+  const { first, source } = await origin(registry, spec);
   await registry.update(() => {
-    const before = registry.find(spec.name) ?? first ?? registry.get(spec.name);
+    const own = registry.find(name);
+    const isNews = source && own?.renamedFrom !== renamedFrom;
+    const before = isNews
+      ? takenOver(registry, spec, source.isStored ? registry.get(renamedFrom) : source.record, own)
+      : (own ?? first ?? registry.get(name));
     refuseSize(account, before, spec);
-    return [changed(registry, before, spec)];
+    return [changed(registry, before, spec), ...(isNews ? [renamedFrom] : [])];
   });
-  await keepJobs(registry, spec.name, jobs);
+  if (!registry.find(renamedFrom)) await keepJobs(registry, renamedFrom, []);
+  await keepJobs(registry, name, jobs);
+}
+
+interface Origin {
+  /** For a volume that the store does not know. */
+  readonly first?: Volume;
+  /** The volume whose data it takes over. */
+  readonly source?: { readonly record: Volume; readonly isStored: boolean };
+}
+
+/** A volume starts empty only if no node has data under its name, or under its former one. */
+async function origin(registry: Registry, spec: VolumeSpec): Promise<Origin> {
+  const { name, renamedFrom } = spec;
+  const own = registry.find(name);
+  const first = own ? undefined : await foundRecord(registry, spec);
+  if (first) return { first };
+  if (renamedFrom !== undefined && own?.renamedFrom !== renamedFrom) {
+    const stored = registry.find(renamedFrom);
+    const record = stored ?? (await foundRecord(registry, { ...spec, name: renamedFrom }));
+    // A volume without data must not displace data.
+    const isUseful = !own || record?.states.some((member) => copiesOf(member).length > 0);
+    if (record && isUseful) return { source: { record, isStored: record === stored } };
+    if (own && !own.formerNames?.includes(renamedFrom))
+      throw new ControlError(
+        "conflict",
+        `volume '${name}' cannot take over '${renamedFrom}', because no available node has data of that name: correct 'renamedFrom', or wait for its node`,
+      );
+  }
+  return own ? {} : { first: await newRecord(registry, spec) };
 }
 
 export async function undeclare(registry: Registry, name: string): Promise<void> {
@@ -63,7 +104,7 @@ function changed(registry: Registry, before: Volume, spec: VolumeSpec): Volume {
       ? seeded(registry, { before, first }, spec)
       : (before.states[number] ?? freshMember),
   );
-  return { ...spec, uid: before.uid, formerNames: before.formerNames, states };
+  return { ...spec, uid: before.uid, formerNames: formerNamesOf(before, spec), states };
 }
 
 /** A corrected `restoreFrom` applies as long as no task has had the volume. */
@@ -111,16 +152,20 @@ async function keepJobs(
   for (const name of Object.values(jobsOf(volume))) {
     const [spec, present] = [wanted.find((one) => one.name === name), findJob(registry, name)];
     if (spec) await desk.putJob(spec);
-    else if (present && isOwn(present, volume)) await desk.deleteJob(name);
+    else if (present && isOwn(present, volume)) await desk.deleteJob(name).catch(unlessMissing);
   }
+}
+
+/** A rename and the removal of the former volume may both delete its jobs. */
+function unlessMissing(error: unknown): undefined {
+  if (!(error instanceof ControlError && error.fault === "not-found")) throw error;
 }
 
 export function findJob({ master }: Registry, name: string): JobView | undefined {
   try {
     return master.jobs().job(name);
   } catch (error) {
-    if (error instanceof ControlError && error.fault === "not-found") return undefined;
-    throw error;
+    return unlessMissing(error);
   }
 }
 

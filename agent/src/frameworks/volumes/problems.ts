@@ -21,11 +21,18 @@ export function volumeProblems(volume: VolumeView): StandingProblem[] {
   return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem }));
 }
 
+function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {
+  const { id, node } = oldCopies.find(({ foreign, doomed }) => foreign && !doomed) ?? {};
+  if (id === undefined) return [];
+  const message = `it has started without the data that node ${node ?? ""} has brought back: use that by 'covey volumes restore ${name} --copy ${id}', or delete it by 'covey volumes rm ${name} --copy ${id}'`;
+  return [{ cause: "other-data", severity: "error", message }];
+}
+
 function memberProblems({ spec }: VolumeView, member: VolumeMemberView): Found[] {
   const { state, summary, problem, usedMiB = 0 } = member;
+  const found = otherData(spec.name, member);
   if (state === "lost" || state === "unreachable")
-    return [{ cause: state, severity: "error", message: summary }];
-  const found: Found[] = [];
+    return [{ cause: state, severity: "error", message: summary }, ...found];
   if (problem !== undefined) found.push({ cause: "stuck", severity: "error", message: problem });
   if (usedMiB >= spec.sizeMiB * nearlyFull)
     found.push({

@@ -60,10 +60,10 @@ export function switched(registry: Registry, volume: Volume, { copy, key }: Stag
 
 /** Brings this old copy back, and those that the other members had at the same time. */
 export function withOldCopies(registry: Registry, volume: Volume, named: OldCopy): Volume {
-  const isMeant = ({ id, group, discard }: OldCopy): boolean =>
-    id === named.id || (group !== undefined && group === named.group && !discard);
+  const isAlong = ({ group, discard }: OldCopy): boolean =>
+    group !== undefined && group === named.group && !discard;
   const back = (member: Member): Partial<Member> => {
-    const copy = member.old.find(isMeant);
+    const copy = member.old.find(({ id }) => id === named.id) ?? member.old.find(isAlong);
     return copy ? broughtBack(member, copy) : {};
   };
   const restoreId = named.restoreId ?? volume.states[0]?.restoreId ?? "";

@@ -1,6 +1,7 @@
 /** Data that the nodes know and the store does not: after a destroy, or a loss of the store. */
 import type { LocalCopy } from "../../model/volume/order";
 import {
+  copiesOf,
   type Copy,
   freshMember,
   type Member,
@@ -14,37 +15,74 @@ import { explainNode } from "../kit/constraints";
 import type { Pass } from "./pass";
 import type { Registry } from "./registry";
 
-type Found = LocalCopy & { readonly node: string };
+export type Found = LocalCopy & { readonly node: string };
+
+type Sought = Pick<Volume, "name" | "adopt" | "formerNames">;
+
+export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
+  return new Set(
+    [...volumes].flatMap(({ states }) => states.flatMap(copiesOf).map(({ id }) => id)),
+  );
+}
+
+/** The node's copies of the volume, under any of its names. Throws as `Registry.order`. */
+export async function findOn(
+  registry: Registry,
+  node: string,
+  { name, adopt, formerNames }: Sought,
+) {
+  const order = { kind: "find", volume: formerNames ? undefined : name, adopt } as const;
+  // A node does not answer a master that it does not know yet. Clients then ask again.
+  const answer = await registry.order(node, order, "recovering");
+  const { copies = [], adoptable = false } = answer.kind === "found" ? answer : {};
+  const names = [name, ...(formerNames ?? [])];
+  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable };
+}
 
 /** Asks all attached nodes. The copy with the highest epoch comes first. */
-async function search(registry: Registry, { name: volume, adopt }: VolumeSpec) {
+async function search(registry: Registry, sought: Sought) {
   const nodes = [...(registry.host.agents?.().keys() ?? [])].filter((node) =>
     registry.master.isAttached(node),
   );
-  const [copies, adoptable]: [Found[], string[]] = [[], []];
+  const [found, adoptable]: [Found[], string[]] = [[], []];
   await Promise.all(
     nodes.map(async (node) => {
-      // A node does not answer a master that it does not know yet. Clients then ask again.
-      const answer = await registry.order(node, { kind: "find", volume, adopt }, "recovering");
-      if (answer.kind !== "found") return;
-      for (const one of answer.copies) if (one.role !== "partial") copies.push({ ...one, node });
+      const answer = await findOn(registry, node, sought);
+      for (const one of answer.copies) if (one.role !== "partial") found.push({ ...one, node });
       if (answer.adoptable) adoptable.push(node);
     }),
   );
+  // The copies of a renamed volume bear its former name for a while.
+  const taken = recordedCopies(
+    [...registry.volumes.values()].filter(({ name }) => name !== sought.name),
+  );
+  const copies = found.filter(({ id }) => !taken.has(id));
   return { copies: copies.sort((a, b) => b.epoch - a.epoch), adoptable };
 }
 
-function copyOf({ id, node, sizeMiB, mark, form }: Found): Copy {
+export function copyOf({ id, node, sizeMiB, mark, form }: Found): Copy {
   return { id, node, sizeMiB, mark, form, snapshots: [] };
 }
 
-/** The record of a volume that the store does not know. It starts empty only if no node has its data. */
-export async function firstRecord(registry: Registry, spec: VolumeSpec): Promise<Volume> {
-  const { copies, adoptable } = await search(registry, spec);
-  const volume = { ...spec, uid: copies[0]?.uid ?? registry.host.random.hex(8), states: [] };
-  if (copies.length === 0) return { ...volume, states: [firstMember(registry, volume, adoptable)] };
+/** The record of a volume that no store and no node knows. */
+export async function newRecord(registry: Registry, spec: VolumeSpec): Promise<Volume> {
+  const { adoptable = [] } = spec.adopt === undefined ? {} : await search(registry, spec);
+  const volume = { ...spec, uid: registry.host.random.hex(8), states: [] };
+  return { ...volume, states: [firstMember(registry, volume, adoptable)] };
+}
+
+/** The record of a volume that the store does not know. undefined: no attached node has its data. */
+export async function foundRecord(
+  registry: Registry,
+  spec: VolumeSpec,
+): Promise<Volume | undefined> {
+  const { copies } = await search(registry, spec);
+  const currents = copies.filter(({ role }) => role === "current");
+  const { uid } = currents[0] ?? copies[0] ?? {};
+  if (uid === undefined) return undefined;
+  const volume = { ...spec, uid };
   const length = Math.max(spec.members, ...copies.map(({ member }) => member + 1));
-  const isClear = copies.every(({ uid }) => uid === volume.uid);
+  const isClear = currents.every((one) => one.uid === uid);
   const states = Array.from({ length }, (_, number): Member => {
     const own = copies.filter(({ member }) => member === number);
     const current = isClear ? own.find(({ role }) => role === "current") : undefined;

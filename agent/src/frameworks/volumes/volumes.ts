@@ -13,6 +13,7 @@ import { act } from "./actions";
 import { routes, rules, type VolumesCommands } from "./commands";
 import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
+import { Finder } from "./finder";
 import { MemberLoop } from "./member-loop";
 import { volumeMetrics } from "./metrics";
 import { volumeProblems } from "./problems";
@@ -20,6 +21,7 @@ import { Registry } from "./registry";
 import { viewVolume } from "./views";
 
 const tidyAfterMs = 200;
+const searchAgainMs = 10_000;
 
 export const volumesFramework: BuiltInFramework<VolumesCommands> = {
   name: volumesRole,
@@ -38,17 +40,23 @@ class VolumesFramework implements Framework<VolumesCommands> {
   readonly commands: VolumesCommands;
   private readonly registry: Registry;
   private readonly account: DiskAccount;
+  private readonly finder: Finder;
   /** By volume and member. */
   private readonly loops = new Map<string, MemberLoop[]>();
   private known: Volumes = new Map();
   private gone: DesiredState["gone"];
   private tidying: Timer | undefined;
+  private searching: Timer | undefined;
 
   constructor(private readonly host: FrameworkHost) {
     if (!host.master) throw new Error("only the master keeps volumes");
     const registry = new Registry(host, host.master);
     this.registry = registry;
     this.account = new DiskAccount(registry);
+    this.finder = new Finder(
+      registry,
+      (name, number) => this.loops.get(name)?.[number]?.memory.isClosed !== undefined,
+    );
     this.commands = {
       volumes: () => [...this.read().volumes.keys()].sort().map((name) => this.view(name)),
       volume: (name) => this.view(name),
@@ -75,6 +83,7 @@ class VolumesFramework implements Framework<VolumesCommands> {
     for (const [name, volume] of volumes)
       if (volume !== this.known.get(name) || gone !== this.gone) this.wake(volume);
     this.tidySoon();
+    this.searchAfter(0);
     [this.known, this.gone] = [volumes, gone];
     return [];
   }
@@ -86,9 +95,11 @@ class VolumesFramework implements Framework<VolumesCommands> {
   }
 
   node(name: string): SchedulerCall[] {
+    this.finder.forget(name);
     for (const volume of this.known.values())
       if (volume.states.flatMap(copiesOf).some(({ node }) => node === name)) this.wake(volume);
     this.tidySoon();
+    this.searchAfter(0);
     return [];
   }
 
@@ -125,6 +136,20 @@ class VolumesFramework implements Framework<VolumesCommands> {
     this.tidying = afterInTerm(this.host, tidyAfterMs, () => {
       this.tidying = undefined;
       void this.tidy();
+    });
+  }
+
+  private searchAfter(pauseMs: number): void {
+    if (this.registry.volumes.size === 0 || this.host.unread()) return;
+    this.searching ??= afterInTerm(this.host, pauseMs, () => {
+      void this.finder
+        .search()
+        .then((isDone) => {
+          this.searching = undefined;
+          if (!isDone) this.searchAfter(searchAgainMs);
+        })
+        // The term is over.
+        .catch(() => undefined);
     });
   }
 

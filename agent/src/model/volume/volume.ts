@@ -141,6 +141,12 @@ export const volumeFields = {
     pattern: { regex: /^[A-Za-z0-9][A-Za-z0-9_.-]{1,127}$/, rule: "the name of a Docker volume" },
     says: "A new volume takes over this Docker volume of the cluster, without copying it.",
   }),
+  renamedFrom: text({
+    optional: true,
+    since: "0.3.0",
+    pattern: volumePattern,
+    says: "The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.",
+  }),
   snapshots: object({
     optional: true,
     fields: {

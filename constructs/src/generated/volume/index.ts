@@ -53,6 +53,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly onNodeGone?: string;
   /**
+  * The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.
+  */
+  readonly renamedFrom?: string;
+  /**
   * A member whose node is away for this long gets a new volume elsewhere, if most members are healthy.
   */
   readonly replaceAfterMs?: number;
@@ -1290,6 +1294,7 @@ export class Volume extends cdktf.TerraformResource {
     this._name = config.name;
     this._onDestroy = config.onDestroy;
     this._onNodeGone = config.onNodeGone;
+    this._renamedFrom = config.renamedFrom;
     this._replaceAfterMs = config.replaceAfterMs;
     this._restoreFrom.internalValue = config.restoreFrom;
     this._sizeMib = config.sizeMib;
@@ -1480,6 +1485,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._onNodeGone;
   }
 
+  // renamed_from - computed: false, optional: true, required: false
+  private _renamedFrom?: string;
+  public get renamedFrom() {
+    return this.getStringAttribute('renamed_from');
+  }
+  public set renamedFrom(value: string) {
+    this._renamedFrom = value;
+  }
+  public resetRenamedFrom() {
+    this._renamedFrom = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get renamedFromInput() {
+    return this._renamedFrom;
+  }
+
   // replace_after_ms - computed: true, optional: true, required: false
   private _replaceAfterMs?: number;
   public get replaceAfterMs() {
@@ -1563,6 +1584,7 @@ export class Volume extends cdktf.TerraformResource {
       name: cdktf.stringToTerraform(this._name),
       on_destroy: cdktf.stringToTerraform(this._onDestroy),
       on_node_gone: cdktf.stringToTerraform(this._onNodeGone),
+      renamed_from: cdktf.stringToTerraform(this._renamedFrom),
       replace_after_ms: cdktf.numberToTerraform(this._replaceAfterMs),
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
@@ -1634,6 +1656,12 @@ export class Volume extends cdktf.TerraformResource {
       },
       on_node_gone: {
         value: cdktf.stringToHclTerraform(this._onNodeGone),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
+      renamed_from: {
+        value: cdktf.stringToHclTerraform(this._renamedFrom),
         isBlock: false,
         type: "simple",
         storageClassType: "string",

@@ -4,6 +4,7 @@ import { accessOf } from "../cluster-client";
 import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } from "../declared";
 import type { ProviderData } from "../provider-data";
 import { warnOfDatabase } from "../volume/plan";
+import { warnOfEmptyVolume } from "../volume/renames";
 import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { deadlineOf, readService, service, settleService } from "./operations";
@@ -61,6 +62,7 @@ async function planService(
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   warnOfDatabase(context, planned);
+  warnOfEmptyVolume(context, planned, prior);
   await warnWhereNoPlace(context, planned, prior);
   return { ...planned, id, effect: plannedEffect(planned, prior) };
 }

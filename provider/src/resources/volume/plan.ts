@@ -7,24 +7,19 @@ import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import type { ServicePlan } from "../service/schema";
+import { noteDeclared, noteDestroyed, plansOf } from "./renames";
 import type { VolumeModel, VolumePlan, volumeSchema } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
-
-/** Terraform plans a volume before the services that refer to it, in the same process. */
-const plannedVolumes = new WeakMap<ProviderData, Map<string, VolumePlan>>();
 
 export function planVolume(
   context: Context,
   { planned, prior }: PlanRequest<typeof volumeSchema>,
 ): VolumePlan {
-  const { providerData } = context;
   const { name, cluster } = planned;
-  if (!isUnknown(name))
-    plannedVolumes.set(
-      providerData,
-      (plannedVolumes.get(providerData) ?? new Map<string, VolumePlan>()).set(name, planned),
-    );
+  noteDeclared(context, planned, prior);
+  if (prior && prior.name !== name && planned.renamed_from !== prior.name)
+    warnOfDeletion(context, prior);
   const same = prior?.name === name ? prior : undefined;
   const said = { ...planned, id: "", cluster: "", uid: "", nodes: [] };
   if (allKnown(said)) check(context, said, same);
@@ -34,6 +29,25 @@ export function planVolume(
     ...planned,
     ...(stays ? { id: same.id, uid: same.uid } : { id: UNKNOWN, uid: UNKNOWN }),
   };
+}
+
+export function planDestroy(context: Context, state: VolumeModel): void {
+  noteDestroyed(context, state);
+  const isTaken = [...plansOf(context).declared.values()].some(({ takes }) => takes === state.name);
+  if (!isTaken) warnOfDeletion(context, state);
+}
+
+function warnOfDeletion({ diagnostics }: Context, state: VolumeModel): void {
+  if (state.on_destroy === "delete" && state.nodes?.length)
+    diagnostics.warn(`This plan may delete the data of volume '${state.name}'`, fateOf(state));
+}
+
+/** Says what becomes of the data of a destroyed volume, and how to keep it. */
+export function fateOf({ name, on_destroy: fate, delete_after_ms: afterMs }: VolumeModel): string {
+  const taker = `a volume of that name, or one with renamedFrom: "${name}"`;
+  return fate === "delete"
+    ? `The cluster deletes it ${afterMs / 1000} s after the destroy, once no task uses it, unless ${taker}, is deployed by then.`
+    : `It is kept for ${taker}; 'covey volumes rm ${name}' deletes it.`;
 }
 
 function check(
@@ -63,13 +77,11 @@ const database =
   /postgres|postgis|spilo|patroni|timescale|mysql|mariadb|percona|mongo|redis|valkey|cassandra|couchdb|cockroach|clickhouse|influxdb|neo4j|mssql|elasticsearch|opensearch/i;
 
 /** Warns if a database's volume has no backup, or lets two tasks write. */
-export function warnOfDatabase(
-  { diagnostics, providerData }: Context,
-  { name, image, volumes }: ServicePlan,
-): void {
+export function warnOfDatabase(context: Context, { name, image, volumes }: ServicePlan): void {
+  const { diagnostics } = context;
   if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return;
   for (const { volume } of volumes ?? []) {
-    const { backup, access } = plannedVolumes.get(providerData)?.get(volume) ?? {};
+    const { backup, access } = plansOf(context).declared.get(volume)?.plan ?? {};
     if (backup === null)
       diagnostics.warn(
         `Database '${name}' has no backup`,

@@ -17,7 +17,7 @@ import { orLastSeen } from "../last-seen";
 import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { type Deadline, deadlineIn, pause } from "../waiting";
-import { planVolume } from "./plan";
+import { fateOf, planDestroy, planVolume } from "./plan";
 import { type VolumeModel, volumeSchema } from "./schema";
 
 /** The nodes may be destroyed next, so a delete waits this long for them to unmount or remove the data. */
@@ -40,7 +40,13 @@ export const volumeResource = withProviderData<ProviderData>().resource({
   async create(context, plan) {
     const deadline = deadlineIn(declareWithinMs, context.signal);
     await refuseTakingOver(volume, accessOf(plan.cluster), plan.name, deadline);
-    return put(plan, deadline);
+    const state = await put(plan, deadline);
+    if (plan.renamed_from !== null && !state.nodes?.length)
+      context.diagnostics.warn(
+        `Volume '${plan.name}' found no data to take over`,
+        `No available node has data of a volume '${plan.renamed_from}'. That is right for a new cluster; otherwise correct renamed_from.`,
+      );
+    return state;
   },
 
   read: (context, state) =>
@@ -63,11 +69,11 @@ export const volumeResource = withProviderData<ProviderData>().resource({
     const left = await withCluster(accessOf(state.cluster), (client) =>
       closed(client, state.name, deadline),
     );
-    const [first] = left?.members.filter(({ node }) => node !== undefined) ?? [];
-    if (left && first)
+    const nodes = left ? nodesOf(left) : [];
+    if (nodes.length > 0)
       context.diagnostics.warn(
-        `The data of volume '${state.name}' is still there`,
-        `It lies on ${nodesOf(left).join(", ")}, in the folder DATA_DIR.volumes: ${first.summary}.`,
+        `The data of volume '${state.name}' ${state.on_destroy === "delete" ? "will be deleted" : "is still there"}`,
+        `It lies on ${nodes.join(", ")}, in the folder DATA_DIR.volumes. ${fateOf(state)}`,
       );
   },
 
@@ -77,6 +83,7 @@ export const volumeResource = withProviderData<ProviderData>().resource({
   },
 
   modifyPlan: planVolume,
+  planDestroy,
 });
 
 async function put(plan: VolumeModel, deadline: Deadline): Promise<VolumeModel> {

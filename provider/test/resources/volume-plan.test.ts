@@ -1,0 +1,92 @@
+import { aService } from "./a-service";
+import { Driver, type Model, type Outcome } from "./driver";
+import type { FakeCluster } from "./fake-cluster";
+
+jest.setTimeout(30_000);
+
+let cluster: FakeCluster;
+let service: Model;
+let terraform: Driver;
+
+beforeEach(async () => {
+  ({ cluster, config: service, terraform } = await aService());
+});
+afterEach(() => cluster.close());
+
+const volume = (name: string, more: Model = {}): Model => ({
+  name,
+  cluster: service["cluster"],
+  size_mib: 64,
+  ...more,
+});
+const mounting = (name: string): Model => ({
+  ...service,
+  instances: 1,
+  volumes: [{ volume: name, target: "/data" }],
+});
+
+async function said(type: string, config: Model | null, prior?: Outcome): Promise<string> {
+  const { diagnostics } = await terraform.planOf(type, config, prior);
+  return diagnostics
+    .map(({ severity, summary, detail }) => `${severity}: ${summary}: ${detail}`)
+    .join("\n");
+}
+
+/** The state of a volume that a task has used. */
+async function used(config: Model): Promise<Outcome> {
+  const { planned } = await new Driver("covey_volume").plan(config);
+  const state = { ...(planned as Model), id: "id", uid: "uid", nodes: ["n1"] };
+  return { state, prior: { state }, error: "", warnings: [] };
+}
+
+describe("a service that mounts another volume at the same path", () => {
+  async function planWith(more: Model): Promise<string> {
+    const before = await terraform.apply(mounting("data"));
+    expect(await said("covey_volume", volume("orders", more))).toBe("");
+    return said("covey_service", mounting("orders"), before);
+  }
+
+  it("is warned that the volume is empty, and told how to keep the data", async () => {
+    expect(await planWith({})).toMatch(
+      /^warning: .* gets an empty volume at \/data.*renamedFrom: "data"/,
+    );
+  });
+
+  it.each([{ renamed_from: "data" }, { restore_from: { repository: "/backups", password: "p" } }])(
+    "is not warned if the volume has %j",
+    async (more) => {
+      expect(await planWith(more)).toBe("");
+    },
+  );
+});
+
+it("says in the plan when the data of a destroyed volume is deleted", async () => {
+  expect(await said("covey_volume", null, await used(volume("kept")))).toBe("");
+  const doomed = await used(volume("data", { on_destroy: "delete" }));
+  expect(await said("covey_volume", null, doomed)).toContain("deletes it 3600 s after the destroy");
+  expect(await said("covey_volume", volume("orders"), doomed)).toContain("deletes it 3600 s");
+  expect(await said("covey_volume", volume("orders", { renamed_from: "data" }), doomed)).toBe("");
+});
+
+describe.each(["first", "last"])("a rename that is planned %s is refused", (order) => {
+  async function planBoth(config: Model | null, prior: Outcome): Promise<string> {
+    const steps = [
+      () => said("covey_volume", volume("orders", { renamed_from: "data" })),
+      () => said("covey_volume", config, prior),
+    ];
+    let text = "";
+    for (const step of order === "first" ? steps : steps.toReversed()) text += await step();
+    return text;
+  }
+
+  it("if the program still declares the former volume", async () => {
+    expect(await planBoth(volume("data"), await used(volume("data")))).toMatch(
+      /error: .*still declares 'data'/,
+    );
+  });
+
+  it("if the destroy would delete the data at once", async () => {
+    const prior = await used(volume("data", { on_destroy: "delete", delete_after_ms: 0 }));
+    expect(await planBoth(null, prior)).toMatch(/error: .*on_destroy = "keep" before/);
+  });
+});
