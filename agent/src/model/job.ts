@@ -57,6 +57,7 @@ const {
   health: _health,
   readiness: _readiness,
   member: _member,
+  imageBuild: _build,
   dnsNames: _names,
   consulToken: _token,
   ...container

@@ -142,6 +142,15 @@ export const serviceFields = {
     since: "0.2.0",
     withoutIt: "its instances are replaced, one by one",
   }),
+  /** Version 0.1.0 stored the service, so its instances get the variable `HOST` behind a bridge too. */
+  keepsHost: flag({
+    inPlace: true,
+    internal: true,
+    optional: true,
+    unless: false,
+    since: "0.3.0",
+    withoutIt: "the node's agent decides whether a new instance gets `HOST`",
+  }),
   instances: whole({
     inPlace: true,
     default: 1,

@@ -1,6 +1,6 @@
 import type { OutputCopies } from "../model/task/output-copies";
 import type { Artifact } from "../model/task/provision";
-import type { TaskSpec } from "../model/task/task";
+import type { ImageBuild, TaskSpec } from "../model/task/task";
 
 export interface FoundContainer {
   readonly id: string;
@@ -122,6 +122,8 @@ export class ContainerError extends Error {
 /** An image that is needed, and how to get it. */
 export interface ImageWant {
   readonly image: string;
+  /** Only this build of the image will do, and `always` has no effect if the node has it. */
+  readonly build?: ImageBuild | undefined;
   /** Ask the registry even if the image is present. */
   readonly always: boolean;
   /** undefined: ask the registry without credentials. */

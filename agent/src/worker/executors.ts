@@ -124,13 +124,13 @@ async function withConsulToken(spec: TaskSpec, { catalog }: TaskWorld): Promise<
   return { ...spec, provision: { ...spec.provision, secrets: [...(others ?? []), ...own] } };
 }
 
-function wanted({ image, provision }: TaskSpec): ImageWant {
+function wanted({ image, imageBuild: build, provision }: TaskSpec): ImageWant {
   const { pull, registryAuth } = provision ?? {};
   const auth = registryAuth && {
     username: registryAuth.username,
     password: registryAuth.password.value,
   };
-  return { image, always: pull === "always", auth };
+  return { image, build, always: pull === "always", auth };
 }
 
 /** Performs one step. Throws if the engine does not answer. A final refusal ends the task. */

@@ -1,4 +1,5 @@
 import { artifactId } from "../model/task/provision";
+import { imageLabelsOf } from "../model/task/task-labels";
 import { termsOf } from "../model/task/task";
 import type { TaskSpec, TaskStatus, TaskTerms } from "../model/task/task";
 import type { Timer } from "../ports/clock";
@@ -82,7 +83,8 @@ export class Task implements TaskAim {
 
   /** Changes the terms of the running task. */
   amend(terms: TaskTerms): void {
-    this.spec = { ...this.spec, ...termsOf(terms) };
+    const labels = { ...terms.labels, ...imageLabelsOf(this.spec.labels) };
+    this.spec = { ...this.spec, ...termsOf(terms), labels };
     if (!this.endingNow) this.killGraceMs = terms.killGraceMs;
   }
 
@@ -117,8 +119,8 @@ export class Task implements TaskAim {
 }
 
 /** The task's image and artifacts, by their names in the engine's stock. */
-export function neededBy({ image, provision }: TaskSpec): string[] {
-  return [image, ...(provision?.artifacts ?? []).map(artifactId)];
+export function neededBy({ image, imageBuild, provision }: TaskSpec): string[] {
+  return [image, ...(imageBuild?.ids ?? []), ...(provision?.artifacts ?? []).map(artifactId)];
 }
 
 /** The master's own reasons to end a task. Any other reason comes from its framework. */

@@ -1,5 +1,6 @@
 /** Bounds of a task, and so of a service. The error for a value outside them names them. */
 export const taskLimits = {
+  imageIds: 32,
   ports: 32,
   /** The same bounds apply to a node. */
   gpus: 64,

@@ -20,11 +20,10 @@ export const taskLabels = {
    * one.
    */
   sharedPorts: "covey.shared-ports",
-  /**
-   * The image's digest, `sha256:...`, when the registry was last asked for its tag. Set by the
-   * agent.
-   */
+  /** The digest of the container's image in its registry, `sha256:...`. Set by the agent. */
   digest: "covey.digest",
+  /** Docker's id of the container's image. Set by the agent. */
+  imageId: "covey.image-id",
   /** Tags in the catalog, separated by commas. */
   tags: "covey.tags",
   /**
@@ -35,6 +34,12 @@ export const taskLabels = {
   /** At most one of a framework's tasks with the same value may run at a time. */
   exclusive: "covey.exclusive",
 } as const;
+
+/** The labels by which an agent reports a container's image. New terms do not replace them. */
+export function imageLabelsOf(labels: Readonly<Record<string, string>>): Record<string, string> {
+  const names: readonly string[] = [taskLabels.digest, taskLabels.imageId];
+  return Object.fromEntries(Object.entries(labels).filter(([name]) => names.includes(name)));
+}
 
 /** The labels that carry the tags of a task. */
 export function labelsOfTags(tags: readonly string[] = []): Record<string, string> {

@@ -84,6 +84,18 @@ const dnsNameFields = {
   check: object({ wire: 2, fields: askedFields, says: "Decides which instances have the name." }),
 } as const;
 
+/** The image that a version of a service ran when it became good. */
+const imageBuildFields = {
+  /** Docker's ids. They differ between platforms, and between nodes that build the image themselves. */
+  ids: list({ wire: 1, default: [], of: text({}), max: taskLimits.imageIds }),
+  /** `sha256:...` in the image's registry. Absent: the image came from no registry. */
+  digest: text({ wire: 2, optional: true, unless: "" }),
+  /** When the version became good, calendar time. */
+  atMs: whole({ wire: 3, wireType: "double", min: 0, max: Number.MAX_SAFE_INTEGER }),
+} as const;
+
+export type ImageBuild = StoredOf<typeof imageBuildFields>;
+
 /** Fields that a task takes over unchanged from the service, job or framework that launched it. */
 export const templateFields = {
   image: text({
@@ -91,6 +103,15 @@ export const templateFields = {
     min: 1,
     max: 512,
     says: "The image, as in `docker pull`. Each node pulls it as `pull` says.",
+  }),
+  imageBuild: object({
+    internal: true,
+    inPlace: true,
+    optional: true,
+    wire: 47,
+    since: "0.3.0",
+    withoutIt: "a new instance runs the image that has the tag at that time",
+    fields: imageBuildFields,
   }),
   command: command({
     optional: true,
