@@ -12,7 +12,7 @@ import { faultDomainOf } from "../../src/model/sharing/offer-wishes";
 import type { ServiceSpec } from "../../src/model/service";
 import { taskLabels } from "../../src/model/task/task-labels";
 import { termsOf } from "../../src/model/task/task";
-import type { TaskRecord } from "../../src/model/task/task";
+import type { TaskRecord, TaskSpec } from "../../src/model/task/task";
 import type { MasterControl } from "../../src/ports/control";
 import type { BuiltInFramework } from "../../src/ports/framework";
 import type { AgentMessage, AgentStream, MasterMessage } from "../../src/ports/master-link";
@@ -35,6 +35,8 @@ export class ObedientAgent {
   closed: string | undefined;
   /** The image id that the registry has for each tag. '': no image is pulled. */
   builds = "";
+  /** The id of the image that has each tag on this node. '': the agent is too old to report it. */
+  tagged = "";
   /** The agent kills nothing: its tasks take their time to end. */
   deaf = false;
   /** Its tasks end before the agent reports that they run. */
@@ -68,11 +70,17 @@ export class ObedientAgent {
     this.stream?.send(message);
   }
 
+  private withImage(spec: TaskSpec): TaskSpec {
+    if (this.tagged === "") return spec;
+    const id = spec.imageBuild?.ids[0] ?? this.tagged;
+    return { ...spec, labels: { ...spec.labels, [taskLabels.imageId]: id } };
+  }
+
   private obey(message: MasterMessage): void {
     this.heard.push(message);
     if (message.kind === "launch") {
       const labels = this.builds && { ...message.spec.labels, [taskLabels.digest]: this.builds };
-      const spec = labels ? { ...message.spec, labels } : message.spec;
+      const spec = this.withImage(labels ? { ...message.spec, labels } : message.spec);
       const status = taskStatus(spec.id, this.name, "TASK_RUNNING", {
         uuid: uuidOf(spec.id, 1),
         healthy: spec.health && true,

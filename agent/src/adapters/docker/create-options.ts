@@ -23,6 +23,8 @@ export interface NodePlace {
 
 /** Things of the node that one task gets. */
 export interface Given {
+  /** The name of the build that the task runs. undefined: the task's own image. */
+  readonly image?: string;
   /** The directory with the task's secrets. undefined: it has none. */
   readonly secrets?: string | undefined;
   readonly volumes?: readonly Mount[];
@@ -68,7 +70,7 @@ export function createOptions(
 ): ContainerCreateOptions {
   return {
     name: containerName(spec.id),
-    Image: spec.image,
+    Image: given.image ?? spec.image,
     ...(spec.command ? { Cmd: [...spec.command] } : {}),
     Env: Object.entries(environmentOf(spec, place)).map(([name, value]) => `${name}=${value}`),
     Labels: {
@@ -167,15 +169,18 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
  * the container itself, where no resolver listens, so such a container gets Docker's choice.
  */
 function resolverOf(
-  { dnsSearch = [], extraHosts }: ContainerOptions,
+  { dnsSearch = [], extraHosts, network: own }: ContainerOptions,
   place: NodePlace,
   network: TaskSpec["network"],
 ): HostConfig {
   const dns = network === "bridge" && place.dns?.startsWith("127.") ? undefined : place.dns;
   const search = [...dnsSearch, ...(dns === undefined ? [] : place.dnsSearch)];
+  const isUserNetwork = network === "bridge" && (own ?? place.network ?? "bridge") !== "bridge";
   return {
     ...(dns === undefined ? {} : { Dns: [dns] }),
     ...(search.length === 0 ? {} : { DnsSearch: search }),
+    // On such a network Docker sets ndots to 0, and musl then ignores the search domains.
+    ...(search.length > 0 && isUserNetwork && { DnsOptions: ["ndots:1"] }),
     ...(extraHosts && { ExtraHosts: extraHosts.map(({ name, address }) => `${name}:${address}`) }),
   };
 }

@@ -141,6 +141,9 @@ describe("a container's search domains", () => {
       "service.consul",
     ]);
     expect(createOptions(spec, place).HostConfig?.DnsSearch).toEqual(["corp.example"]);
+    const optionsOn = (network: string | undefined) =>
+      createOptions(spec, { ...withDns, network }).HostConfig?.DnsOptions;
+    expect([optionsOn("covey"), optionsOn(undefined)]).toEqual([["ndots:1"], undefined]);
   });
 });
 

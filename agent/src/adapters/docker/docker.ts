@@ -152,11 +152,13 @@ class DockerContainers implements Containers {
     const volumes = [...mounts, ...(await this.volumes.mountsOf(spec))];
     const artifacts = await this.artifacts.mountsOf(spec);
     const home = await this.sandboxes.homeOf(spec);
+    const chosen = await this.images.choose(spec);
+    const given = { volumes, artifacts, home, ...chosen };
     const created = await this.gpus.with(spec.gpus, (gpus) =>
       this.secrets.with(spec, (secrets) =>
         this.engine.call(
           `creating container ${containerName(spec.id)}`,
-          (signal) => this.dialCreate(spec, { secrets, volumes, artifacts, gpus, home }, signal),
+          (signal) => this.dialCreate(spec, { ...given, secrets, gpus }, signal),
           { image: spec.image },
         ),
       ),
@@ -274,6 +276,11 @@ class DockerContainers implements Containers {
     if (!info || !this.isOwn(info)) return undefined;
     this.secrets.saw(info);
     this.sandboxes.saw(info);
+    const found = this.read(info);
+    return found && { ...found, spec: await this.images.labelled(found.spec, info.Image) };
+  }
+
+  private read(info: ContainerInspectInfo): FoundContainer | undefined {
     try {
       return foundContainer(info, this.ooms);
     } catch (error) {
@@ -298,12 +305,11 @@ class DockerContainers implements Containers {
 
   /** Calls the API itself, because dockerode's createContainer drops the warnings in the answer. */
   private async dialCreate(
-    wanted: TaskSpec,
+    spec: TaskSpec,
     given: Given,
     abortSignal: AbortSignal,
   ): Promise<{ readonly id: string; readonly warnings: readonly string[] }> {
-    const { spec, ownInit } = this.images.known(wanted);
-    const { name, ...body } = createOptions(spec, this.options, { ...given, ownInit });
+    const { name, ...body } = createOptions(spec, this.options, given);
     const { Id, Warnings } = (await this.engine.dial("/containers/create?", abortSignal, {
       post: { _query: { name }, _body: body },
     })) as { Id: string; Warnings?: string[] | null };

@@ -25,6 +25,7 @@ const leavingRefuseMs = 60_000;
 
 /** One node in this pass: its remaining resources, and the tasks to launch there. */
 export interface OfferedRoom extends Room {
+  readonly address: string;
   readonly offerIds: string[];
   readonly tasks: TaskSpec[];
   /** The remaining resources, divided by reservation. undefined: none are left. */
@@ -78,7 +79,7 @@ export class OfferPass {
 /** Offers of one node are one room. */
 function roomsOf(offers: readonly Offer[], nodes: KnownNodes, random: Random): OfferedRoom[] {
   const found = new Map<string, OfferedRoom>();
-  for (const { id, node, attributes, resources, portions: all } of offers) {
+  for (const { id, node, address, attributes, resources, portions: all } of offers) {
     const portions = all.some(({ reservations }) => reservations.length > 0) ? all : undefined;
     const room = found.get(node);
     if (room) {
@@ -89,6 +90,7 @@ function roomsOf(offers: readonly Offer[], nodes: KnownNodes, random: Random): O
     } else {
       found.set(node, {
         node,
+        address,
         attributes,
         free: { ...resources },
         nextPort:

@@ -1,7 +1,7 @@
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskTerms } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
+import { imageLabelsOf } from "../../model/task/task-labels";
 import type { SchedulerState } from "./scheduler-state";
 import { explainConstraint } from "../kit/constraints";
 import type { Instance } from "./instance";
@@ -31,8 +31,8 @@ export function amend(
     const wanted = termsOn((attribute) =>
       attribute === "node" ? undefined : valueAt(state, one, attribute),
     );
-    const build = (found ?? one.spec).labels[taskLabels.digest];
-    const terms = build === undefined ? wanted : withLabel(wanted, taskLabels.digest, build);
+    const reported = imageLabelsOf((found ?? one.spec).labels);
+    const terms = { ...wanted, labels: { ...wanted.labels, ...reported } };
     if (sameTerms(found ?? one.spec, terms)) continue;
     state.alter(one, (changed) => {
       changed.spec = { ...changed.spec, ...terms };
@@ -40,10 +40,6 @@ export function amend(
     calls.push({ kind: "amend", taskId: one.taskId, terms });
   }
   return calls;
-}
-
-function withLabel(terms: TaskTerms, name: string, value: string): TaskTerms {
-  return { ...terms, labels: { ...terms.labels, [name]: value } };
 }
 
 /** Whether the constraints would have allowed the instances where they are, one after the other. */

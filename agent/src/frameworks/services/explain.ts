@@ -17,6 +17,7 @@ import { watchMsOf } from "../../model/rollout";
 import { isWhole } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
 import { unreadSentence } from "./unread";
+import { asWritten } from "./version";
 
 export interface ViewInput {
   readonly service: ServiceState;
@@ -44,8 +45,7 @@ export function viewService(input: ViewInput): ServiceView {
   return {
     // The view has the version beside the spec.
     spec: {
-      ...service.spec,
-      version: undefined,
+      ...asWritten(service.spec),
       provision: shownProvision(service.spec.provision),
     },
     version: service.version,

@@ -1,14 +1,18 @@
 import type { RolledBack } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
+import type { ImageBuild } from "../../model/task/task";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { Evidence } from "./explain";
 import type { ServiceVerdict } from "./scheduler";
-import { specVersion } from "./version";
+import type { SpecWriter } from "./spec-writer";
+import { sameSpec, specVersion } from "./version";
 
 const readAgainMs = 1000;
 const writeAgainMs = 2000;
+/** The cluster cannot see that a program was reverted, because Terraform then has nothing to do. */
+const rollbackShownMs = 3_600_000;
 
 /** A good version as it is stored. */
 interface Kept {
@@ -32,13 +36,14 @@ interface Known {
 }
 
 interface Owner {
+  readonly specs: SpecWriter;
   /** Called when the records are known, and when a service may be judged again. */
   judgeAgain(): void;
   evidence(service: string): Evidence;
   tookBack(change: TakenBack): void;
 }
 
-type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "commit" | "desired">;
+type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "desired">;
 
 /**
  * Remembers the last good version of each service, and brings it back when a newer one turns out to
@@ -79,8 +84,16 @@ export class GoodVersions {
   rolledBack(name: string, version: string): RolledBack | undefined {
     const found = this.back.get(name);
     if (found?.to !== version) return undefined;
+    if (this.host.clock.wallMs() - found.atMs >= rollbackShownMs) return undefined;
     const { to: _to, ...shown } = found;
     return shown;
+  }
+
+  /** A deploy has followed the rollback. Throws ControlError. */
+  async endRollback(name: string): Promise<void> {
+    if (!this.back.has(name)) return;
+    await this.host.records.write(new Map([[`back/${name}`, undefined]]));
+    this.back.delete(name);
   }
 
   /** Whether this definition is known to be good, so that nobody needs to judge it again. */
@@ -100,11 +113,12 @@ export class GoodVersions {
     this.owner.judgeAgain();
   }
 
-  take({ spec, version, verdict }: ServiceVerdict): void {
+  take({ spec, version, verdict, build }: ServiceVerdict): void {
     const { name } = spec;
     if (!this.isLoaded) return;
     if (this.under.has(name)) this.missed.add(name);
-    else if (verdict.kind === "good") void this.keep({ version, spec });
+    else if (verdict.kind === "good")
+      void (build ? this.pin({ version, spec }, build) : this.keep({ version, spec }));
     else if (verdict.kind === "promoted")
       void this.promote(name, version).catch(() => this.later());
     else if (this.fallback(spec, version) !== undefined)
@@ -142,6 +156,22 @@ export class GoodVersions {
     }
   }
 
+  /** The version runs this image from now on, also after a rollback to it. */
+  private async pin({ version, spec: judged }: Kept, imageBuild: ImageBuild): Promise<void> {
+    const { name } = judged;
+    const spec = { ...judged, imageBuild };
+    // The record first: the version may have been replaced, and then only the record has its image.
+    await this.keep({ version, spec });
+    this.under.add(name);
+    await this.owner.specs
+      .add(name, (stored) => {
+        if (stored.imageBuild || specVersion(stored) !== version) return stored;
+        return sameSpec(stored, judged) ? spec : { ...stored, imageBuild };
+      })
+      .catch(() => this.later());
+    this.leave(name);
+  }
+
   private async keep(kept: Kept): Promise<void> {
     const { name } = kept.spec;
     const text = JSON.stringify(kept);
@@ -168,7 +198,7 @@ export class GoodVersions {
     const present = this.host.desired().services[name];
     if (!present || specVersion(present) !== from) return;
     const good = { ...readStored(serviceFields, spec), version: to };
-    await this.host.commit([{ kind: "put-service", spec: good }]).then(
+    await this.owner.specs.put(good).then(
       () => this.owner.tookBack({ bad: present, good, why }),
       () => this.later(),
     );

@@ -1,9 +1,10 @@
 import type { ServiceVersionView } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
+import type { ImageBuild } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
 import { type FrameworkHost, recordLimits } from "../../ports/framework";
-import { specVersion } from "./version";
+import { asWritten, specVersion } from "./version";
 
 const entriesKept = 10;
 /** Changes within this time are written together: a deploy may change a thousand services. */
@@ -19,6 +20,8 @@ interface Entry extends Omit<ServiceVersionView, "state"> {
   readonly spec: ServiceSpec;
   /** The version that this change took back. */
   readonly tookBack?: string | undefined;
+  /** The image of the version before this change. Its own entry was written before it had one. */
+  readonly replaced?: { readonly version: string; readonly build: ImageBuild } | undefined;
 }
 
 export interface Change {
@@ -56,6 +59,7 @@ export class History {
       note,
       tookBack,
       spec: after,
+      replaced: before?.imageBuild && { version: specVersion(before), build: before.imageBuild },
     };
     this.unwritten.set(keyOf(name, atMs), JSON.stringify(entry));
     const count = this.noted.get(name) ?? 0;
@@ -68,23 +72,33 @@ export class History {
   async views(name: string, isGood: (version: string) => boolean): Promise<ServiceVersionView[]> {
     const entries = await this.entries(name);
     const bad = new Set(entries.map(({ tookBack }) => tookBack));
-    return entries.map(({ spec: _spec, tookBack: _tookBack, ...entry }, index) => ({
-      ...entry,
-      state:
-        index === 0
-          ? "current"
-          : bad.has(entry.version)
-            ? "bad"
-            : isGood(entry.version)
-              ? "good"
-              : "replaced",
-    }));
+    return entries.map(
+      ({ spec: _spec, tookBack: _tookBack, replaced: _replaced, ...entry }, index) => ({
+        ...entry,
+        state:
+          index === 0
+            ? "current"
+            : bad.has(entry.version)
+              ? "bad"
+              : isGood(entry.version)
+                ? "good"
+                : "replaced",
+      }),
+    );
   }
 
   /** The newest definition with this version. undefined: it is not kept. */
   async specOf(name: string, version: string): Promise<ServiceSpec | undefined> {
-    const found = (await this.entries(name)).find((one) => one.version === version);
-    return found && { ...readStored(serviceFields, found.spec), version };
+    const entries = await this.entries(name);
+    const index = entries.findIndex((one) => one.version === version);
+    const found = entries[index];
+    const next = entries[index - 1]?.replaced;
+    const imageBuild = next?.version === version ? next.build : found?.spec.imageBuild;
+    return found && { ...readStored(serviceFields, { ...found.spec, imageBuild }), version };
+  }
+
+  async isEmpty(name: string): Promise<boolean> {
+    return (await this.entries(name)).length === 0;
   }
 
   /** The service is no longer wanted. */
@@ -157,7 +171,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields that differ; of a field with fields of its own, those inside: `env.LEVEL`. */
 export function changedFields(before: ServiceSpec, after: ServiceSpec): string[] {
-  const names = differing({ ...before, version: undefined }, { ...after, version: undefined });
+  const names = differing(asWritten(before), asWritten(after));
   return names.flatMap((name) => {
     const [from, to] = [before, after].map((spec) => (spec as unknown as Fields)[name]);
     if (!isObject(from) || !isObject(to)) return [name];

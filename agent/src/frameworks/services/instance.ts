@@ -10,6 +10,9 @@ export interface Instance extends KnownTask {
   leaves?: boolean;
   /** An earlier master launched it. */
   isAdopted?: boolean;
+  /** The image of its container, as its agent has reported it. */
+  imageId?: string | undefined;
+  digest?: string | undefined;
 }
 
 export function launched(spec: TaskSpec, node: string, nowMs: number): Instance {

@@ -24,6 +24,19 @@ describe("a new version that does not become healthy", () => {
     expect(bench.view().rolledBack?.from).toBe(version);
   });
 
+  it.each([
+    ["the next deploy", () => bench.deploy()],
+    ["an hour", () => bench.pass(3_600_000)],
+  ])("is no longer reported after %s, by the next master either", async (_, then) => {
+    const { version } = await bench.deploy({ image: "web:2" });
+    await bench.crash(version);
+    expect(bench.view().rolledBack).toBeDefined();
+    await then();
+    expect(bench.view().rolledBack).toBeUndefined();
+    await bench.cluster.changeMaster();
+    expect(bench.view().rolledBack).toBeUndefined();
+  });
+
   it("is taken back by the next master, if the one that saw it dies", async () => {
     const good = bench.view().version;
     const { version } = await bench.deploy({ image: "web:2" });

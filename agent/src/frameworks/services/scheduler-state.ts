@@ -1,7 +1,6 @@
 import type { Random } from "../../ports/random";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec } from "../../model/task/task";
-import { taskLabels } from "../../model/task/task-labels";
 import type { Instant, StepState } from "../../ports/framework";
 import { Agenda } from "../kit/agenda";
 import { noBackoff } from "../kit/backoff";
@@ -93,7 +92,7 @@ export class SchedulerState {
     else this.careful.add(name);
     const { instances } = this.counts(name);
     if (service.spec.provision?.pull === "always")
-      for (const { version, spec } of instances.values()) this.noteBuild(name, version, spec);
+      for (const one of instances.values()) this.noteBuild(one);
     this.counts(name).setVersion(service.version);
     this.agenda.touch(name);
   }
@@ -123,8 +122,7 @@ export class SchedulerState {
   }
 
   /** All instances of a version run the build of the image that the first of them reports. */
-  noteBuild(name: string, version: string, { labels }: Pick<TaskSpec, "labels">): void {
-    const digest = labels[taskLabels.digest];
+  noteBuild({ service: name, version, digest }: Instance): void {
     const service = this.services.get(name);
     if (digest === undefined || service?.version !== version || service.digest) return;
     this.change(name, { digest });

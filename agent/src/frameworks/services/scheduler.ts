@@ -2,7 +2,8 @@ import type { DryRunView, ServiceView, Supply, WhyView } from "../../contract/in
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { balancerStatus } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
-import type { TaskSpec, TaskState, TaskStatus } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
+import type { ImageBuild, TaskSpec, TaskState, TaskStatus } from "../../model/task/task";
 import { isTerminal } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Random } from "../../ports/random";
@@ -12,6 +13,7 @@ import { dryRun } from "./dry-run";
 import { isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Volumes } from "../kit/volume-places";
+import { reportedBuild } from "./image-build";
 import type { Instance } from "./instance";
 import { launched } from "./instance";
 import { killAgain, killOrphans, killSurplus } from "./kills";
@@ -21,7 +23,7 @@ import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
 import { judge, type Verdict } from "./verdict";
 import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
-import { inheritVersion, sameConstraints, sameSpec } from "./version";
+import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./version";
 
 /** How often a service that is moving an instance is looked at. */
 const moveCheckMs = 5000;
@@ -48,6 +50,8 @@ export interface ServiceVerdict {
   readonly spec: ServiceSpec;
   readonly version: string;
   readonly verdict: Exclude<Verdict, { readonly kind: "open" }>;
+  /** The image of a good version whose definition does not name it yet. */
+  readonly build?: ImageBuild | undefined;
 }
 
 /**
@@ -153,7 +157,7 @@ export class ServicesScheduler {
       next.everywhere ||
       sameConstraints(before, next) ||
       (this.wanted === "certain" && meetConstraints(this.state, next));
-    return placedWell ? inheritVersion(before, next) : next;
+    return withFactsOf(before, placedWell ? inheritVersion(before, next) : next);
   }
 
   /** The verdicts since the last call. */
@@ -288,7 +292,9 @@ export class ServicesScheduler {
       update(one, status, at.nowMs);
       state.add(one);
     }
-    state.noteBuild(one.service, one.version, spec);
+    one.imageId ??= spec.labels[taskLabels.imageId];
+    one.digest ??= spec.labels[taskLabels.digest];
+    state.noteBuild(one);
     return [...calls, ...amend(state, one.service, [one], spec)];
   }
 
@@ -316,16 +322,25 @@ export class ServicesScheduler {
    * good if none of its instances ended, because its deploy succeeded.
    */
   private judgeReplaced(service: ServiceState, at: Instant): void {
-    const { spec, version, ended } = service;
+    const { spec, ended } = service;
     const counts = this.state.counts(spec.name);
     if (!this.mayJudge(service) || ended > 0 || counts.currentReady === 0) return;
     if (isWhole(service, counts, this.state.everywherePlan(service, at.nowMs)))
-      this.verdicts.push({ spec, version, verdict: { kind: "good" } });
+      this.pronounce(service, { kind: "good" }, at);
+  }
+
+  private pronounce(service: ServiceState, verdict: ServiceVerdict["verdict"], at: Instant): void {
+    const { spec, version } = service;
+    const counts = this.state.counts(spec.name);
+    const build = verdict.kind === "good" ? reportedBuild(service, counts, at.wallMs) : undefined;
+    if (build ?? !this.versions.isGood(spec)) this.verdicts.push({ spec, version, verdict, build });
   }
 
   private mayJudge({ spec, unread }: ServiceState): boolean {
     // After a change of master, instances that have not been reported look like missing ones.
-    return this.wanted === "certain" && this.isRecovered && !unread && !this.versions.isGood(spec);
+    if (this.wanted !== "certain" || !this.isRecovered || unread) return false;
+    // A good version gets its build later if its agents report images only after their upgrade.
+    return !spec.imageBuild || !this.versions.isGood(spec);
   }
 
   /** Returns when the service must be judged again, monotonic. */
@@ -334,7 +349,6 @@ export class ServicesScheduler {
     const service = state.services.get(name);
     if (!service || !this.mayJudge(service)) return Infinity;
     state.noteProgress(name, at);
-    const { spec, version } = service;
     const verdict = judge(
       {
         service: state.services.get(name) ?? service,
@@ -345,7 +359,7 @@ export class ServicesScheduler {
       at,
     );
     if (verdict.kind === "open") return verdict.againMs;
-    this.verdicts.push({ spec, version, verdict });
+    this.pronounce(service, verdict, at);
     return Infinity;
   }
 

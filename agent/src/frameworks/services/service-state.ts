@@ -31,8 +31,8 @@ export interface ServiceState {
   readonly spec: ServiceSpec;
   readonly version: string;
   /**
-   * The build of the image that instances of this version run; undefined: none has reported it. It
-   * is lost if the master changes while none runs.
+   * The build of the image that instances of this version run; undefined: none has reported it. Once
+   * the version is good, `imageBuild` of its definition has it.
    */
   readonly digest?: string | undefined;
   readonly backoff: Backoff;

@@ -10,14 +10,16 @@ import { CanaryWatch } from "./canary-watch";
 import { Certificates, withoutOwn } from "./certificates/certificates";
 import { certificateMetrics } from "./certificates/metrics";
 import { GoodVersions } from "./good-versions";
+import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
 import { serviceProblems } from "./problems";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";
+import { SpecWriter } from "./spec-writer";
 import { frameworkName } from "./task";
 import { isUnread, wantedServices } from "./unread";
-import { inheritVersion, sameSpec, specVersion } from "./version";
+import { inheritVersion, sameContainers, sameSpec, specVersion } from "./version";
 
 /** Instances move to a node that has been there for so long. */
 const joinedMs = 10_000;
@@ -37,6 +39,8 @@ class ServicesFramework implements Framework<ServicesCommands> {
   private readonly scheduler: ServicesScheduler;
   private readonly versions: GoodVersions;
   private readonly history: History;
+  private readonly specs: SpecWriter;
+  private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
   private readonly canaries: CanaryWatch;
   /** When services are next looked at for an instance to move, monotonic. */
@@ -57,7 +61,10 @@ class ServicesFramework implements Framework<ServicesCommands> {
       },
     );
     this.history = new History(host);
+    this.specs = new SpecWriter(host);
+    this.hostVariable = new HostVariable(host, this.history, this.specs);
     this.versions = new GoodVersions(host, {
+      specs: this.specs,
       judgeAgain: () => host.run((at) => this.passOn(this.scheduler.judgeAgain(at))),
       evidence: (name) => this.scheduler.evidence(name, this.kernelView(), host.clock.wallMs()),
       tookBack: ({ bad, good, why }) => {
@@ -139,7 +146,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   /** Stores another definition of a service, and remembers who wanted it. */
   private async commit(change: Change): Promise<ServiceView> {
-    await this.host.commit([{ kind: "put-service", spec: change.after }]);
+    await this.specs.put(change.after);
     this.history.note(change);
     return this.view(change.after.name);
   }
@@ -147,14 +154,27 @@ class ServicesFramework implements Framework<ServicesCommands> {
   /** Writes only what changes. */
   private async put(asked: ServiceSpec, by?: string): Promise<ServiceView> {
     await this.host.settled();
+    await this.hostVariable.marked();
     this.refuseWrongVolumes(asked);
-    const wanted = await this.certificates.equip(asked);
+    await this.versions.endRollback(asked.name);
+    const wanted = await this.withGoodImage(await this.certificates.equip(asked));
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
     const spec = this.scheduler.keepVersion(stored, wanted);
     return stored && sameSpec(stored, spec)
       ? this.view(spec.name)
       : this.commit({ before: stored, after: spec, by });
+  }
+
+  /** A program that goes back to the last good version gets that version's image. */
+  private async withGoodImage(wanted: ServiceSpec): Promise<ServiceSpec> {
+    const stored = this.host.desired().services[wanted.name];
+    if (!stored || sameContainers(stored, wanted)) return wanted;
+    const version = this.versions.fallback({ ...stored, rollback: true }, specVersion(stored));
+    const good =
+      version === undefined ? undefined : await this.versions.specOf(wanted.name, version);
+    const isGood = good?.imageBuild && sameContainers(good, wanted);
+    return isGood ? { ...wanted, imageBuild: good.imageBuild } : wanted;
   }
 
   private refuseWrongVolumes({ name, volumes, instances }: ServiceSpec): void {
@@ -187,10 +207,10 @@ class ServicesFramework implements Framework<ServicesCommands> {
       await this.versions.promote(spec.name, specVersion(spec));
   }
 
-  /** Works like an update to a new version with the same content. */
+  /** Works like an update to a new version with the same content, so it takes the tag anew. */
   private async restart(name: string, by?: string): Promise<ServiceView> {
     const before = await this.stored(name, "restarted");
-    const after = { ...before, version: this.host.random.hex(6) };
+    const after = { ...before, version: this.host.random.hex(6), imageBuild: undefined };
     return this.commit({ before, after, by, note: "restarted" });
   }
 
@@ -228,9 +248,9 @@ class ServicesFramework implements Framework<ServicesCommands> {
   }
 
   private async specOf(name: string, version: string): Promise<ServiceSpec | undefined> {
-    return (
-      (await this.history.specOf(name, version)) ?? (await this.versions.specOf(name, version))
-    );
+    const good = await this.versions.specOf(name, version);
+    const spec = (await this.history.specOf(name, version)) ?? good;
+    return spec && good?.imageBuild ? { ...spec, imageBuild: good.imageBuild } : spec;
   }
 
   /** The last good version, or else the newest that was not taken back. */
@@ -252,6 +272,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   /** The service as it is stored, to be changed. `done` completes "it cannot be ...". */
   private async stored(name: string, done: string): Promise<ServiceSpec> {
     await this.host.settled();
+    await this.hostVariable.marked();
     const desired = this.host.desired();
     if (isUnread(desired, name))
       throw new ControlError(
@@ -271,7 +292,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
       await this.host.master?.revokeKeys(name).catch((error: unknown) => {
         throw new ControlError("store-unavailable", errorMessage(error));
       });
-    await this.host.commit([{ kind: "delete-service", name }]);
+    await this.specs.delete(name);
     this.versions.forget(name);
     this.history.forget(name);
   }

@@ -3,12 +3,12 @@ import { labelsOfTags, taskLabels } from "../../model/task/task-labels";
 import type { TaskPort, TaskSpec, TaskTerms } from "../../model/task/task";
 import { templateOf } from "../../model/task/task";
 import { placedLabels } from "../kit/known-task";
-import type { Candidate } from "../kit/placement";
+import type { OfferedRoom } from "../kit/offer-pass";
 import type { ServiceState } from "./service-state";
 
 export const frameworkName = servicesRole;
 
-type TaskBuilder = (candidate: Candidate, ports: readonly TaskPort[], suffix: string) => TaskSpec;
+type TaskBuilder = (candidate: OfferedRoom, ports: readonly TaskPort[], suffix: string) => TaskSpec;
 
 /**
  * Builds the tasks of a service. A task's id is a valid container name and says which service it
@@ -25,6 +25,7 @@ export function taskBuilder(
     id: prefix + suffix,
     framework: frameworkName,
     ...template,
+    ...(spec.keepsHost && { env: { HOST: candidate.address, ...spec.env } }),
     ports,
     ...terms((attribute) => candidate.attributes[attribute]),
     catalogName: spec.name,
@@ -32,8 +33,9 @@ export function taskBuilder(
 }
 
 /** The first instance's build of the image: the tag may name another build by now. */
-function imageOf({ spec, digest }: Pick<ServiceState, "spec" | "digest">): string {
-  const { image, provision } = spec;
+function imageOf(service: Pick<ServiceState, "spec" | "digest">): string {
+  const { image, imageBuild, provision } = service.spec;
+  const digest = imageBuild?.digest ?? service.digest;
   if (provision?.pull !== "always" || digest === undefined || image.includes("@")) return image;
   return `${image.replace(/:[^:/]*$/, "")}@${digest}`;
 }

@@ -11,9 +11,23 @@ import { termsOf } from "../../model/task/task";
  */
 export function specVersion(spec: ServiceSpec): string {
   if (spec.version !== undefined) return spec.version;
-  return fnv1a64(
-    canonicalJson({ ...spec, provision: shownProvision(spec.provision), instances: undefined }),
-  ).toString(36);
+  const provision = shownProvision(spec.provision);
+  return fnv1a64(canonicalJson({ ...asWritten(spec), provision, instances: undefined })).toString(
+    36,
+  );
+}
+
+/** The definition without what the master has added to it. */
+export function asWritten(spec: ServiceSpec): ServiceSpec {
+  const { version: _version, imageBuild: _build, keepsHost: _host, ...written } = spec;
+  return written;
+}
+
+/** The next definition with the master's facts about the one before, as far as they still hold. */
+export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
+  const { imageBuild, keepsHost } = before;
+  const isSameVersion = imageBuild && specVersion(before) === specVersion(next);
+  return { ...next, ...(keepsHost && { keepsHost }), ...(isSameVersion && { imageBuild }) };
 }
 
 /**
@@ -22,10 +36,14 @@ export function specVersion(spec: ServiceSpec): string {
  * agent that was away meanwhile may still have the terms in between.
  */
 export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
-  if (canonicalJson(containersOf(before)) !== canonicalJson(containersOf(next))) return next;
+  if (!sameContainers(before, next)) return next;
   const version = specVersion(before);
   const same = before.version === undefined && specVersion(next) === version;
   return same ? next : { ...next, version };
+}
+
+export function sameContainers(a: ServiceSpec, b: ServiceSpec): boolean {
+  return canonicalJson(containersOf(a)) === canonicalJson(containersOf(b));
 }
 
 function containersOf(spec: ServiceSpec): unknown {

@@ -35,8 +35,9 @@ export function History({ service }: { readonly service: ServiceView }): VNode {
     {
       title: "Actions",
       kind: "actions",
-      cell: ({ version, image }) =>
-        version !== service.version && <RollBack service={service} to={version} image={image} />,
+      cell: ({ version, image, state }) =>
+        version !== service.version &&
+        state !== "bad" && <RollBack service={service} to={version} image={image} />,
     },
   ];
   return <Table label="History" columns={columns} rows={history} keyOf={(one) => `${one.atMs}`} />;

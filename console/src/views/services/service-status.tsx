@@ -91,7 +91,12 @@ function Verdict({ service, history }: VerdictProps): VNode {
 function Impact({ service }: Pick<VerdictProps, "service">): VNode | null {
   const { healthy, updated, rolledBack, fallback } = service;
   if (rolledBack)
-    return <p>The last good version runs again. Your program still has the one that failed.</p>;
+    return (
+      <p>
+        The last good version runs again. Correct the program if it still has the one that failed.
+        This notice ends with the next deploy of the service, or after an hour.
+      </p>
+    );
   if (serviceStanding(service).tone !== "bad") return null;
   if (healthy === 0) return <p>No instance is healthy, so the service is down.</p>;
   return (

@@ -1,12 +1,13 @@
 import type Docker from "dockerode";
 import { Semaphore } from "../../../model/semaphore";
-import type { TaskSpec } from "../../../model/task/task";
+import type { ImageBuild, TaskSpec } from "../../../model/task/task";
 import { taskLabels } from "../../../model/task/task-labels";
 import { ContainerError, type ImageWant } from "../../../ports/containers";
 import type { Log } from "../../../ports/log";
 import { DeadlineExceeded } from "../engine/deadline";
 import { fine } from "../engine/docker-fault";
 import type { EngineCalls } from "../engine/engine-calls";
+import { type BuildFacts, buildMissing, digestIn, isOlderThan, withDigest } from "./image-build";
 import { pullImage } from "./image-pull";
 import { hasOwnInit, type ImageProgram } from "./own-init";
 import { type PullLine, PullProgress } from "./pull-progress";
@@ -20,6 +21,9 @@ const looksAtOnce = 16;
 /** Each waiting task reports its progress to the master. */
 const usuallyToldEveryMs = 5000;
 
+/** The most digests that are remembered. */
+const digestsKept = 1000;
+
 type Told = (progress: string) => void;
 
 interface ImagesOptions {
@@ -29,10 +33,8 @@ interface ImagesOptions {
 }
 
 /** The fields of an image that are read from the engine's answer. */
-interface SeenImage {
-  readonly Id?: string;
+interface SeenImage extends BuildFacts {
   readonly Config?: ImageProgram | undefined;
-  readonly RepoDigests?: readonly string[] | undefined;
 }
 
 /** A pull in progress, and the tasks that wait for it. */
@@ -49,6 +51,8 @@ export class Images {
   private readonly pulls = new Map<string, Pull>();
   /** The last inspected state of each image, by name. */
   private readonly seen = new Map<string, SeenImage>();
+  /** The digests of containers' images, by `ID NAME`. undefined: the image has none. */
+  private readonly digests = new Map<string, string | undefined>();
   private readonly pulling = new Semaphore(pullsAtOnce);
   private readonly looking = new Semaphore(looksAtOnce);
   private readonly toldEveryMs: number;
@@ -66,6 +70,62 @@ export class Images {
    * missing, or with `always`. Returns the id of a new image.
    */
   async ensure(want: ImageWant, told: Told = () => undefined): Promise<string | undefined> {
+    const { image, build } = want;
+    if (!build) return this.ensureNamed(want, told);
+    if ((await this.nameOfBuild(image, build)) !== undefined) return undefined;
+    const source = build.digest === undefined ? image : withDigest(image, build.digest);
+    try {
+      return await this.ensureNamed({ ...want, image: source, always: false }, told);
+    } catch (error) {
+      const isRefused = error instanceof ContainerError && error.fault === "image-not-found";
+      if (!isRefused || source === image) throw error;
+      // With containerd's image store, an image that was built on a node has a digest too.
+      await this.nameOfOwnBuild(image, build, error);
+      return undefined;
+    }
+  }
+
+  /** The name by which the task's container is created, and whether that image has its own init. */
+  async choose(task: TaskSpec): Promise<{ readonly image: string; readonly ownInit: boolean }> {
+    const { imageBuild: build } = task;
+    const image = build
+      ? ((await this.nameOfBuild(task.image, build)) ??
+        (await this.nameOfOwnBuild(task.image, build)))
+      : task.image;
+    return { image, ownInit: hasOwnInit(task, this.seen.get(image)?.Config) };
+  }
+
+  /** Adds the image of its container to the labels of a service's instance. */
+  async labelled(task: TaskSpec, id: string): Promise<TaskSpec> {
+    if (!(taskLabels.service in task.labels)) return task;
+    const key = `${id} ${task.image}`;
+    if (this.digests.size >= digestsKept) this.digests.clear();
+    if (!this.digests.has(key))
+      this.digests.set(key, digestIn(task.image, (await this.inspect(id)) ?? {}));
+    const digest = this.digests.get(key);
+    const found = { [taskLabels.imageId]: id, ...(digest && { [taskLabels.digest]: digest }) };
+    return { ...task, labels: { ...task.labels, ...found } };
+  }
+
+  /** The tag comes first, because people read it in `docker ps`. undefined: the build is not here. */
+  private async nameOfBuild(image: string, build: ImageBuild): Promise<string | undefined> {
+    const { ids, digest } = build;
+    const tagged = await this.idOf(image);
+    if (tagged !== undefined && ids.includes(tagged)) return image;
+    for (const name of [...(digest === undefined ? [] : [withDigest(image, digest)]), ...ids])
+      if ((await this.idOf(name)) !== undefined) return name;
+    return undefined;
+  }
+
+  /** The tag, if it is known not to have moved on this node. Throws otherwise. */
+  private async nameOfOwnBuild(image: string, build: ImageBuild, cause?: Error): Promise<string> {
+    const found = await this.inspect(image);
+    if (found && isOlderThan(build, found)) return image;
+    // The registry's own words say more about an image that the node has never had.
+    throw !found && cause ? cause : buildMissing(image, build, this.options.node, cause);
+  }
+
+  private async ensureNamed(want: ImageWant, told: Told): Promise<string | undefined> {
     const before = await this.idOf(want.image);
     if (!want.always && before !== undefined) return undefined;
     let pull = this.pulls.get(want.image);
@@ -79,13 +139,6 @@ export class Images {
     pull.listeners.add(told);
     told(pull.said);
     return await pull.done;
-  }
-
-  /** The task with the labels and settings that its image implies. */
-  known(task: TaskSpec): { readonly spec: TaskSpec; readonly ownInit: boolean } {
-    const { Config: program, RepoDigests: names = [] } = this.seen.get(task.image) ?? {};
-    // All digests name the same content.
-    return { spec: withBuild(task, names[0]?.split("@")[1]), ownInit: hasOwnInit(task, program) };
   }
 
   private begin(want: ImageWant, before: string | undefined): Pull {
@@ -113,6 +166,13 @@ export class Images {
   }
 
   private async idOf(image: string): Promise<string | undefined> {
+    const found = await this.inspect(image);
+    if (found) this.seen.set(image, { Config: found.Config });
+    else this.seen.delete(image);
+    return found?.Id;
+  }
+
+  private async inspect(image: string): Promise<SeenImage | undefined> {
     const info = await this.looking.run(() =>
       this.engine.call(
         `looking for image ${image}`,
@@ -120,10 +180,7 @@ export class Images {
         { image },
       ),
     );
-    const found = info as SeenImage | undefined;
-    if (found) this.seen.set(image, { Config: found.Config, RepoDigests: found.RepoDigests });
-    else this.seen.delete(image);
-    return found?.Id;
+    return info as SeenImage | undefined;
   }
 
   private async pull(want: ImageWant, line: (line: PullLine) => void): Promise<void> {
@@ -159,14 +216,4 @@ export class Images {
 
 function sameAuth({ auth: a }: ImageWant, { auth: b }: ImageWant): boolean {
   return a?.username === b?.username && a?.password === b?.password;
-}
-
-/**
- * Labels the instances of a service with the digest of their image, where its registry is asked at
- * each start: the other instances of the version must run the same build.
- */
-function withBuild(spec: TaskSpec, digest: string | undefined): TaskSpec {
-  const isAsked = spec.provision?.pull === "always" && taskLabels.service in spec.labels;
-  if (!isAsked || digest === undefined) return spec;
-  return { ...spec, labels: { ...spec.labels, [taskLabels.digest]: digest } };
 }
