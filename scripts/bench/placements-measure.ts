@@ -2,6 +2,7 @@
  * Fills one size of cluster in waves: `node BUNDLE NODES TASKS SERVICES WAVES` prints
  * `PlacementSamples` as JSON. `placements.ts` runs it, bundled like the agent.
  */
+import { setImmediate } from "node:timers/promises";
 import type { NodeInfo } from "../../agent/src/model/node/node-info";
 import type { Resources } from "../../agent/src/model/sharing/resources";
 import { noResources } from "../../agent/src/model/sharing/resources";
@@ -78,11 +79,14 @@ async function measure(size: Size): Promise<PlacementSamples> {
   const perWave = size.services / size.waves;
   for (let wave = 0; wave < size.waves; wave++) {
     const specs = Array.from({ length: perWave }, (_, n) => serviceOf(wave * perWave + n, size));
+    // Reads of records that end during the wave would use up its only round of offers.
+    await setImmediate();
     clock.pass();
     const before = { launched: fleet.launched, coreMs: coreMs(), wallMs: performance.now() };
     await term.writer.commit(specs.map((spec) => ({ kind: "put-service", spec })));
     fleet.work();
     const placed = fleet.launched - before.launched;
+    if (placed === 0) throw new Error(`wave ${wave + 1} has placed nothing, so it has no time`);
     times.coreUs.push(((coreMs() - before.coreMs) * 1000) / placed);
     times.wallUs.push(((performance.now() - before.wallMs) * 1000) / placed);
   }

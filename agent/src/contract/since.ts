@@ -55,32 +55,64 @@ export interface NewerPart {
   readonly since: string;
 }
 
+/** The table as a tree, so that a task is not walked where the table has no entry. */
+interface Branch {
+  part?: NewerPart;
+  /** By `.FIELD`, `[]` or `=WORD`. */
+  readonly steps: Map<string, Branch>;
+  /** The `.FIELD` steps once more, by the field's name. */
+  readonly fields: [name: string, branch: Branch][];
+}
+
+const trees = new WeakMap<typeof since, Branch>();
+
+function treeOf(table: typeof since): Branch {
+  const root: Branch = { steps: new Map(), fields: [] };
+  for (const [part, first] of Object.entries(table)) {
+    if (typeof first !== "string") continue;
+    const steps = part.match(/=.*|\[\]|\.?[^.[=]+/g) ?? [];
+    steps.reduce(branchAt, root).part = { part, since: first };
+  }
+  trees.set(table, root);
+  return root;
+}
+
+function branchAt(parent: Branch, step: string): Branch {
+  const known = parent.steps.get(step);
+  if (known) return known;
+  const branch: Branch = { steps: new Map(), fields: [] };
+  parent.steps.set(step, branch);
+  if (step.startsWith(".")) parent.fields.push([step.slice(1), branch]);
+  return branch;
+}
+
 /** The part of the value that needs the newest agents. undefined: 0.1.0 knew all of its parts. */
 export function newestPart(
   kind: string,
   value: unknown,
   table: typeof since = since,
 ): NewerPart | undefined {
-  let newest: NewerPart | undefined;
-  if (Object.keys(table).length === 0) return newest;
-  for (const part of partsOf(kind, value)) {
-    const first = Object.hasOwn(table, part) ? table[part] : undefined;
-    if (typeof first === "string" && (!newest || isOlder(newest.since, first)))
-      newest = { part, since: first };
-  }
+  return newestIn((trees.get(table) ?? treeOf(table)).steps.get(kind), value);
+}
+
+function newestIn(branch: Branch | undefined, value: unknown): NewerPart | undefined {
+  if (!branch || value === undefined) return undefined;
+  let newest = branch.part;
+  if (Array.isArray(value)) {
+    const items = branch.steps.get("[]");
+    for (const item of value) newest = newer(newest, newestIn(items, item));
+  } else if (isRecord(value)) {
+    for (const [name, inner] of branch.fields) newest = newer(newest, newestIn(inner, value[name]));
+  } else if (typeof value === "string") newest = newer(newest, branch.steps.get(`=${value}`)?.part);
   return newest;
 }
 
-function* partsOf(path: string, value: unknown): Iterable<string> {
-  if (Array.isArray(value)) {
-    for (const item of value) yield* partsOf(`${path}[]`, item);
-  } else if (typeof value === "object" && value !== null) {
-    for (const [name, item] of Object.entries(value)) {
-      if (item === undefined) continue;
-      yield `${path}.${name}`;
-      yield* partsOf(`${path}.${name}`, item);
-    }
-  } else if (typeof value === "string") yield `${path}=${value}`;
+function newer(one: NewerPart | undefined, other: NewerPart | undefined): NewerPart | undefined {
+  return other && (!one || isOlder(one.since, other.since)) ? other : one;
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null;
 }
 
 /**

@@ -80,10 +80,10 @@ function versionProblem(
   const part = newestPart("services", task);
   if (!part) return undefined;
   const isBuiltIn = state.frameworks.get(framework)?.builtIn === true;
-  const asked = [...state.nodes].filter(([name]) => name === on || !isBuiltIn);
+  const asked = isBuiltIn ? [state.nodes.get(on)] : [...state.nodes.values()];
   const why = olderAgents(
     part,
-    asked.flatMap(([, { info }]) => info ?? []),
+    asked.flatMap((node) => node?.info ?? []),
   );
   return why && `task '${task.id}' is not launched: ${why}`;
 }
