@@ -77,7 +77,7 @@ export function somePort(free: readonly PortRange[], random: () => number): numb
 }
 
 /** On the host's network the process listens on the host's port itself. */
-function fixedPort(port: ServicePort, network: Need["network"]): number | undefined {
+export function fixedPort(port: ServicePort, network: Need["network"]): number | undefined {
   if (port.hostPort !== undefined || network !== "host") return port.hostPort;
   return port.containerPort === 0 ? undefined : port.containerPort;
 }

@@ -148,7 +148,7 @@ function problemOf(input: ViewInput, phase: ServicePhase): string | undefined {
       ? missingSentence(service.spec.name, refusalsOn(input.everywhere.launchOn, refusals))
       : unplaceableSentence(service.spec, refusals);
   }
-  return undefined;
+  return service.stays;
 }
 
 /** The old version stays until the job has succeeded. */
@@ -226,6 +226,7 @@ export function missingSentence(name: string, refusals: readonly Refusal[]): str
 }
 
 function summaryEverywhere(
+  input: ViewInput,
   { nodes, ready }: EverywherePlan,
   { phase, problem }: ServiceView,
 ): string {
@@ -233,7 +234,7 @@ function summaryEverywhere(
     return "no node meets its constraints: each node that does will have an instance";
   const counted = `${ready} of ${nodes.length} nodes have a healthy instance`;
   if (problem !== undefined) return `${counted}: ${problem}`;
-  return phase === "running" ? counted : `${counted}, the others are starting`;
+  return phase === "running" ? counted : `${counted}, the others are starting${awaited(input)}`;
 }
 
 function summaryOf(input: ViewInput, view: ServiceView): string {
@@ -241,13 +242,20 @@ function summaryOf(input: ViewInput, view: ServiceView): string {
   const wanted = service.spec.instances;
   if (recovering) return notYetKnown;
   if (view.canary && view.problem === undefined) return canarySentence(service, view.canary);
-  if (input.everywhere) return summaryEverywhere(input.everywhere, view);
-  if (view.phase === "running")
+  if (input.everywhere) return summaryEverywhere(input, input.everywhere, view);
+  if (view.phase === "running" && view.problem === undefined)
     return wanted === 0 ? "no instances are wanted" : `all ${wanted} instances run and are healthy`;
   const counted = `${view.updated} of ${wanted} instances are ready`;
   if (view.problem !== undefined) return `${counted}: ${view.problem}`;
   const old = view.healthy - view.updated;
-  return old > 0
-    ? `${counted}, ${old} of an older version still serve`
-    : `${counted}, the others are starting`;
+  const others = old > 0 ? `${old} of an older version still serve` : "the others are starting";
+  return `${counted}, ${others}${awaited(input)}`;
+}
+
+/** What an instance of the present version waits for, in its agent's words. '': none has said. */
+function awaited({ service, counts }: ViewInput): string {
+  const waiting = [...counts.instances.values()].find(
+    (one) => one.version === service.version && one.awaits !== undefined && counts.isAlive(one),
+  );
+  return waiting ? `; on ${waiting.node}: ${waiting.awaits ?? ""}` : "";
 }

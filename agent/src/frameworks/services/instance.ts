@@ -1,5 +1,5 @@
 import { taskLabels } from "../../model/task/task-labels";
-import type { TaskSpec } from "../../model/task/task";
+import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import { type KnownTask, launchedTask } from "../kit/known-task";
 
 /** One task of a service. A counted instance is changed only by `SchedulerState.alter`. */
@@ -10,9 +10,19 @@ export interface Instance extends KnownTask {
   leaves?: boolean;
   /** An earlier master launched it. */
   isAdopted?: boolean;
+  /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */
+  awaits?: string | undefined;
   /** The image of its container, as its agent has reported it. */
   imageId?: string | undefined;
   digest?: string | undefined;
+}
+
+/** Keeps what a status says about the instance's image and its start. */
+export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSpec): void {
+  one.imageId ??= labels[taskLabels.imageId];
+  one.digest ??= labels[taskLabels.digest];
+  const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
+  one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
 }
 
 export function launched(spec: TaskSpec, node: string, nowMs: number): Instance {

@@ -1,4 +1,10 @@
-import { addResources, noResources, type Resources } from "../../model/sharing/resources";
+import {
+  addResources,
+  noResources,
+  normalisePorts,
+  type PortRange,
+  type Resources,
+} from "../../model/sharing/resources";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
@@ -6,6 +12,7 @@ import type { SchedulerState } from "./scheduler-state";
 import type { EverywherePlan } from "./everywhere";
 import type { Instance } from "./instance";
 import { Placing, unranked } from "../kit/placement";
+import { fixedPort } from "../kit/ports";
 import { planService, plannedKills, spareInstances } from "./plan";
 import type { ServiceState } from "./service-state";
 
@@ -37,10 +44,53 @@ export function killSurplus(
       kill(state, instance, reason, at),
     );
   if (!service.unplaced) return [];
-  const spare = spareInstances(input, plan).find((one) => wouldMakeRoom(state, service, one, at));
-  if (!spare) return [];
-  state.change(service.spec.name, { unplaced: false });
-  return [kill(state, spare, `makes room for version ${service.version}`, at)];
+  const spares = spareInstances(input, plan).map((instance) => ({ service, instance }));
+  const enough = spares.find((one) => wouldMakeRoom(state, one, [], at));
+  const ending = enough ? [enough] : portCircle(state, spares, at);
+  return ending.map(({ service: { spec, version }, instance }) => {
+    state.change(spec.name, { unplaced: false });
+    return kill(state, instance, `makes room for version ${version}`, at);
+  });
+}
+
+/** An old instance that may end for a new one of its service which finds no place. */
+interface Spare {
+  readonly service: ServiceState;
+  readonly instance: Instance;
+}
+
+/**
+ * Old instances on one node whose services want each other's fixed ports. Each would wait for the
+ * next for ever, so they end together. Empty: none of `own` is in such a circle.
+ */
+function portCircle(state: SchedulerState, own: readonly Spare[], at: Instant): Spare[] {
+  if (own.length === 0) return [];
+  const all = [...state.seeking].flatMap((name) => {
+    const service = state.services.get(name);
+    if (!service?.unplaced || service.spec.volumes || service.spec.everywhere) return [];
+    const input = state.planInput(service, at);
+    return spareInstances(input, planService(input)).map((instance) => ({ service, instance }));
+  });
+  const holders = ({ service: { spec }, instance: { node } }: Spare): Spare[] => {
+    const wanted = spec.ports.map((port) => fixedPort(port, spec.network));
+    const holds = ({ spec: { ports } }: Instance): boolean =>
+      ports.some(({ hostPort }) => wanted.includes(hostPort));
+    return all.filter(({ instance }) => instance.node === node && holds(instance));
+  };
+  for (const first of own) {
+    const reached = new Set(holders(first));
+    for (const one of reached) for (const next of holders(one)) reached.add(next);
+    const circle = [...reached];
+    const isClosed = circle.some(({ instance }) => instance === first.instance);
+    if (isClosed && circle.length > 1 && fitTogether(state, circle, at)) return circle;
+  }
+  return [];
+}
+
+/** Whether each new instance fits with its predecessor's resources and the others' ports. */
+function fitTogether(state: SchedulerState, circle: readonly Spare[], at: Instant): boolean {
+  const ports = circle.flatMap(({ instance }) => taskResources(instance.spec).ports);
+  return circle.every((one) => wouldMakeRoom(state, one, ports, at));
 }
 
 /** Does the same for a service with an instance on each node. */
@@ -90,16 +140,17 @@ export function killAgain(state: SchedulerState, name: string, at: Instant): Sch
     .map((one) => kill(state, one, "it did not end after the first kill", at));
 }
 
-/** Whether a new instance would fit on the node of this old one if that were gone. */
+/** Whether a new instance would fit on the node of this old one if that were gone and `ports` free. */
 function wouldMakeRoom(
   state: SchedulerState,
-  service: ServiceState,
-  spare: Instance,
+  { service, instance: spare }: Spare,
+  ports: readonly PortRange[],
   at: Instant,
 ): boolean {
   const { node } = spare;
   const seen = state.nodes.lastSeen.get(node);
-  const given = taskResources(spare.spec);
+  const own = taskResources(spare.spec);
+  const given = { ...own, ports: normalisePorts([...own.ports, ...ports]) };
   const room = {
     node,
     attributes: seen?.attributes ?? {},

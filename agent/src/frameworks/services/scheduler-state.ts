@@ -24,6 +24,8 @@ import type { UnreadService } from "./unread";
 const avoidedMs = 300_000;
 /** How often a service looks at the job that it waits for. */
 const stepCheckMs = 250;
+/** How often a service looks for room for an instance that stays on a draining node. */
+const roomCheckMs = 1000;
 
 /** Whether a version may replace all instances, after it was tried out or because somebody said so. */
 export type IsPromoted = (service: string, version: string) => boolean;
@@ -292,6 +294,7 @@ export class SchedulerState {
       dueMs = Math.min(dueMs, this.provenAtMs(service, at) ?? Infinity);
       dueMs = Math.min(dueMs, nextSettledMs(service.spec, counts, at.nowMs));
       if (this.awaitsStep(service)) dueMs = Math.min(dueMs, at.nowMs + stepCheckMs);
+      if (service.stays !== undefined) dueMs = Math.min(dueMs, at.nowMs + roomCheckMs);
     }
     this.agenda.schedule(name, Math.min(dueMs, judgeMs));
   }

@@ -2,20 +2,20 @@ import type { DryRunView, ServiceView, Supply, WhyView } from "../../contract/in
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { balancerStatus } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
-import { taskLabels } from "../../model/task/task-labels";
 import type { ImageBuild, TaskSpec, TaskState, TaskStatus } from "../../model/task/task";
 import { isTerminal } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Random } from "../../ports/random";
 import { amend, meetConstraints } from "./amend";
 import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
+import { whyStays } from "./drained-instance";
 import { dryRun } from "./dry-run";
 import { isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./image-build";
 import type { Instance } from "./instance";
-import { launched } from "./instance";
+import { launched, noteReport } from "./instance";
 import { killAgain, killOrphans, killSurplus } from "./kills";
 import { useOffers } from "./launch";
 import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
@@ -72,6 +72,8 @@ export class ServicesScheduler {
     random: Random,
     stepOf?: StepOf,
     private readonly versions: VersionsKnown = { isGood: () => false, isPromoted: () => true },
+    /** Absent: the scheduler runs outside the master, and knows only its offers. */
+    private readonly supply?: () => Supply,
   ) {
     const isPromoted: IsPromoted = (...version) => versions.isPromoted(...version);
     this.state = new SchedulerState(random, stepOf, isPromoted);
@@ -197,7 +199,9 @@ export class ServicesScheduler {
    * Begins to move an instance to a node with fewer of them, unless one is moving. The next call is
    * due at the returned time, monotonic; undefined: when a node joins or returns.
    */
-  rebalance(supply: () => Supply, at: Instant): number | undefined {
+  rebalance(at: Instant): number | undefined {
+    const { supply } = this;
+    if (!supply) return undefined;
     const mustWait = this.wanted !== "certain" || !this.isRecovered;
     return mustWait || this.rebalancer.advance(supply, at) ? at.nowMs + moveCheckMs : undefined;
   }
@@ -292,8 +296,7 @@ export class ServicesScheduler {
       update(one, status, at.nowMs);
       state.add(one);
     }
-    one.imageId ??= spec.labels[taskLabels.imageId];
-    one.digest ??= spec.labels[taskLabels.digest];
+    noteReport(one, status, spec);
     state.noteBuild(one);
     return [...calls, ...amend(state, one.service, [one], spec)];
   }
@@ -375,7 +378,9 @@ export class ServicesScheduler {
     state.forgive(service, at);
     state.takeStep(name, at);
     const isHeld = state.isFrozen(service) || state.awaitsStep(state.services.get(name) ?? service);
-    if (mayKill && !isHeld) calls.push(...killSurplus(state, service, at));
+    const stays = this.supply && whyStays(state, service, this.supply);
+    if (stays !== service.stays) state.change(name, { stays });
+    if (mayKill && !isHeld && stays === undefined) calls.push(...killSurplus(state, service, at));
     state.seek(name, at);
   }
 

@@ -52,6 +52,8 @@ export interface ServiceState {
   /** When the version was last seen to make progress, monotonic. */
   readonly progress?:
     { readonly ready: number; readonly waits: boolean; readonly atMs: number } | undefined;
+  /** Why its instance does not leave a draining node yet. */
+  readonly stays?: string | undefined;
   /** How the job is that must succeed before this version starts. undefined: none is awaited. */
   readonly step?: Exclude<StepState, { readonly state: "succeeded" }> | undefined;
   /** This version cannot read the service's stored value. */

@@ -59,6 +59,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
         isGood: (spec) => this.versions.isGood(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
+      () => host.supply(),
     );
     this.history = new History(host);
     this.specs = new SpecWriter(host);
@@ -128,8 +129,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   tick(at: Instant): SchedulerCall[] {
     if (!this.host.recovering()) this.scheduler.noteRecovered();
-    if (this.rebalanceMs <= at.nowMs)
-      this.rebalanceMs = this.scheduler.rebalance(() => this.host.supply(), at) ?? Infinity;
+    if (this.rebalanceMs <= at.nowMs) this.rebalanceMs = this.scheduler.rebalance(at) ?? Infinity;
     return this.passOn(this.scheduler.tick(at));
   }
 
