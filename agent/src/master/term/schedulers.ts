@@ -13,6 +13,7 @@ import type {
   Subscription,
 } from "../../ports/control/frameworks";
 import type { DesiredWriter } from "./desired-writer";
+import { displacedAdvice, isDisplaced } from "./displaced-tasks";
 import type { KernelEvent } from "../kernel/events";
 import type { Kernel } from "../kernel/kernel";
 
@@ -76,10 +77,25 @@ export class Schedulers {
     const { kernel, writer } = this.world;
     await writer.settled();
     const known = kernel.frameworks().get(id);
-    if (!known || known.builtIn) throw unknownFramework(kernel, id);
+    if (!known) throw unknownFramework(kernel, id);
+    if (known.builtIn) return this.removeDisplaced(id);
     await writer.commit([{ kind: "delete-framework", id }]);
     this.world.dispatch({ kind: "teardown", framework: id });
     this.removed(id, "the framework was torn down");
+  }
+
+  /** Removes the external framework that had this id before it was built in. */
+  private async removeDisplaced(id: string): Promise<void> {
+    const { kernel, writer } = this.world;
+    const tasks = [...kernel.tasks()].filter(
+      ({ spec }) => spec.framework === id && isDisplaced(spec),
+    );
+    if (writer.desired.frameworks?.[id]) await writer.commit([{ kind: "delete-framework", id }]);
+    else if (tasks.length === 0) throw unknownFramework(kernel, id);
+    for (const { spec } of tasks) {
+      const call = { kind: "kill", taskId: spec.id, reason: "framework-removed" } as const;
+      this.world.dispatch({ kind: "call", framework: id, call });
+    }
   }
 
   /** The kernel has removed the framework because it did not return in time. */
@@ -195,7 +211,7 @@ export class Schedulers {
     if (known?.builtIn === true)
       throw new ControlError(
         "conflict",
-        `framework '${id}' is built in: no other scheduler can subscribe for it`,
+        `framework '${id}' is built in: no other scheduler can subscribe for it${displacedAdvice(id)}`,
       );
     const owner = (known?.info ?? writer.desired.frameworks?.[id]?.info)?.principal;
     if (owner !== undefined && owner !== info.principal)

@@ -24,6 +24,7 @@ import { builtInInfo } from "../kernel/framework-registry";
 import { ReservationRequests } from "./reservation-requests";
 import { Schedulers } from "./schedulers";
 import { CatalogSweeper } from "./catalog-sweeper";
+import { acknowledgementOf, isDisplaced } from "./displaced-tasks";
 import { EventLoop } from "./event-loop";
 import { ActivityLog } from "./activity-log";
 import { MemberNews } from "./member-news";
@@ -330,11 +331,18 @@ export class Term {
     if (task.volumes) for (const framework of this.frameworks.values()) framework.mounting?.(task);
   }
 
+  /** The kernel's answer about an unknown task has no labels either, and must be delivered. */
+  private isDisplaced({ spec }: { readonly spec: TaskSpec }): boolean {
+    return isDisplaced(spec) && this.kernel.task(spec.id) !== undefined;
+  }
+
   private tellFramework(id: string, event: SchedulerEvent): void {
     if (event.kind === "update") this.tellOfMounts(event.spec);
     const framework = this.frameworks.get(id);
-    if (framework) this.loop.add(() => this.applyCalls(id, framework.event(event, this.now())));
-    else this.schedulers.deliver(id, event);
+    if (!framework) this.schedulers.deliver(id, event);
+    else if (event.kind === "update" && this.isDisplaced(event))
+      this.applyCalls(id, acknowledgementOf(event.status));
+    else this.loop.add(() => this.applyCalls(id, framework.event(event, this.now())));
   }
 
   /** The node's agent maintains its catalog entries from now on, even if the mesh never lost it. */
