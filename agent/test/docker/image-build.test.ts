@@ -84,6 +84,16 @@ describeWith(
       expect((await create({ image: local, imageBuild })).ids).toEqual([own]);
     });
 
+    it("has the digest that its name has beside the tag, and none of another repository", async () => {
+      const image = await registry.pushFresh("both:1", "first");
+      const { ids, digest = "" } = await create({ image });
+      const imageBuild = await create({ image: `${image}@${digest}` });
+      expect(imageBuild).toMatchObject({ ids, digest });
+      expect((await create({ image: `${image}@${digest}`, imageBuild })).ids).toEqual(ids);
+      docker("tag", image, local);
+      expect(await create({ image: local })).toMatchObject({ ids, digest: undefined });
+    });
+
     it("is pulled by its digest on a node that lacks it, and then needs no registry", async () => {
       const image = await registry.pushFresh("moved:1", "first");
       const imageBuild = await create({ image });

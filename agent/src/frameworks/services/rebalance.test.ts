@@ -79,6 +79,22 @@ describe("a node that returns", () => {
     expect(perNode()).toEqual(before);
   });
 
+  it("in a zone that may have no more instances gets none, and nothing is tried again and again", async () => {
+    const { cluster } = bench;
+    for (const [node, zone] of Object.entries({ n1: "a", n2: "b", n3: "b" })) {
+      cluster.agent(node).attributes = { zone };
+      await cluster.find(node);
+    }
+    await cluster.lose("n3");
+    await bench.deploy({ constraints: [{ attribute: "zone", operator: "MAX_PER", value: "2" }] });
+    await cluster.find("n3");
+    for (let round = 0; round < 30; round++) {
+      await bench.pass(5000);
+      expect(bench.view().phase).toBe("running");
+    }
+    expect(launchesOn()).toEqual([2, 2, 0]);
+  });
+
   it("that has too little room costs nobody an instance", async () => {
     await bench.cluster.lose("n3");
     await bench.deploy({

@@ -17,7 +17,7 @@ import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
 
 type Write = WriteContext<typeof loadBalancerSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics">;
+type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics" | "log">;
 
 /** A load balancer is stored, refreshed and deleted as a service of the cluster. */
 export const loadBalancerResource = withProviderData<ProviderData>().resource({
@@ -137,6 +137,7 @@ async function settle(
   const view = await settleService(asService(made), {
     ...terms,
     diagnostics: context.diagnostics,
+    log: context.log,
     wasPut: ({ version, healthy }) => context.saveState({ ...made, version, healthy }),
   });
   return { ...made, version: view.version, healthy: view.healthy };

@@ -117,6 +117,47 @@ describe("a new version that does not start", () => {
     );
     expect(views).toEqual([]);
   });
+
+  test("leaves jobs and services on its image and a migration done, and the error names them", async () => {
+    const spec = { ...view.spec, image: "app:3", beforeUpdate: "migrate" };
+    const rolledBack = { from: "v1", why: "it ends", refusals: [], failures: [] };
+    const on = (name: string, image: string) => ({ spec: { name, image } });
+    const client = clientSaying("", {
+      findService: () =>
+        Promise.resolve({ ...view, spec: { ...spec, image: "app:2" }, version: "v0", rolledBack }),
+      jobs: () =>
+        Promise.resolve([on("migrate", "app:3"), on("nightly", "app:3"), on("other", "tool:1")]),
+      services: () => Promise.resolve([on("web", "app:2"), on("worker", "app:3")]),
+      runs: () => Promise.resolve([{ cause: "update", state: "succeeded" }]),
+    });
+    const put = { ...view, spec, fallback: "v0" };
+    await expect(awaitService(client, put, deadline)).rejects.toMatchObject({
+      detail: expect.stringContaining(
+        "These stay on image 'app:3': job 'migrate', job 'nightly', service 'worker'. Job 'migrate' has run for the new version, and its changes are not undone.",
+      ) as string,
+    });
+  });
+});
+
+test("a wait tells what the service waits for, and so does the error at its deadline", async () => {
+  const summary = "0 of 1 instances are ready; on n1: pulling image web:1: 3 of 7 layers";
+  const starting = { ...view, phase: "deploying", problem: undefined, updated: 0 } as const;
+  const told: string[] = [];
+  const deadline = {
+    ...deadlineIn(60_000, new AbortController().signal),
+    get passed() {
+      return told.length > 0;
+    },
+  };
+  const client = clientSaying("", {
+    findService: () => Promise.resolve(starting),
+    why: () => Promise.resolve({ summary, refusals: [], failures: [] }),
+  });
+  const tell = (said: string): void => void told.push(said);
+  await expect(awaitService(client, starting, deadline, tell)).rejects.toMatchObject({
+    detail: expect.stringContaining(`Last seen: ${summary}`) as string,
+  });
+  expect(told).toEqual([summary]);
 });
 
 describe("an apply", () => {

@@ -7,8 +7,10 @@ import { describeDuration, pause } from "../waiting";
 import { sentence } from "../problems";
 import type { Deadline } from "../waiting";
 import { persist } from "../cluster-client";
+import { leftBehind } from "./left-behind";
 
 const pollMs = 250;
+const progressMs = 2000;
 /** After this many ended instances of the current version, the service counts as failed. */
 const failuresMax = 3;
 /**
@@ -35,8 +37,10 @@ export async function awaitService(
   client: CoveyClient,
   put: ServiceView,
   deadline: Deadline,
+  tell?: (waitsFor: string) => void,
 ): Promise<ServiceView> {
   const since = new StageClock();
+  const progress = new Progress(client, put.spec.name, tell);
   let view = put;
   for (;;) {
     const stage = stageOf(view);
@@ -48,7 +52,8 @@ export async function awaitService(
     await pause(pollMs, deadline);
     deadline.throwIfInterrupted();
     if (deadline.passed && stage === "certificate") return view;
-    if (deadline.passed) throw await tooLate(client, view, deadline);
+    if (deadline.passed) throw await tooLate(client, view, deadline, progress.last);
+    await progress.look();
     view = await current(client, view, deadline);
   }
 }
@@ -111,6 +116,28 @@ class StageClock {
   }
 }
 
+/** Asks now and then what a service waits for, and tells each new answer. */
+class Progress {
+  last: string | undefined;
+  #nextMs = performance.now() + progressMs;
+
+  constructor(
+    private readonly client: CoveyClient,
+    private readonly name: string,
+    private readonly tell?: (waitsFor: string) => void,
+  ) {}
+
+  async look(): Promise<void> {
+    if (performance.now() < this.#nextMs) return;
+    this.#nextMs = performance.now() + progressMs;
+    const call = { signal: AbortSignal.timeout(progressMs) };
+    const why = await this.client.why(this.name, call).catch(() => undefined);
+    if (!why || why.summary === this.last) return;
+    this.last = why.summary;
+    this.tell?.(why.summary);
+  }
+}
+
 function isSteady({ spec }: ServiceView, runningForMs: number): boolean {
   const isChecked = spec.health !== undefined || spec.readiness !== undefined;
   return isChecked || spec.instances === 0 || runningForMs >= steadyMs;
@@ -129,7 +156,8 @@ async function current(
       "Someone deleted it while this apply waited for its instances. Apply again to make it anew.",
     );
   if (view.version === put.version) return view;
-  if (view.rolledBack?.from === put.version) throw await rolledBack(client, put, view.rolledBack);
+  if (view.rolledBack?.from === put.version)
+    throw await rolledBack(client, put, view.spec, view.rolledBack);
   // The cluster has given it a certificate, or somebody has restarted it.
   if (isDeepStrictEqual(view.spec, put.spec)) return view;
   throw new PluginError(
@@ -141,12 +169,13 @@ async function current(
 async function rolledBack(
   client: CoveyClient,
   { spec }: ServiceView,
+  good: ServiceView["spec"],
   back: RolledBack,
 ): Promise<PluginError> {
   const { name } = spec;
   return new PluginError(
     `Service '${name}' runs in its previous version`,
-    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\nThe cluster has brought the last good version back. Correct the service and apply again.`,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\nThe cluster has brought the last good version back.${await leftBehind(client, spec, good)} Correct the service and apply again.`,
   );
 }
 
@@ -154,13 +183,15 @@ async function tooLate(
   client: CoveyClient,
   view: ServiceView,
   deadline: Deadline,
+  lastSeen: string | undefined,
 ): Promise<PluginError> {
   const { nodes, updated, spec } = view;
   const healthy =
     nodes === undefined
       ? `${updated} of ${spec.instances} instances are healthy`
       : `${updated} of ${nodes} nodes have a healthy instance`;
-  return failed(client, view, `${healthy} after ${describeDuration(deadline.ms)}`);
+  const seen = view.problem === undefined && lastSeen ? `. Last seen: ${lastSeen}` : "";
+  return failed(client, view, `${healthy} after ${describeDuration(deadline.ms)}${seen}`);
 }
 
 async function failed(

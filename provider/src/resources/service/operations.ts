@@ -25,7 +25,7 @@ export const service: Declared<ServiceView> = {
 };
 
 /** Parameters of `settleService`, which serves every resource that is a service in the cluster. */
-interface Settling extends Pick<OperationContext, "diagnostics"> {
+interface Settling extends Pick<OperationContext, "diagnostics" | "log"> {
   readonly access: AccessKey;
   readonly deadline: Deadline;
   /**
@@ -40,7 +40,7 @@ interface Settling extends Pick<OperationContext, "diagnostics"> {
 /** Stores the service and waits until it runs in this version. */
 export function settleService(
   model: ServiceModel,
-  { access, deadline, doubt, wasPut, diagnostics }: Settling,
+  { access, deadline, doubt, wasPut, diagnostics, log }: Settling,
 ): Promise<ServiceView> {
   const { name } = model;
   return withCluster(access, async (client) => {
@@ -54,8 +54,10 @@ export function settleService(
     );
     wasPut(put);
     const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.spec.instances);
+    // Terraform's protocol has no message for progress, so only its log can show any.
+    const tell = (summary: string): void => log.info(`service '${name}' waits: ${summary}`);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
-      awaitService(client, put, deadline.extendedBy(waitMs)),
+      awaitService(client, put, deadline.extendedBy(waitMs), tell),
     );
     const warning = leftToDo(view);
     if (warning) diagnostics.warn(...warning);

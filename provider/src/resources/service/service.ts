@@ -13,7 +13,7 @@ import type { ServiceModel, ServicePlan } from "./schema";
 import { emptyService, serviceModel } from "./service-input";
 
 type Write = WriteContext<typeof serviceSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics">;
+type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics" | "log">;
 
 /** The resource `covey_service`. A write waits until the service runs. */
 export const serviceResource = withProviderData<ProviderData>().resource({
@@ -78,6 +78,7 @@ async function settle(context: Write, plan: ServiceModel, terms: Settling): Prom
   const view = await settleService(plan, {
     ...terms,
     diagnostics: context.diagnostics,
+    log: context.log,
     wasPut: (put) => context.saveState(withView(put)),
   });
   return withView(view);
