@@ -61,14 +61,15 @@ export class LabCluster {
     };
   }
 
-  write(program: Program): void {
+  /** `without`: hosts that get no node. */
+  write(program: Program, without: readonly string[] = []): void {
     const { Cluster, Host, Size } = this.#constructs;
     const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
     const { voters = 3, memory = Size.gibibytes(2) } = this.options;
     const cluster = new Cluster(stack, "c", { name: "lab", voters, mesh: "lan" });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
     const resources = { cpus: 4, memory };
-    for (const { name, address, hostKey } of hosts)
+    for (const { name, address, hostKey } of hosts.filter((one) => !without.includes(one.name)))
       cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
         resources,
       });
@@ -77,8 +78,8 @@ export class LabCluster {
     this.project.write(resource);
   }
 
-  deploy(program: Program): Promise<Outcome> {
-    this.write(program);
+  deploy(program: Program, without: readonly string[] = []): Promise<Outcome> {
+    this.write(program, without);
     return this.project.apply();
   }
 
