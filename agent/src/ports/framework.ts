@@ -6,6 +6,7 @@ import type { CertificateWorld } from "./authority";
 import type { Clock } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
 import type { Deed } from "./control/watch";
+import type { JobOwner } from "./job-owner";
 import type { JobDesk, MasterAccess } from "./master-access";
 import type { MetricDefinition, Sample } from "./metrics";
 import type { Random } from "./random";
@@ -116,6 +117,8 @@ export interface Framework<Commands extends object = object> {
   readonly steps?: StepRunner;
   /** Present if the framework runs jobs. */
   readonly jobs?: JobDesk;
+  /** Present if the framework keeps jobs for its own work. */
+  readonly jobOwner?: JobOwner;
   /** Called when a task with volumes, of any framework, is launched or has a new status. */
   mounting?(task: TaskSpec): void;
   /** Called at `deadlineMs` or later. */

@@ -2,6 +2,7 @@ import type { JobView, RunRequest, RunView } from "../contract/index";
 import type { JobSpec } from "../model/job";
 import type { ReservationChange } from "../model/sharing/reservations";
 import type { TaskRecord } from "../model/task/task";
+import type { JobOwner } from "./job-owner";
 import type { OrderVolume } from "./volumes";
 
 /** Jobs that another framework keeps for its own work. Throws ControlError. */
@@ -29,6 +30,7 @@ export interface MasterAccess {
   reserve(node: string, change: ReservationChange): Promise<void>;
   readonly orderVolume: OrderVolume;
   jobs(): JobDesk;
+  jobOwner(): JobOwner | undefined;
   /** As `Catalog.revokeKeys`. */
   revokeKeys(service: string): Promise<void>;
 }

@@ -1,8 +1,10 @@
 import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
 import { jobsOf, type VolumeAction } from "../../contract/index";
+import { runVariables } from "../../model/volume/run-variables";
 import type { Question } from "../question";
 import { UsageError } from "../usage-error";
+import { listBackups, showBackups } from "./backups";
 import { follow, type Tell } from "./follow";
 import { showVolumes, showWhy } from "./show";
 
@@ -32,11 +34,7 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
       show: showWhy,
     }),
   );
-  inquire(add("backup <name>", "start a backup now"), ([name = ""]) => ({
-    ask: (client, call) =>
-      client.startRun(jobsOf(name).backup, { key: randomBytes(4).toString("hex") }, call),
-    show: ({ job }) => `the backup has begun: 'covey logs --follow ${job}' shows it\n`,
-  }));
+  registerBackups(add, inquire, tell);
   acting(
     add("move <name>", "move a volume with its tasks, and wait until they are healthy").option(
       "--to <node>",
@@ -55,7 +53,7 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
       "restore <name>",
       "restart its tasks with earlier data; the present data stays as an old copy",
     )
-      .option("--backup <id>", "'latest', or an id from the log of its backup job")
+      .option("--backup <id>", "'latest', or an id that 'covey volumes backups' lists")
       .option("--snapshot <id>", "a snapshot that 'covey volumes why' lists")
       .option("--copy <id>", "an old copy that 'covey volumes why' lists"),
     restoreAction,
@@ -67,6 +65,29 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
     ),
     ({ copy }) =>
       copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },
+  );
+}
+
+function registerBackups(
+  add: (usage: string, text: string) => Command,
+  inquire: Inquire,
+  tell: Tell,
+): void {
+  const backup = add("backup <name>", "start a backup now").option(
+    "--force",
+    "accept an empty volume, or begin a new repository in place of one that is gone",
+  );
+  inquire(backup, ([name = ""]) => ({
+    ask: (client, call) => {
+      const env = backup.opts<{ force?: true }>().force ? { [runVariables.force]: "1" } : {};
+      const key = randomBytes(4).toString("hex");
+      return client.startRun(jobsOf(name).backup, { key, env }, call);
+    },
+    show: ({ job }) => `the backup has begun: 'covey logs --follow ${job}' shows it\n`,
+  }));
+  inquire(
+    add("backups <name>", "list its backups with time, size and source, also of earlier data"),
+    ([name = ""]) => ({ ask: (client) => listBackups(client, name, tell), show: showBackups }),
   );
 }
 

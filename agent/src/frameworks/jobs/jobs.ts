@@ -64,6 +64,7 @@ class JobsFramework implements Framework<JobsCommands> {
       host.random,
       () => host.recovering(),
       () => host.refusals(),
+      () => host.master?.jobOwner(),
     );
     this.ledger = new Ledger(host, this.scheduler);
     this.notices = new NoticeSender(host, this.scheduler.outbox, () => this.ledger.flush());

@@ -7,7 +7,7 @@ import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
 import { Placing } from "../kit/placement";
 import { VolumeNeed } from "../kit/volume-places";
 import { nextParts } from "./advance";
-import { type JobState, specOf } from "./job-state";
+import type { JobState } from "./job-state";
 import { addAttempt, dueOf, liveAttempt, type Part, type Run } from "./run";
 import type { JobsState } from "./state";
 import { taskOf } from "./task";
@@ -54,13 +54,14 @@ function launchPart(
   { job, run, part }: { readonly job: JobState; readonly run: Run; readonly part: Part },
   { pass, nodes, at }: Offered,
 ): boolean {
-  const spec = specOf(job, run);
-  if (!spec) return false;
+  const plan = state.planOf(job, run, part, at);
+  if (!plan) return false;
+  const { spec, member = Number(part.key), refusal } = plan;
   const rooms = spec.everywhere ? pass.rooms.filter(({ node }) => node === part.key) : pass.rooms;
-  const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, Number(part.key));
+  const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, member);
   const placing = new Placing<OfferedRoom>({
     need: spec,
-    explainVolumes: volumes && ((room) => volumes.explainForJob(room, spec.name)),
+    explainVolumes: volumes && ((room) => refusal ?? volumes.explainForJob(room, spec.name)),
     rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     heldAgainst: (node) => heldAgainst(run, part, node),

@@ -1,10 +1,9 @@
 import type { JobView, JobWhyView, RunRequest, RunView } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { jobFields, jobLimits, type JobSpec } from "../../model/job";
-import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
+import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { Instant, Step, StepState } from "../../ports/framework";
-import type { Random } from "../../ports/random";
 import { nextTimes } from "../../schedule/schedule";
 import type { StoredItems } from "../kit/stored-items";
 import type { Volumes } from "../kit/volume-places";
@@ -68,8 +67,8 @@ export class JobsScheduler {
   private wallAheadMs: number | undefined;
   private nextClockCheckMs = -Infinity;
 
-  constructor(random: Random, recovering: () => boolean, refusals: () => readonly Refusal[]) {
-    this.state = new JobsState(random, recovering, refusals);
+  constructor(...world: ConstructorParameters<typeof JobsState>) {
+    this.state = new JobsState(...world);
     this.outbox = new Outbox(this.state);
   }
 

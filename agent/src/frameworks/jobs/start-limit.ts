@@ -3,7 +3,7 @@ import { jobLimits } from "../../model/job";
 import type { Instant } from "../../ports/framework";
 import { listRefusals } from "../kit/refusals";
 import { stopRun } from "./end";
-import { type JobState, specOf } from "./job-state";
+import type { JobState } from "./job-state";
 import { liveAttempt, type Run } from "./run";
 import type { JobsState } from "./state";
 
@@ -24,7 +24,7 @@ export function limitWaiting(
     state.waits.delete(run);
     return Infinity;
   }
-  const wait = state.waits.get(run) ?? { sinceMs: at.nowMs, limitMs: limitOf(job, run, at) };
+  const wait = state.waits.get(run) ?? { sinceMs: at.nowMs, limitMs: limitOf(state, job, run, at) };
   state.waits.set(run, wait);
   const { sinceMs, limitMs } = wait;
   if (at.nowMs < sinceMs + limitMs) return sinceMs + limitMs;
@@ -41,13 +41,13 @@ function isHeldUp(state: JobsState, run: Run, seeks: boolean): boolean {
   return live.length === 0 ? seeks : live.every(({ task }) => unclaimed(state, task) !== undefined);
 }
 
-function limitOf(job: JobState, run: Run, { wallMs }: Instant): number {
-  const { startWithinMs, overlap } = specOf(job, run) ?? {};
+function limitOf(state: JobsState, job: JobState, run: Run, at: Instant): number {
+  const { startWithinMs, overlap } = state.planOf(job, run, run.parts[0], at)?.spec ?? {};
   if (startWithinMs !== undefined) return startWithinMs;
   const { leastMs, mostMs } = jobLimits.startWithin;
   const isInTheWay = run.cause === "schedule" && (overlap === "skip" || overlap === "replace");
   const nextMs = (isInTheWay ? job.nextMs : undefined) ?? Infinity;
-  return Math.min(mostMs, Math.max(leastMs, nextMs - wallMs - aheadOfNextMs));
+  return Math.min(mostMs, Math.max(leastMs, nextMs - at.wallMs - aheadOfNextMs));
 }
 
 /** Why a container of the run waits on its node for a volume. undefined: none does. */

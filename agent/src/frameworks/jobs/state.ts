@@ -1,11 +1,13 @@
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
+import type { Instant } from "../../ports/framework";
+import type { AttemptPlan, JobOwner } from "../../ports/job-owner";
 import type { Random } from "../../ports/random";
 import { Agenda } from "../kit/agenda";
 import type { KnownTask } from "../kit/known-task";
 import { KnownNodes } from "../kit/nodes";
 import { mergeRefusals } from "../kit/refusals";
 import type { Volumes } from "../kit/volume-places";
-import type { JobState } from "./job-state";
+import { type JobState, specOf } from "./job-state";
 import { Lineage } from "./lineage";
 import type { Part, Run } from "./run";
 
@@ -56,7 +58,18 @@ export class JobsState {
     readonly random: Random,
     readonly recovering: () => boolean,
     readonly masterRefusals: () => readonly Refusal[],
+    readonly owner: () => JobOwner | undefined,
   ) {}
+
+  /** The next attempt of the part. undefined: the job is deleted. */
+  planOf(job: JobState, run: Run, part: Part | undefined, at: Instant): AttemptPlan | undefined {
+    const spec = specOf(job, run);
+    if (!spec) return undefined;
+    const { cause, env = {} } = run;
+    const waitedMs = at.nowMs - (this.waits.get(run)?.sinceMs ?? at.nowMs);
+    const attempt = { cause, env, failures: part?.failures ?? 0, waitedMs };
+    return this.owner()?.plan(spec, attempt) ?? { spec };
+  }
 
   /** Why no node takes the job's container, once for each node. */
   refusalsOf({ refusals }: JobState): Refusal[] {

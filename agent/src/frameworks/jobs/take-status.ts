@@ -41,6 +41,8 @@ export function takeStatus(
   }
   const { part } = found;
   attempt.endedMs = status.atMs;
+  const explained = job.spec && state.owner()?.explainExit(job.spec, status.exitCode ?? 0);
+  if (explained !== undefined) attempt.message = explained;
   if (attempt.kill !== undefined && run.stop === undefined) attempt.message = attempt.kill;
   const pauseMs = endAttempt(specOf(job, run), run, part, status);
   if (pauseMs !== undefined) state.retryAfter(part, at.nowMs + pauseMs);

@@ -3,55 +3,21 @@ import {
   digestedText,
   type JobInput,
   jobSchema,
+  type JobView,
   type ParsedVolume,
   toJobSpec,
 } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
-import { secretsDirectory } from "../../model/task/provision";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
+import scripts from "./restic/generated.json";
 
-/** Credentials become variables only here, so that the container's settings do not show them. */
-const prelude = `set -eu
-cd ${secretsDirectory}
-export RESTIC_PASSWORD_FILE="$PWD/password" RESTIC_CACHE_DIR=/tmp/restic HOME=/root
-for name in [A-Z]*; do
-  if [ -f "$name" ]; then export "$name=$(cat "$name")"; fi
-done
-if [ -f SSH_KEY ]; then
-  mkdir -p /root/.ssh
-  (umask 077; printf '%s\\n' "$SSH_KEY" | tr -d '\\r' >/dev/shm/key)
-  printf 'BatchMode yes\\nIdentityFile /dev/shm/key\\nUserKnownHostsFile %s\\n' "$PWD/SSH_KNOWN_HOSTS" >/root/.ssh/config
-fi
-`;
-
-/**
- * A snapshot of restic gets the tag `verified` when all of it was read back; restic checks each blob
- * against its hash. Restores and retention count only those. `unlock` removes only stale locks.
- */
-const backupScript = `${prelude}
-restic cat config >/dev/null 2>/tmp/why || restic init 2>/dev/null || { cat /tmp/why >&2; exit 1; }
-restic unlock --quiet
-run="run-$COVEY_RUN-$COVEY_ATTEMPT"
-restic backup --host "$VOLUME" --tag "unverified,$run" --force /data
-restic dump --no-cache --host "$VOLUME" --tag "$run" latest /data >/dev/null
-restic tag --host "$VOLUME" --tag "$run" --set verified
-restic forget --quiet --host "$VOLUME" --tag unverified --keep-last 1
-restic forget --quiet --host "$VOLUME" --tag verified --keep-last "$KEEP" --prune
-restic snapshots --host "$VOLUME" --tag verified
-`;
-
-/** It fails if there is no such backup, so that nothing starts empty by mistake. */
-const restoreScript = `${prelude}
-find /data -mindepth 1 -delete
-restic restore --no-lock --host "$VOLUME" --tag verified --verify --target / "$BACKUP"
-sync -f /data
-`;
+type Script = Exclude<keyof typeof scripts, "common">;
 
 type Repository = Omit<NonNullable<ParsedVolume["restoreFrom"]>, "volume" | "backup">;
 
 /** `digest`: as `FrameworkRequest.digest`. */
 export function backupJobs(
-  { name, backup, restoreFrom }: ParsedVolume,
+  { name, members, backup, restoreFrom }: ParsedVolume,
   digest: (text: string) => string,
 ): JobSpec[] {
   const names = jobsOf(name);
@@ -63,20 +29,21 @@ export function backupJobs(
     const { schedule, timeZone, notify, keep } = backup;
     jobs.push(
       {
-        ...resticJob(names.backup, backup, backupScript, { VOLUME: name, KEEP: String(keep) }),
+        ...resticJob(names.backup, backup, "backup", { VOLUME: name, KEEP: String(keep) }),
         schedule,
         timeZone,
         notify,
-        retries: 2,
+        // Each member gets a turn.
+        retries: Math.max(2, members - 1),
         mayRepeat: true,
         volumes: [{ ...mount, snapshot: true }],
       },
-      { ...resticJob(names.restore, backup, restoreScript, { VOLUME: name }), ...restoring },
+      { ...resticJob(names.restore, backup, "restore", { VOLUME: name }), ...restoring },
     );
   }
   if (restoreFrom)
     jobs.push({
-      ...resticJob(names.seed, restoreFrom, restoreScript, { VOLUME: restoreFrom.volume ?? name }),
+      ...resticJob(names.seed, restoreFrom, "restore", { VOLUME: restoreFrom.volume ?? name }),
       ...restoring,
     });
   return jobs.map((job) =>
@@ -90,7 +57,7 @@ export function backupJobs(
 function resticJob(
   name: string,
   place: Repository,
-  script: string,
+  script: Script,
   env: Readonly<Record<string, string>>,
 ): JobInput {
   const { repository, image, memMiB, password, credentials } = place;
@@ -102,11 +69,47 @@ function resticJob(
     network: "host",
     env: { ...env, RESTIC_REPOSITORY: isFolder ? "/repository" : repository },
     provision: { secrets: { ...credentials, password } },
+    command: commandOf(script),
     container: {
-      entrypoint: ["sh", "-c", script],
+      entrypoint: shell,
       user: "0",
       cpuHardLimit: false,
       ...(isFolder && { volumes: [{ source: repository, target: "/repository" }] }),
     },
   };
+}
+
+/** An entrypoint's words are too short for a script, so the script is the command. */
+const shell = ["sh", "-c"];
+
+function commandOf(script: Script): string[] {
+  return [scripts.common + scripts[script]];
+}
+
+/** The job with this version's script, whichever version stored it. */
+export function running(script: Script, job: JobSpec): JobSpec {
+  return { ...job, command: commandOf(script), container: { ...job.container, entrypoint: shell } };
+}
+
+/** The time since which a job uses its repository. Absent in jobs that 0.2.0 stored. */
+const sinceVariable = "COVEY_REPOSITORY_SINCE_MS";
+
+/** Notes when the job got its repository, because earlier successes say nothing about that one. */
+export function withRepositorySince(
+  job: JobSpec,
+  before: JobView | undefined,
+  wallMs: number,
+): JobSpec {
+  const isSame = before && repositoryOf(before.spec) === repositoryOf(job);
+  const since = isSame ? before.spec.env[sinceVariable] : String(Math.round(wallMs));
+  return since === undefined ? job : { ...job, env: { ...job.env, [sinceVariable]: since } };
+}
+
+/** Whether a run has succeeded with the job's present repository. */
+export function hasBackedUp({ spec, lastSuccessMs = -1 }: JobView): boolean {
+  return lastSuccessMs >= Number(spec.env[sinceVariable] ?? 0);
+}
+
+export function repositoryOf({ env, container }: Pick<JobSpec, "env" | "container">): string {
+  return container?.volumes?.[0]?.source ?? env["RESTIC_REPOSITORY"] ?? "";
 }

@@ -10,6 +10,7 @@ import {
 import { jobsOf, ownerVariable, type VolumeSpec } from "../../model/volume/volume";
 import type { JobView } from "../../contract/index";
 import { ControlError, stillRecovering } from "../../ports/control";
+import { withRepositorySince } from "./backup-jobs";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
 import { formerNamesOf, takenOver } from "./rename";
@@ -151,7 +152,7 @@ async function keepJobs(
   const desk = registry.master.jobs();
   for (const name of Object.values(jobsOf(volume))) {
     const [spec, present] = [wanted.find((one) => one.name === name), findJob(registry, name)];
-    if (spec) await desk.putJob(spec);
+    if (spec) await desk.putJob(withRepositorySince(spec, present, registry.host.clock.wallMs()));
     else if (present && isOwn(present, volume)) await desk.deleteJob(name).catch(unlessMissing);
   }
 }

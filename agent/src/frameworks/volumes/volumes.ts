@@ -10,6 +10,7 @@ import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/fra
 import { afterInTerm } from "../kit/term-timer";
 import type { Volumes } from "../kit/volume-places";
 import { act } from "./actions";
+import { BackupRuns } from "./backup-runs";
 import { routes, rules, type VolumesCommands } from "./commands";
 import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
@@ -38,6 +39,7 @@ export const volumesFramework: BuiltInFramework<VolumesCommands> = {
  */
 class VolumesFramework implements Framework<VolumesCommands> {
   readonly commands: VolumesCommands;
+  readonly jobOwner: BackupRuns;
   private readonly registry: Registry;
   private readonly account: DiskAccount;
   private readonly finder: Finder;
@@ -52,6 +54,7 @@ class VolumesFramework implements Framework<VolumesCommands> {
     if (!host.master) throw new Error("only the master keeps volumes");
     const registry = new Registry(host, host.master);
     this.registry = registry;
+    this.jobOwner = new BackupRuns(registry);
     this.account = new DiskAccount(registry);
     this.finder = new Finder(
       registry,

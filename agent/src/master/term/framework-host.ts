@@ -86,6 +86,7 @@ function accessOf(term: Term, { orderVolume, catalog }: World): MasterAccess {
       for (const { jobs } of term.frameworks.values()) if (jobs) return jobs;
       throw new ControlError("not-found", "this master runs no jobs");
     },
+    jobOwner: () => [...term.frameworks.values()].find(({ jobOwner }) => jobOwner)?.jobOwner,
     revokeKeys: (service) => catalog.revokeKeys(service),
   };
 }

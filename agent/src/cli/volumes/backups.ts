@@ -1,0 +1,101 @@
+/** `covey volumes backups`: a run of the volume's own job reads the repository, and prints the list. */
+import { randomBytes } from "node:crypto";
+import type { ApiClient, VolumeView } from "../../contract/index";
+import { runVariables } from "../../model/volume/run-variables";
+import { jobsOf } from "../../model/volume/volume";
+import { RunFollower } from "../jobs/follow-run";
+import { cell, table } from "../table";
+import type { Tell } from "./follow";
+
+export interface Backup {
+  readonly id: string;
+  /** ISO 8601. */
+  readonly time: string;
+  /** Without folders. */
+  readonly files: number;
+  readonly bytes: number;
+  /** The name that the volume had. */
+  readonly volume: string;
+  /** Whose data it holds. `unknown`: Covey 0.2.0 made it, and recorded none of the fields below. */
+  readonly data: "own" | "other" | "unknown";
+  /** The `uid` of the volume that was backed up. */
+  readonly uid: string | undefined;
+  readonly member: number | undefined;
+  readonly node: string | undefined;
+}
+
+type Client = Pick<ApiClient, "volume" | "startRun" | "findRun" | "logs" | "whyJob">;
+
+/** Oldest first. Throws Error if the repository cannot be read. */
+export async function listBackups(client: Client, name: string, tell: Tell): Promise<Backup[]> {
+  const volume = await client.volume(name);
+  const request = { key: randomBytes(4).toString("hex"), env: { [runVariables.list]: "1" } };
+  const parts: Record<"stdout" | "stderr", Uint8Array[]> = { stdout: [], stderr: [] };
+  const run = await new RunFollower(client, await client.startRun(readerOf(volume), request), {
+    streams: ["stdout", "stderr"],
+    show: (stream, data) => {
+      parts[stream === "stderr" ? stream : "stdout"].push(data);
+      return Promise.resolve();
+    },
+    tell,
+  }).untilEnd();
+  if (run.state === "succeeded")
+    return parseBackups(Buffer.concat(parts.stdout).toString(), volume.uid);
+  for (const line of Buffer.concat(parts.stderr).toString().split("\n")) if (line) tell(cell(line));
+  throw new Error(`the backups of volume '${name}' cannot be listed: ${run.message}`);
+}
+
+/** The job that has the repository's secrets. */
+function readerOf({ spec: { name, backup, restoreFrom }, declared }: VolumeView): string {
+  if (declared && (backup ?? restoreFrom)) return jobsOf(name)[backup ? "restore" : "seed"];
+  throw new Error(
+    `volume '${name}' has no repository: declare the volume with 'backup' or 'restoreFrom'`,
+  );
+}
+
+/** Reads the output of `list.sh`. Throws Error if a part is missing. */
+export function parseBackups(output: string, ownUid: string): Backup[] {
+  const backups = [...output.matchAll(/^backup (\w+) (.*)$/gm)].map(([, id = "", pairs = ""]) => {
+    const field = (key: string): string | undefined =>
+      new RegExp(`(?:^| )${key}=(?!-(?: |$))(\\S+)`).exec(pairs)?.[1];
+    const [uid, member] = [field("data"), field("member")];
+    return {
+      id,
+      time: new Date(field("time") ?? "").toISOString(),
+      files: Number(field("files")),
+      bytes: Number(field("bytes")),
+      volume: field("volume") ?? "",
+      data: uid === undefined ? "unknown" : uid === ownUid ? "own" : "other",
+      uid,
+      member: member === undefined ? undefined : Number(member),
+      node: field("node"),
+    } satisfies Backup;
+  });
+  if (output.split("\n").includes(`backups ${backups.length}`)) return backups;
+  throw new Error(`only ${backups.length} lines of the list of backups have arrived: try again`);
+}
+
+export function showBackups(backups: readonly Backup[]): string {
+  if (backups.length === 0) return "the repository has no backup of this volume\n";
+  const rows = backups.map((one) => [
+    ...[one.id, one.time.replace(/\.\d+Z$/, "Z"), sizeWords(one), String(one.files)],
+    ...[cell(one.volume), cell(one.member?.toString()), cell(one.node), dataWords(one)],
+  ]);
+  const note = backups.some(({ data }) => data !== "own")
+    ? "Backups of other or unknown data are never pruned.\n"
+    : "";
+  return table(["ID", "TIME", "SIZE", "FILES", "VOLUME", "MEMBER", "NODE", "DATA"], rows) + note;
+}
+
+function dataWords({ data, uid }: Backup): string {
+  if (data === "own") return "this volume's";
+  return data === "other" ? `other (${cell(uid)})` : "unknown (made by 0.2.0)";
+}
+
+function sizeWords({ files, bytes }: Backup): string {
+  if (files === 0) return "empty";
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return power === 0
+    ? `${bytes} B`
+    : `${(bytes / 1024 ** power).toFixed(1)} ${"KMGT".charAt(power - 1)}iB`;
+}

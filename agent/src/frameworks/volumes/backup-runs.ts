@@ -1,0 +1,135 @@
+/** Tells each attempt of a volume's jobs whose data it handles, and chooses the member to back up. */
+import type { JobView } from "../../contract/index";
+import type { JobSpec } from "../../model/job";
+import type { Member, Volume } from "../../model/volume/record";
+import { runVariables } from "../../model/volume/run-variables";
+import { jobsOf, ownerVariable } from "../../model/volume/volume";
+import type { AttemptPlan, ComingAttempt, JobOwner } from "../../ports/job-owner";
+import { hasBackedUp, repositoryOf, running } from "./backup-jobs";
+import { findJob } from "./declaration";
+import type { Registry } from "./registry";
+
+/** How long a run waits for a source. A scheduled run outlasts a reboot; a person wants an answer. */
+const patienceMs = { schedule: 900_000, request: 60_000 } as const;
+/** A member whose node has no room for restic passes its turn after this time. */
+const turnMs = 20_000;
+
+/** By the codes with which the scripts fail. */
+const failures: Readonly<Record<number, (name: string) => string>> = {
+  70: () => "the repository does not open: check its address, password and credentials",
+  71: (name) =>
+    `the repository with the earlier backups is gone or does not open: bring it back, or begin a new one with 'covey volumes backup ${name} --force'`,
+  72: (name) =>
+    `the volume is empty, but its last backup has files: restore it, or accept this with 'covey volumes backup ${name} --force'`,
+  73: () => "another process holds a lock on the repository",
+  74: (name) => `there is no such backup: 'covey volumes backups ${name}' lists them`,
+  75: (name) => `the backup is empty: 'covey volumes backups ${name}' lists the others`,
+  76: (name) =>
+    `the backups hold different data, so 'latest' is ambiguous: name one that 'covey volumes backups ${name}' lists`,
+};
+
+export class BackupRuns implements JobOwner {
+  constructor(private readonly registry: Registry) {}
+
+  plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined {
+    const volume = this.volumeOf(job);
+    if (!volume) return undefined;
+    const { backup, seed } = jobsOf(volume.name);
+    // A seed reads another volume's repository, in which this one's former names mean nothing.
+    const names = job.name === seed ? [] : (volume.formerNames ?? []);
+    const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
+    if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
+    if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec) };
+    const own = flag(this.hasLostNode(volume));
+    return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: own })) };
+  }
+
+  explainExit(job: JobSpec, exitCode: number): string | undefined {
+    const volume = this.volumeOf(job);
+    return volume && failures[exitCode]?.(volume.name);
+  }
+
+  private volumeOf({ name, env }: JobSpec): Volume | undefined {
+    const volume = this.registry.volumes.get(env[ownerVariable] ?? "");
+    return volume && Object.values(jobsOf(volume.name)).includes(name) ? volume : undefined;
+  }
+
+  private backUp(volume: Volume, job: JobSpec, attempt: ComingAttempt): AttemptPlan {
+    const members = volume.states.slice(0, volume.members);
+    // Nothing is at risk before the first task has had the volume.
+    if (members.every(({ fresh }) => fresh))
+      return { spec: job, refusal: `volume '${volume.name}' has no data yet` };
+    const flaws = members.map((member) => this.flawOf(volume, member));
+    const sources = [...members.keys()].filter((number) => flaws[number] === undefined);
+    if (sources.length === 0) {
+      const startWithinMs = patienceMs[attempt.cause === "schedule" ? "schedule" : "request"];
+      return { spec: { ...job, startWithinMs }, refusal: noSource(volume, flaws) };
+    }
+    const view = findJob(this.registry, job.name);
+    const last = sources.findIndex((number) => members[number]?.copy?.node === lastSource(view));
+    const turn = Math.max(0, last) + attempt.failures + Math.floor(attempt.waitedMs / turnMs);
+    const member = sources[turn % sources.length] ?? 0;
+    const env = {
+      COVEY_HAD_BACKUP: flag(view !== undefined && hasBackedUp(view)),
+      COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
+      COVEY_SOURCE_MEMBER: String(member),
+      COVEY_SOURCE_NODE: members[member]?.copy?.node ?? "",
+    };
+    // Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
+    // name, a container would remove the live locks of the node and of other containers.
+    const container = { ...job.container, hostname: `covey-${members[member]?.copy?.id ?? ""}` };
+    return { spec: { ...withEnv(job, env), container }, member };
+  }
+
+  /** Why the member cannot be backed up. A lone volume without `check` needs no task. */
+  private flawOf({ members, backup }: Volume, member: Member): string | undefined {
+    const { copy, fresh } = member;
+    if (!copy || fresh) return "has no data";
+    if (!this.registry.master.isAttached(copy.node))
+      return `lies on node ${copy.node}, which is away`;
+    const needsTask = members > 1 || backup?.check !== undefined;
+    return needsTask && !this.registry.isServed(member) ? "has no ready task" : undefined;
+  }
+
+  /** It mounts nothing, so that it works when the volume is lost. A folder may exist on one node only. */
+  private listing({ name, states }: Volume, job: JobSpec): JobSpec {
+    const nodes = [
+      lastSource(findJob(this.registry, jobsOf(name).backup)),
+      ...states.map(({ copy }) => copy?.node),
+    ];
+    const value = nodes.find((node) => node !== undefined && this.registry.master.isAttached(node));
+    const isPinned = value !== undefined && repositoryOf(job).startsWith("/");
+    return {
+      ...running("list", job),
+      volumes: undefined,
+      constraints: isPinned ? [{ attribute: "node", operator: "CLUSTER", value }] : [],
+      startWithinMs: patienceMs.request,
+    };
+  }
+
+  private hasLostNode({ onNodeGone, states }: Volume): boolean {
+    const isGone = ({ old }: Member): boolean => this.registry.isGone(old.at(-1)?.node ?? "");
+    return onNodeGone === "restore" && states.some(isGone);
+  }
+}
+
+function noSource({ name }: Volume, flaws: readonly (string | undefined)[]): string {
+  if (flaws.length === 1) return `volume '${name}' ${flaws.join("")}`;
+  const each = flaws.map((flaw = "", number) => `member ${number} ${flaw}`);
+  return `no member of volume '${name}' can be backed up (${each.join("; ")})`;
+}
+
+/** The node of the last run, if that has succeeded. */
+function lastSource(job: JobView | undefined): string | undefined {
+  const { state, attempts } = job?.lastEnded ?? {};
+  return state === "succeeded" ? attempts?.at(-1)?.node : undefined;
+}
+
+function withEnv(job: JobSpec, env: Readonly<Record<string, string>>): JobSpec {
+  return { ...job, env: { ...job.env, ...env } };
+}
+
+/** The scripts take an empty variable for false. */
+function flag(holds: boolean): string {
+  return holds ? "1" : "";
+}

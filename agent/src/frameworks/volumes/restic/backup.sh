@@ -1,0 +1,99 @@
+# shellcheck shell=sh
+# Backs up /data, reads the backup back, and forgets old backups of the same data.
+#
+# KEEP: how many backups with files stay.
+# COVEY_HAD_BACKUP: a run has succeeded with this repository.
+# COVEY_RESTORED: the data came from a backup.
+# COVEY_FORCE: the operator accepts a new repository and an empty volume.
+# COVEY_SOURCE_MEMBER, COVEY_SOURCE_NODE: where the files come from.
+: "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}"
+force="'covey volumes backup $VOLUME --force'"
+
+# Runs restic, and waits while the repository is locked. Restic calls a lock stale if its process on
+# this host has ended, or after 30 minutes; the three attempts of a run wait longer than that.
+# --retry-lock would not remove a lock that becomes stale meanwhile.
+locking() {
+  deadline=$(($(date +%s) + ${COVEY_LOCK_SECONDS:-660}))
+  pause=0
+  while :; do
+    rm -f /tmp/done
+    { { restic "$@" 2>&1 >&3 && : >/tmp/done; } | tee /tmp/errors >&2; } 3>&1
+    if [ -f /tmp/done ]; then return 0; fi
+    if ! grep -q 'repository is already locked' /tmp/errors; then return 1; fi
+    if [ "$pause" -gt 0 ] && [ "$(date +%s)" -ge "$deadline" ]; then
+      fail 73 "Another process holds a lock on the repository. If none runs, use 'restic unlock --remove-all'."
+    fi
+    sleep "$pause"
+    pause=$((pause < 30 ? pause * 2 + 1 : 30))
+    restic unlock >&2 || true
+  done
+}
+
+expects_backups() {
+  [ -n "$COVEY_HAD_BACKUP" ] && [ -z "$COVEY_FORCE" ]
+}
+
+# Prints the backups of this data, newest first. Their numbers order them, because clocks jump.
+backups_of() {
+  awk -v data="$1" '$4 == data { rows[++count] = $0 } END { while (count) print rows[count--] }' \
+    /tmp/backups | sort -s -k 5,5nr
+}
+
+if ! opens; then
+  if expects_backups; then
+    fail 71 "The repository held backups of '$VOLUME' and does not open. Bring it back, or begin a new one with $force."
+  fi
+  probe init || fail 70 "The repository neither opens nor can be created."
+fi
+read_backups
+if expects_backups && [ ! -s /tmp/backups ]; then
+  fail 71 "The repository has lost all backups of '$VOLUME'. Bring them back, or go on with $force."
+fi
+
+backups_of "$COVEY_DATA" >/tmp/own
+others=$(awk -v data="$COVEY_DATA" '$4 != data' /tmp/backups | grep -c . || true)
+# After an upgrade, the previous backup is one without an identity.
+if [ -s /tmp/own ] || [ -z "$COVEY_HAD_BACKUP" ]; then cat /tmp/own; else backups_of -; fi |
+  sed -n 1p | with_sizes >/tmp/previous
+read -r _ _ _ _ last_number last_files _ _ _ anew </tmp/previous || anew=$others
+if [ "${last_number:--}" = - ]; then last_number=0; fi
+# Data that began empty beside other backups is marked, so that no restore takes it for their sequel.
+case $anew in
+  0 | -) anew= ;;
+  *) if [ -n "$COVEY_RESTORED" ]; then anew=; else anew=,anew-1; fi ;;
+esac
+
+size=$(find /data ! -type d ! -type s -exec stat -c '%A %s' {} + |
+  awk '/^-/ { bytes += $2 } END { printf "%.0f %.0f\n", NR, bytes }')
+files=${size% *}
+if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ] && [ -z "$COVEY_FORCE" ]; then
+  fail 72 "The volume is empty, but its last backup has $last_files files. Restore it, or accept this with $force."
+fi
+
+# A master of Covey 0.2.0 gives no identity. Such a run forgets nothing.
+identity=${COVEY_DATA:+,data-$COVEY_DATA}
+run="run-$COVEY_RUN-$COVEY_ATTEMPT$identity"
+locking backup --host "$VOLUME" --tag "unverified,$run" --force /data
+
+# Restic checks each blob against its hash. Tar is faster than zip, but refuses some extended attributes.
+read_back() {
+  locking dump --no-cache --archive "$1" --host "$VOLUME" --tag "$run" latest /data >/dev/null
+}
+read_back tar || { echo "Reading the backup again, as a zip archive." && read_back zip; }
+source="member-${COVEY_SOURCE_MEMBER:-0},node-${COVEY_SOURCE_NODE:-}"
+locking tag --host "$VOLUME" --tag "$run" \
+  --set "verified$identity,number-$((last_number + 1)),files-$files,bytes-${size#* },$source$anew"
+
+# An empty backup never takes the place of one with files.
+awk -v room=$((files > 0 ? KEEP - 1 : KEEP)) '$6 == 0 || room-- <= 0 { print $1 }' /tmp/own |
+  cat - /tmp/unverified >/tmp/spent
+if [ -s /tmp/spent ]; then
+  # shellcheck disable=SC2046 # Each id is one argument.
+  locking forget --quiet --prune $(cat /tmp/spent)
+fi
+
+read_backups
+show </tmp/backups
+if [ "$others" != 0 ]; then
+  echo "The repository also has $others backups of '$VOLUME' with other data, or from Covey 0.2.0. They are never pruned: 'covey volumes backups $VOLUME' lists them."
+fi

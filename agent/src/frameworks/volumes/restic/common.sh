@@ -1,0 +1,103 @@
+# shellcheck shell=sh
+# Runs before backup.sh, restore.sh and list.sh. It needs only the tools of BusyBox.
+#
+# VOLUME, FORMER_VOLUMES: the volume's names, which restic stores as the host.
+# COVEY_DATA: the identity of the volume's data. Each backup carries it in a tag.
+set -eu
+: "${VOLUME:?}" "${COVEY_DATA:=}" "${FORMER_VOLUMES:=}"
+
+# Credentials become variables only here, so that the container's settings do not show them.
+cd /run/secrets
+export RESTIC_PASSWORD_FILE="$PWD/password" RESTIC_CACHE_DIR=/tmp/restic HOME=/root
+for name in [A-Z]*; do
+  if [ -f "$name" ]; then export "$name=$(cat "$name")"; fi
+done
+if [ -f SSH_KEY ]; then
+  mkdir -p /root/.ssh
+  (umask 077 && printf '%s\n' "${SSH_KEY:-}" | tr -d '\r' >/dev/shm/key)
+  # The connection is idle while restic reads files that the repository has already.
+  printf '%s\n' 'BatchMode yes' 'IdentityFile /dev/shm/key' "UserKnownHostsFile $PWD/SSH_KNOWN_HOSTS" \
+    'ServerAliveInterval 30' 'ServerAliveCountMax 10' >/root/.ssh/config
+fi
+
+# fail CODE MESSAGE. The master turns the code into a sentence: see backup-runs.ts.
+fail() {
+  echo "$2" >&2
+  exit "$1"
+}
+
+# Runs restic with a deadline, because newer versions retry a wrong address for 15 minutes.
+probe() {
+  timeout -s KILL "${COVEY_PROBE_SECONDS:-60}" restic "$@"
+}
+
+# Takes no lock, because a stale lock would refuse it.
+opens() {
+  probe cat config --no-lock >/dev/null
+}
+
+# Writes the volume's backups to /tmp/backups, oldest first, and this data's unverified ones to
+# /tmp/unverified. A backup belongs to the volume if it has one of its names, or the same data as a
+# backup that has. Columns, with "-" for unknown:
+#   1 id, 2 time, 3 volume, 4 data, 5 number, 6 files, 7 bytes, 8 member, 9 node, 10 anew
+read_backups() {
+  restic snapshots --no-lock --json >/tmp/snapshots
+  : >/tmp/unverified
+  awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" '
+    function after(text, key, end) {
+      if (!index(text, key)) return "-"
+      text = substr(text, index(text, key) + length(key))
+      match(text, end)
+      return RSTART > 1 ? substr(text, 1, RSTART - 1) : "-"
+    }
+    function tag(name) { return after(tags, "\"" name "-", "\"") }
+    {
+      count = split($0, snapshots, /[{]"time":"/)
+      for (i = 2; i <= count; i++) {
+        one = snapshots[i]
+        tags = after(one, "\"tags\":[", "]")
+        id = after(one, "\"short_id\":\"", "\"")
+        data[i] = tag("data")
+        if (data[i] == own && index(tags, "\"unverified\"")) print id >"/tmp/unverified"
+        if (!index(tags, "\"verified\"")) continue
+        volume = after(one, "\"hostname\":\"", "\"")
+        named[i] = index(names, " " volume " ")
+        if (data[i] != "-" && (named[i] || data[i] == own)) related[data[i]] = 1
+        files = tag("files")
+        bytes = tag("bytes")
+        if (files == "-" && after(one, "\"total_bytes_processed\":", "[,}]") + 0 > 0) {
+          files = after(one, "\"total_files_processed\":", "[,}]")
+          bytes = after(one, "\"total_bytes_processed\":", "[,}]")
+        }
+        row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " tag("number") \
+          " " files " " bytes " " tag("member") " " tag("node") " " tag("anew")
+      }
+    }
+    END { for (i = 2; i <= count; i++) if (named[i] || (i in row && data[i] in related)) print row[i] }
+  ' /tmp/snapshots >/tmp/backups
+}
+
+# Prints the files and bytes of the backup with this id. Folders alone are no data.
+measure() {
+  { restic ls --no-lock --json "$1" </dev/null || echo failed; } | awk '
+    $0 == "failed" { exit 1 }
+    /"path":"\/data\// && !/"type":"dir"/ {
+      files++
+      if (match($0, /"size":[0-9]+/)) bytes += substr($0, RSTART + 7, RLENGTH - 7)
+    }
+    END { printf "%.0f %.0f\n", files, bytes }'
+}
+
+# Copies rows of backups, and adds the sizes that Covey 0.2.0 did not record.
+with_sizes() {
+  while read -r id time volume data number files bytes rest; do
+    size="$files $bytes"
+    if [ "$files" = - ]; then size=$(measure "$id") || exit 1; fi
+    echo "$id $time $volume $data $number $size $rest"
+  done
+}
+
+# Prints rows of backups for people, and for 'covey volumes backups'.
+show() {
+  awk '{ print "backup " $1 " time=" $2 " volume=" $3 " data=" $4 " files=" $6 " bytes=" $7 " member=" $8 " node=" $9 }'
+}

@@ -1,0 +1,56 @@
+# shellcheck shell=sh
+# Fills /data from a backup. It fails if there is none with files, so that nothing starts empty by mistake.
+#
+# BACKUP: an id, or "latest".
+# COVEY_OWN_DATA: the volume's node is gone, so "latest" means the data that the volume had.
+: "${BACKUP:?}"
+
+# Prints the id that "latest" means, "ambiguous", or nothing. docs/backups.md states the rule.
+latest() {
+  awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" '
+    $6 > 0 {
+      if (!($4 in first)) first[$4] = NR
+      if ($5 + 0 >= number[$4] + 0) { number[$4] = $5; id[$4] = $1; anew[$4] = $10 != "-" }
+      last[$4] = NR
+      data = $4
+    }
+    END {
+      if (own in first) data = own
+      if (data == "") exit
+      since = data == own ? last[own] : first[data]
+      for (other in first) if (other != data && (anew[data] || last[other] > since)) ambiguous = 1
+      print ambiguous && !(only_own && data == own) ? "ambiguous" : id[data]
+    }' /tmp/sized
+}
+
+opens || fail 70 "The repository does not open."
+if [ "$BACKUP" = latest ]; then
+  read_backups
+  with_sizes </tmp/backups >/tmp/sized
+  show </tmp/sized
+  backup=$(latest)
+  if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
+  if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
+  if [ "$backup" = ambiguous ]; then
+    fail 76 "These backups of '$VOLUME' hold different data, so 'latest' is ambiguous. Name one by its id."
+  fi
+else
+  backup=$BACKUP
+  restic cat snapshot --no-lock "$backup" >/dev/null || fail 74 "The repository has no backup $backup."
+  size=$(measure "$backup")
+  if [ "${size% *}" = 0 ]; then fail 75 "Backup $backup is empty."; fi
+fi
+
+set --
+options=$(restic restore --help)
+case $options in
+  *--sparse*) set -- --sparse ;;
+  *) echo "This restic writes the holes of sparse files as zeros. Restic 0.15 keeps them." ;;
+esac
+# The label belongs to the node, and a container may not set it.
+case $options in *--exclude-xattr*) set -- "$@" --exclude-xattr security.selinux ;; esac
+
+find /data -mindepth 1 -maxdepth 1 -exec rm -rf {} +
+restic restore --no-lock --verify --target / "$@" "$backup"
+sync -f /data
+echo "Restored backup $backup."

@@ -1,0 +1,30 @@
+import type { RunCause } from "../contract/index";
+import type { JobSpec } from "../model/job";
+
+/** The next attempt of a run. */
+export interface ComingAttempt {
+  readonly cause: RunCause;
+  /** The variables that the run's request has added. */
+  readonly env: Readonly<Record<string, string>>;
+  /** Attempts of the run that have failed. */
+  readonly failures: number;
+  /** How long it has waited for a node. */
+  readonly waitedMs: number;
+}
+
+export interface AttemptPlan {
+  /** Takes the place of the stored job. */
+  readonly spec: JobSpec;
+  /** The member of its volumes that the attempt mounts. */
+  readonly member?: number | undefined;
+  /** Why the attempt cannot start at present. */
+  readonly refusal?: string | undefined;
+}
+
+/** A framework that keeps jobs for its own work. Each method answers undefined for any other job. */
+export interface JobOwner {
+  /** Adds the facts that only hold at the moment of the launch. */
+  plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined;
+  /** A sentence for the code with which the job's container has ended. */
+  explainExit(job: JobSpec, exitCode: number): string | undefined;
+}

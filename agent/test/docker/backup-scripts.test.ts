@@ -1,0 +1,190 @@
+/** The scripts of backups against real restic, in the newest version and in the oldest. */
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { ensureOldResticImage, ensureResticImage } from "../../../scripts/images/restic-image";
+import scripts from "../../src/frameworks/volumes/restic/generated.json";
+import { describeWith, dockerProbe } from "../needs";
+import { docker } from "./engine";
+import { type Ended, releasedBackupScript, ResticBench } from "./restic-bench";
+
+jest.setTimeout(600_000);
+
+const images = { current: "", old: "" };
+const again = { COVEY_HAD_BACKUP: "1" };
+const other = { COVEY_DATA: "bb" };
+let bench: ResticBench;
+
+async function succeeds(running: Promise<Ended>): Promise<string> {
+  const ended = await running;
+  expect(ended).toEqual({ code: 0, output: ended.output });
+  return ended.output;
+}
+
+async function fails(running: Promise<Ended>, code: number): Promise<string> {
+  const ended = await running;
+  expect(ended).toEqual({ code, output: ended.output });
+  return ended.output;
+}
+
+/** Backs up a volume that holds this text, or no file at all. */
+function backUp(text: string | undefined, env: Record<string, string> = {}): Promise<Ended> {
+  bench.hold(text === undefined ? {} : { file: text });
+  return bench.run("backup", env);
+}
+
+function backUpAsReleased(files: Record<string, string>, image = images.old): Promise<string> {
+  bench.hold(files);
+  return succeeds(bench.shell(releasedBackupScript(), { KEEP: "9" }, image));
+}
+
+const held = (): string => readFileSync(join(bench.data, "file"), "utf8");
+
+async function restored(env: Record<string, string> = {}): Promise<string> {
+  bench.hold({ stray: "" });
+  await succeeds(bench.run("restore", env));
+  expect(readdirSync(bench.data)).toEqual(["file"]);
+  return held();
+}
+
+const listed = async (): Promise<string[]> =>
+  (await bench.list()).map(({ data, bytes }) => `${data} ${bytes}`);
+
+function setAttribute(name: string): void {
+  const program = "import os, sys; os.setxattr(sys.argv[1], sys.argv[2], b'1')";
+  execFileSync("python3", ["-c", program, join(bench.data, "file"), name]);
+}
+
+describeWith("Docker", dockerProbe, "the scripts of backups", () => {
+  beforeAll(async () => {
+    images.current = await ensureResticImage(() => undefined);
+    images.old = await ensureOldResticImage(() => undefined);
+  });
+  afterEach(() => bench.cleanUp());
+
+  describe.each(["current", "old"] as const)("with the %s restic", (version) => {
+    beforeEach(() => {
+      bench = new ResticBench(images[version]);
+    });
+
+    it("prune only backups of the same data, and do not guess which data 'latest' means", async () => {
+      await succeeds(backUp("1"));
+      const one = { ...other, KEEP: "1" };
+      expect(await succeeds(backUp(undefined, one))).toContain("also has 1 backups of 'db'");
+      expect(await restored(other)).toBe("1");
+      await succeeds(backUp("22", one));
+      await succeeds(backUp("333", one));
+      const backups = await bench.list();
+      expect(backups).toMatchObject([
+        { data: "own", uid: "aa", files: 1, bytes: 1, volume: "db", member: 0 },
+        { data: "other", uid: "bb", bytes: 3 },
+      ]);
+      const id = backups[0]?.id ?? "";
+      expect(await fails(bench.run("restore", other), 76)).toContain(`backup ${id} `);
+      expect(held()).toBe("333");
+      expect(await restored({ ...other, BACKUP: id })).toBe("1");
+    });
+
+    it("restore and keep the backups of 0.2.0, but not an empty one", async () => {
+      await backUpAsReleased({ file: "1" });
+      await backUpAsReleased({});
+      expect(await restored()).toBe("1");
+      const [, empty] = await bench.list();
+      await fails(bench.run("restore", { BACKUP: empty?.id ?? "" }), 75);
+      await succeeds(backUp("22", { ...again, KEEP: "1" }));
+      expect(await listed()).toEqual(["unknown 1", "unknown 0", "own 2"]);
+      expect(await restored()).toBe("22");
+    });
+
+    it("remove the lock of a killed run, and leave the lock of a live process", async () => {
+      docker("kill", await bench.lock("covey-copy"));
+      await succeeds(backUp("1"));
+      expect(bench.locks()).toEqual([]);
+      await bench.lock("node");
+      await fails(backUp("22", { COVEY_LOCK_SECONDS: "0" }), 73);
+      expect(bench.locks()).toHaveLength(1);
+    });
+
+    it("read back a file whose attribute does not fit into a tar archive", async () => {
+      bench.hold({ file: "1" });
+      setAttribute("user.a=b");
+      await succeeds(bench.run("backup"));
+      expect(await restored()).toBe("1");
+    });
+  });
+
+  describe("in rarer cases", () => {
+    beforeEach(() => {
+      bench = new ResticBench(images.current);
+    });
+
+    it("refuse an empty volume after a full backup, and never prune for an empty one", async () => {
+      await backUpAsReleased({ file: "1" }, images.current);
+      await fails(backUp(undefined, again), 72);
+      await succeeds(backUp("22", again));
+      await fails(backUp(undefined, again), 72);
+      await succeeds(backUp(undefined, { ...again, KEEP: "1", COVEY_FORCE: "1" }));
+      await succeeds(backUp(undefined, { ...again, KEEP: "1" }));
+      expect(await listed()).toEqual(["unknown 1", "own 2", "own 0"]);
+      expect(await restored()).toBe("22");
+    });
+
+    it("fail a restore without a backup that has files, before anything is deleted", async () => {
+      await fails(bench.run("restore"), 74);
+      await succeeds(backUp(undefined));
+      bench.hold({ file: "present" });
+      await fails(bench.run("restore"), 75);
+      await fails(bench.run("restore", { BACKUP: "0123abcd" }), 74);
+      expect(held()).toBe("present");
+    });
+
+    it("create a repository only for the first backup, or when forced", async () => {
+      await fails(backUp("1", again), 71);
+      for (const name of readdirSync(bench.repository))
+        rmSync(join(bench.repository, name), { recursive: true });
+      await fails(backUp("1", again), 71);
+      expect(readdirSync(bench.repository)).toEqual([]);
+      await succeeds(backUp("1", { ...again, COVEY_FORCE: "1" }));
+    });
+
+    it("give up on a server that does not answer, with restic's reason in the log", async () => {
+      const away = { RESTIC_REPOSITORY: "rest:http://127.0.0.1:1/", COVEY_PROBE_SECONDS: "3" };
+      expect(await fails(backUp("1", away), 70)).toContain("connection refused");
+    });
+
+    it("follow data through a restore, a rename and a lost node", async () => {
+      await succeeds(backUp("1"));
+      await succeeds(backUp("22", other));
+      expect(await restored({ ...other, COVEY_OWN_DATA: "1" })).toBe("22");
+      await succeeds(backUp("333", { ...other, VOLUME: "renamed", COVEY_RESTORED: "1" }));
+      expect(await restored({ COVEY_DATA: "cc" })).toBe("333");
+      await succeeds(backUp("4444"));
+      await fails(bench.run("restore", { COVEY_DATA: "cc" }), 76);
+    });
+
+    it("take the last backup for the newest, although an earlier one is dated in the future", async () => {
+      bench.hold({ file: "1" });
+      const ahead = scripts.backup.replace("--force /data", "--time '2999-01-01 00:00:00' $&");
+      await succeeds(bench.shell(scripts.common + ahead));
+      await succeeds(backUp("22"));
+      expect(await restored()).toBe("22");
+      await succeeds(backUp("333"));
+      expect(await listed()).toEqual(["own 2", "own 3"]);
+    });
+
+    it("restore holes, hard links and odd names, and leave SELinux's labels to the node", async () => {
+      const make = [
+        "cd /data; truncate -s 40M sparse; echo end >>sparse; ln file hard; mkfifo fifo",
+        `ln -s "$(printf 'caf\\351')" link; echo a >'line\nbreak'; chown 7:8 .; chmod 750 .`,
+      ].join("; ");
+      const look =
+        "cd /data; stat -c '%n %A %u %g %h' . *; readlink link | od -c; md5sum sparse; du -m sparse";
+      bench.hold({ file: "1" });
+      if (process.getuid?.() === 0) setAttribute("security.selinux");
+      const before = await succeeds(bench.shell(`${make}; ${look}`));
+      await succeeds(bench.run("backup"));
+      await succeeds(bench.run("restore"));
+      expect(await succeeds(bench.shell(look))).toBe(before);
+    });
+  });
+});
