@@ -86,6 +86,7 @@ export { jobInputFields } from "../model/job";
 export { localTime, readLocalTime } from "../schedule/local-time";
 export { next, nextTimes, progressOf, scheduleProblem } from "../schedule/schedule";
 export { compactTime, formatTime, parseTime } from "../schedule/time";
+export { otherReadings, scheduleInWords } from "../schedule/words";
 export type { Schedule, ScheduleProblem } from "../schedule/schedule";
 export { execControlSchema, execMessageBytesMax, execSchema, execStreams } from "./exec";
 export type { ExecControl, ExecEnd, ExecInput, TerminalSize } from "./exec";

@@ -1,5 +1,6 @@
 import { CronDate, CronPattern } from "croner";
 import { nearest } from "../model/nearest";
+import { type CronField, explainField } from "./cron-advice";
 import type { Zone } from "./zone";
 import { changeWithin, firstMoment } from "./zone";
 
@@ -13,6 +14,14 @@ const names: Readonly<Record<string, string>> = {
   "@monthly": "0 0 1 * *",
   "@yearly": "0 0 1 1 *",
   "@annually": "0 0 1 1 *",
+};
+
+/** Names of other schedulers, each with the way to say the same here. */
+const foreignNames: Readonly<Record<string, string>> = {
+  "@reboot": "a cluster never boots: run the job on request instead",
+  "@minutely": "there is no such name: write '* * * * *'",
+  "@every_minute": "there is no such name: write '* * * * *'",
+  "@manually": "there is no such name: leave the schedule out, and the job runs on request",
 };
 
 export interface CronSchedule {
@@ -47,8 +56,17 @@ export function isNever(schedule: CronSchedule): boolean {
 }
 
 function fieldsOf(text: string): string[] {
+  const [prefix, zone] = /^(?:CRON_)?TZ=(\S*)/i.exec(text) ?? [];
+  if (prefix !== undefined)
+    throw new Error(
+      `begins with '${prefix}': leave that out, and set the job's timeZone to '${zone ?? ""}'`,
+    );
   const fields = (text.startsWith("@") ? named(text) : text).replaceAll("?", "*").split(/\s+/);
   if (fields.length === 5 || fields.length === 6) return fields;
+  if (fields.length === 7 && /^(\*|\d{4}\S*)$/.test(fields[6] ?? ""))
+    throw new Error(
+      `is '${text}', but has no field for the year: leave the last out, and write weekdays as names, because 1 is Monday here`,
+    );
   throw new Error(
     `is '${text}', but must have five fields: minute, hour, day of the month, month and weekday, such as '0 2 * * *'${
       fields.length > 6 ? ". It takes no command" : ""
@@ -60,8 +78,8 @@ function named(text: string): string {
   const name = text.toLowerCase();
   const fields = names[name];
   if (fields !== undefined) return fields;
-  if (name === "@reboot")
-    throw new Error("is '@reboot', but a cluster never boots: run the job on request instead");
+  if (Object.hasOwn(foreignNames, name))
+    throw new Error(`is '${name}', but ${foreignNames[name] ?? ""}`);
   if (name.startsWith("@every"))
     throw new Error(`is '${text}', but takes an interval as '*/5 * * * *' or 'R//PT5M'`);
   const known = Object.keys(names);
@@ -71,33 +89,18 @@ function named(text: string): string {
   );
 }
 
-/** For each field: its name, its highest number, and the values that it takes. */
-const rules = {
-  second: ["the second", 59, "0 to 59"],
-  minute: ["the minute", 59, "0 to 59"],
-  hour: ["the hour", 23, "0 to 23"],
-  day: ["the day of the month", 31, "1 to 31, or L for the last"],
-  month: ["the month", 12, "1 to 12, or JAN to DEC"],
-  dayOfWeek: ["the weekday", 7, "0 to 7, or SUN to SAT"],
-  year: ["the year", 0, "five fields, which have none"],
-} as const;
-
 function patternOf(fields: readonly string[]): CronPattern {
   try {
     const pattern = new CronPattern(fields.join(" "), undefined, { mode: "5-or-6-parts" });
     pattern.year = everyYear;
     return pattern;
   } catch (error) {
-    const { field, value } = error as { field?: keyof typeof rules; value?: string };
+    const { field, value } = error as { field?: CronField; value?: string };
     if (field === undefined || value === undefined) throw error;
-    const [name, highest, takes] = rules[field];
-    const [, start, step] = /^(\d+)\/(\d+)$/.exec(value) ?? [];
-    const way =
-      start === undefined || step === undefined
-        ? `use ${takes}`
-        : `write the step as '${start}-${String(highest)}/${step}'`;
     const six = fields.length === 6 ? ". The first of six fields is the second" : "";
-    throw new Error(`has '${value}' for ${name}: ${way}${six}`, { cause: error });
+    throw new Error(explainField(field, value) + six, {
+      cause: error,
+    });
   }
 }
 

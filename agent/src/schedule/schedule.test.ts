@@ -164,6 +164,32 @@ describe("a problem", () => {
       "0 0 30 2 *",
       "schedule is '0 0 30 2 *', which never comes: no month that it names has such a day",
     ],
+    ...[
+      [
+        "*/90 * * * *",
+        "'*/90' for the minute: a step cannot go beyond its field, so write the schedule as 'R//PT90M'",
+      ],
+      ["0 22-2 * * *", "'22-2' for the hour: a range cannot wrap around, so write '22-23,0-2'"],
+      ["0 9,23-1 * * *", "'9,23-1' for the hour: a range cannot wrap around, so write '23,0-1'"],
+      [
+        "0 0 * * FRI-MON",
+        "'FRI-MON' for the weekday: a range cannot wrap around, so write 'FRI-SAT,SUN-MON'",
+      ],
+      ["58-2/2 * * * *", "'58-2/2' for the minute: a range cannot wrap around, so list its values"],
+    ].map(([schedule = "", problem = ""]) => [schedule, `schedule has ${problem}`]),
+    [
+      "CRON_TZ=Asia/Tokyo 0 2 * * *",
+      "schedule begins with 'CRON_TZ=Asia/Tokyo': leave that out, and set the job's timeZone to 'Asia/Tokyo'",
+    ],
+    [
+      "0 0 12 * * ? *",
+      "schedule is '0 0 12 * * ? *', but has no field for the year: leave the last out, and write weekdays as names, because 1 is Monday here",
+    ],
+    ["@minutely", "schedule is '@minutely', but there is no such name: write '* * * * *'"],
+    [
+      "@manually",
+      "schedule is '@manually', but there is no such name: leave the schedule out, and the job runs on request",
+    ],
     ["@reboot", "schedule is '@reboot', but a cluster never boots: run the job on request instead"],
     ["@every 5m", "schedule is '@every 5m', but takes an interval as '*/5 * * * *' or 'R//PT5M'"],
     [

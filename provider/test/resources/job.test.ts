@@ -30,7 +30,10 @@ test("a job is put, settled, changed in place and deleted", async () => {
       next_runs: ["2026-06-02T00:00:00Z", "2026-06-03T00:00:00Z", "2026-06-04T00:00:00Z"],
     },
   });
-  expect(job.warnings[0]?.detail).toMatch(/^Job 'nightly': (\S+T0[01]:00:00Z(, |\.)){3}$/);
+  expect(job).toMatchObject({
+    warnings: [],
+    state: { schedule_in_words: "at 02:00 every day (Europe/Berlin)" },
+  });
   expect(cluster.jobs.get("nightly")).toMatchObject({
     name: "nightly",
     image: "etl:4",
@@ -52,6 +55,29 @@ test("a job is put, settled, changed in place and deleted", async () => {
 
   expect(await terraform.destroy(later)).toMatchObject({ error: "", warnings: [] });
   expect(cluster.jobs.size).toBe(0);
+});
+
+test("six cron fields are accepted, and a warning of their own says how they are read", async () => {
+  const wanted = { ...config, schedule: "0 2 * * ? *" };
+  const job = await terraform.apply(wanted);
+  const warning = {
+    summary: "The schedule of job 'nightly' begins with seconds",
+    detail: expect.stringContaining("it runs at minute 2 of every hour (UTC)") as string,
+  };
+  expect(job).toMatchObject({ error: "", warnings: [warning] });
+  expect((await terraform.read(job)).warnings).toEqual([]);
+  // The state of 0.2.0 has no words.
+  const state = { ...job.state, schedule_in_words: null };
+  const upgraded = await terraform.read({ ...job, prior: { ...job.prior, state } });
+  expect(upgraded).toMatchObject({ warnings: [warning], state: job.state });
+  expect(await terraform.isSettled(wanted, upgraded)).toBe(true);
+});
+
+test("a schedule whose times have all passed gets a warning", async () => {
+  const job = await terraform.apply({ ...config, schedule: "R2/2020-01-01T00:00:00Z/P1D" });
+  expect(job.warnings).toMatchObject([
+    { summary: "The schedule of job 'nightly' has no time left" },
+  ]);
 });
 
 test.each<[string, Model]>([

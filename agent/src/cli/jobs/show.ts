@@ -1,4 +1,11 @@
-import { localTime, type BackfillView, type JobView, type RunView } from "../../contract/index";
+import {
+  localTime,
+  scheduleInWords,
+  scheduleProblem,
+  type BackfillView,
+  type JobView,
+  type RunView,
+} from "../../contract/index";
 import { cell, table } from "../table";
 import { fromNow, lengthOf } from "../time-words";
 
@@ -19,7 +26,11 @@ export function showJobs(jobs: readonly JobView[], wide: boolean): string {
 }
 
 function scheduleOf({ spec: { schedule, timeZone, after = [] } }: JobView): string {
-  if (schedule !== undefined) return [schedule, timeZone].filter(Boolean).join(" ");
+  if (schedule !== undefined)
+    // People read cron fields, but hardly `R//PT21600S`.
+    return /^R\d*\//i.test(schedule) && !scheduleProblem({ schedule, timeZone })
+      ? scheduleInWords({ schedule, timeZone })
+      : [schedule, timeZone].filter(Boolean).join(" ");
   return after.length > 0 ? `after ${after.join(", ")}` : "on request";
 }
 

@@ -3629,6 +3629,11 @@ export class Job extends cdktf.TerraformResource {
     return this._schedule;
   }
 
+  // schedule_in_words - computed: true, optional: false, required: false
+  public get scheduleInWords() {
+    return this.getStringAttribute('schedule_in_words');
+  }
+
   // secret_access - computed: false, optional: true, required: false
   private _secretAccess = new JobSecretAccessOutputReference(this, "secret_access");
   public get secretAccess() {

@@ -1,4 +1,4 @@
-import { formatTime, nextTimes } from "@covey/agent/contract";
+import { formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
 import { isUnknown, PluginError, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { PlanRequest } from "../../plugin";
@@ -20,10 +20,15 @@ import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
 import { emptyJob, jobInput, jobModel } from "./job-input";
 import type { PlannedJobs } from "./planned-jobs";
+import {
+  isSameSchedule,
+  plannedWords,
+  warnIfOver,
+  warnOfReadings,
+  withWords,
+} from "./schedule-reading";
 import { jobSchema } from "./schema";
 import type { JobModel, JobPlan } from "./schema";
-
-const runsShown = 3;
 
 const job: Declared<JobView> = {
   noun: "Job",
@@ -54,7 +59,9 @@ export const jobResource = withProviderData<ProviderData>().resource({
       const view = await withCluster(accessOf(state.cluster), (client) =>
         job.find(client, state.name),
       );
-      return view && jobModel(view, state);
+      // A state without words is from a release that did not say how it reads six fields.
+      if (view && state.schedule_in_words === null) warnOfReadings(context.diagnostics, state);
+      return view && withWords(jobModel(view, state));
     });
   },
 
@@ -75,17 +82,17 @@ export const jobResource = withProviderData<ProviderData>().resource({
     const { found, cluster } = imported;
     const id = declaredId(accessOf(cluster), name);
     const next_runs = found.nextMs.map(formatTime);
-    return jobModel(found, { ...emptyJob, id, name, cluster, next_runs });
+    return withWords(jobModel(found, { ...emptyJob, id, name, cluster, next_runs }));
   },
 
   modifyPlan: ({ providerData, diagnostics }, request) => {
-    const times = newTimes(request);
-    if (times)
-      diagnostics.warn(
-        "Next runs by a new schedule",
-        `Job '${times.name}': ${times.runs.join(", ") || "none"}.`,
-      );
-    return planJob(providerData.plannedJobs, request);
+    const { planned, prior } = request;
+    if (!isSameSchedule(planned, prior)) {
+      warnOfReadings(diagnostics, planned);
+      warnIfOver(diagnostics, planned);
+    }
+    const schedule_in_words = plannedWords(planned, prior);
+    return { ...planJob(providerData.plannedJobs, request), schedule_in_words };
   },
 });
 
@@ -106,27 +113,9 @@ function planJob(
  * Known only after the apply, which may come much later: Terraform would refuse other times than the
  * planned ones.
  */
-function nextRuns(
-  { schedule, time_zone: timeZone }: JobPlan,
-  prior: JobModel | undefined,
-): JobPlan["next_runs"] {
-  if (schedule === null) return [];
-  const isSame = prior && prior.schedule === schedule && prior.time_zone === timeZone;
-  return (isSame ? prior.next_runs : null) ?? UNKNOWN;
-}
-
-/**
- * The next times of a schedule that this plan sets. A warning shows them, because an attribute with
- * the present time in it could not be planned.
- */
-function newTimes({ planned, prior }: PlanRequest<typeof jobSchema>) {
-  const { name, schedule, time_zone: timeZone } = planned;
-  if (schedule === null || isUnknown(name) || isUnknown(schedule) || isUnknown(timeZone))
-    return undefined;
-  if (prior?.schedule === schedule && prior.time_zone === timeZone) return undefined;
-  const sinceMs = Date.now();
-  const terms = { schedule, timeZone: timeZone ?? undefined, sinceMs };
-  return { name, runs: nextTimes(terms, sinceMs, runsShown).map(formatTime) };
+function nextRuns(planned: JobPlan, prior: JobModel | undefined): JobPlan["next_runs"] {
+  if (planned.schedule === null) return [];
+  return (isSameSchedule(planned, prior) ? prior?.next_runs : null) ?? UNKNOWN;
 }
 
 interface Named {

@@ -33,6 +33,11 @@ export const jobSchema = {
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
     secrets: withMore(provided.secrets, { validators: [secretsTogether] }),
     timeouts: jobTimeouts,
+    schedule_in_words: string({
+      computed: true,
+      description:
+        "How Covey reads the schedule, such as `at 02:00 on Monday to Friday (Europe/Berlin)`. The plan shows it.",
+    }),
     next_runs: list(types.string, {
       computed: true,
       description:
