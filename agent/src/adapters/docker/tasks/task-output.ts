@@ -1,17 +1,14 @@
 /** The logs and statistics of tasks' containers. They are read apart from the worker. */
 import type Docker from "dockerode";
-import { ContainerError } from "../../../ports/containers";
 import type { OutputLine, OutputQuery, TaskOutput, TaskUsage } from "../../../ports/task-output";
 import type { DockerOptions } from "../docker";
 import { connectEngine } from "../engine/engine-calls";
 import type { EngineCalls } from "../engine/engine-calls";
-import { readFrames } from "../engine/frames";
 import { decodeSpec, label } from "../spec-label";
+import { engineLog, untilBreak } from "./engine-log";
 import { ownContainer } from "./own-container";
-import { readTimedFrames } from "./timed-frames";
+import { readLog } from "./read-log";
 import { usageOf, type EngineStats } from "./usage";
-
-type LogQuery = OutputQuery & { readonly timestamps: boolean };
 
 export function connectDockerOutput(options: DockerOptions): TaskOutput {
   return new DockerOutput(options);
@@ -30,8 +27,8 @@ class DockerOutput implements TaskOutput {
     query: OutputQuery,
     signal: AbortSignal,
   ): Promise<AsyncIterable<Uint8Array> | undefined> {
-    const stream = await this.openLog(taskId, { ...query, timestamps: false }, signal);
-    return stream && untilBreak(words(stream));
+    const lines = await this.lines(taskId, query, signal);
+    return lines && words(lines);
   }
 
   async lines(
@@ -39,8 +36,9 @@ class DockerOutput implements TaskOutput {
     query: OutputQuery,
     signal: AbortSignal,
   ): Promise<AsyncIterable<readonly OutputLine[]> | undefined> {
-    const stream = await this.openLog(taskId, { ...query, timestamps: true }, signal);
-    return stream && untilBreak(readTimedFrames(stream));
+    const own = await ownContainer(this, this.options, taskId, { ended: true });
+    const since = query.sinceMs === undefined ? undefined : (query.sinceMs / 1000).toFixed(3);
+    return own && untilBreak(readLog(engineLog(this, own), { ...query, since }, signal));
   }
 
   async roleOf(taskId: string): Promise<string | undefined> {
@@ -59,53 +57,11 @@ class DockerOutput implements TaskOutput {
     );
     return usageOf(stats as EngineStats);
   }
-
-  private async openLog(
-    taskId: string,
-    query: LogQuery,
-    signal: AbortSignal,
-  ): Promise<AsyncIterable<Buffer> | undefined> {
-    const own = await ownContainer(this, this.options, taskId, { ended: true });
-    if (!own) return undefined;
-    return this.engine.call(`reading the log of task ${taskId}`, () =>
-      this.dialLogs(own.Id, query, signal),
-    );
-  }
-
-  /**
-   * Calls the API itself, because dockerode's `logs` holds a whole log in memory unless it is
-   * followed.
-   */
-  private dialLogs(
-    id: string,
-    { follow, tail, sinceMs, stream, timestamps }: LogQuery,
-    abortSignal: AbortSignal,
-  ): Promise<AsyncIterable<Buffer>> {
-    const query = {
-      stdout: String(stream !== "stderr"),
-      stderr: String(stream !== "stdout"),
-      follow: String(follow),
-      timestamps: String(timestamps),
-      tail: tail === undefined ? "all" : String(tail),
-      since: sinceMs === undefined ? "0" : (sinceMs / 1000).toFixed(3),
-    };
-    return this.engine.dial(`/containers/${id}/logs`, abortSignal, {
-      query,
-      stream: true,
-    }) as Promise<AsyncIterable<Buffer>>;
-  }
 }
 
-async function* words(stream: AsyncIterable<Buffer>): AsyncGenerator<Uint8Array> {
-  for await (const { data } of readFrames(stream)) yield data;
-}
+const newline = Buffer.from("\n");
 
-async function* untilBreak<T>(log: AsyncIterable<T>): AsyncGenerator<T> {
-  try {
-    yield* log;
-  } catch (error) {
-    throw new ContainerError("unavailable", `the log broke off: ${String(error)}`, {
-      cause: error,
-    });
-  }
+async function* words(log: AsyncIterable<readonly OutputLine[]>): AsyncGenerator<Uint8Array> {
+  for await (const lines of log)
+    yield Buffer.concat(lines.flatMap(({ text, isEnd }) => (isEnd ? [text, newline] : [text])));
 }

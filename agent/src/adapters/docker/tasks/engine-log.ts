@@ -1,0 +1,77 @@
+import type { Readable } from "node:stream";
+import { setTimeout as sleep } from "node:timers/promises";
+import type Docker from "dockerode";
+import type { ContainerInspectInfo } from "dockerode";
+import { ContainerError } from "../../../ports/containers";
+import type { EngineCalls } from "../engine/engine-calls";
+import type { EngineLog } from "./read-log";
+import { readTimedFrames } from "./timed-frames";
+
+const restMs = 200;
+/** Escapes make the stored lines somewhat larger than the reader can tell. */
+const fullShare = 0.9;
+
+/**
+ * Calls the API itself, because dockerode's `logs` holds a whole log in memory unless it is
+ * followed.
+ */
+export function engineLog(
+  { docker, engine }: { readonly docker: Docker; readonly engine: EngineCalls },
+  { Id: id, HostConfig }: ContainerInspectInfo,
+): EngineLog {
+  return {
+    open: async ({ follow, tail, since = "0" }, signal) => {
+      const part = { follow: String(follow), tail: String(tail ?? "all"), since };
+      const query = { ...part, stdout: "true", stderr: "true", timestamps: "true" };
+      const dial = (dialing: AbortSignal): Promise<unknown> =>
+        engine.dial(`/containers/${id}/logs`, dialing, { query, stream: true });
+      return readTimedFrames(await engine.call("reading a task's log", () => opened(dial, signal)));
+    },
+    isRunning: async () => {
+      const { State } = await engine.call("asking whether a task runs", (abortSignal) =>
+        docker.getContainer(id).inspect({ abortSignal }),
+      );
+      return State.Running;
+    },
+    rest: () => sleep(restMs),
+    fullBytes: fullBytesOf(HostConfig.LogConfig?.Config),
+  };
+}
+
+/**
+ * Aborts the request only until it has an answer, and closes the answer after that. Aborting a
+ * request whose answer has arrived whole raises an error that nobody can catch.
+ */
+async function opened(
+  dial: (signal: AbortSignal) => Promise<unknown>,
+  signal: AbortSignal,
+): Promise<Readable> {
+  signal.throwIfAborted();
+  const dialing = new AbortController();
+  const abort = (): void => dialing.abort();
+  signal.addEventListener("abort", abort);
+  const answer = await dial(dialing.signal).finally(() =>
+    signal.removeEventListener("abort", abort),
+  );
+  const stream = answer as Readable;
+  const close = (): void => void stream.destroy();
+  signal.addEventListener("abort", close);
+  return stream.once("close", () => signal.removeEventListener("abort", close));
+}
+
+/** Just after the engine has dropped a file, all others but the newest are full. */
+function fullBytesOf(options: Readonly<Record<string, string>> | undefined): number {
+  const option = (name: string): number =>
+    Number.parseInt(options?.[name] ?? options?.[`cache-${name}`] ?? "");
+  return fullShare * option("max-size") * 1e6 * Math.max(1, option("max-file") - 1) || Infinity;
+}
+
+export async function* untilBreak<T>(log: AsyncIterable<T>): AsyncGenerator<T> {
+  try {
+    yield* log;
+  } catch (error) {
+    throw new ContainerError("unavailable", `the log broke off: ${String(error)}`, {
+      cause: error,
+    });
+  }
+}

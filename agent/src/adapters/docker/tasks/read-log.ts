@@ -1,0 +1,206 @@
+/**
+ * Reads a container's log without losing lines in silence. The engine's own `follow` drops lines at
+ * a rotation and may end there, whereas a plain read sees all files at once. So a followed stream
+ * only tells when there is news, and plain reads fetch the lines after the last one that was shown.
+ */
+import type { OutputLine } from "../../../ports/task-output";
+
+type Lines = readonly OutputLine[];
+
+export interface LogPart {
+  /** The number of last lines. undefined: all. */
+  readonly tail?: number | undefined;
+  /** Seconds since 1970, with a fraction. */
+  readonly since?: string | undefined;
+}
+
+/** One container's log as the engine serves it, with both streams. */
+export interface EngineLog {
+  open(
+    part: LogPart & { readonly follow: boolean },
+    signal: AbortSignal,
+  ): Promise<AsyncIterable<Lines>>;
+  isRunning(): Promise<boolean>;
+  /** The pause between two reads. */
+  rest(): Promise<void>;
+  /** A log of this size may have dropped its oldest file. */
+  readonly fullBytes: number;
+}
+
+/** The engine reads a tail from the end of the log, so a short one is cheap. */
+const tails = [128, 8192, undefined] as const;
+/** The engine stores each line as JSON, with its stream and time. */
+const overheadBytes = 72;
+
+const gapText = "(output is missing here: the container wrote more than its log keeps)";
+const fullText = "(earlier output may be missing: the container's log is full)";
+
+/** `stream` chooses the container's lines. A line that tells of a gap comes in each stream. */
+export async function* readLog(
+  log: EngineLog,
+  query: LogPart & { readonly follow: boolean; readonly stream: "stdout" | "stderr" | "both" },
+  signal: AbortSignal,
+): AsyncGenerator<Lines> {
+  const { follow, stream } = query;
+  const reader = new LogReader(log, query, stream === "stdout" ? "stdout" : "stderr", signal);
+  const chosen = async function* (): AsyncGenerator<Lines> {
+    for await (const all of reader.news()) {
+      const lines = stream === "both" ? all : all.filter((line) => line.stream === stream);
+      if (lines.length > 0) yield lines;
+    }
+  };
+  while (follow && (await log.isRunning())) {
+    const over = new AbortController();
+    try {
+      // The last line arrives once the engine has begun to follow, so no line falls in between.
+      const either = AbortSignal.any([signal, over.signal]);
+      const bell = new Bell(await log.open({ follow, tail: 1 }, either));
+      do yield* chosen();
+      while (await bell.rings(log));
+    } finally {
+      over.abort();
+    }
+  }
+  yield* chosen();
+}
+
+/** Drains a followed log, and remembers only that something has arrived. */
+class Bell {
+  private hasRung = false;
+  private isOver = false;
+  private wake: () => void = () => undefined;
+  private readonly drained: Promise<void>;
+
+  constructor(stream: AsyncIterable<Lines>) {
+    this.drained = this.drain(stream);
+    // The failure is thrown by `rings`, unless the reader has left.
+    this.drained.catch(() => undefined);
+  }
+
+  /** Resolves with true when there is news, and with false when the stream has ended. */
+  async rings(log: EngineLog): Promise<boolean> {
+    await log.rest();
+    if (!this.hasRung && !this.isOver) await new Promise<void>((wake) => (this.wake = wake));
+    this.hasRung = false;
+    if (this.isOver) await this.drained;
+    return !this.isOver;
+  }
+
+  private async drain(stream: AsyncIterable<Lines>): Promise<void> {
+    try {
+      for await (const lines of stream) {
+        this.hasRung ||= lines.length > 0;
+        this.wake();
+      }
+    } finally {
+      this.isOver = true;
+      this.wake();
+    }
+  }
+}
+
+/** Names a line. The parts of a long line have one time, so `number` counts them. */
+interface Place extends Pick<OutputLine, "time" | "stream"> {
+  readonly number: number;
+}
+
+/** Gives the lines of one read their places. */
+function placer(): (line: OutputLine) => Place {
+  const last: Partial<Record<OutputLine["stream"], Place>> = {};
+  return ({ time, stream }) => {
+    const before = last[stream];
+    return (last[stream] = { time, stream, number: before?.time === time ? before.number + 1 : 1 });
+  };
+}
+
+class LogReader {
+  /** The last line that was read. undefined: there has been none. */
+  private last: Place | undefined;
+  private hasWarned = false;
+
+  constructor(
+    private readonly log: EngineLog,
+    private first: LogPart,
+    private readonly gapStream: OutputLine["stream"],
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** The lines that earlier calls have not returned. */
+  async *news(): AsyncGenerator<Lines> {
+    const { last, first } = this;
+    if (last) {
+      for (const tail of tails) if (yield* this.after(last, tail)) return;
+      this.hasWarned = true;
+      yield [notice(last.time, this.gapStream, gapText)];
+      yield* this.read({});
+      return;
+    }
+    this.first = { since: first.since };
+    // Without a last line, the next read would not know where the new ones begin.
+    if (first.tail === 0) yield* this.read({ ...first, tail: 1 }, () => false);
+    else yield* this.read(first);
+  }
+
+  /** Returns false if this tail does not reach back to `last`. */
+  private async *after(last: Place, tail: number | undefined): AsyncGenerator<Lines, boolean> {
+    const placeOf = placer();
+    let oldest: string | undefined;
+    let isFound = false;
+    let bytes = 0;
+    for await (const lines of await this.log.open({ follow: false, tail }, this.signal)) {
+      oldest ??= lines[0]?.time;
+      if (!reaches(oldest, last, tail)) return false;
+      bytes += sizeOf(lines);
+      const fresh: OutputLine[] = [];
+      for (const line of lines) {
+        const place = placeOf(line);
+        if (isFound) {
+          fresh.push(line);
+          this.last = place;
+        } else isFound = isSame(place, last);
+      }
+      yield fresh;
+    }
+    // If the log begins amid the parts of the last line, some parts may have gone uncounted.
+    if (isFound && oldest === last.time) yield this.warning(bytes);
+    return isFound;
+  }
+
+  private async *read(part: LogPart, isShown = (): boolean => true): AsyncGenerator<Lines> {
+    const placeOf = placer();
+    let bytes = 0;
+    let count = 0;
+    for await (const lines of await this.log.open({ ...part, follow: false }, this.signal)) {
+      for (const line of lines) this.last = placeOf(line);
+      bytes += sizeOf(lines);
+      count += lines.length;
+      if (isShown()) yield lines;
+    }
+    if (count < (part.tail ?? Infinity)) yield this.warning(bytes);
+  }
+
+  /** The engine does not say whether it has dropped a file. A doubt must not spoil stdout. */
+  private warning(bytes: number): Lines {
+    if (this.hasWarned || !this.last || bytes < this.log.fullBytes) return [];
+    this.hasWarned = true;
+    return [notice(this.last.time, "stderr", fullText)];
+  }
+}
+
+/** A tail that begins at the time of `last` may begin amid its parts. */
+function reaches(oldest: string | undefined, last: Place, tail: number | undefined): boolean {
+  if (oldest === undefined) return true;
+  return tail === undefined ? oldest <= last.time : oldest < last.time;
+}
+
+function isSame(a: Place, b: Place): boolean {
+  return a.time === b.time && a.stream === b.stream && a.number === b.number;
+}
+
+function sizeOf(lines: Lines): number {
+  return lines.reduce((sum, { text }) => sum + text.length + overheadBytes, 0);
+}
+
+function notice(time: string, stream: OutputLine["stream"], text: string): OutputLine {
+  return { time, stream, text: Buffer.from(text), isEnd: true };
+}
