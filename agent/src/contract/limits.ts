@@ -6,6 +6,8 @@ export const limits = {
   ...taskLimits,
   ...serviceLimits,
   bodyBytes: 256 * 1024,
+  /** Arrays and objects within each other. A deep body takes long to parse. */
+  bodyDepth: 32,
   /** Sets of one node; every offer of the node names them all. */
   sets: 16,
   setItems: 256,

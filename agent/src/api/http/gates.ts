@@ -4,10 +4,11 @@
  */
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { chronosPath, mesosLists } from "../../contract/index";
+import { chronosPath, limits, mesosLists } from "../../contract/index";
 import type { Log } from "../../ports/log";
 import { isConsolePath } from "./console-routes";
 import type { Guard } from "./guard";
+import { isNestedDeeper } from "./nesting";
 import { clip, internalProblem, refuse, toProblem, type ProblemError } from "./problems";
 import { mesosPaths } from "./scheduler-route";
 
@@ -71,8 +72,14 @@ function acceptEmptyJson(app: FastifyInstance<Server>): void {
   app.removeContentTypeParser("application/json");
   app.addContentTypeParser("application/json", { parseAs: "string" }, (request, body, done) => {
     if (body === "") done(null, undefined);
+    else if (isNestedDeeper(String(body), limits.bodyDepth)) done(tooDeep());
     else void parse(request, String(body), done);
   });
+}
+
+function tooDeep(): ProblemError {
+  const rule = `at most ${limits.bodyDepth} levels of arrays and objects`;
+  return refuse(400, "bad-request", `the body is nested too deeply: it may have ${rule}`, { rule });
 }
 
 function isList(path: string): boolean {

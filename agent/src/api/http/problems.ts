@@ -67,7 +67,7 @@ export function invalidInput(error: z.ZodError, input: unknown, what: string): P
     400,
     "bad-request",
     `${what} is not valid: ${shown.join("; ")}${more > 0 ? `; and ${more} more` : ""}`,
-    first ? { field: fieldOf(first), rule: clip(first.message) } : {},
+    first ? { field: fieldOf(first), rule: ruleOf(first) } : {},
   );
 }
 
@@ -145,7 +145,22 @@ function fromFramework(error: unknown): ProblemError | undefined {
 
 function describeIssue(issue: z.core.$ZodIssue, input: unknown): string {
   const value = shownValue(issue, input);
-  return `${fieldOf(issue)}${value === undefined ? "" : ` is ${value}`}: ${clip(issue.message)}`;
+  return `${fieldOf(issue)}${value === undefined ? "" : ` is ${value}`}: ${ruleOf(issue)}`;
+}
+
+const units: Readonly<Record<string, string>> = { array: " entries", string: " characters" };
+
+/** Puts the validator's own words for bounds, "Too big: expected array to ...", into plain ones. */
+function ruleOf(issue: z.core.$ZodIssue): string {
+  const isBound = issue.code === "too_big" || issue.code === "too_small";
+  if (!isBound || !issue.message.startsWith("Too ")) return clip(issue.message);
+  const [inclusive, exclusive, bound] =
+    issue.code === "too_big"
+      ? ["at most", "less than", issue.maximum]
+      : ["at least", "more than", issue.minimum];
+  const unit = units[issue.origin];
+  const amount = `${issue.inclusive === false ? exclusive : inclusive} ${bound}`;
+  return unit === undefined ? `must be ${amount}` : `must have ${amount}${unit}`;
 }
 
 /** `ports[0].name`; the whole body is `body`. */
