@@ -54,13 +54,29 @@ describe("a task's output", () => {
     expect((await line.run("logs", "web")).out).toBe("hello\n");
   });
 
-  test("logs of a service of several tasks: they are listed", async () => {
+  test("logs of a service of several tasks are merged by time, with those of ended ones", async () => {
     line.fake.taskViews = [sampleTask("web.1", "web"), sampleTask("web.2", "web")];
-    const { code, error } = await line.run("logs", "web");
-    expect(code).toBe(2);
-    expect(error).toMatch(
-      /'web' is a service with several tasks: name one of them\nTASK .*\nweb\.1 .*\nweb\.2/,
-    );
+    line.output.said.set("web.0", ["crashed"]);
+    line.output.said.set("web.1", ["a", "b", "c"]);
+    line.output.said.set("web.2", ["x", "y"]);
+    const { code, out } = await line.run("logs", "web");
+    expect([code, out.replaceAll(/ n\d \| /g, ":")]).toEqual([
+      0,
+      "1:a\n2:x\n0:crashed\n1:b\n2:y\n1:c\n",
+    ]);
+  });
+
+  test("logs of a service fail after the rest if a running instance cannot be heard", async () => {
+    line.fake.taskViews = [sampleTask("web.1", "web"), sampleTask("web.2", "web")];
+    line.output.said.set("web.1", ["a"]);
+    const { code, out, error } = await line.run("logs", "web");
+    expect([code, out]).toEqual([1, "1 n1 | a\n"]);
+    expect(error).toContain("no output of web.2");
+  });
+
+  test("logs of a task that cannot be had give the agent's reason", async () => {
+    const { error } = await line.run("logs", "web.27x0gfcqw3cmn.55ec502f");
+    expect(error).toContain("there is no task 'web.27x0gfcqw3cmn.55ec502f'");
   });
 
   test("logs of a service that crashes are those of the instance that ended last", async () => {

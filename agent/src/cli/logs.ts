@@ -7,8 +7,9 @@ import {
   type RunView,
 } from "../contract/index";
 import { runLogs } from "./jobs/run-logs";
-import { withTask } from "./one-task";
+import { SeveralTasks, withTask } from "./one-task";
 import type { Question } from "./question";
+import { instancesOf, ServiceLogs } from "./service-logs";
 import { UsageError } from "./usage-error";
 
 interface LogsOptions {
@@ -33,7 +34,7 @@ export function addLogsOptions(command: Command): Command {
 }
 
 /**
- * The output of a task, of a service's only task, of a run (`JOB/RUN`), or of a job's newest run.
+ * The output of a task, of a service's instances, of a run (`JOB/RUN`), or of a job's newest run.
  * `tell` takes sentences for people.
  */
 export function logsQuestion(
@@ -51,7 +52,13 @@ export function logsQuestion(
       try {
         return await withTask(name, client, call, (task) => client.logs(task, query, call));
       } catch (error) {
-        const newest = isMissing(error) ? await newestRun(name, client, call) : undefined;
+        if (error instanceof SeveralTasks)
+          return new ServiceLogs(client, name, query, tell).of(
+            await instancesOf(client, name, call),
+          );
+        // A task's id has dots, so it cannot be a job's name.
+        const mayBeJob = isMissing(error) && !name.includes(".");
+        const newest = mayBeJob ? await newestRun(name, client, call) : undefined;
         if (newest) return ofRun(newest);
         throw error;
       }

@@ -2,9 +2,11 @@ import { isMissing, type ApiClient, type CallOptions } from "../contract/index";
 import { table } from "./table";
 import { UsageError } from "./usage-error";
 
+export class SeveralTasks extends UsageError {}
+
 /**
  * Uses the task of this name, or else the only task of the service of this name. Running tasks come
- * before ended ones. Throws UsageError if the service has several.
+ * before ended ones. Throws SeveralTasks if the service has several.
  */
 export async function withTask<T>(
   name: string,
@@ -29,7 +31,7 @@ export async function withTask<T>(
       ["TASK", "NODE"],
       [only, ...others].map((task) => [task.id, task.node]),
     );
-    throw new UsageError(
+    throw new SeveralTasks(
       `'${name}' is a service with several tasks: name one of them\n${list.trimEnd()}`,
     );
   }

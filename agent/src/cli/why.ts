@@ -40,13 +40,14 @@ function showJobWhy({ job, summary, refusals }: JobWhyView): string {
   return `${job}: ${summary}\n${rows.length === 0 ? "" : `\n${table(["NODE", "RULE", "WHY NOT"], rows)}`}`;
 }
 
-/** The attempts of the newest run, and what the last failed one said. */
+/** The attempts of the run that the summary speaks of, or else of the newest, and what the last failed one said. */
 async function showLastRun(
-  { job }: JobWhyView,
+  { job, run: id }: JobWhyView,
   client: ApiClient,
   call: CallOptions,
 ): Promise<string> {
-  const run = (await client.findJob(job, call))?.last;
+  const named = id === undefined ? undefined : await client.findRun(job, id, call);
+  const run = named ?? (await client.findJob(job, call))?.last;
   if (!run || run.attempts.length === 0) return "";
   const rows = run.attempts.map(({ task, node, state, message }) => [
     task,

@@ -4,9 +4,17 @@ export function sentence(text: string): string {
   return text === "" || /[.!?]$/.test(text) ? capital : `${capital}.`;
 }
 
-/** Removes the sequences that move a terminal's cursor or change its colours. */
+/** ECMA-48: a control string such as a title or a link, a control sequence, or a short escape. */
+const escapes = new RegExp(
+  ["[\\]PX^_][^\\u0007\\u001b\\n]*", "\\[[0-?]*[ -/]*[@-~]", "[ -/]*[0-~]"]
+    .map((rest) => `\\u001b${rest}`)
+    .join("|"),
+  "gu",
+);
+
+/** Removes a terminal's sequences, other controls, and the marks that reverse text. */
 export function withoutEscapes(text: string): string {
-  return text.replaceAll(/\p{Cc}\[[\d;?]*[A-Za-z]/gu, "").replaceAll(/[^\P{Cc}\t\n]/gu, "");
+  return text.replaceAll(escapes, "").replaceAll(/[^\P{Cc}\t\n]|\p{Bidi_Control}/gu, "");
 }
 
 /** The end of a task's id, which tells it from the other tasks of its service or job. */

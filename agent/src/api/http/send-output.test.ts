@@ -75,7 +75,7 @@ describe("the output of a task whose container is gone", () => {
     ranOn("n4");
     expect(await refusal(agents.client("n3").logs(task, {}))).toMatchObject({
       status: 404,
-      detail: `task '${task}' ran on n4, whose agent is dead`,
+      detail: `task '${task}' ran on n4, whose agent is dead: its container and its log are out of reach until the node is back`,
     });
     copyOn("n3");
     agents.at("n3").archive.copies.clear();

@@ -9,7 +9,7 @@ import type { logsSchema } from "../../contract/index";
 import { jobsRole } from "../../model/job";
 import type { Control } from "../../ports/control";
 import type { OutputArchive } from "../../ports/output-copies";
-import type { OutputQuery, TaskOutput } from "../../ports/task-output";
+import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-output";
 import type { Guard } from "./guard";
 import { clip, ProblemError, refuse } from "./problems";
 import { asked, otherPlace } from "./task-place";
@@ -46,7 +46,7 @@ export async function sendOutput(
   const { control, output } = world;
   if (query.copy !== control().agent.status().node) {
     const isHere = await mayBeRead(world, exchange.request, id);
-    const open = (signal: AbortSignal) => asked(() => output.logs(id, outputQuery(query), signal));
+    const open = (signal: AbortSignal) => asked(() => openLog(output, { id, query }, signal));
     if (isHere && (await stream(world, exchange, open))) return exchange.reply;
     const next = await nextPlace(world, { id, query });
     if (next !== undefined) return exchange.reply.redirect(next, 307);
@@ -56,6 +56,28 @@ export async function sendOutput(
   if (await stream(world, exchange, () => world.archive.read(id, outputQuery(query))))
     return exchange.reply;
   throw refuse(404, "not-found", `the copy of the output of task '${clip(id)}' has been removed`);
+}
+
+async function openLog(
+  output: TaskOutput,
+  { id, query }: AskedOutput,
+  signal: AbortSignal,
+): Promise<AsyncIterable<Uint8Array> | undefined> {
+  if (query.timestamps !== "true") return output.logs(id, outputQuery(query), signal);
+  const lines = await output.lines(id, outputQuery(query), signal);
+  return lines && withTimes(lines);
+}
+
+async function* withTimes(log: AsyncIterable<readonly OutputLine[]>): AsyncGenerator<Uint8Array> {
+  let isBegun = false;
+  for await (const lines of log) {
+    const parts: Uint8Array[] = [];
+    for (const { time, text, isEnd } of lines) {
+      parts.push(Buffer.from(isBegun ? "" : `${time} `), text, Buffer.from(isEnd ? "\n" : ""));
+      isBegun = !isEnd;
+    }
+    yield Buffer.concat(parts);
+  }
 }
 
 /**

@@ -37,7 +37,11 @@ export function otherPlace(
     throw refuse(404, "not-found", `there is no task '${clip(id)}'; GET /v1/tasks lists them`);
   const status = agent.members().find(({ name }) => name === place)?.status;
   if (status === "dead" || status === "left")
-    throw refuse(404, "not-found", `task '${clip(id)}' ran on ${place}, whose agent is ${status}`);
+    throw refuse(
+      404,
+      "not-found",
+      `task '${clip(id)}' ran on ${place}, whose agent is ${status}: its container and its log are out of reach until the node is back`,
+    );
   const api = place === node ? undefined : agent.apiOf(place);
   if (api === undefined) throw gone(id, place);
   const url = new URL(path, api);

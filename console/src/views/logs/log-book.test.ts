@@ -32,6 +32,18 @@ it("keeps only the newest lines, without colours, and cuts endless ones", () => 
   expect(texts.at(-1)).toHaveLength(4001);
 });
 
+it.each([
+  ["\u001b]0;title\u0007a", "a"],
+  ["\u001b]8;;https://example.com\u001b\\link\u001b]8;;\u001b\\", "link"],
+  ["\u001b[38:5:1m\u001b[2 qa\u001b(B\u001b7b", "ab"],
+  ["report\u202efdp.exe\u2066", "reportfdp.exe"],
+  ["a\t[b] c", "a\t[b] c"],
+])("leaves no rest of a terminal's sequences in %j", (raw, shown) => {
+  const book = new LogBook();
+  book.addText([raw]);
+  expect(textsOf(book)).toEqual([shown]);
+});
+
 it("filters by all words in any case, by task and by stream", () => {
   const book = new LogBook();
   book.add([line("a", 1, "GET /cart 500"), line("b", 2, "GET /cart 500"), line("a", 3, "GET /")]);
