@@ -42,6 +42,13 @@ function write(migration = "echo tables are ready", web: Record<string, unknown>
     covey_job: {
       tick: job("tick", "echo $COVEY_RUN", { schedule: "*/2 * * * * *", overlap: "queue" }),
       tock: job("tock", "true", { after: ["${covey_job.tick.name}"] }),
+      ingest: job("ingest", "true", { schedule: "0 0 1 1 *" }),
+      clean: job("clean", "sleep 1", { after: ["${covey_job.ingest.name}"] }),
+      report: job("report", "echo $COVEY_RUN_TIME", {
+        after: ["${covey_job.ingest.name}", "${covey_job.clean.name}"],
+      }),
+      huge: job("huge", "true", { memory_mib: 1_000_000, start_within_ms: 1000 }),
+      loud: job("loud", 'seq 20000 | sed "s/$/ $(printf %0990d 0)/"', { keep: { output_kib: 0 } }),
       asked: job("asked", 'echo "asked for $*"; exit 7', { retries: 0 }),
       migrate: job("migrate", migration),
     },
@@ -94,6 +101,37 @@ describe("jobs", () => {
     const { code, stdout } = await covey("run", "asked", "--", "x", "monday");
     expect(stdout).toContain("asked for monday");
     expect(code).toBe(7);
+  });
+
+  it("follow a backfill with one run for each of its times, after all of their parents", async () => {
+    const filled = await covey("backfill", "ingest", "--from", "2020-01-01", "--to", "2023-01-01");
+    expect(filled.code).toBe(0);
+    const reports = await waitFor({ what: "three reports", deadlineMs: 120_000 }, async () => {
+      const done = (await runs("report")).filter(({ state }) => state === "succeeded");
+      return done.length >= 3 ? done.reverse() : undefined;
+    });
+    const said = await Promise.all(reports.map(({ id }) => covey("logs", `report/${id}`)));
+    expect(said.map(({ stdout }) => stdout.trim())).toEqual(
+      [2020, 2021, 2022].map((year) => `${year}-01-01T00:00:00Z`),
+    );
+    const cleans = await runs("clean");
+    for (const { round, startedMs } of reports) {
+      const clean = cleans.find((one) => one.round?.run === round?.run);
+      expect(clean?.endedMs).toBeLessThanOrEqual(startedMs ?? 0);
+    }
+  });
+
+  it("fail with the cause when no node takes them in time", async () => {
+    const { code, stderr } = await covey("run", "huge");
+    expect(code).not.toBe(0);
+    expect(stderr).toMatch(/could not start within 1 s: n1: .*memory/);
+  });
+
+  it("show all of their output, though their log rotates", async () => {
+    const { code, stdout } = await covey("run", "loud");
+    const numbers = stdout.trimEnd().replaceAll(/ 0+$/gm, "").split("\n");
+    const firstWrong = numbers.findIndex((text, index) => text !== String(index + 1));
+    expect([code, numbers.length, firstWrong]).toEqual([0, 20_000, -1]);
   });
 
   it("change nothing in the next plan", async () => {

@@ -100,7 +100,7 @@ export interface LiveTask {
 
 export type RunResult = Pick<
   RunView,
-  "id" | "cause" | "state" | "nominalMs" | "startedMs" | "endedMs"
+  "id" | "cause" | "state" | "nominalMs" | "round" | "startedMs" | "endedMs"
 >;
 
 export interface LiveJob extends JobView {

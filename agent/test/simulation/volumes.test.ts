@@ -57,6 +57,28 @@ describe("a volume", () => {
     await cluster.settled();
   });
 
+  it("fails the run of a job that waits too long for it, and names the task that holds it", async () => {
+    await deployed();
+    const volumes = [{ volume: "data", target: "/data" }];
+    await cluster.putJob({
+      name: "dump",
+      image: "db:1",
+      cpus: 0.1,
+      memMiB: 10,
+      volumes,
+      startWithinMs: 10_000,
+    });
+    await world.settled(cluster.jobs.startRun("dump", { args: [], env: {} }));
+    await cluster.pass(5000);
+    expect(cluster.jobs.whyJob("dump").summary).toMatch(/volume 'data' is not free: task db\./);
+    await cluster.pass(15_000);
+    const { state, message } = cluster.jobs.job("dump").last ?? {};
+    expect(state).toBe("failed");
+    expect(message).toMatch(
+      /^it could not start within 10 s: volume 'data' is not free: task db\./,
+    );
+  });
+
   it("is not made anew when its data has vanished", async () => {
     const [home] = await deployed();
     world.powerOff(home);

@@ -1,5 +1,6 @@
 import { JobsBench } from "../../../test/benches/jobs-bench";
 import { runRequestSchema } from "../../contract/index";
+import { jobProblems } from "./problems";
 
 const minute = 60_000;
 const often = { name: "poll", image: "poll:1", schedule: "* * * * *" };
@@ -147,6 +148,9 @@ describe("notices that the receiver refuses", () => {
     expect(bench.jobs.job("poll").problem).toContain(sentence);
     expect(bench.jobs.whyJob("poll").summary).toContain(sentence);
     expect(bench.jobs.figures()).toMatchObject([{ undelivered: 2 }]);
+    await run("TASK_FAILED");
+    const problems = jobProblems(bench.jobs.job("poll"));
+    expect(problems.map(({ cause }) => cause)).toEqual(["failed", "notices-refused"]);
   });
 
   it("still show after they are given up", async () => {

@@ -1,4 +1,4 @@
-import type { JobNotice } from "../../contract/index";
+import type { JobNotice, JobView } from "../../contract/index";
 import type { JobState } from "./job-state";
 import type { JobsState } from "./state";
 
@@ -53,7 +53,13 @@ export class Outbox {
 export function undeliveredOf({
   spec,
   record: { refusal, notices },
-}: JobState): { readonly count: number; readonly answer: string } | undefined {
+}: JobState): JobView["undelivered"] {
   if (!refusal || !spec?.notify) return undefined;
   return { count: notices.length + refusal.givenUp, answer: refusal.answer };
+}
+
+export function undeliveredSentence(undelivered: JobView["undelivered"]): string | undefined {
+  if (!undelivered) return undefined;
+  const { count, answer } = undelivered;
+  return `${count} ${count === 1 ? "notice has" : "notices have"} not arrived (${answer}): check the URL in 'notify'`;
 }

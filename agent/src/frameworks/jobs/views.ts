@@ -8,7 +8,7 @@ import { formatTime } from "../../schedule/time";
 import { earlierRun } from "./begin";
 import { describeEnd } from "./end";
 import type { JobState } from "./job-state";
-import { undeliveredOf } from "./outbox";
+import { undeliveredOf, undeliveredSentence } from "./outbox";
 import { awaited } from "./rounds";
 import { isAway, liveAttempt, type Run, stateOf, viewRun } from "./run";
 import { volumeWaitOf } from "./start-limit";
@@ -19,6 +19,7 @@ const timesShown = 3;
 export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
   const { name, spec, record } = job;
   const { open, last, success, failures, skipped, paused = false } = record;
+  const undelivered = undeliveredOf(job);
   const newest = open.at(-1) ?? last;
   return {
     spec: shownSpec(spec ?? unreadableSpec(name)),
@@ -30,8 +31,8 @@ export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
     lastSuccessMs: success?.atMs,
     failures,
     skipped,
-    problem: withUndelivered(job, problemOf(state, job)),
-    undelivered: undeliveredOf(job),
+    problem: problemOf(state, job) ?? undeliveredSentence(undelivered),
+    undelivered,
   };
 }
 
@@ -96,29 +97,15 @@ function lastFailure({ record: { last, failures, failure } }: JobState): string 
   return failures === 0 ? undefined : (failure ?? (last && describeEnd(last)));
 }
 
-export function undeliveredSentence(job: JobState): string | undefined {
-  const { count, answer } = undeliveredOf(job) ?? {};
-  if (count === undefined) return undefined;
-  return `${count} ${count === 1 ? "notice has" : "notices have"} not arrived (${answer}): check the URL in 'notify'`;
-}
-
-function withUndelivered(job: JobState, sentence: string | undefined): string | undefined {
-  return [sentence, undeliveredSentence(job)].filter(Boolean).join("; ") || undefined;
-}
-
 /** Why the job's oldest open run does not go on, or why none begins. */
 export function explainJob(state: JobsState, job: JobState, at: Instant): JobWhyView {
   const [run] = job.record.open;
   const seeks = run && stateOf(run) === "waiting" && state.seeking.has(job.name);
   const refusals = seeks ? state.refusalsOf(job) : [];
   const summary = run ? summaryOf(state, job, run, { at, refusals }) : idleSentence(state, job, at);
-  const outdated = run && isOutdated(run) ? `; ${outdatedSentence(job.name, run)}` : "";
-  return {
-    job: job.name,
-    run: run?.id,
-    summary: withUndelivered(job, summary + outdated) ?? "",
-    refusals,
-  };
+  const outdated = run && isOutdated(run) && outdatedSentence(job.name, run);
+  const sentences = [summary, outdated, undeliveredSentence(undeliveredOf(job))];
+  return { job: job.name, run: run?.id, summary: sentences.filter(Boolean).join("; "), refusals };
 }
 
 function summaryOf(

@@ -38,3 +38,18 @@ it("shows no run after a step that failed", () => {
 it("gives a run that somebody asked for no earlier steps", () => {
   expect(idsAround("clean", "300")).toEqual({ clean: "300" });
 });
+
+it("goes by the round that a run names, whatever has succeeded since", () => {
+  const round = { job: "ingest", run: "100" };
+  const late = run(900, { round, nominalMs: 100 });
+  const all = [
+    { name: "ingest", after: [], runs: [run(100, scheduled), run(200, scheduled)] },
+    { name: "clean", after: ["ingest"], runs: [run(800, { round, nominalMs: 100 })] },
+    { name: "report", after: ["clean"], runs: [late] },
+  ];
+  expect([...roundOf(all, "report", late).values()].map(({ id }) => id)).toEqual([
+    "900",
+    "800",
+    "100",
+  ]);
+});

@@ -1,7 +1,6 @@
 /**
- * Jobs that follow each other form a graph. The cluster does not store which run caused which, so
- * this file finds that out from their times, by the rule that the scheduler follows: a job runs
- * once all its parents have succeeded since its last run.
+ * Jobs that follow each other form a graph. A run names its round, unless its job's parents have
+ * different roots. Then the times tell which runs led to it: its parents' last successes.
  */
 import type { RunResult } from "../../contract";
 
@@ -50,9 +49,15 @@ function neighbourRun(step: Step, run: RunResult, other: Step): RunResult | unde
     .sort((a, b) => a.nominalMs - b.nominalMs)[0];
 }
 
-/** The parent's last success before the run began. */
+/** The parent's run in the same round, or else its last success before the run began. */
 function causeOf(run: RunResult, parent: Step): RunResult | undefined {
   if (run.cause !== "after") return undefined;
+  const { round } = run;
+  if (round)
+    return parent.runs.find((one) => {
+      const own = one.round ?? { job: parent.name, run: one.id };
+      return own.job === round.job && own.run === round.run;
+    });
   return parent.runs
     .filter(({ state, endedMs = Infinity }) => state === "succeeded" && endedMs <= run.nominalMs)
     .sort((a, b) => (b.endedMs ?? 0) - (a.endedMs ?? 0))[0];

@@ -85,6 +85,6 @@ function hasEnded({ state }: RunView): boolean {
   return state !== "waiting" && state !== "running";
 }
 
-function resultOf({ id, cause, state, nominalMs, startedMs, endedMs }: RunView): RunResult {
-  return { id, cause, state, nominalMs, startedMs, endedMs };
+function resultOf({ id, cause, state, nominalMs, round, startedMs, endedMs }: RunView): RunResult {
+  return { id, cause, state, nominalMs, round, startedMs, endedMs };
 }
