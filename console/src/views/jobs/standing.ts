@@ -16,9 +16,12 @@ export const runStandings: Readonly<Record<RunState, Standing>> = {
 /** A start within this time is no cause for concern. */
 const lateAfterMs = 60_000;
 
-/** How long after its time a run started, or has waited so far. A backfill is never late. */
+/**
+ * How long after its time a run started, or has waited so far. A backfill is never late,
+ * and the time of a run in a round is that of an earlier step.
+ */
 export function latenessMs(run: RunResult | undefined, nowMs: number): number | undefined {
-  if (!run || run.cause === "backfill") return undefined;
+  if (!run || run.cause === "backfill" || run.round) return undefined;
   const startedMs = run.startedMs ?? (run.state === "waiting" ? nowMs : undefined);
   return startedMs === undefined ? undefined : Math.max(0, startedMs - run.nominalMs);
 }
