@@ -15,6 +15,8 @@ export interface KnownTask {
   readonly knownSinceMs: number;
   /** Since when it has been ready without a break; undefined: it is not. */
   readySinceMs: number | undefined;
+  /** Since when it has run and failed its check without a break; undefined: it does not. */
+  failingSinceMs: number | undefined;
   /** When we last requested its kill. */
   killAskedMs: number | undefined;
   /** The task was lost and came back, or an agent reported it although nobody missed it. */
@@ -30,6 +32,7 @@ export function launchedTask(spec: TaskSpec, node: string, nowMs: number): Known
     healthy: undefined,
     knownSinceMs: nowMs,
     readySinceMs: undefined,
+    failingSinceMs: undefined,
     killAskedMs: undefined,
     cameBack: false,
   };
@@ -42,6 +45,8 @@ export function update(task: KnownTask, status: TaskStatus, nowMs: number): void
   task.state = state;
   task.healthy = healthy;
   task.readySinceMs = isReady(task) ? (task.readySinceMs ?? nowMs) : undefined;
+  const isFailing = state === "TASK_RUNNING" && healthy === false;
+  task.failingSinceMs = isFailing ? (task.failingSinceMs ?? nowMs) : undefined;
   task.cameBack ||= wasLost && !isLostSight(task);
 }
 

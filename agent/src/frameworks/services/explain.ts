@@ -17,6 +17,7 @@ import { watchMsOf } from "../../model/rollout";
 import { isWhole } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
 import { unreadSentence } from "./unread";
+import { unreadySentence } from "./unready";
 import { asWritten } from "./version";
 
 export interface ViewInput {
@@ -32,6 +33,8 @@ export interface ViewInput {
   readonly refusals: readonly Refusal[];
   /** The master has just changed, and not all instances are known yet. */
   readonly recovering: boolean;
+  /** As in `KernelView`. */
+  readonly nowMs?: number;
   /** The version of each agent, by node. */
   readonly agents?: ReadonlyMap<string, string> | undefined;
 }
@@ -141,14 +144,15 @@ function problemOf(input: ViewInput, phase: ServicePhase): string | undefined {
   if (phase === "failing") return failingSentence(service, last);
   const lost = lostOnlyOne(input);
   if (lost) return lostSentence(lost);
-  if (phase === "unplaceable") {
-    if (input.volumeProblem) return input.volumeProblem;
-    const refusals = mergeRefusals(service.refusals, input.refusals);
-    return input.everywhere
-      ? missingSentence(service.spec.name, refusalsOn(input.everywhere.launchOn, refusals))
-      : unplaceableSentence(service.spec, refusals);
-  }
-  return service.stays;
+  if (phase === "unplaceable") return input.volumeProblem ?? noPlaceSentence(input);
+  return service.stays ?? unreadySentence(input.counts, input.nowMs);
+}
+
+function noPlaceSentence({ service, everywhere, refusals: ofMaster }: ViewInput): string {
+  const refusals = mergeRefusals(service.refusals, ofMaster);
+  return everywhere
+    ? missingSentence(service.spec.name, refusalsOn(everywhere.launchOn, refusals))
+    : unplaceableSentence(service.spec, refusals);
 }
 
 /** The old version stays until the job has succeeded. */

@@ -18,7 +18,8 @@ export interface MembersPlan {
 /**
  * An instance ends before its successor starts. An update takes one ready instance at a time, and
  * only while all others are ready, so that a replicated program keeps its majority. An instance on a
- * lost node does not count: its volume decides whether there can be another.
+ * lost node does not count: its volume decides whether there can be another. Surplus members stop
+ * last, when all that stay are ready in the present version, because one of them may still lead.
  */
 export function planMembers(
   { spec, version }: ServiceState,
@@ -34,16 +35,24 @@ export function planMembers(
   );
   const mistake = needs.map((need) => need.mistake).find(Boolean);
   // A wrong definition must not cost a running instance.
-  const stale = mistake ? [] : [...byNumber.values()].filter((one) => one.version !== version);
+  const staying = needs.map((_, number) => byNumber.get(number));
+  const stale = [...byNumber.values()].filter(
+    (one) => !mistake && one.version !== version && staying.includes(one),
+  );
   const isSteady = (one: Instance | undefined): boolean =>
     one !== undefined &&
     !isDying(one) &&
     (one.version === version ? isSettled(spec, one, nowMs) : isReady(one));
-  const isCalm = needs.every((_, number) => isSteady(byNumber.get(number))) && counts.dying === 0;
+  const isCalm = staying.every(isSteady) && counts.dying === 0;
   const replaced = isCalm ? stale.slice(-1) : stale.filter((one) => !isReady(one));
+  const canShrink = staying.every(
+    (one) => one?.version === version && isReady(one) && !isDying(one),
+  );
   // If two instances have one number, the volume's claim ends the wrong one.
-  const surplus = seen.filter(({ spec: { member } }) =>
-    member === undefined ? !mistake : member >= spec.instances,
+  const surplus = seen.filter(({ state, spec: { member } }) =>
+    member === undefined
+      ? !mistake
+      : member >= spec.instances && (canShrink || state !== "TASK_RUNNING"),
   );
   const kills = new Map([
     ...surplus.map(

@@ -12,12 +12,18 @@ const causeByPhase: Partial<Record<ServicePhase, string>> = {
   unreadable: "unreadable",
 };
 
-/** The standing problems of a service. A deploy that is under way is none. */
+/** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
 export function serviceProblems(service: ServiceView): StandingProblem[] {
   const { spec, phase, problem = phase, step, rolledBack, certificate } = service;
   const found: Omit<StandingProblem, "kind" | "name">[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem });
+  else if (!step && service.problem !== undefined)
+    found.push({
+      cause: "not-ready",
+      severity: service.healthy === 0 ? "error" : "warning",
+      message: problem,
+    });
   if (rolledBack)
     found.push({
       cause: "rolled-back",

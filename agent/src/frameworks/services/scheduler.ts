@@ -34,6 +34,8 @@ type Attributes = Readonly<Record<string, string>>;
 export interface KernelView {
   readonly refusals: readonly Refusal[];
   readonly recovering: boolean;
+  /** Monotonic. Without it, the view says nothing that depends on the time. */
+  readonly nowMs?: number;
   /** The version of each agent, by node. */
   readonly agents?: ReadonlyMap<string, string> | undefined;
 }

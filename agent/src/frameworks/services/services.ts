@@ -342,7 +342,12 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   private kernelView(): KernelView {
     const { host } = this;
-    return { refusals: host.refusals(), recovering: host.recovering(), agents: host.agents?.() };
+    return {
+      refusals: host.refusals(),
+      recovering: host.recovering(),
+      agents: host.agents?.(),
+      nowMs: host.clock.nowMs(),
+    };
   }
 }
 
