@@ -121,3 +121,10 @@ test("another way to the same cluster restarts nothing", async () => {
   expect(moved).not.toBe(config["cluster"]);
   expect(await effectOf({ cluster: moved })).toBe("nothing restarts");
 });
+
+test("the plan says that members restart one by one", async () => {
+  const members = { volumes: [{ volume: "data", target: "/data" }], instances: 3 };
+  expect(await effectOf(members)).toBe(
+    "each instance ends first, then starts, one by one, because volumes changes",
+  );
+});

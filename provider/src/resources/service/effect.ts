@@ -38,11 +38,18 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
     : "nothing restarts";
 }
 
-function howReplaced({ exclusive, everywhere, ports, update, volumes }: ServiceModel): string {
+const endsFirst = "each instance ends first, then starts";
+
+function howReplaced(service: ServiceModel): string {
+  const { volumes, instances } = service;
+  if (!volumes?.length) return howReplacedWithoutVolumes(service);
+  return `${endsFirst}${(instances ?? 1) > 1 ? ", one by one" : ""}`;
+}
+
+function howReplacedWithoutVolumes({ exclusive, everywhere, ports, update }: ServiceModel): string {
   // A fixed port of the node is free for the next instance only when the old one has ended.
   const hasFixedPort = ports?.some(({ host_port: port }) => port !== null) === true;
-  if ([exclusive, volumes?.length, everywhere && hasFixedPort].some(Boolean))
-    return "each instance ends first, then starts";
+  if ([exclusive, everywhere && hasFixedPort].some(Boolean)) return endsFirst;
   const { at_once: atOnce, canary } = update ?? {};
   const pace = atOnce && atOnce > 1 ? `${atOnce} at a time` : "one by one";
   return `instances are replaced ${pace}${canary ? ` after a canary of ${canary}` : ""}`;
