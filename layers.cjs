@@ -147,7 +147,7 @@ module.exports = {
       may: ["engine.ts", "provider-files.ts", "lock-file.ts", "terraform-settings.ts"],
       node: true,
     },
-    systems: { may: ["*"] },
+    systems: { may: ["*"], node: true },
     "*": { may: ["engine.ts", "generated", "bring-provider.ts", "systems"] },
   },
   // It runs in a browser, and knows the agent by its contract alone.

@@ -1,4 +1,12 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { errorMessage } from "../agent/src/model/error-message";
 import { bundleAgent, bundleProvider } from "./bundle";
@@ -67,6 +75,12 @@ async function compile(): Promise<void> {
   await run(process.execPath, [tsc, "--build", "--noCheck", "tsconfig.build.json"], {
     cwd: repository,
     deadlineMs: 300_000,
+  });
+  const program = (root: string) => join(repository, root, "systems/postgres/program");
+  rmSync(program("constructs/dist"), { recursive: true, force: true });
+  cpSync(program("constructs/src"), program("constructs/dist"), {
+    recursive: true,
+    filter: (path) => !path.endsWith("_test.py"),
   });
 }
 

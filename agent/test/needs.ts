@@ -59,6 +59,12 @@ export const imageProbe: ToolProbe = programProbe(
   "it needs root, loop devices and the packages e2fsprogs and rsync",
 );
 
+export const pythonProbe: ToolProbe = programProbe(
+  "python3",
+  ["--version"],
+  "python3 is not on PATH; install python3",
+);
+
 /** Whether a program exits with code 0 for `args`. */
 function programProbe(program: string, args: readonly string[], hint: string): ToolProbe {
   return () =>

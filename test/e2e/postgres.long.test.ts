@@ -102,6 +102,11 @@ async function whole(): Promise<void> {
     await eventually(`all rows at ${member}`, () => expectAllRows(member));
 }
 
+async function patronictl(...words: string[]): Promise<string> {
+  const [task] = JSON.parse(await place.covey("tasks", "orders", "--json")) as { id: string }[];
+  return place.covey("exec", task?.id ?? "", "patronictl", "-c", "/dev/shm/patroni.yml", ...words);
+}
+
 beforeAll(async () => {
   image = await ensurePostgresImage(() => undefined);
   restic = await ensureResticImage(() => undefined);
@@ -157,23 +162,40 @@ it.each(Array.from({ length: rounds }, (_, index) => index + 1))(
 
 it("takes other settings and another password, one member at a time", async () => {
   password = "another";
-  expectDone(await deploy({ parameters: { work_mem: "7MB" } }));
+  const applied = await deploy({ parameters: { work_mem: "7MB", max_connections: "200" } });
+  expectDone(applied);
+  expect(applied.text).toContain("one by one");
   await whole();
-  expect(await sql("primary", "show work_mem")).toBe("7MB");
+  expect(await sql("primary", "show work_mem; show max_connections")).toBe("7MB\n200");
 });
 
-it("comes back from its backup, and grows to three members again", async () => {
-  const backup = place.repository(restic);
-  expectDone(await deploy({ parameters: { work_mem: "7MB" }, backup }));
-  await place.covey("run", "backup-orders");
-  expectDone(await place.deploy(() => undefined));
-  expectDone(await deploy({ members: 1, restoreFrom: backup }));
-  await eventually("all rows", () => expectAllRows("primary"));
+it("hands the primary to the member that stays, and grows again", async () => {
+  await eventually("a primary other than member 0", async () => {
+    if ((await sql("0", "select pg_is_in_recovery()")) === "t") return true;
+    await patronictl("switchover", "--force", "--leader", "member0");
+    return undefined;
+  });
+  expectDone(await deploy({ members: 1 }));
+  await eventually("a confirmed row", () => write(1));
+  await expectAllRows("0");
   expectDone(await deploy());
   await whole();
-  const [task] = JSON.parse(await place.covey("tasks", "orders", "--json")) as { id: string }[];
-  const show = ["patronictl", "-c", "/dev/shm/patroni.yml", "show-config"];
-  expect(await place.covey("exec", task?.id ?? "", ...show)).toContain("strict: true");
+});
+
+it("goes back to its backup by one command", async () => {
+  expectDone(await deploy({ backup: place.repository(restic) }));
+  await write(10);
+  await place.covey("run", "backup-orders");
+  await sql("primary", "drop table rows");
+  await place.covey("volumes", "restore", "orders", "--backup", "latest");
+  await whole();
+});
+
+it("starts anew from its backup by one prop", async () => {
+  expectDone(await place.deploy(() => undefined));
+  expectDone(await deploy({ restoreFrom: place.repository(restic) }));
+  await whole();
+  expect(await patronictl("show-config")).toContain("strict: true");
 });
 
 it("leaves nothing behind", async () => {

@@ -1,14 +1,15 @@
-import { Fn, Op, Token } from "../../engine";
+import { Annotations } from "../../engine";
 import { given } from "../../given";
 import { Health } from "../../health";
-import type { Service } from "../../service";
+import type { Service, ServiceProps } from "../../service";
 import { Size } from "../../size";
 import type { DataVolume, DataVolumeProps } from "../../volume";
 import { nameForClients } from "../ground";
 import type { Ground } from "../ground";
 import { volumePropsOf } from "../member-props";
 import type { MemberProps } from "../member-props";
-import { patroniProgram } from "./program";
+import { ignoredParameters } from "./parameters";
+import { programFiles, python } from "./program-files";
 
 const ofBackups = ["snapshots", "backup", "restoreFrom"] as const;
 
@@ -22,8 +23,12 @@ export interface PostgresProps
   readonly size?: Size;
   /** @default 5432 */
   readonly port?: number;
-  /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 16 */
+  /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 18 */
   readonly image?: string;
+  /** The major version of a new database. Existing data keeps its own. @default the image's newest */
+  readonly version?: number;
+  /** The processors of each member. @default 0.25, and more while the node has idle ones */
+  readonly cpus?: number;
   /** @default 1 GiB */
   readonly memory?: Size;
   /** Settings of postgresql.conf, such as `shared_buffers`. */
@@ -38,60 +43,29 @@ export class Postgres {
   readonly password: string;
   /** A DNS name that follows the primary. */
   readonly primary: string;
-  /** A DNS name of the replicas. */
+  /** A DNS name of the replicas that are current. */
   readonly replicas: string;
 
   constructor(cluster: Ground, name: string, props: PostgresProps) {
-    const { members = 3, size = Size.gibibytes(10), parameters = {} } = props;
+    const { members = 3, size = Size.gibibytes(10) } = props;
     this.port = props.port ?? 5432;
     this.password = props.password ?? cluster.secretFor(`postgres/${name}`);
     this.primary = primaryOf(name);
     this.replicas = `${name}--replica.service.consul`;
+    const { backup } = props;
     this.volume = cluster.addVolume(name, {
       size,
       members,
       ...volumePropsOf(props),
       ...given(props, ...ofBackups),
+      ...(backup && { backup: { check: python("current.py"), ...backup } }),
     });
-    const patient = { timeoutMs: 3000 };
-    this.service = cluster.addService(name, {
-      image: "ghcr.io/zalando/spilo-16:3.3-p3",
-      cpus: 1,
-      memory: Size.gibibytes(1),
-      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
-      instances: members,
-      volumes: [this.volume.at("/data")],
-      killGraceMs: 60_000,
-      network: "host",
-      sharedPorts: [this.port],
-      ports: [{ name: "api", port: 0 }],
-      consulToken: true,
-      secretAccess: { mode: "400" },
-      secrets: { password: this.password, members: cluster.secretFor(`postgres/${name}/members`) },
-      env: {
-        PGHOST: "/tmp",
-        PGUSER: "postgres",
-        PGPORT: `${this.port}`,
-        LANG: "C.UTF-8",
-        // New data must not find what Patroni has noted in Consul about deleted data.
-        DATA_UID: this.volume.resource.uid,
-        STRICT: Fn.tostring(Token.asString(Op.gte(members, 3))),
-        PARAMETERS: JSON.stringify(parameters),
-      },
-      container: {
-        entrypoint: ["python3", "-c", patroniProgram],
-        user: "0",
-        workdir: "/",
-        shm: Size.mebibytes(256),
-      },
-      readiness: Health.http("/read-only", patient),
-      dnsNames: {
-        primary: Health.http("/primary", patient),
-        replica: Health.http("/replica", patient),
-      },
-      // Patroni chooses a synchronous replica within a few of its loops.
-      update: { pauseMs: 6000 },
-    });
+    const membersPassword = cluster.secretFor(`postgres/${name}/members`);
+    this.service = cluster.addService(name, this.#members(members, membersPassword, props));
+    // Members pull a large image one after the other, and each may have to copy the data.
+    this.service.resource.putTimeouts({ create: "30m", update: "30m" });
+    for (const text of ignoredParameters(props.parameters ?? {}))
+      Annotations.of(this.service).addWarning(`PostgreSQL '${name}': ${text}`);
   }
 
   /** For `env` of a client: the variables that libpq reads. */
@@ -103,6 +77,53 @@ export class Postgres {
   /** For `secrets` of a client: the file /run/secrets/postgres-password. */
   clientSecrets(): Record<string, string> {
     return { "postgres-password": this.password };
+  }
+
+  #members(members: number, membersPassword: string, props: PostgresProps): ServiceProps {
+    const { version, parameters = {} } = props;
+    const patient = { timeoutMs: 3000 };
+    return {
+      image: "ghcr.io/zalando/spilo-18:4.1-p2",
+      cpus: 0.25,
+      memory: Size.gibibytes(1),
+      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
+      instances: members,
+      volumes: [this.volume.at("/data")],
+      killGraceMs: 60_000,
+      network: "host",
+      sharedPorts: [this.port],
+      ports: ["api", "status"].map((name) => ({ name, port: 0 })),
+      consulToken: true,
+      secretAccess: { mode: "400" },
+      secrets: { ...programFiles(), password: this.password, members: membersPassword },
+      env: {
+        PGHOST: "/tmp",
+        PGUSER: "postgres",
+        PGPORT: `${this.port}`,
+        LANG: "C.UTF-8",
+        // New data must not find what Patroni has noted in Consul about deleted data.
+        DATA_UID: this.volume.resource.uid,
+        MEMBERS: `${members}`,
+        PARAMETERS: JSON.stringify(parameters),
+        ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
+      },
+      container: {
+        entrypoint: python("start.py"),
+        // PostgreSQL's server leaves its parent, and Patroni waits until somebody has reaped it.
+        init: true,
+        user: "0",
+        workdir: "/",
+        shm: Size.mebibytes(256),
+        ...(props.cpus === undefined && { cpuHardLimit: false }),
+      },
+      readiness: Health.http("/ready", { ...patient, port: "status" }),
+      dnsNames: {
+        primary: Health.http("/primary", patient),
+        replica: Health.http("/replica", { ...patient, port: "status" }),
+      },
+      // Patroni chooses a synchronous replica within a few of its loops.
+      update: { pauseMs: 6000 },
+    };
   }
 }
 

@@ -1,0 +1,51 @@
+import { type TerraformStack, TerraformVariable } from "cdktf";
+import { synthesized } from "../../../test/synthesized";
+import type { PostgresProps } from "./postgres";
+
+const backup = { repository: "/backups", password: "p" };
+
+function declared(props: (stack: TerraformStack) => PostgresProps) {
+  const warnings: unknown[] = [];
+  const find = synthesized((cluster, stack) => {
+    const { service } = cluster.addPostgres("db", props(stack));
+    warnings.push(...service.node.metadata.map(({ data }): unknown => data));
+  });
+  return { service: find("service", "db"), volume: find("volume", "db"), warnings };
+}
+
+describe("addPostgres", () => {
+  it("runs a supported Spilo, with time to pull it and a small reservation that is no limit", () => {
+    expect(declared(() => ({})).service).toMatchObject({
+      image: "ghcr.io/zalando/spilo-18:4.1-p2",
+      timeouts: { create: "30m", update: "30m" },
+      cpus: 0.25,
+      container: { cpu_hard_limit: false },
+    });
+    expect(declared(() => ({ cpus: 2 })).service["container"]).not.toHaveProperty("cpu_hard_limit");
+  });
+
+  it("brings every file that its commands run or import, and no test", () => {
+    const { service, volume } = declared(() => ({ backup }));
+    const commands = JSON.stringify([service["container"], volume["backup"]]);
+    const run = [...commands.matchAll(/\/run\/secrets\/([\w.]+)/g)].map(([, name]) => name);
+    expect(run).toEqual(["start.py", "current.py"]);
+    expect(Object.keys(service.secrets)).toEqual(expect.arrayContaining([...run, "rules.py"]));
+    expect(service.secrets).not.toHaveProperty(["rules_test.py"]);
+  });
+
+  it("makes each number of members a new version, also when only Terraform knows it", () => {
+    expect(declared(() => ({ members: 2 })).service.env["MEMBERS"]).toBe("2");
+    const { service } = declared((stack) => ({
+      members: new TerraformVariable(stack, "members", { type: "number" }).numberValue,
+    }));
+    expect(service.env["MEMBERS"]).toBe("${var.members}");
+  });
+
+  it("warns of each parameter that Patroni would drop", () => {
+    const parameters = { port: "5433", MAX_CONNECTIONS: "20", max_wal_senders: "3", work_mem: "1" };
+    expect(declared(() => ({ parameters })).warnings).toEqual([
+      "PostgreSQL 'db': the parameter port = 5433 has no effect: set the prop 'port' instead",
+      "PostgreSQL 'db': the parameter MAX_CONNECTIONS = 20 has no effect: Patroni needs 25 or more",
+    ]);
+  });
+});

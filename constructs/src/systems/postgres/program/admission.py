@@ -1,0 +1,90 @@
+"""Holds a member back until Patroni can start without harm to the database."""
+
+import time
+
+import data
+import rules
+from store import Store, status_at
+
+# How long a member with data waits for the others' reports when the store knows no former leader.
+REPORTS_WITHIN_S = 20
+# A member's key outlives it by twice the time of its Consul session at most.
+KEYS_EXPIRE_S = 30
+
+
+class Wait(Exception):
+    """The member cannot start yet. The message says why."""
+
+
+class Admission:
+    def __init__(self, settings):
+        self.settings = settings
+        self.since = time.monotonic()
+
+    def admit(self):
+        """Returns the store, the major version, and whether this member founds the database."""
+        settings = self.settings
+        store = self.choose_store()
+        keys = store.read()
+        primary = status_at(keys.leader_member.get("api_url"))
+        if data.is_whole():
+            self.await_turn(store, keys)
+            version, founds = data.version(), False
+        elif rules.is_primary(primary):
+            if not data.is_empty():
+                data.say("an earlier copy of the data is incomplete, so it begins again")
+                data.set_aside()
+            version, founds = str(primary["server_version"] // 10000), False
+        else:
+            self.await_founding(store, keys)
+            version, founds = settings.version or data.installed_versions()[-1], True
+        config = keys.json("config") or rules.first_config(data.remembered_config(), settings.members)
+        if not store.write("config", rules.declared(config, settings.parameters), keys):
+            raise Wait("another member is changing Patroni's configuration")
+        return store, version, founds
+
+    def choose_store(self):
+        """Each restore begins a scope, because the old keys describe other data and other leaders."""
+        settings = self.settings
+        first = Store(settings.consul, settings.data_uid)
+        if not settings.restore_id:
+            return first
+        store = Store(settings.consul, f"{settings.data_uid}-{settings.restore_id}")
+        keys = store.read()
+        if "covey/uses-first-scope" in keys:
+            return first
+        if "config" in keys or not first.read().below("members/"):
+            return store
+        # Members of release 0.2.0 stay in the first scope after a restore. A member that left them
+        # would become a second primary.
+        if time.monotonic() - self.since > KEYS_EXPIRE_S:
+            store.write("covey/uses-first-scope", {}, keys)
+        raise Wait("it waits for the keys of the former members to expire")
+
+    def await_turn(self, store, keys):
+        """Patroni lets any member lead if it has no record, and would rewind the newer data of the others."""
+        if any(key in keys for key in ("leader", "sync", "status")):
+            return
+        reports = self.report(store, keys, rules.rank_of(data.control(), data.is_replica()))
+        is_patient = time.monotonic() - self.since < REPORTS_WITHIN_S
+        why = rules.why_not_lead(self.settings.name, reports, self.settings.members, is_patient)
+        if why:
+            raise Wait(why)
+
+    def await_founding(self, store, keys):
+        reports = self.report(store, keys, None if data.is_empty() else [0, False, [0, 0]])
+        # The key is empty while member 0 founds the database.
+        if keys.text("initialize") or self.settings.restore_id:
+            raise Wait(
+                "it waits for a primary to copy the data from. If all members have lost the data, "
+                "restore a backup with 'covey volumes restore'"
+            )
+        why = rules.why_not_found(self.settings.name, reports, self.settings.members)
+        if why:
+            raise Wait(why)
+
+    def report(self, store, keys, rank):
+        """Tells the others how new this member's data is, and returns all such reports."""
+        name = self.settings.name
+        store.write("covey/data/" + name, {"rank": rank}, keys)
+        return {**{other: one["rank"] for other, one in keys.below("covey/data/").items()}, name: rank}

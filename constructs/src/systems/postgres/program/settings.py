@@ -1,0 +1,91 @@
+"""A member's settings, from its environment and its secrets."""
+
+import hashlib
+import json
+import os
+
+import rules
+from data import DATA, VOLUME, programs_of
+
+CONFIG_FILE = "/dev/shm/patroni.yml"
+
+
+def secret(name):
+    with open("/run/secrets/" + name, encoding="utf-8") as file:
+        return file.read()
+
+
+class Settings:
+    """Only root can read the secrets, so this is made before the process changes its user."""
+
+    def __init__(self, env):
+        self.name = rules.name_of(env["COVEY_MEMBER"])
+        self.members = int(env["MEMBERS"])
+        self.version = env.get("MAJOR_VERSION")
+        self.parameters = {key.lower(): value for key, value in json.loads(env["PARAMETERS"]).items()}
+        self.data_uid = env["DATA_UID"]
+        self.restore_id = env.get("COVEY_RESTORE_ID")
+        self.sql = f"{env['HOST']}:{env['PGPORT']}"
+        self.api = f"{env['HOST']}:{env['PORT_API']}"
+        self.status_address = (env["HOST"], int(env["PORT_STATUS"]))
+        self.consul = {key: secret("consul-" + key) for key in ("url", "prefix", "token")}
+        # `patronictl` sends it to other members as plain text, so it must not open the database.
+        api_password = hashlib.sha256(f"api:{secret('members')}".encode()).hexdigest()
+        self.api_login = {"username": "covey", "password": api_password}
+        self.passwords = {
+            "postgres": secret("password"),
+            "replicator": secret("members"),
+            "rewinder": secret("members"),
+        }
+
+    def write_for_patroni(self, scope, version, founds):
+        """The file has secrets, so it lies in memory."""
+        config = {
+            "name": self.name,
+            "namespace": self.consul["prefix"],
+            "scope": scope,
+            "consul": {"url": self.consul["url"], "token": self.consul["token"]},
+            "restapi": {
+                "listen": self.api,
+                "connect_address": self.api,
+                "authentication": self.api_login,
+            },
+            "watchdog": {"mode": "off"},
+            "postgresql": self.for_postgresql(version),
+        }
+        # Without this section, Patroni founds no database.
+        if founds:
+            initdb = ["data-checksums", {"encoding": "UTF8"}, {"locale": "C.UTF-8"}]
+            config["bootstrap"] = {"initdb": initdb, "dcs": rules.FIRST_CONFIG}
+        with open(CONFIG_FILE, "w", encoding="utf-8") as file:
+            json.dump(config, file, ensure_ascii=False)
+
+    def for_postgresql(self, version):
+        disk = os.statvfs(VOLUME)
+        return {
+            "listen": self.sql,
+            "connect_address": self.sql,
+            "data_dir": DATA,
+            "bin_dir": programs_of(version),
+            "pgpass": "/dev/shm/pgpass",
+            "use_unix_socket": True,
+            "basebackup": {"checkpoint": "fast"},
+            # Patroni never sees the user's password: it cannot quote letters outside ASCII, and
+            # members must reach each other while a new password rolls through them.
+            "authentication": {
+                "superuser": {"username": "postgres"},
+                "replication": {"username": "replicator", "password": self.passwords["replicator"]},
+                "rewind": {"username": "rewinder", "password": self.passwords["rewinder"]},
+            },
+            "parameters": {
+                "unix_socket_directories": "/tmp",
+                # Patroni 4 keeps the log for an absent member for 30 minutes. That must not fill the volume.
+                "max_slot_wal_keep_size": f"{disk.f_blocks * disk.f_frsize // 4 >> 20}MB",
+                **self.parameters,
+            },
+            "pg_hba": [
+                "local all all trust",
+                "host all all all scram-sha-256",
+                "host replication all all scram-sha-256",
+            ],
+        }

@@ -1,0 +1,107 @@
+"""Runs one member of a database.
+
+The image needs `patroni` and `python3` on the path, the user `postgres`, and
+/usr/lib/postgresql/VERSION/bin.
+"""
+
+import os
+import pwd
+import signal
+import subprocess
+import sys
+import time
+
+import data
+from admission import Admission, Wait
+from health import Health
+from settings import CONFIG_FILE, Settings
+from watch import Watch
+
+LOOK_EVERY_S = 1
+
+
+class Member:
+    def __init__(self, settings):
+        self.settings = settings
+        self.health = Health()
+        self.patroni = None
+        self.is_stopping = False
+
+    def stop(self, *_):
+        self.is_stopping = True
+        if self.patroni:
+            self.patroni.terminate()
+
+    def run(self):
+        self.health.serve(self.settings.status_address)
+        while not self.is_stopping:
+            watch = self.start_patroni()
+            if not watch:
+                break
+            if not self.watch_until_stuck(watch):
+                return self.patroni.wait()
+            self.discard_data(watch)
+        return 0
+
+    def start_patroni(self):
+        """Returns the watch over the new process, or None if the member is stopped before."""
+        admission = Admission(self.settings)
+        while not self.is_stopping:
+            try:
+                store, version, founds = admission.admit()
+            except (Wait, OSError) as why:
+                self.health.set(str(why) if isinstance(why, Wait) else f"it cannot start: {why}")
+                time.sleep(LOOK_EVERY_S)
+                continue
+            if self.settings.version not in (None, version):
+                data.say(f"the data keeps PostgreSQL {version}; 'version' applies only to a new database")
+            self.settings.write_for_patroni(store.scope, version, founds)
+            data.forget_server()
+            self.patroni = subprocess.Popen(["patroni", CONFIG_FILE])
+            if self.is_stopping:
+                self.patroni.terminate()
+            return Watch(self.settings, store, self.health)
+        return None
+
+    def watch_until_stuck(self, watch):
+        """Returns False when Patroni ends, and True when the member needs a new copy and can get one."""
+        while self.patroni.poll() is None and not self.is_stopping:
+            watch.look()
+            if watch.replication.is_stuck and data.is_whole():
+                why = watch.why_keep_data()
+                if why is None:
+                    return True
+                data.say(f"it does not replicate, but is not copied anew, because {why}")
+                watch.replication.idle_looks = 0
+            time.sleep(LOOK_EVERY_S)
+        self.health.set("it stops")
+        return False
+
+    def discard_data(self, watch):
+        self.health.set("it cannot catch up, so it is copied anew from the primary")
+        self.patroni.terminate()
+        self.patroni.wait()
+        if data.server_runs():
+            sys.exit("covey: PostgreSQL has not stopped, so the member starts again")
+        # The primary may have died while Patroni stopped.
+        if not self.is_stopping and watch.why_keep_data() is None:
+            data.set_aside()
+
+
+def main():
+    settings = Settings(os.environ)
+    user = pwd.getpwnam("postgres")
+    data.give_to(user)
+    os.setgroups([])
+    os.setgid(user.pw_gid)
+    os.setuid(user.pw_uid)
+    os.umask(0o077)
+    os.environ["HOME"] = user.pw_dir
+    member = Member(settings)
+    signal.signal(signal.SIGTERM, member.stop)
+    signal.signal(signal.SIGINT, member.stop)
+    sys.exit(member.run())
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,113 @@
+"""Watches a member while its Patroni runs, and does what Patroni leaves to an operator."""
+
+import base64
+import contextlib
+import time
+import urllib.parse
+
+import data
+import rules
+from store import Keys, call, status_at
+
+
+class Watch:
+    def __init__(self, settings, store, health):
+        self.settings = settings
+        self.store = store
+        self.health = health
+        self.keys = Keys({})
+        self.replication = rules.Replication(settings.name)
+        self.has_set_passwords = False
+        self.restart = rules.SecondRestart(settings.name)
+
+    def look(self):
+        now = time.monotonic()
+        # While Consul elects a leader, the last keys are the best guess.
+        with contextlib.suppress(OSError):
+            self.keys = self.store.read()
+            self.steer()
+        leads = self.keys.leader == self.settings.name
+        primary = {} if leads else self.primary()
+        own = status_at(f"http://{self.settings.api}/patroni")
+        segment = "" if rules.is_running(own) else data.segment_in_recovery()
+        self.replication.look(now, primary, own, segment)
+        if self.restart.is_due(primary, own):
+            self.restart_server()
+        if leads and self.restart.is_owed:
+            self.health.set("it restarts for its parameters")
+        elif leads and rules.is_primary(own):
+            self.replication.current_at = now
+            self.health.set(self.why_not_serving(), current_at=now)
+        else:
+            self.has_set_passwords = False
+            self.look_as_replica(now, primary, own)
+
+    def look_as_replica(self, now, primary, own):
+        why = self.replication.why_not_current(now, primary, own)
+        is_replica = why is None and not rules.is_primary(own)
+        if why is None:
+            data.drop_stale()
+            why = self.take_over()
+        self.health.set(why, self.replication.current_at, is_replica)
+
+    def primary(self):
+        status = status_at(self.keys.leader_member.get("api_url"))
+        return status if rules.is_primary(status) else {}
+
+    def steer(self):
+        keys, settings = self.keys, self.settings
+        if keys.leader and "config" in keys:
+            config = rules.steered(keys.json("config"), settings.name, keys.leader, settings.members)
+            self.store.write("config", config, keys)
+
+    def take_over(self):
+        """Covey stops surplus members when all others are ready, so the primary must move first."""
+        keys, name = self.keys, self.settings.name
+        if not keys.leader or rules.stays(keys.leader, self.settings.members):
+            return None
+        if name in keys.standbys and not keys.json("failover").get("member"):
+            with contextlib.suppress(OSError):
+                self.store.write("failover", {"leader": keys.leader, "member": name}, keys)
+        return f"it waits for {keys.leader}, which is to stop, to hand the primary over"
+
+    def why_not_serving(self):
+        if not self.has_set_passwords:
+            try:
+                self.set_passwords()
+            except OSError as error:
+                return f"it cannot set the passwords: {error}"
+            self.has_set_passwords = True
+            data.drop_stale()
+        return None
+
+    def set_passwords(self):
+        """They may have changed since the first start, and an older member may have set its own."""
+        quiet = "set log_statement = none; set log_min_error_statement = panic;"
+        statements = ["set synchronous_commit = local;", quiet]
+        for role, password in self.settings.passwords.items():
+            quoted = password.replace("'", "''")
+            statements.append(f"alter role {role} password '{quoted}';")
+        data.psql("dbname=postgres", "\n".join(statements))
+
+    def restart_server(self):
+        data.say("restarting PostgreSQL for its parameters")
+        login = base64.b64encode("{username}:{password}".format(**self.settings.api_login).encode())
+        headers = {"Authorization": "Basic " + login.decode()}
+        # Patroni answers with plain text, and finishes the restart if the call gives up.
+        with contextlib.suppress(OSError):
+            call("POST", f"http://{self.settings.api}/restart", {"restart_pending": True}, headers)
+
+    def why_keep_data(self):
+        """Why this member's data must not make way for a new copy. None: the primary can replace it."""
+        try:
+            keys = self.keys = self.store.read()
+            if not self.primary() or self.settings.name in (keys.leader, *keys.standbys):
+                return "a failover may need its data"
+            source = urllib.parse.urlsplit(keys.leader_member["conn_url"])
+            target = f"host={source.hostname} port={source.port} user=replicator replication=true"
+            found = data.psql(target, "IDENTIFY_SYSTEM;", self.settings.passwords["replicator"])
+        except OSError as error:
+            return f"the primary gives no copy: {error}"
+        if found.split("|")[0] != data.control()["Database system identifier"]:
+            return "the primary has another database"
+        return None

@@ -1,0 +1,17 @@
+import { join } from "node:path";
+import { describeWith, pythonProbe } from "../../agent/test/needs";
+import { attempt } from "../../scripts/command";
+
+const cwd = join(__dirname, "../src/systems/postgres/program");
+
+describeWith("Python", pythonProbe, "the program of PostgreSQL's members", () => {
+  it("loads, and passes its own tests", async () => {
+    const { code, stderr } = await attempt(
+      "python3",
+      ["-B", "-m", "unittest", "start", "rules_test"],
+      { cwd },
+    );
+    expect(stderr).toMatch(/^Ran [1-9]\d* tests.*\n\nOK$/m);
+    expect(code).toBe(0);
+  });
+});

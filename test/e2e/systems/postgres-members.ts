@@ -1,0 +1,195 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import * as today from "@covey/constructs";
+import { App, TerraformStack, Testing } from "cdktf";
+import { consulBinary } from "../../../agent/test/consul/consul-binary";
+import { attempt, run } from "../../../scripts/command";
+import { waitFor } from "../../../scripts/wait";
+
+const network = "127.61.0";
+const consulUrl = `http://${network}.100:8500`;
+const ports = { api: 8008, status: 8009 } as const;
+
+type Texts = Record<string, string>;
+
+/** The parts of a `covey_service` that make a member's container. */
+export interface Definition {
+  readonly image: string;
+  readonly env: Texts;
+  readonly secrets: Texts;
+  readonly container: { readonly entrypoint: string[] };
+  readonly readiness: { readonly http: string; readonly port: keyof typeof ports };
+}
+
+/** The service that `addPostgres` of these constructs declares. */
+export function definitionOf(props: today.PostgresProps, constructs = today): Definition {
+  const stack = new TerraformStack(new App(), "stack");
+  const cluster = new constructs.Cluster(stack, "c", { voters: 1 });
+  cluster.addNode("a", constructs.Host.local());
+  cluster.addPostgres("db", { password: "it's ü", ...props });
+  const { resource } = JSON.parse(Testing.synth(stack)) as {
+    resource: { covey_service: Record<string, Definition> };
+  };
+  const [service] = Object.values(resource.covey_service);
+  if (!service) throw new Error("addPostgres declared no service");
+  return service;
+}
+
+export const eventually = <T>(what: string, look: () => Promise<T | false | undefined>) =>
+  waitFor({ what, deadlineMs: 150_000, everyMs: 1000 }, async () => {
+    const found = await look();
+    return found === false ? undefined : found;
+  });
+
+/** Members in plain containers on loopback addresses, with a Consul of their own and no agents. */
+export class PostgresMembers {
+  readonly #folder = mkdtempSync(join(tmpdir(), "covey-postgres-"));
+  readonly #running = new Map<number, Definition>();
+  #consul: ChildProcess | undefined;
+
+  async up(): Promise<void> {
+    const address = `${network}.100`;
+    const options = ["-dev", "-bind", address, "-client", address, "-log-level", "error"];
+    this.#consul = spawn(consulBinary(), ["agent", ...options], { stdio: "ignore" });
+    await eventually("Consul", () => this.loseKeys().then(({ ok }) => ok));
+  }
+
+  loseKeys(): Promise<Response> {
+    return fetch(`${consulUrl}/v1/kv/db/?recurse`, { method: "DELETE" });
+  }
+
+  /** A member's volume. */
+  volume(member: number | "backup"): string {
+    return join(this.#folder, `volume-${member}`);
+  }
+
+  erase(member: number | "backup"): void {
+    rmSync(this.volume(member), { recursive: true, force: true });
+  }
+
+  /** `more`: the variables that Terraform or the master would give it. */
+  async start(member: number, definition: Definition, more: Texts = {}): Promise<void> {
+    const secrets = join(this.#folder, `secrets-${member}`);
+    mkdirSync(secrets, { recursive: true });
+    const consul = { "consul-url": consulUrl, "consul-prefix": "db/", "consul-token": "any" };
+    for (const [name, text] of Object.entries({ ...definition.secrets, ...consul }))
+      writeFileSync(join(secrets, name), text, { mode: 0o400 });
+    const env = {
+      ...definition.env,
+      DATA_UID: "uid",
+      COVEY_MEMBER: `${member}`,
+      HOST: `${network}.${member + 1}`,
+      PORT_API: `${ports.api}`,
+      PORT_STATUS: `${ports.status}`,
+      ...more,
+    };
+    const [program = "", ...words] = definition.container.entrypoint;
+    await run("docker", [
+      ...["run", "--detach", "--init", "--network", "host", "--name", this.#name(member)],
+      ...["--volume", `${this.volume(member)}:/data`, "--volume", `${secrets}:/run/secrets:ro`],
+      ...Object.entries(env).flatMap(([name, value]) => ["--env", `${name}=${value}`]),
+      ...["--workdir", "/", "--entrypoint", program, definition.image, ...words],
+    ]);
+    this.#running.set(member, definition);
+  }
+
+  async stop(...members: number[]): Promise<void> {
+    const names = members.map((member) => this.#name(member));
+    await run("docker", ["stop", "--time", "50", ...names]);
+    await run("docker", ["rm", ...names]);
+    for (const member of members) this.#running.delete(member);
+  }
+
+  /** As an update does it: the next member stops when this one is ready. */
+  async replace(members: readonly number[], next: Definition, more: Texts = {}): Promise<void> {
+    for (const member of members) {
+      await eventually("a synchronous replica", () => this.#hasStandby());
+      await this.stop(member);
+      await this.start(member, next, more);
+      await this.ready(member);
+    }
+  }
+
+  /** Resolves to "ok" if the check passes, or else to the member's reason. */
+  async ask(member: number, path: string, port: keyof typeof ports = "status"): Promise<string> {
+    const answer = await fetch(`http://${network}.${member + 1}:${ports[port]}${path}`);
+    const text = await answer.text();
+    return answer.ok ? "ok" : text;
+  }
+
+  async ready(...members: number[]): Promise<void> {
+    for (const member of members) {
+      const { http = "", port } = this.#running.get(member)?.readiness ?? {};
+      await eventually(`member ${member}`, async () => {
+        const answer = await this.ask(member, http, port);
+        if (answer !== "ok") throw new Error(answer);
+        return true;
+      }).catch(async (error: unknown) => {
+        throw new Error(`${String(error)}\n${(await this.log(member)).slice(-4000)}`);
+      });
+    }
+  }
+
+  says(member: number, reason: string): Promise<true> {
+    return eventually(`member ${member} to say '${reason}'`, async () =>
+      (await this.ask(member, "/ready")).includes(reason),
+    );
+  }
+
+  primary(): Promise<number> {
+    return eventually("a primary", async () => {
+      for (const member of this.#running.keys())
+        if ((await this.ask(member, "/primary", "api").catch(() => "")) === "ok") return member;
+      return undefined;
+    });
+  }
+
+  async exec(member: number, ...words: string[]): Promise<string> {
+    return (await run("docker", ["exec", this.#name(member), ...words])).trim();
+  }
+
+  sql(member: number, ...statements: string[]): Promise<string> {
+    return this.exec(member, "psql", "-qAt", ...statements.flatMap((one) => ["-c", one]));
+  }
+
+  async log(member: number): Promise<string> {
+    const { stdout, stderr } = await attempt("docker", ["logs", this.#name(member)]);
+    return stderr + stdout;
+  }
+
+  /** Copies a member's files of one moment, as a snapshot does. */
+  async backUp(member: number): Promise<void> {
+    this.erase("backup");
+    await run("docker", ["pause", this.#name(member)]);
+    await run("cp", ["-a", this.volume(member), this.volume("backup")]);
+    await run("docker", ["unpause", this.#name(member)]);
+  }
+
+  /** Ends all members at once, and leaves their data and keys. */
+  async kill(): Promise<void> {
+    const names = [...this.#running.keys()].map((member) => this.#name(member));
+    await attempt("docker", ["rm", "--force", ...names]);
+    this.#running.clear();
+  }
+
+  async down(): Promise<void> {
+    await this.kill();
+    if (this.#consul?.kill()) await once(this.#consul, "exit");
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  async #hasStandby(): Promise<boolean> {
+    const count = "select count(*) from pg_stat_replication where sync_state = 'sync'";
+    const { sync_standby: standby } = (await (
+      await fetch(`${consulUrl}/v1/kv/db/uid/sync?raw`)
+    ).json()) as { sync_standby?: string | null };
+    return Boolean(standby) && (await this.sql(await this.primary(), count)) !== "0";
+  }
+
+  #name(member: number): string {
+    return `${basename(this.#folder)}-${member}`;
+  }
+}
