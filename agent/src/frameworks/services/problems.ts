@@ -18,7 +18,7 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
   const found: Omit<StandingProblem, "kind" | "name">[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem });
-  else if (!step && service.problem !== undefined)
+  else if (phase === "deploying" && !step && service.problem !== undefined)
     found.push({
       cause: "not-ready",
       severity: service.healthy === 0 ? "error" : "warning",
