@@ -12,10 +12,13 @@ const fromPyPi = ["patroni==4.1.5", "py-consul==1.7.1", "ydiff==1.4.2"];
 const pythonLibraries = "click dateutil prettytable psutil psycopg2 requests urllib3 yaml";
 const home = "/home/postgres";
 const programs = "/usr/lib/postgresql";
+/** As long as `condaPrefix`, which it replaces inside the programs. */
+const secondPrefix = "/opt/pg-16";
 
 /** Spilo has one `pg_basebackup` for all versions, and none of the programs that only wrap SQL. */
 const layOut = [
-  `ln -s /opt/postgresql-16 ${programs}/16`,
+  `grep -rl ${condaPrefix} ${secondPrefix}/bin | xargs sed -i 's|${condaPrefix}|${secondPrefix}|g'`,
+  `ln -s ${secondPrefix} ${programs}/16`,
   `ln -s ${condaPrefix} ${programs}/18`,
   `for old in 15 16; do ln -sf ${programs}/18/bin/pg_basebackup ${programs}/$old/bin; done`,
   `rm ${programs}/*/bin/createdb ${programs}/*/bin/createuser ${programs}/*/bin/dropdb`,
@@ -54,7 +57,7 @@ export async function ensurePostgresImage(say: Say): Promise<string> {
       condaPackages: ["postgresql=18"],
       files: { [await ensurePatroni(say)]: "/usr/local/lib/python3.11/dist-packages" },
       instructions: [
-        `COPY --from=${sixteen} ${condaPrefix} /opt/postgresql-16`,
+        `COPY --from=${sixteen} ${condaPrefix} ${secondPrefix}`,
         `RUN ${layOut.join(" && ")}`,
         `ENV LC_ALL=en_US.utf-8 PATH=$PATH:${programs}/18/bin PGDATA=${home}/pgdata/pgroot/data`,
         `WORKDIR ${home}`,
