@@ -7,5 +7,11 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
   "0.2.0": [
     // RabbitMQ: the members' program.
     /^covey_service\.shop_service-(own-)?bus_.*\.command$/,
+    // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.
+    /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init)|secrets\.\w+\.py)$/,
+    /^covey_service\.shop_service-(own-)?db_\w+\.(env\.(STRICT|MEMBERS)|ports|dns_names|readiness\.\w+)$/,
+    /^covey_service\.shop_service-(own-)?db_\w+\.timeouts/,
+    /^covey_service\.shop_service-db_\w+\.(image|cpus|container\.cpu_hard_limit)$/,
+    /^covey_volume\.shop_volume-own-db_\w+\.backup\.check$/,
   ],
 };

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import * as today from "@covey/constructs";
@@ -73,7 +73,8 @@ export class PostgresMembers {
   /** `more`: the variables that Terraform or the master would give it. */
   async start(member: number, definition: Definition, more: Texts = {}): Promise<void> {
     const secrets = join(this.#folder, `secrets-${member}`);
-    mkdirSync(secrets, { recursive: true });
+    for (const folder of [secrets, this.volume(member)]) mkdirSync(folder, { recursive: true });
+    chmodSync(this.volume(member), 0o777);
     const consul = { "consul-url": consulUrl, "consul-prefix": "db/", "consul-token": "any" };
     for (const [name, text] of Object.entries({ ...definition.secrets, ...consul }))
       writeFileSync(join(secrets, name), text, { mode: 0o400 });

@@ -11,10 +11,9 @@ import type { MemberProps } from "../member-props";
 import { ignoredParameters } from "./parameters";
 import { programFiles, python } from "./program-files";
 
-const ofBackups = ["snapshots", "backup", "restoreFrom"] as const;
+const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
 
-export interface PostgresProps
-  extends MemberProps, Pick<DataVolumeProps, (typeof ofBackups)[number]> {
+export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
   /** The password of the user `postgres`. @default generated from the cluster's token */
@@ -57,7 +56,7 @@ export class Postgres {
       size,
       members,
       ...volumePropsOf(props),
-      ...given(props, ...ofBackups),
+      ...given(props, ...ofData),
       ...(backup && { backup: { check: python("current.py"), ...backup } }),
     });
     const membersPassword = cluster.secretFor(`postgres/${name}/members`);
