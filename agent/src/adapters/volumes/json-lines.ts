@@ -15,7 +15,9 @@ export async function writeLines(
   for await (const value of values)
     if (!stream.write(Buffer.from(`${JSON.stringify(value)}\n`)))
       await once(stream, "drain", { signal });
-  stream.end(Buffer.from(`${lastLine}\n`));
+  // Not as the argument of `end`, which a gRPC stream takes for metadata.
+  stream.write(Buffer.from(`${lastLine}\n`));
+  stream.end();
 }
 
 export async function* readLines<T>(stream: Readable): AsyncGenerator<T> {
