@@ -41,6 +41,35 @@ describe("a cluster", () => {
     ]);
   });
 
+  it("has its voters created before its other nodes, which wait for nothing else", () => {
+    const stack = newStack();
+    const nodes = new Cluster(stack, "prod", { voters: 3 }).addNodes("node", [...three, ...three]);
+    const voters = nodes.slice(0, 3).map((one) => `covey_node.${one.resource.friendlyUniqueId}`);
+    const waits = resources(stack, "covey_node").map((node) => node["depends_on"]);
+    expect(waits).toEqual([undefined, undefined, undefined, voters, voters, voters]);
+  });
+
+  it.each([1, 2, 3, 4])("leaves the other nodes of a list as they are without host %d", (out) => {
+    const all = [1, 2, 3, 4].map((n) => [n, Host.ssh(`root@10.0.0.${n}`)] as const);
+    const nodesOf = (hosts: Parameters<Cluster["addNodes"]>[1]) => {
+      const stack = newStack();
+      new Cluster(stack, "prod", { voters: 3 }).addNodes("node", hosts);
+      return Object.entries(synthesize(stack).resource?.["covey_node"] ?? {}).map(
+        ([id, { name, address, ssh }]) => ({ id, name, address, ssh }),
+      );
+    };
+    const before = nodesOf(all.map(([, host]) => host));
+    expect(nodesOf(Object.fromEntries(all))).toEqual(before);
+    const after = nodesOf(Object.fromEntries(all.filter(([n]) => n !== out)));
+    expect(after).toEqual(before.filter(({ name }) => name !== `node-${out}`));
+  });
+
+  it("refuses numbered hosts whose names or addresses would not stay", () => {
+    const cluster = new Cluster(newStack(), "prod", { voters: 1 });
+    expect(() => cluster.addNodes("n", { 1: Host.local() })).toThrow(/host 1 has no address/);
+    expect(() => cluster.addNodes("n", { 1.5: Host.ssh("10.0.0.1") })).toThrow(/'1.5' must be/);
+  });
+
   it("says in which image commands run that have none", () => {
     const stack = newStack();
     new Cluster(stack, "prod", { voters: 1, commandImage: "tools:1" });

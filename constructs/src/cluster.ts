@@ -1,3 +1,4 @@
+import { dependOn } from "./depend-on";
 import { Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
@@ -12,6 +13,8 @@ import type { LoadBalancerProps } from "./load-balancer";
 import { checkedName } from "./names";
 import { Node } from "./node";
 import type { NodeOptions } from "./node";
+import { numbered } from "./numbered-hosts";
+import type { NumberedHosts } from "./numbered-hosts";
 import { declareProvider } from "./provider";
 import { Role } from "./role";
 import type { RoleProps } from "./role";
@@ -151,14 +154,25 @@ export class Cluster extends Construct {
       host,
       joinKey: this.resource.joinKey,
     });
+    // A node can join only once the voters have elected a master.
+    if (!isLate(this.voters) && this.allNodes.length >= this.voters)
+      for (const voter of this.allNodes.slice(0, this.voters)) dependOn(node.resource, voter);
     this.allNodes.push(node);
     for (const one of this.afterNodes()) one.dependOn(node);
     return node;
   }
 
-  /** Adds a node for each host, named `PREFIX-1`, `PREFIX-2` and so on. */
-  addNodes(prefix: string, hosts: readonly Host[], options: NodeOptions = {}): readonly Node[] {
-    return hosts.map((host, index) => this.addNode(`${prefix}-${index + 1}`, host, options));
+  /**
+   * Adds a node `PREFIX-NUMBER` for each host. With `{ 1: first, 2: second }`, a host can be taken
+   * out and the others keep their names. A list numbers its hosts from 1, by their position.
+   * @throws Error if a number is not a whole number, or a numbered host has no address
+   */
+  addNodes(
+    prefix: string,
+    hosts: NumberedHosts | readonly Host[],
+    options: NodeOptions = {},
+  ): readonly Node[] {
+    return numbered(prefix, hosts).map(([name, host]) => this.addNode(name, host, options));
   }
 
   /**

@@ -3,8 +3,12 @@
  * purpose. The changelog says for each whether it restarts containers.
  */
 export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> = {
-  "0.1.0": [],
+  "0.1.0": [
+    // Nodes that do not vote are created after the voters.
+    /^covey_node\.shop_boxed_.*\.depends_on$/,
+  ],
   "0.2.0": [
+    /^covey_node\.shop_node-4_.*\.depends_on$/,
     // RabbitMQ: the members' program.
     /^covey_service\.shop_service-(own-)?bus_.*\.command$/,
     // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.

@@ -22,11 +22,12 @@ const stack = new TerraformStack(app, "my-shop");
 
 // 3 nodes elect the master: 1 of them may fail.
 const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan" });
-cluster.addNodes("node", [
-  Host.ssh("root@10.0.0.1"),
-  Host.ssh("root@10.0.0.2"),
-  Host.ssh("root@10.0.0.3"),
-]);
+// The numbers name the nodes. When you take a host out, leave the others their numbers.
+cluster.addNodes("node", {
+  1: Host.ssh("root@10.0.0.1"),
+  2: Host.ssh("root@10.0.0.2"),
+  3: Host.ssh("root@10.0.0.3"),
+});
 
 // Other services, and every node, find it as web.service.consul.
 cluster.addService("web", {
@@ -47,7 +48,9 @@ app.synth();
 
   test("without hosts the nodes are on this machine", async () => {
     await folder.init();
-    expect(folder.text("main.ts").match(/Host\.local\(\)/g)).toHaveLength(3);
+    expect(
+      folder.text("main.ts").match(/\d: Host\.local\(\{ address: "10\.207\.[123]\.1" \}\)/g),
+    ).toHaveLength(3);
     expect(folder.text("main.ts")).not.toContain("mesh");
   });
 
@@ -220,7 +223,9 @@ describe("in a project that exists", () => {
     folder.put("main.ts", `${folder.text("main.ts")}// mine\n`);
     expect((await folder.init(...hosts)).out).toContain("main.ts is unchanged\n");
     const { out } = await folder.init("10.0.0.1", "10.0.0.9");
-    expect(out).toContain('add them to its nodes:\n\n  Host.ssh("root@10.0.0.9"),\n\n');
+    expect(out).toContain(
+      'add them to its nodes, each with a new number:\n\n  Host.ssh("root@10.0.0.9"),\n\n',
+    );
     expect(folder.text("main.ts")).toMatch(/\/\/ mine\n$/);
   });
 

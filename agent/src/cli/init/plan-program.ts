@@ -27,7 +27,9 @@ export function planProgram(around: Surroundings, wish: Wish): Step & { readonly
   return {
     file,
     files: {},
-    lines: [`${file} is unchanged; to include these hosts, add them to its nodes:\n\n${list}`],
+    lines: [
+      `${file} is unchanged; to include these hosts, add them to its nodes, each with a new number:\n\n${list}`,
+    ],
   };
 }
 

@@ -59,10 +59,11 @@ function clusterOf(wish: Wish): string {
   const mesh = wish.machines.length === 0 ? "" : ', mesh: "lan"';
   return `// ${survival(voters)}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${mesh} });
-cluster.addNodes("node", [
+// The numbers name the nodes. When you take a host out, leave the others their numbers.
+cluster.addNodes("node", {
 ${hostsOf(wish)
-  .map((host) => `  ${host},\n`)
-  .join("")}]);
+  .map((host, index) => `  ${index + 1}: ${host},\n`)
+  .join("")}});
 
 // Other services, and every node, find it as web.service.consul.
 ${wish.domain ? "const web = " : ""}cluster.addService("web", {
@@ -96,14 +97,11 @@ function survival(voters: number): string {
   return `${voters} nodes elect the master: ${spare} of them may fail.`;
 }
 
-/**
- * The constructs give local nodes the addresses 10.207.1.1, 10.207.2.1 and so on. If another
- * cluster uses some of them, the program names free addresses.
- */
+/** Leaves out addresses that another cluster uses. */
 function localHosts(wish: Wish): string[] {
-  const free = freeAddresses(wish).slice(0, localNodes);
-  const areUsual = free.every((one, index) => one === localAddress(index));
-  return free.map((one) => (areUsual ? "Host.local()" : `Host.local({ address: "${one}" })`));
+  return freeAddresses(wish)
+    .slice(0, localNodes)
+    .map((one) => `Host.local({ address: "${one}" })`);
 }
 
 function localAddress(index: number): string {
