@@ -43,14 +43,16 @@ describe("without a word about it, the cluster is found", () => {
     expect((await line.run("status")).out).toContain("CLUSTER  demo");
   });
 
-  test("which is said where a project has none: it may not be meant", async () => {
-    line.files = { [`${project}/cdktf.json`]: "{}", [node]: line.configuration() };
-    const { code, error } = await line.run("status");
-    expect({ code, error }).toEqual({
-      code: 0,
-      error: "covey: this project has no cluster; 'demo' is on this machine\n",
-    });
-  });
+  test.each(["cdktf.json", "terraform.tfstate", "main.tf"])(
+    "but only by its name in a project that has %s and no cluster",
+    async (file) => {
+      line.files = { [`${project}/${file}`]: "{}", [node]: line.configuration() };
+      const { code, error } = await line.run("status");
+      expect(code).toBe(2);
+      expect(error).toContain("a cluster of this machine is used only with --cluster NAME");
+      expect((await line.run("status", "--cluster", "demo")).code).toBe(0);
+    },
+  );
 
   test("and the project's goes before what else is on this machine", async () => {
     const other = line.state("other", nowhere);
@@ -123,7 +125,8 @@ describe("where nothing is found", () => {
     expect(code).toBe(2);
     expect(error).toMatch(wayOut);
     expect(error).toContain(`Terraform's state in ${project} and the folders above it`);
-    expect(error).toContain("/var/lib/covey");
+    line.files = {};
+    expect((await line.run("status")).error).toContain("/var/lib/covey");
   });
 
   test("it names what it may not read, cannot read or cannot get", async () => {

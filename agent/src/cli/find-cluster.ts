@@ -13,26 +13,25 @@ interface Found {
 }
 
 /**
- * Finds the cluster of this project, or else of this machine; with a `name`, the one of that name
- * in either. Throws UsageError if several match, or none has the name.
+ * Finds the cluster of this project, or outside of projects that of this machine; with a `name`,
+ * the one of that name in either. Throws UsageError if several match, or none has the name.
  */
 export function findCluster(name: string | undefined, terminal: Terminal): Found {
   const look = new Look(terminal);
   const ofProject = projectClusters(terminal, look);
-  const isSettled = name === undefined && ofProject.length > 0;
+  const isSettled = name === undefined && (ofProject.length > 0 || isInProject(terminal, look));
   const all = distinct(isSettled ? ofProject : [...ofProject, ...machineClusters(look)]);
   const meant = all.filter((one) => name === undefined || one.name === name);
   if (meant.length > 1) throw several(name, meant);
   const looked = [
     `Terraform's state in ${terminal.folder} and the folders above it`,
-    `the nodes on this machine in ${nodesFolder}`,
+    isSettled
+      ? "in a project, a cluster of this machine is used only with --cluster NAME"
+      : `the nodes on this machine in ${nodesFolder}`,
     ...look.failures,
   ].join("; ");
   if (name !== undefined && meant.length === 0) throw unknown(name, all, looked);
-  const [place] = meant;
-  if (place && ofProject.length === 0 && name === undefined && isInProject(terminal, look))
-    terminal.error(`covey: this project has no cluster; '${place.name}' is on this machine\n`);
-  return { place, looked };
+  return { place: meant[0], looked };
 }
 
 /** The project and the machine may know the same cluster; each cluster has its own CA. */

@@ -21,6 +21,7 @@ interface ClusterAttributes {
 
 /** Terraform's local state, and that of a CDKTF stack beside its cdktf.json. */
 const stateFile = /^terraform\.(.+\.)?tfstate$/;
+const projectFile = /^cdktf\.json$|\.tf(\.json)?$/;
 
 /** The clusters of the current folder, or else of the nearest parent folder that has any. */
 export function projectClusters(terminal: Terminal, look: Look): readonly ClusterPlace[] {
@@ -34,7 +35,7 @@ export function projectClusters(terminal: Terminal, look: Look): readonly Cluste
 /** Whether the folder belongs to a project, deployed or not. */
 export function isInProject({ folder }: Terminal, look: Look): boolean {
   return upwards(folder).some((one) =>
-    look.names(one).some((name) => name === "cdktf.json" || stateFile.test(name)),
+    look.names(one).some((name) => projectFile.test(name) || stateFile.test(name)),
   );
 }
 
