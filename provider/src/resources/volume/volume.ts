@@ -73,7 +73,7 @@ export const volumeResource = withProviderData<ProviderData>().resource({
     if (nodes.length > 0)
       context.diagnostics.warn(
         `The data of volume '${state.name}' ${state.on_destroy === "delete" ? "will be deleted" : "is still there"}`,
-        `It lies on ${nodes.join(", ")}, in the folder DATA_DIR.volumes. ${fateOf(state)}`,
+        `It lies on ${nodes.join(", ")}. ${fateOf(state)} If its node is destroyed too, the node's warning names the folder to delete by hand.`,
       );
   },
 
