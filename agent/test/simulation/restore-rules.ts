@@ -1,6 +1,6 @@
 /**
- * The rules for users' data (docs/decisions) that concern restores and backups. As those in
- * volume-rules.ts, they are held against what containers and disks do.
+ * The rules for users' data that concern restores and backups, by their numbers in
+ * docs/decisions/0050. As those in volume-rules.ts, they are held against what containers and disks do.
  */
 import type { Volume } from "../../src/model/volume/record";
 
@@ -10,8 +10,10 @@ type Use = Readonly<Record<"volume" | "task" | "key" | "source", string>>;
 export class RestoreRules {
   /** Copies that an operator has asked to delete. */
   readonly dismissed = new Set<string>();
-  /** Copies that a restore job has filled to its end, and that no task has had yet. */
-  private readonly filled = new Set<string>();
+  /** By the task of a restore job that has run to its end: the rows that it wrote. */
+  private readonly filled = new Map<string, number>();
+  /** Restores on whose data a task has started. */
+  private readonly begun = new Set<string>();
   /** Copies that a task has had. */
   private readonly served = new Set<string>();
   /** Copies whose tasks a restore has ended. */
@@ -22,30 +24,33 @@ export class RestoreRules {
     private readonly volumeOf: (name: string) => Volume | undefined,
   ) {}
 
-  jobFilled(source: string): void {
-    this.filled.add(source);
+  jobFilled(task: string, rows: number): void {
+    this.filled.set(task, rows);
   }
 
   /** Returns whether the task is the first on restored data. */
-  writerStarts({ volume, task, key, source }: Use): boolean {
-    const [first] = this.volumeOf(volume)?.states ?? [];
-    const isAwaited = first?.restore !== undefined || this.filled.has(first?.copy?.id ?? "");
-    if (
-      isAwaited &&
-      key !== `${volume}/0` &&
-      !this.served.has(source) &&
-      !this.isRetired(volume, source)
-    )
-      this.broken.push(`data rule 1: ${task} starts empty before the restored member`);
+  writerStarts({ volume, task, key, source }: Use, rows: number): boolean {
+    const restore = this.restoreOf(volume);
+    const isKnown = this.served.has(source);
     this.served.add(source);
-    return this.filled.delete(source);
+    if (restore === undefined || this.begun.has(restore) || this.isRetired(volume, source))
+      return false;
+    if (key !== `${volume}/0`) {
+      if (!isKnown)
+        this.broken.push(`data rule 1: ${task} starts empty before the restored member`);
+      return false;
+    }
+    this.begun.add(restore);
+    const restored = this.rowsOf(restore);
+    if (restored !== undefined && rows !== restored)
+      this.broken.push(`data rule 4: ${task} finds ${rows} of the ${restored} restored rows`);
+    return restored !== undefined;
   }
 
   writerStops({ volume, task, source }: Use): void {
     if (!this.isRetired(volume, source)) return;
     this.replaced.add(source);
-    const { id = "" } = this.volumeOf(volume)?.states[0]?.copy ?? {};
-    if (!this.filled.has(id) && !this.served.has(id))
+    if (this.rowsOf(this.restoreOf(volume) ?? "none") === undefined)
       this.broken.push(`data rule 1: ${task} is stopped before its replacement is proven`);
   }
 
@@ -54,10 +59,9 @@ export class RestoreRules {
       this.broken.push(`data rule 1: copy ${source} is removed, so its restore cannot be undone`);
   }
 
-  /** `copy`: the copy whose snapshot the job has saved. */
-  backedUp({ task }: Use, copy: string, hadRows: boolean): void {
-    if (hadRows && !this.served.has(copy) && !this.filled.has(copy))
-      this.broken.push(`data rule 2: ${task} saves a copy that never held the volume's data`);
+  /** `hadRows`: some task has written to the volume. */
+  backedUp({ task }: Use, rows: number, hadRows: boolean): void {
+    if (hadRows && !(rows > 0)) this.broken.push(`data rule 2: ${task} saves an empty copy`);
   }
 
   /** Whether a restore has put other data in its place. */
@@ -65,5 +69,14 @@ export class RestoreRules {
     return (this.volumeOf(volume)?.states ?? []).some(({ old }) =>
       old.some(({ id, restoreId }) => id === source && restoreId !== undefined),
     );
+  }
+
+  private restoreOf(volume: string): string | undefined {
+    return this.volumeOf(volume)?.states[0]?.restoreId;
+  }
+
+  /** The id of a restore is part of the id of its first run. */
+  private rowsOf(restore: string): number | undefined {
+    return [...this.filled].findLast(([task]) => task.includes(restore))?.[1];
   }
 }

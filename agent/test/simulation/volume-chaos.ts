@@ -1,4 +1,4 @@
-/** Volumes under all faults of the cluster's simulation, while people move, update and drain. */
+/** Volumes under all faults of the cluster's simulation, while people move, restore, update and drain. */
 import { applyFault, type Fault, mend, planFaults } from "./chaos-faults";
 import type { ChaosOutcome } from "./chaos-run";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -11,12 +11,21 @@ const services = [mounting("db", ["data", "log"]), mounting("trio", ["trio"], { 
 
 type Wish = (cluster: VolumeCluster, fault: Fault) => Promise<unknown>;
 
+/** A volume whose node is away may give up its data at once, so only others are restored. */
+function restoring(name: string): Wish {
+  return async (cluster) => {
+    if (cluster.member(name).state !== "claimed") return;
+    await cluster.volumes.actOnVolume(name, { action: "restore-backup", id: "latest" });
+  };
+}
+
 const wishes: readonly Wish[] = [
   ({ volumes }, { node }) => volumes.actOnVolume("data", { action: "move", to: node }),
   ({ volumes }, { node }) => volumes.actOnVolume("spool", { action: "move", to: node }),
   ({ volumes }, { side }) =>
     volumes.actOnVolume("trio", { action: "move", member: side.length % 3 }),
   ({ volumes }) => volumes.actOnVolume("log", { action: "snapshot" }),
+  ...["data", "trio"].map(restoring),
   ...["backup-data", "fill", "empty"].map(
     (job): Wish =>
       ({ jobs }) =>
@@ -52,10 +61,12 @@ export async function runVolumeChaos(
 }
 
 async function deploy(cluster: VolumeCluster): Promise<void> {
-  await cluster.declare("data", { backup: { repository: "/backups", password: "p", memMiB: 64 } });
+  const backup = { repository: "/backups", password: "p", memMiB: 64 };
+  cluster.rules.backups.set("trio", 5000);
+  await cluster.declare("data", { backup });
   await cluster.declare("log");
   await cluster.declare("spool");
-  await cluster.declare("trio", { members: 3, replaceAfterMs: 10_000 });
+  await cluster.declare("trio", { members: 3, replaceAfterMs: 10_000, backup });
   for (const name of ["fill", "empty"])
     await cluster.putJob({
       name,

@@ -119,6 +119,19 @@ describe("a renamed volume", () => {
     expect(cluster.member("data")).toMatchObject({ state: "pending", oldCopies: [] });
   });
 
+  it("lets a new volume have its old name, even on the same node", async () => {
+    const before = await deploy("data");
+    const constraints = [
+      { attribute: "node", operator: "LIKE", value: cluster.member("data").node ?? "" },
+    ] as const;
+    await world.settled(world.services().deleteService("db"));
+    await cluster.declare("archive", { renamedFrom: "data" });
+    rules.givenUp.add("data");
+    expect(await deploy("data", { constraints })).not.toEqual(before);
+    expect(await deploy("archive", { renamedFrom: "data" })).toEqual(before);
+    expect(names()).toEqual(["archive", "data"]);
+  });
+
   it("names its former names to the job that restores it", async () => {
     await deploy("data", { backup });
     await deploy("orders", { backup, renamedFrom: "data" });

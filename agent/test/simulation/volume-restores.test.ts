@@ -105,6 +105,28 @@ describe("a restore", () => {
     expect(sources()).toEqual(before);
   });
 
+  it("whose node loses power is given up, and the service goes on with its data", async () => {
+    await deploy();
+    const [before, { node = "" }] = [sources(), cluster.member("data")];
+    rules.backups.set("data", 5000);
+    await cluster.act("data", latest);
+    await cluster.until("the job", () => rules.uses().some(({ job }) => job === "restore-data"));
+    world.powerOff(node);
+    await cluster.until("the end", () => cluster.member("data").givenUp !== undefined);
+    world.powerOn(node);
+    await cluster.settled();
+    expect(sources()).toEqual(before);
+  });
+
+  it("of a new volume goes on elsewhere if its node loses power", async () => {
+    rules.backups.set("data", 5000);
+    await cluster.declare("data", { restoreFrom: backup });
+    await world.put(mounting("db", ["data"]));
+    await cluster.until("the job", () => rules.uses().some(({ job }) => job === "seed-data"));
+    world.powerOff(cluster.member("data").node ?? "");
+    await cluster.until("the restored rows", () => rows() >= 5000);
+  });
+
   it("keeps the other members waiting for as long as the restored one is not ready", async () => {
     await deploy({ members: 3 });
     rules.backups.set("data", 5000);

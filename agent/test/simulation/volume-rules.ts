@@ -162,7 +162,7 @@ export class VolumeRules {
     if (isFilling(use)) return;
     const { machine, task, volume, key, source } = use;
     const [rows = NaN, before] = [machine.volumes.data.get(source), this.confirmed.get(key)];
-    const isRestored = this.restores.writerStarts(use);
+    const isRestored = this.restores.writerStarts(use, rows);
     if (before && rows !== before.rows && !isRestored && !this.mayLose(volume, before.source))
       this.broken.push(
         `rules 6, 7 and 12: ${task} finds ${rows} of the ${before.rows} rows of ${key}`,
@@ -216,13 +216,14 @@ export class VolumeRules {
     const { machine, task, job = "", volume, source, key } = use;
     if (!this.uses().some((one) => one.task === task)) return;
     if (job.startsWith("backup-")) {
-      this.restores.backedUp(use, source.split("/")[0] ?? "", this.confirmed.has(key));
-      this.backups.set(volume, machine.volumes.data.get(source) ?? NaN);
+      const saved = machine.volumes.data.get(source) ?? NaN;
+      this.restores.backedUp(use, saved, this.confirmed.has(key));
+      this.backups.set(volume, saved);
     }
     const rows = isFilling(use) ? this.backups.get(volume) : null;
     if (typeof rows === "number") {
       machine.volumes.data.set(source, rows);
-      this.restores.jobFilled(source);
+      this.restores.jobFilled(task, rows);
     }
     machine.engine.exit(task, { exitCode: rows === undefined ? 1 : 0 });
   }

@@ -68,6 +68,11 @@ it("says in the plan when the data of a destroyed volume is deleted", async () =
   expect(await said("covey_volume", volume("orders", { renamed_from: "data" }), doomed)).toBe("");
 });
 
+it("says that restore_from does nothing to a volume which has data", async () => {
+  const late = volume("data", { restore_from: { repository: "/backups", password: "p" } });
+  expect(await said("covey_volume", late, await used(volume("data")))).toContain("is not restored");
+});
+
 describe.each(["first", "last"])("a rename that is planned %s is refused", (order) => {
   async function planBoth(config: Model | null, prior: Outcome): Promise<string> {
     const steps = [

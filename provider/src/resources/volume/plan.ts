@@ -66,6 +66,11 @@ function check(
       `Volume '${name}' cannot shrink`,
       `size_mib is ${sizeMiB}, but the volume has ${prior.size_mib}: keep that, or restore a backup into a new volume.`,
     );
+  if (prior?.nodes?.length && volume.restore_from && !prior.restore_from)
+    diagnostics.warn(
+      `Volume '${name}' is not restored`,
+      `restore_from fills only a new volume, and this one has data. Give it that repository as its 'backup', and run 'covey volumes restore ${name} --backup ID'.`,
+    );
   if (!prior && (form === "directory" || volume.adopt !== null))
     diagnostics.warn(
       `The size of volume '${name}' is not enforced`,

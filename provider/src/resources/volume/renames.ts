@@ -61,7 +61,7 @@ function checkPairs(context: Context, one: string): void {
     if (declared.has(takes))
       context.diagnostics.error(
         title,
-        `The program still declares '${takes}', whose tasks would get an empty volume. Remove it; a later deploy may use its name again.`,
+        `The program still declares '${takes}', whose tasks would get an empty volume. Remove it, or remove renamed_from. A later deploy may use the name again.`,
       );
     const former = destroyed.get(takes);
     if (former?.on_destroy === "delete" && former.delete_after_ms < handOverMs)
