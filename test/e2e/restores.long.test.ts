@@ -1,7 +1,7 @@
 /** A volume gets other data on three hosts: by a restore, by a rename, and from a node that was away. */
 import { type Cluster, Constraint, type DataVolumeProps, Duration, Size } from "@covey/constructs";
 import type { VolumeView } from "../../agent/src/contract/index";
-import { ensureOldResticImage } from "../../scripts/images/restic-image";
+import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
 import { LabCluster } from "./lab-cluster";
@@ -52,7 +52,7 @@ function inEach(name: string, script: string): Promise<string[]> {
 const notes = (name: string) => inEach(name, "cat /data/note 2>/dev/null || echo empty");
 
 beforeAll(async () => {
-  const restic = await ensureOldResticImage(() => undefined);
+  const restic = await ensureResticImage(() => undefined);
   await place.up(3, [restic]);
   const backup = place.repository(restic);
   replicated = { size, members: 3, backup, onDestroy: "delete", deleteAfter: Duration.seconds(10) };

@@ -25,7 +25,7 @@ export const fill: Step = async (pass) => {
   if (run.state === "succeeded") return advanced(member, { fresh: false, restore: undefined });
   if (pass.hasLasted("restore failed", hasFailed(run), againMs))
     return { ...member, restore: { ...restore, key: registry.host.random.hex(8) } };
-  if (hasFailed(run)) throw new Error(failureOf(run));
+  if (hasFailed(run)) throw new Error(failureOf(run) + wayBack(pass));
   pass.isBusy = true;
   return undefined;
 };
@@ -95,6 +95,11 @@ function runOf(
 ): Promise<RunView> {
   const env = { BACKUP: backup, ...(formerNames && { FORMER_VOLUMES: formerNames.join(" ") }) };
   return registry.master.jobs().startRun(job, { key: runKeyOf(member), args: [], env });
+}
+
+function wayBack({ volume, member }: Pass): string {
+  const last = member.old.findLast(({ discard }) => !discard);
+  return last ? `; 'covey volumes restore ${volume.name} --copy ${last.id}' goes back` : "";
 }
 
 function hasFailed({ state }: RunView): boolean {
