@@ -20,7 +20,7 @@ export const providerVersion = version;
 /** The provider's default image for a node in a container. */
 export const nodeImage = defaultNodeImage;
 /** The default image for load balancers. */
-export const haproxyImage = "covey-haproxy:1";
+export const haproxyImage = "covey-haproxy:2";
 
 export const agentBundle = join(repository, "agent/dist/covey.js");
 export const providerBundle = join(repository, "provider/dist/terraform-provider-covey");

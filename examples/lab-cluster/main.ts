@@ -37,10 +37,10 @@ class LabCluster extends TerraformStack {
         'echo "hello from $COVEY_TASK_ID" | tee /www/index.html && exec httpd -f -p 80 -h /www',
       ],
     });
-    // `lab -- push covey-haproxy:1` gives its image to the lab's registry.
+    // `lab -- push covey-haproxy:2` gives its image to the lab's registry.
     if (process.env["WEB_FRONT"] !== undefined)
       cluster.addLoadBalancer("front", {
-        image: `${lab.registry}/covey-haproxy:1`,
+        image: `${lab.registry}/covey-haproxy:2`,
         instances: 2,
         listeners: [{ port: 80, service: web }],
       });

@@ -1,16 +1,33 @@
+import { join } from "node:path";
 import { haproxyImage } from "../paths";
-import { ensureDebianImage } from "./debian-image";
-import type { DebianImage } from "./debian-image";
+import { ensureSystemImage } from "./system-image";
+import type { SystemImage } from "./system-image";
 
-/** Replaces Docker Hub's `haproxy` where that cannot be reached. */
-const image: DebianImage = {
-  name: haproxyImage,
-  describedIn: [__filename],
-  packages: ["haproxy"],
-  changes: ['CMD ["haproxy"]'],
-};
+type Say = (line: string) => void;
 
-/** Debian's HAProxy, for load balancers. */
-export function ensureHaproxyImage(say: (line: string) => void): Promise<string> {
-  return ensureDebianImage(image, say);
+/** Replaces Docker Hub's `haproxy`, with its user, folder and stop signal. */
+function imageOf(name: string, debianRelease: string): SystemImage {
+  return {
+    name,
+    describedIn: [__filename],
+    users: [],
+    files: { [join(__dirname, "haproxy/install.sh")]: "/install.sh" },
+    instructions: [
+      `RUN /install.sh ${debianRelease} && rm /install.sh`,
+      "STOPSIGNAL SIGUSR1",
+      "USER haproxy",
+      "WORKDIR /var/lib/haproxy",
+      'CMD ["haproxy"]',
+    ],
+  };
+}
+
+/** HAProxy 3.0, as in the load balancer's default image. */
+export function ensureHaproxyImage(say: Say): Promise<string> {
+  return ensureSystemImage(imageOf(haproxyImage, "trixie"), say);
+}
+
+/** HAProxy 2.6, the oldest version that a load balancer may run. */
+export function ensureOldHaproxyImage(say: Say): Promise<string> {
+  return ensureSystemImage(imageOf("covey-haproxy-2.6:1", "bookworm"), say);
 }

@@ -11,7 +11,7 @@ import { readRequests } from "./wrk";
 const ports = { ours: 8443, plain: 8444, web: 29_100 };
 const seconds = 1;
 const lossGoalPercent = 5;
-const runHaproxy = 'echo "$PEM" > /c.pem; echo "$CONFIG" > /c.cfg; exec haproxy -db -f /c.cfg';
+const runHaproxy = 'echo "$PEM" > c.pem; echo "$CONFIG" > c.cfg; exec haproxy -db -f c.cfg';
 
 /**
  * A load balancer with HTTPS beside the same HAProxy, started by `docker run` with a short
@@ -87,7 +87,7 @@ function plainConfig(address: string): string {
   maxconn 2000
 ${tlsGlobalLines.join("\n")}
 listen front
-  bind ${address}:${ports.plain} ssl alpn h2,http/1.1 crt /c.pem
+  bind ${address}:${ports.plain} ssl alpn h2,http/1.1 crt c.pem
   mode http
   log global
   option httplog
