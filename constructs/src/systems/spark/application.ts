@@ -4,7 +4,7 @@ import { Size } from "../../size";
 import { atLeast } from "../../workload";
 import type { Installation } from "./installation";
 import { driverProgram } from "./programs";
-import { checkedConf, driverSettings } from "./settings";
+import { checkedConf, driverSettings, packageSettings } from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf, leastHeapMib } from "./shares";
 import type { Share } from "./shares";
@@ -63,14 +63,16 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
   };
   checkExecutor(where, executor, spark.offer);
   if (cores !== undefined) checkCores(where, cores, executor);
+  const ownConf = checkedConf(where, conf);
   const settings = {
     ...driverSettings,
+    ...packageSettings({ ...spark.props.conf, ...ownConf }),
     "spark.driver.memory": `${heapMibOf("driver", memory, `${where}: memory`)}m`,
     "spark.executor.cores": `${executor.cores}`,
     "spark.executor.memory": `${executor.heapMib}m`,
     ...(cores !== undefined && { "spark.cores.max": `${cores}` }),
   };
-  const driver = spark.container(driverProgram, settings, checkedConf(where, conf));
+  const driver = spark.container(driverProgram, settings, ownConf);
   return {
     ...driver,
     cpus: 1,

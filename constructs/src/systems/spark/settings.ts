@@ -47,6 +47,11 @@ export const driverSettings: Settings = {
   "spark.executor.logs.rolling.maxRetainedFiles": "3",
 };
 
+/** Spark fetches packages into the home folder, which the official image's user does not have. */
+export function packageSettings(conf: Settings): Settings {
+  return "spark.jars.packages" in conf ? { "spark.jars.ivy": "/tmp/ivy" } : {};
+}
+
 /** Properties that `conf` must not have, each with the way out. */
 const ownedProperties: Settings = {
   "spark.authenticate.secret": "leave it out: conf is not kept secret, and Covey generates one",

@@ -157,6 +157,13 @@ describe("an application of Spark", () => {
     ]);
   });
 
+  it("fetches packages into a folder that its user may write", () => {
+    const conf = { "spark.jars.packages": "org.postgresql:postgresql:42.7.4" };
+    for (const { job } of [withJob({ conf }, {}), withJob({}, { conf })])
+      expect(settingsOf(job)).toContain("spark.jars.ivy=/tmp/ivy");
+    expect(settingsOf(withJob({}, {}).job).join()).not.toContain("ivy");
+  });
+
   it("keeps each value of conf on its line", () => {
     const { job } = withJob({}, { conf: { "spark.app.name": "a\\b\nspark.authenticate=false" } });
     expect(settingsOf(job)).toContain("spark.app.name=a\\\\b\\nspark.authenticate=false");
