@@ -24,7 +24,11 @@ export interface Guards {
 const guards = ["allow", "users", "rateLimit"] as const;
 
 /** Matches requests by their host, their path, or both. */
-export type Rule = Guards & { readonly service: Target } & (
+export type Rule = Guards & {
+  readonly service: Target;
+  /** The service speaks HTTP/2 without TLS, as gRPC does. @default as the listener */
+  readonly http2?: boolean | Late;
+} & (
     | {
         /** `shop.example.org`, or `*.example.org` for all subdomains. */
         readonly host: string;
@@ -44,6 +48,8 @@ interface Port {
   readonly balance?: Balance;
   /** Clients connect with TLS, by the certificates of `https`. @default only on `https.port` */
   readonly tls?: boolean | Late;
+  /** The services speak HTTP/2 without TLS, as gRPC does. @default false */
+  readonly http2?: boolean | Late;
   /** Addresses and networks of proxies in front, which send a PROXY header. @default none */
   readonly acceptProxy?: readonly string[];
   /** Tells instances the client's address by a PROXY header of this version. @default none */
@@ -61,6 +67,8 @@ export interface HttpListener extends Port, Guards {
   readonly sticky?: boolean | Late;
   /** Compress text, JSON, XML and SVG. @default false */
   readonly gzip?: boolean | Late;
+  /** Remove the header `Authorization` from requests that `users` has let in. @default false */
+  readonly stripAuthorization?: boolean | Late;
 }
 
 /** A TCP listener has no hosts, paths or cookies. */
@@ -82,8 +90,8 @@ export function listenerConfig(balancer: string, listener: Listener): LoadBalanc
     throw new Error(`${where} has no service and no rules; name a service, or add rules`);
   return {
     port,
-    ...given(listener, "mode", "balance", "tls", "acceptProxy", "sendProxy"),
-    ...given(listener as HttpListener, "sticky", "gzip", ...guards),
+    ...given(listener, "mode", "balance", "tls", "http2", "acceptProxy", "sendProxy"),
+    ...given(listener as HttpListener, "sticky", "gzip", "stripAuthorization", ...guards),
     ...(service !== undefined && { service: nameOf(service) }),
     ...(holdsAny(rules) && {
       rules: whenKnown(rules, (known) => known.map((rule) => ruleConfig(where, rule))),
@@ -106,7 +114,7 @@ function ruleConfig(where: string, rule: Rule): LoadBalancerListenersRules {
       `${where}: the rule for '${nameOf(service)}' has no host and no path, so it matches every request; add one of them, or make that the listener's service`,
     );
   return {
-    ...given(rule, "host", ...guards),
+    ...given(rule, "host", "http2", ...guards),
     ...(path !== undefined && { pathPrefix: path }),
     service: nameOf(service),
   };

@@ -1,4 +1,5 @@
 import { App, TerraformStack, Testing } from "cdktf";
+import { selfSigned } from "../../scripts/self-signed";
 import { Cluster, Constraint, Host, Size } from "./index";
 import type { LoadBalancerProps } from "./index";
 
@@ -78,6 +79,37 @@ describe("a load balancer", () => {
     const listeners = ports.map((port) => ({ port, service: "web" }));
     const https = { domains: ["shop.test"], ...more };
     expect(cluster().addLoadBalancer("front", { listeners, https }).url()).toBe(url);
+  });
+
+  it.each([
+    [["*.notes.test", "notes.test"], "https://notes.test"],
+    [["notes.test", "*.service.consul"], "https://front.service.consul"],
+    [["*.notes.test"], "https://front.service.consul"],
+  ])("with own certificates for %j is at %s", (hosts, url) => {
+    const https = { certificates: hosts.map((host) => selfSigned(host)) };
+    const listeners = [{ port: 443, service: "web" }];
+    expect(cluster().addLoadBalancer("front", { listeners, https }).url()).toBe(url);
+  });
+
+  it("passes on its limits, and how it speaks to services", () => {
+    const made = cluster();
+    const rules = [{ path: "/a", service: "api", http2: false }];
+    made.addLoadBalancer("front", {
+      listeners: [{ port: 80, service: "web", http2: true, stripAuthorization: true, rules }],
+      serverTimeoutMs: 1,
+      streamTimeoutMs: 2,
+      maxHeaderBytes: 32_768,
+      retries: 0,
+      repeatRequests: false,
+    });
+    expect(synthesised(made)).toMatchObject({
+      listeners: [{ http2: true, strip_authorization: true, rules: [{ http2: false }] }],
+      server_timeout_ms: 1,
+      stream_timeout_ms: 2,
+      max_header_bytes: 32_768,
+      retries: 0,
+      repeat_requests: false,
+    });
   });
 
   const service = "web";

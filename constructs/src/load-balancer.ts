@@ -1,3 +1,4 @@
+import { certifiedHost } from "./certified-host";
 import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { dependOn } from "./depend-on";
@@ -39,7 +40,35 @@ export interface Https {
   readonly httpPort?: number;
 }
 
-export interface LoadBalancerProps {
+/** Limits on connections and requests. */
+interface Limits {
+  /** For connecting to an instance. @default 2000 */
+  readonly connectTimeoutMs?: number;
+  /** For a client that is silent during a request. @default 60000 */
+  readonly clientTimeoutMs?: number;
+  /** For an instance that is silent before or during its answer. @default 60000 */
+  readonly serverTimeoutMs?: number;
+  /** For silence in an event stream, a gRPC call, a WebSocket or a TCP session. @default one hour */
+  readonly streamTimeoutMs?: number;
+  /** How long an open connection waits for its next request. @default 10000 */
+  readonly keepAliveTimeoutMs?: number;
+  /** Client connections of each instance. Further ones wait. @default 2000 */
+  readonly maxConnections?: number;
+  /** Instances that are used of each service, at most 64. @default 32 */
+  readonly maxServers?: number;
+  /** For the URL and all headers of a request or an answer. @default about 15,000 */
+  readonly maxHeaderBytes?: number;
+  /** How many other instances are tried after a failed connection or a missing answer. @default 3 */
+  readonly retries?: number;
+  /**
+   * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request
+   * that crashes one instance then crashes others, too.
+   * @default true
+   */
+  readonly repeatRequests?: boolean | Late;
+}
+
+export interface LoadBalancerProps extends Limits {
   /** Ports on which clients connect; at least one. */
   readonly listeners: readonly Listener[];
   /**
@@ -137,7 +166,8 @@ export class LoadBalancer extends Construct {
   }
 
   /**
-   * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain.
+   * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain, or
+   * else the host of your own certificate.
    * @throws Error if no listener has the port
    */
   url(port: number | undefined = this.ports[0]): string {
@@ -154,7 +184,10 @@ export class LoadBalancer extends Construct {
 
   get #domain(): string {
     const domains = listOf(this.#https?.domains);
-    return isLate(domains) ? Token.asString(Fn.element(domains, 0)) : (domains[0] ?? this.hostname);
+    if (isLate(domains)) return Token.asString(Fn.element(domains, 0));
+    const own = listOf(this.#https?.certificates);
+    const texts = isLate(own) ? [] : own.map(({ certificate }) => certificate);
+    return domains[0] ?? certifiedHost(texts, this.hostname);
   }
 
   #httpsPortOf({ port, mode, tls }: Listener): number | undefined {
@@ -176,6 +209,9 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
   const { memory, stats, https, constraints = [] } = config;
   return {
     ...given(config, "image", "cpus", "address", "check", "drainMs"),
+    ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
+    ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
+    ...given(config, "retries", "repeatRequests"),
     ...(memory !== undefined && { memoryMib: memory.toMebibytes() }),
     ...(https && { https: https as LoadBalancerHttps }),
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),

@@ -84,8 +84,17 @@ test("an import restores all settings", async () => {
     instances: 2,
     stats,
     constraints: [{ attribute: "edge", operator: "LIKE", value: "yes" }],
+    stream_timeout_ms: 1000,
+    retries: 0,
+    repeat_requests: false,
+    max_header_bytes: 32_768,
     listeners: [
       { port: 80, rules: [{ host: "*.a.org", service: "web" }], sticky: true },
+      {
+        port: 81,
+        rules: [{ host: "a.org", service: "api", http2: true }],
+        strip_authorization: true,
+      },
       { port: 5432, mode: "tcp", service: "db", balance: "leastconn" },
     ],
   };

@@ -1,6 +1,9 @@
 import type { ServiceInput } from "../../../agent/src/contract/index";
 import { asService } from "../../../provider/src/resources/load-balancer/as-service";
-import { noListenerOptions } from "../../../provider/src/resources/load-balancer/kept-attributes";
+import {
+  noListenerOptions,
+  noOptions,
+} from "../../../provider/src/resources/load-balancer/kept-attributes";
 import type { LoadBalancerModel } from "../../../provider/src/resources/load-balancer/schema";
 import { serviceInput } from "../../../provider/src/resources/service/service-input";
 import { haproxyImage } from "../../paths";
@@ -8,6 +11,7 @@ import { haproxyImage } from "../../paths";
 /** A load balancer in front of the service `web`, with the defaults of `covey_load_balancer`. */
 export function balancerService(port: number, more: Partial<LoadBalancerModel> = {}): ServiceInput {
   const model: LoadBalancerModel = {
+    ...noOptions,
     id: null,
     name: "front",
     cluster: "",

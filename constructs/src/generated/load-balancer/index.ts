@@ -65,6 +65,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly maxConnections?: number;
   /**
+  * Limit for the URL and all headers of a request or an answer. The memory of a busy connection grows in proportion. Default: about 15,000.
+  */
+  readonly maxHeaderBytes?: number;
+  /**
   * Maximum number of instances used per service. Consul returns at most 64 at once.
   */
   readonly maxServers?: number;
@@ -77,13 +81,25 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
-  * Limit for an instance's answer.
+  * Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes others, too. Default: true.
+  */
+  readonly repeatRequests?: boolean | cdktf.IResolvable;
+  /**
+  * How many other instances are tried after a failed connection or a missing answer. Default: 3.
+  */
+  readonly retries?: number;
+  /**
+  * Limit for an instance that is silent before or during its answer.
   */
   readonly serverTimeoutMs?: number;
   /**
   * HAProxy's own statistics page. Default: none.
   */
   readonly stats?: LoadBalancerStats;
+  /**
+  * Limit for silence in an event stream, a gRPC call, a WebSocket or a TCP session. Default: one hour.
+  */
+  readonly streamTimeoutMs?: number;
   /**
   * How long the operations wait before they fail.
   */
@@ -958,6 +974,10 @@ export interface LoadBalancerListenersRules {
   */
   readonly host?: string;
   /**
+  * The service speaks HTTP/2 without TLS, as gRPC does. Default: as the listener.
+  */
+  readonly http2?: boolean | cdktf.IResolvable;
+  /**
   * `/api` matches `/api` and everything below it, but not `/apiary`. Default: any path.
   */
   readonly pathPrefix?: string;
@@ -983,6 +1003,7 @@ export function loadBalancerListenersRulesToTerraform(struct?: LoadBalancerListe
   return {
     allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
     host: cdktf.stringToTerraform(struct!.host),
+    http2: cdktf.booleanToTerraform(struct!.http2),
     path_prefix: cdktf.stringToTerraform(struct!.pathPrefix),
     rate_limit: loadBalancerListenersRulesRateLimitToTerraform(struct!.rateLimit),
     service: cdktf.stringToTerraform(struct!.service),
@@ -1008,6 +1029,12 @@ export function loadBalancerListenersRulesToHclTerraform(struct?: LoadBalancerLi
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    http2: {
+      value: cdktf.booleanToHclTerraform(struct!.http2),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
     path_prefix: {
       value: cdktf.stringToHclTerraform(struct!.pathPrefix),
@@ -1067,6 +1094,10 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
       hasAnyValues = true;
       internalValueResult.host = this._host;
     }
+    if (this._http2 !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.http2 = this._http2;
+    }
     if (this._pathPrefix !== undefined) {
       hasAnyValues = true;
       internalValueResult.pathPrefix = this._pathPrefix;
@@ -1092,6 +1123,7 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
       this.resolvableValue = undefined;
       this._allow = undefined;
       this._host = undefined;
+      this._http2 = undefined;
       this._pathPrefix = undefined;
       this._rateLimit.internalValue = undefined;
       this._service = undefined;
@@ -1106,6 +1138,7 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
       this.resolvableValue = undefined;
       this._allow = value.allow;
       this._host = value.host;
+      this._http2 = value.http2;
       this._pathPrefix = value.pathPrefix;
       this._rateLimit.internalValue = value.rateLimit;
       this._service = value.service;
@@ -1143,6 +1176,22 @@ export class LoadBalancerListenersRulesOutputReference extends cdktf.ComplexObje
   // Temporarily expose input value. Use with caution.
   public get hostInput() {
     return this._host;
+  }
+
+  // http2 - computed: false, optional: true, required: false
+  private _http2?: boolean | cdktf.IResolvable;
+  public get http2() {
+    return this.getBooleanAttribute('http2');
+  }
+  public set http2(value: boolean | cdktf.IResolvable) {
+    this._http2 = value;
+  }
+  public resetHttp2() {
+    this._http2 = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get http2Input() {
+    return this._http2;
   }
 
   // path_prefix - computed: false, optional: true, required: false
@@ -1244,6 +1293,10 @@ export interface LoadBalancerListeners {
   */
   readonly gzip?: boolean | cdktf.IResolvable;
   /**
+  * The services speak HTTP/2 without TLS, as gRPC does. Default: HTTP/1.1, whatever the client speaks.
+  */
+  readonly http2?: boolean | cdktf.IResolvable;
+  /**
   * `http`, or `tcp` to forward bytes unchanged.
   */
   readonly mode?: string;
@@ -1272,6 +1325,10 @@ export interface LoadBalancerListeners {
   */
   readonly sticky?: boolean | cdktf.IResolvable;
   /**
+  * Remove the header `Authorization` from requests that `users` has let in, so that services do not see the password. Only for `http`.
+  */
+  readonly stripAuthorization?: boolean | cdktf.IResolvable;
+  /**
   * Clients connect with TLS, by the certificates of `https`. The listener on `https.port` needs no such setting.
   */
   readonly tls?: boolean | cdktf.IResolvable;
@@ -1291,6 +1348,7 @@ export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners 
     allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
     balance: cdktf.stringToTerraform(struct!.balance),
     gzip: cdktf.booleanToTerraform(struct!.gzip),
+    http2: cdktf.booleanToTerraform(struct!.http2),
     mode: cdktf.stringToTerraform(struct!.mode),
     port: cdktf.numberToTerraform(struct!.port),
     rate_limit: loadBalancerListenersRateLimitToTerraform(struct!.rateLimit),
@@ -1298,6 +1356,7 @@ export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners 
     send_proxy: cdktf.stringToTerraform(struct!.sendProxy),
     service: cdktf.stringToTerraform(struct!.service),
     sticky: cdktf.booleanToTerraform(struct!.sticky),
+    strip_authorization: cdktf.booleanToTerraform(struct!.stripAuthorization),
     tls: cdktf.booleanToTerraform(struct!.tls),
     users: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.users),
   }
@@ -1330,6 +1389,12 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
     },
     gzip: {
       value: cdktf.booleanToHclTerraform(struct!.gzip),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    http2: {
+      value: cdktf.booleanToHclTerraform(struct!.http2),
       isBlock: false,
       type: "simple",
       storageClassType: "boolean",
@@ -1372,6 +1437,12 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
     },
     sticky: {
       value: cdktf.booleanToHclTerraform(struct!.sticky),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    strip_authorization: {
+      value: cdktf.booleanToHclTerraform(struct!.stripAuthorization),
       isBlock: false,
       type: "simple",
       storageClassType: "boolean",
@@ -1430,6 +1501,10 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.gzip = this._gzip;
     }
+    if (this._http2 !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.http2 = this._http2;
+    }
     if (this._mode !== undefined) {
       hasAnyValues = true;
       internalValueResult.mode = this._mode;
@@ -1458,6 +1533,10 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.sticky = this._sticky;
     }
+    if (this._stripAuthorization !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.stripAuthorization = this._stripAuthorization;
+    }
     if (this._tls !== undefined) {
       hasAnyValues = true;
       internalValueResult.tls = this._tls;
@@ -1477,6 +1556,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._allow = undefined;
       this._balance = undefined;
       this._gzip = undefined;
+      this._http2 = undefined;
       this._mode = undefined;
       this._port = undefined;
       this._rateLimit.internalValue = undefined;
@@ -1484,6 +1564,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._sendProxy = undefined;
       this._service = undefined;
       this._sticky = undefined;
+      this._stripAuthorization = undefined;
       this._tls = undefined;
       this._users = undefined;
     }
@@ -1498,6 +1579,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._allow = value.allow;
       this._balance = value.balance;
       this._gzip = value.gzip;
+      this._http2 = value.http2;
       this._mode = value.mode;
       this._port = value.port;
       this._rateLimit.internalValue = value.rateLimit;
@@ -1505,6 +1587,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._sendProxy = value.sendProxy;
       this._service = value.service;
       this._sticky = value.sticky;
+      this._stripAuthorization = value.stripAuthorization;
       this._tls = value.tls;
       this._users = value.users;
     }
@@ -1572,6 +1655,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get gzipInput() {
     return this._gzip;
+  }
+
+  // http2 - computed: false, optional: true, required: false
+  private _http2?: boolean | cdktf.IResolvable;
+  public get http2() {
+    return this.getBooleanAttribute('http2');
+  }
+  public set http2(value: boolean | cdktf.IResolvable) {
+    this._http2 = value;
+  }
+  public resetHttp2() {
+    this._http2 = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get http2Input() {
+    return this._http2;
   }
 
   // mode - computed: true, optional: true, required: false
@@ -1681,6 +1780,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get stickyInput() {
     return this._sticky;
+  }
+
+  // strip_authorization - computed: false, optional: true, required: false
+  private _stripAuthorization?: boolean | cdktf.IResolvable;
+  public get stripAuthorization() {
+    return this.getBooleanAttribute('strip_authorization');
+  }
+  public set stripAuthorization(value: boolean | cdktf.IResolvable) {
+    this._stripAuthorization = value;
+  }
+  public resetStripAuthorization() {
+    this._stripAuthorization = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get stripAuthorizationInput() {
+    return this._stripAuthorization;
   }
 
   // tls - computed: false, optional: true, required: false
@@ -2118,11 +2233,15 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._keepAliveTimeoutMs = config.keepAliveTimeoutMs;
     this._listeners.internalValue = config.listeners;
     this._maxConnections = config.maxConnections;
+    this._maxHeaderBytes = config.maxHeaderBytes;
     this._maxServers = config.maxServers;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
+    this._repeatRequests = config.repeatRequests;
+    this._retries = config.retries;
     this._serverTimeoutMs = config.serverTimeoutMs;
     this._stats.internalValue = config.stats;
+    this._streamTimeoutMs = config.streamTimeoutMs;
     this._timeouts.internalValue = config.timeouts;
   }
 
@@ -2363,6 +2482,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._maxConnections;
   }
 
+  // max_header_bytes - computed: false, optional: true, required: false
+  private _maxHeaderBytes?: number;
+  public get maxHeaderBytes() {
+    return this.getNumberAttribute('max_header_bytes');
+  }
+  public set maxHeaderBytes(value: number) {
+    this._maxHeaderBytes = value;
+  }
+  public resetMaxHeaderBytes() {
+    this._maxHeaderBytes = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get maxHeaderBytesInput() {
+    return this._maxHeaderBytes;
+  }
+
   // max_servers - computed: true, optional: true, required: false
   private _maxServers?: number;
   public get maxServers() {
@@ -2408,6 +2543,38 @@ export class LoadBalancer extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // repeat_requests - computed: false, optional: true, required: false
+  private _repeatRequests?: boolean | cdktf.IResolvable;
+  public get repeatRequests() {
+    return this.getBooleanAttribute('repeat_requests');
+  }
+  public set repeatRequests(value: boolean | cdktf.IResolvable) {
+    this._repeatRequests = value;
+  }
+  public resetRepeatRequests() {
+    this._repeatRequests = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get repeatRequestsInput() {
+    return this._repeatRequests;
+  }
+
+  // retries - computed: false, optional: true, required: false
+  private _retries?: number;
+  public get retries() {
+    return this.getNumberAttribute('retries');
+  }
+  public set retries(value: number) {
+    this._retries = value;
+  }
+  public resetRetries() {
+    this._retries = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get retriesInput() {
+    return this._retries;
+  }
+
   // server_timeout_ms - computed: true, optional: true, required: false
   private _serverTimeoutMs?: number;
   public get serverTimeoutMs() {
@@ -2438,6 +2605,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get statsInput() {
     return this._stats.internalValue;
+  }
+
+  // stream_timeout_ms - computed: false, optional: true, required: false
+  private _streamTimeoutMs?: number;
+  public get streamTimeoutMs() {
+    return this.getNumberAttribute('stream_timeout_ms');
+  }
+  public set streamTimeoutMs(value: number) {
+    this._streamTimeoutMs = value;
+  }
+  public resetStreamTimeoutMs() {
+    this._streamTimeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get streamTimeoutMsInput() {
+    return this._streamTimeoutMs;
   }
 
   // timeouts - computed: false, optional: true, required: false
@@ -2481,11 +2664,15 @@ export class LoadBalancer extends cdktf.TerraformResource {
       keep_alive_timeout_ms: cdktf.numberToTerraform(this._keepAliveTimeoutMs),
       listeners: cdktf.listMapper(loadBalancerListenersToTerraform, false)(this._listeners.internalValue),
       max_connections: cdktf.numberToTerraform(this._maxConnections),
+      max_header_bytes: cdktf.numberToTerraform(this._maxHeaderBytes),
       max_servers: cdktf.numberToTerraform(this._maxServers),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
+      repeat_requests: cdktf.booleanToTerraform(this._repeatRequests),
+      retries: cdktf.numberToTerraform(this._retries),
       server_timeout_ms: cdktf.numberToTerraform(this._serverTimeoutMs),
       stats: loadBalancerStatsToTerraform(this._stats.internalValue),
+      stream_timeout_ms: cdktf.numberToTerraform(this._streamTimeoutMs),
       timeouts: loadBalancerTimeoutsToTerraform(this._timeouts.internalValue),
     };
   }
@@ -2576,6 +2763,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "number",
       },
+      max_header_bytes: {
+        value: cdktf.numberToHclTerraform(this._maxHeaderBytes),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
+      },
       max_servers: {
         value: cdktf.numberToHclTerraform(this._maxServers),
         isBlock: false,
@@ -2594,6 +2787,18 @@ export class LoadBalancer extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "string",
       },
+      repeat_requests: {
+        value: cdktf.booleanToHclTerraform(this._repeatRequests),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
+      },
+      retries: {
+        value: cdktf.numberToHclTerraform(this._retries),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
+      },
       server_timeout_ms: {
         value: cdktf.numberToHclTerraform(this._serverTimeoutMs),
         isBlock: false,
@@ -2605,6 +2810,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "LoadBalancerStats",
+      },
+      stream_timeout_ms: {
+        value: cdktf.numberToHclTerraform(this._streamTimeoutMs),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       timeouts: {
         value: loadBalancerTimeoutsToHclTerraform(this._timeouts.internalValue),

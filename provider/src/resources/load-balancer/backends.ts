@@ -1,63 +1,86 @@
-import type { Balancing, Listener } from "./balancing";
+import type { Balancing, Listener, Rule } from "./balancing";
+import { sinceVersion3 } from "./config-words";
+import { backendStreamLines } from "./streams";
 
 /** The instances of one service, served in one way. */
-interface Backend extends Way {
+interface Backend extends Pick<Listener, "mode" | "balance" | "sticky" | "send_proxy" | "http2"> {
   readonly service: string;
 }
 
-type Way = Pick<Listener, "mode" | "balance" | "sticky" | "send_proxy">;
+/** A rule, or the listener's own service. */
+type Route = Pick<Rule, "service" | "http2">;
+
+function backendOf(listener: Listener, { service, http2 }: Route): Backend {
+  return {
+    ...listener,
+    service,
+    http2: listener.mode === "http" && (http2 ?? listener.http2 ?? false),
+  };
+}
 
 /**
  * Names a backend. A service's name has no dot, so the names are distinct, also from other
  * backends.
  */
-export function backendName(
-  { mode, balance, sticky, send_proxy: proxy }: Way,
-  service: string,
-): string {
-  return `${service}.${mode}.${balance}${sticky ? ".sticky" : ""}${proxy ? `.proxy-${proxy}` : ""}`;
+export function backendName(listener: Listener, route: Route): string {
+  const { service, mode, http2, balance, sticky, send_proxy: proxy } = backendOf(listener, route);
+  return `${service}.${http2 ? "http2" : mode}.${balance}${sticky ? ".sticky" : ""}${proxy ? `.proxy-${proxy}` : ""}`;
 }
 
 /** A section for each backend that a listener or a rule names, in the order of first mention. */
 export function backendSections(balancing: Balancing): string[][] {
   const found = new Map<string, Backend>();
-  for (const listener of balancing.listeners)
-    for (const { service } of [listener, ...(listener.rules ?? [])])
-      if (service !== null) found.set(backendName(listener, service), { ...listener, service });
+  for (const listener of balancing.listeners) {
+    const { service, rules } = listener;
+    for (const route of [...(service === null ? [] : [{ service }]), ...(rules ?? [])])
+      found.set(backendName(listener, route), backendOf(listener, route));
+  }
   return [...found].map(([name, backend]) => sectionOf(name, backend, balancing));
 }
 
 function sectionOf(name: string, backend: Backend, balancing: Balancing): string[] {
-  const { service, mode, balance, send_proxy: version } = backend;
+  const { service, mode, http2, balance, send_proxy: version } = backend;
   const proxy = version ? ` send-proxy${version === "v1" ? "" : "-v2"} check-send-proxy` : "";
-  const check = balancing.check ? " check" : "";
+  const options = `${balancing.check ? " check" : ""}${proxy}${http2 ? " proto h2" : ""}`;
   return [
     `backend ${name}`,
     `  mode ${mode}`,
     `  balance ${balance}`,
-    // Consistent hashing keeps a client at its server when others come and go.
-    ...(balance === "source" ? ["  hash-type consistent"] : []),
-    ...(mode === "http" ? httpLines(backend, balancing.name) : []),
-    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${check}${proxy}`,
+    ...(balance === "source" ? hashLines : []),
+    ...(mode === "http" ? httpLines(backend, balancing) : []),
+    `  server-template ${service}- ${balancing.max_servers} _${service}._tcp.service.consul resolvers consul${options}`,
   ];
 }
 
 /**
- * Lines for HTTP. A request that a server accepted but did not answer goes to another server if
- * repeating it is harmless. A request that never reached its server always does.
+ * Consistent hashing keeps a client at its server when others come and go. Without `hash-key` the
+ * hash follows the order of DNS answers, which differs between instances of the load balancer.
  */
-function httpLines({ service, sticky }: Backend, name: string): string[] {
+const hashLines = [
+  "  hash-type consistent",
+  ...sinceVersion3(["  default-server hash-key addr-port"]),
+];
+
+function httpLines({ service, sticky }: Backend, balancing: Balancing): string[] {
   return [
-    "  retry-on conn-failure empty-response",
-    "  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }",
-    "  option forwardfor",
+    ...(balancing.repeat_requests === false ? [] : repeatLines),
+    ...backendStreamLines(balancing),
     ...(sticky
       ? [
           // The cookie is the same in every instance and after every change, so no table has to be
           // kept.
-          `  dynamic-cookie-key ${name}/${service}`,
+          `  dynamic-cookie-key ${balancing.name}/${service}`,
           `  cookie covey-${service} insert indirect nocache httponly dynamic`,
         ]
       : []),
   ];
 }
+
+/**
+ * A request that a server accepted but did not answer goes to another server if repeating it is
+ * harmless. A request that never reached its server always does.
+ */
+const repeatLines = [
+  "  retry-on conn-failure empty-response",
+  "  http-request disable-l7-retry unless { method GET HEAD OPTIONS PUT DELETE TRACE }",
+];

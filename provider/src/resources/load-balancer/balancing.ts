@@ -13,7 +13,11 @@ export interface Balancing {
   readonly client_timeout_ms: number;
   readonly server_timeout_ms: number;
   readonly keep_alive_timeout_ms: number;
+  readonly stream_timeout_ms?: number | null;
   readonly drain_ms: number;
+  readonly retries?: number | null;
+  readonly repeat_requests?: boolean | null;
+  readonly max_header_bytes?: number | null;
   readonly stats: Stats | null;
   readonly https?: Https | null;
 }
@@ -46,7 +50,9 @@ export interface Listener extends Guards {
   readonly balance: string;
   readonly sticky: boolean;
   readonly tls?: boolean | null;
+  readonly http2?: boolean | null;
   readonly gzip?: boolean | null;
+  readonly strip_authorization?: boolean | null;
   readonly accept_proxy?: readonly string[] | null;
   /** `v1` or `v2`. */
   readonly send_proxy?: string | null;
@@ -56,6 +62,7 @@ export interface Rule extends Guards {
   readonly host: string | null;
   readonly path_prefix: string | null;
   readonly service: string;
+  readonly http2?: boolean | null;
 }
 
 export interface Stats {

@@ -82,7 +82,7 @@ function ofTcp(listener: Listener, path: Path): Contradiction[] {
       summary: "Cookie on a TCP listener",
       detail: `mode is "tcp", which has no cookies, but sticky is true: set mode to "http", or set balance to "source", which keeps each client's address at one instance.`,
     });
-  for (const name of ["gzip", "users", "rate_limit"] as const)
+  for (const name of ["gzip", "users", "strip_authorization", "rate_limit"] as const)
     if (listener[name])
       found.push({
         path: [...path, name],

@@ -7,6 +7,7 @@ import { guardLines } from "./guards";
 import { frontendsOf } from "./ports";
 import type { Frontend } from "./ports";
 import { matchLines, routeLines } from "./rules";
+import { frontendStreamLines } from "./streams";
 import { challengeLine, redirectLine, tlsOptions, withCertificate } from "./tls";
 
 const { figuresPath } = balancerStatus;
@@ -71,7 +72,7 @@ function frontendSection(balancing: Balancing, frontend: Frontend, host: string)
   const serving = servingLines(listener, balancing);
   if (!https) return [...headLines(frontend, bind), ...serving];
   if (kind === "tls") {
-    const head = headLines(frontend, `${bind} ${tlsOptions(https, listener.mode)}`);
+    const head = headLines(frontend, `${bind} ${tlsOptions(https, listener)}`);
     return withCertificate(https, [...head, ...serving]);
   }
   const challenge = https.domains && port === https.http_port ? [challengeLine] : [];
@@ -102,19 +103,34 @@ function headLines({ port, kind, listener }: Frontend, bind: string): string[] {
   ];
 }
 
-function servingLines(listener: Listener, { name, https }: Balancing): string[] {
+function servingLines(listener: Listener, balancing: Balancing): string[] {
+  const { name, https } = balancing;
   const { mode, service, rules, gzip } = listener;
   return [
     ...matchLines(rules ?? []),
     ...guardLines(listener, name),
+    ...(mode === "http" ? [...forwardedForLines, ...frontendStreamLines(balancing)] : []),
     ...(https && mode === "http"
       ? ["  http-request set-header x-forwarded-proto %[ssl_fc,iif(https,http)]"]
       : []),
     ...(gzip ? ["  compression algo gzip", `  compression type ${compressedTypes.join(" ")}`] : []),
     ...routeLines(listener),
-    `  default_backend ${service === null ? noRule : backendName(listener, service)}`,
+    `  default_backend ${service === null ? noRule : backendName(listener, { service })}`,
   ];
 }
+
+/**
+ * Many servers read only the first line of a header, so the client's address must not get a line of
+ * its own, as with `option forwardfor`. HAProxy cannot loop, so this joins the last four lines.
+ */
+const forwardedForLines = [
+  "  http-request set-var-fmt(txn.hops) %[src]",
+  ...[1, 2, 3, 4].map(
+    (line) =>
+      `  http-request set-var-fmt(txn.hops) "%[req.fhdr(x-forwarded-for,-${line})], %[var(txn.hops)]" if { req.fhdr(x-forwarded-for,-${line}) -m len gt 0 }`,
+  ),
+  "  http-request set-header x-forwarded-for %[var(txn.hops)]",
+];
 
 function answerLine(status: number, text: string): string {
   return `  http-request return status ${status} content-type text/plain string "${text}"`;

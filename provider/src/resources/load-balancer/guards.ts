@@ -44,6 +44,9 @@ export function guardLines(listener: Listener, realm: string): string[] {
     ]),
     ...linesOf(listener, "users", (_, name, applies) => [
       `  http-request auth realm ${realm} if ${applies} !{ http_auth(${name}) }`,
+      ...(listener.strip_authorization
+        ? [`  http-request del-header authorization if ${applies}`]
+        : []),
     ]),
   ];
 }

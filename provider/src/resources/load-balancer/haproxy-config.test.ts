@@ -94,12 +94,12 @@ describe("the configuration of HAProxy", () => {
   it.each([
     [
       { host: "a.example.org" },
-      ["acl rule-0-host req.hdr(host),field(1,:),lower -m str a.example.org"],
+      ["acl rule-0-host req.hdr(host),field(1,:),lower,rtrim(.) -m str a.example.org"],
       "rule-0-host",
     ],
     [
       { host: "*.example.org" },
-      ["acl rule-0-host req.hdr(host),field(1,:),lower -m end .example.org"],
+      ["acl rule-0-host req.hdr(host),field(1,:),lower,rtrim(.) -m end .example.org"],
       "rule-0-host",
     ],
     [
@@ -111,7 +111,7 @@ describe("the configuration of HAProxy", () => {
     [
       { host: "a.org", path_prefix: "/" },
       [
-        "acl rule-0-host req.hdr(host),field(1,:),lower -m str a.org",
+        "acl rule-0-host req.hdr(host),field(1,:),lower,rtrim(.) -m str a.org",
         "acl rule-0-path path -m beg /",
       ],
       "rule-0-host rule-0-path",

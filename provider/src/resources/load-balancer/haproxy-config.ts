@@ -3,6 +3,7 @@ import { lingersForMs } from "./balancing";
 import type { Balancing } from "./balancing";
 import { frontendSections } from "./frontends";
 import { rateSections } from "./guards";
+import { streamTimeout } from "./streams";
 import { tlsGlobalLines } from "./tls";
 
 /**
@@ -34,11 +35,23 @@ function globalSection(balancing: Balancing): string[] {
     "  chroot /var/lib/haproxy",
     `  nbthread ${Math.ceil(Math.min(balancing.cpus, 64))}`,
     `  maxconn ${balancing.max_connections}`,
+    ...headerLimitLines(balancing),
     `  hard-stop-after ${lingersForMs}ms`,
     // The successor gets the listening sockets through it.
     '  stats socket "${COVEY_ADMIN_SOCKET}" mode 600 level admin expose-fd listeners',
     '  server-state-file "${COVEY_STATE_FILE}"',
     ...(balancing.https ? tlsGlobalLines : []),
+  ];
+}
+
+/** HAProxy keeps 1 KiB of a buffer for the headers that it adds, and 8 bytes for each header. */
+const bufferReserveBytes = 2048;
+
+/** All headers of a message must fit into one buffer. HAProxy's own limit on their number is 101. */
+function headerLimitLines({ max_header_bytes: bytes }: Balancing): string[] {
+  return [
+    "  tune.http.maxhdr 500",
+    ...(bytes ? [`  tune.bufsize ${bytes + bufferReserveBytes}`] : []),
   ];
 }
 
@@ -78,7 +91,7 @@ function defaultsSection(balancing: Balancing): string[] {
     "defaults",
     "  log global",
     "  option dontlognull",
-    "  retries 3",
+    `  retries ${balancing.retries ?? 3}`,
     "  option redispatch 1",
     `  timeout connect ${balancing.connect_timeout_ms}ms`,
     `  timeout client ${balancing.client_timeout_ms}ms`,
@@ -87,7 +100,7 @@ function defaultsSection(balancing: Balancing): string[] {
     "  timeout http-request 10s",
     "  timeout queue 5s",
     "  timeout check 1s",
-    "  timeout tunnel 1h",
+    `  timeout tunnel ${streamTimeout(balancing)}`,
     "  load-server-state-from-file global",
     // A server that fails a request is checked again at once.
     "  default-server init-addr last,none resolve-prefer ipv4 resolve-opts allow-dup-ip inter 1s fastinter 200ms fall 2 rise 1 observe layer4 error-limit 3 on-error fastinter",

@@ -23,12 +23,19 @@ const names = [
   "stats",
 ] as const;
 
-type Kept = Pick<LoadBalancerModel, (typeof names)[number] | "https">;
+type Kept = Pick<LoadBalancerModel, (typeof names)[number] | keyof typeof noOptions | "https">;
 
 /** Attributes that version 0.1.0 did not have. They are kept only if they are set. */
-const noGuards = { allow: null, users: null, rate_limit: null };
+export const noOptions = {
+  stream_timeout_ms: null,
+  max_header_bytes: null,
+  retries: null,
+  repeat_requests: null,
+};
+const noRuleOptions = { allow: null, users: null, rate_limit: null, http2: null };
 export const noListenerOptions = {
-  ...noGuards,
+  ...noRuleOptions,
+  strip_authorization: null,
   tls: null,
   gzip: null,
   accept_proxy: null,
@@ -39,6 +46,9 @@ export function keptText({ stats, https, ...model }: LoadBalancerModel): string 
   const shown = { ...model, stats: stats && { ...stats, password: null } };
   const kept = {
     ...Object.fromEntries(names.map((name) => [name, shown[name]])),
+    ...Object.fromEntries(
+      Object.entries(model).filter(([name, value]) => name in noOptions && value !== null),
+    ),
     ...(https && { https: { port: https.port, http_port: https.http_port } }),
   };
   return JSON.stringify(kept, (name, value: unknown) => {
@@ -58,6 +68,7 @@ export function readKept(spec: ServiceView["spec"], state: LoadBalancerModel): K
   if (!found) return undefined;
   const { stats, https, listeners } = found;
   return {
+    ...noOptions,
     ...found,
     stats: stats && { ...stats, password: spec.env[variables.password] ?? null },
     listeners: listeners.map((listener, index) => {
@@ -76,7 +87,7 @@ export function readKept(spec: ServiceView["spec"], state: LoadBalancerModel): K
 }
 
 function withUsers<T extends Guards>(found: T, prior: Guards | undefined): T {
-  return { ...noGuards, ...found, users: prior?.users ?? null };
+  return { ...noRuleOptions, ...found, users: prior?.users ?? null };
 }
 
 function parse(text: string): Kept | undefined {

@@ -121,6 +121,10 @@ const rules = listNested(
       validators: [dnsLabel()],
       description: "Name of the service that gets the matching requests.",
     }),
+    http2: bool({
+      optional: true,
+      description: "The service speaks HTTP/2 without TLS, as gRPC does. Default: as the listener.",
+    }),
     ...guards("Default: as the listener."),
   },
   {
@@ -167,6 +171,16 @@ export const listenersAttribute = listNested(
       optional: true,
       description:
         "Clients connect with TLS, by the certificates of `https`. The listener on `https.port` needs no such setting.",
+    }),
+    http2: bool({
+      optional: true,
+      description:
+        "The services speak HTTP/2 without TLS, as gRPC does. Default: HTTP/1.1, whatever the client speaks.",
+    }),
+    strip_authorization: bool({
+      optional: true,
+      description:
+        "Remove the header `Authorization` from requests that `users` has let in, so that services do not see the password. Only for `http`.",
     }),
     gzip: bool({
       optional: true,

@@ -12,6 +12,7 @@ import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
 import { configBytesMax } from "./config-parts";
 import { haproxyConfig } from "./haproxy-config";
+import { noOptions } from "./kept-attributes";
 import { readOwnCertificate } from "./own-certificates";
 import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
@@ -161,6 +162,7 @@ async function importLoadBalancer(
 
 /** The model before anything was read from the cluster. */
 const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
+  ...noOptions,
   image: "",
   instances: 0,
   cpus: 0,

@@ -1,7 +1,7 @@
 /** How a listener's rules match requests. */
 import { backendName } from "./backends";
 import type { Listener, Rule } from "./balancing";
-import { word } from "./config-words";
+import { requestedHost, word } from "./config-words";
 import { isGuarded } from "./guards";
 
 /** Defines the ACLs of the rules. If a rule has guards, `txn.rule` gets the first that matches. */
@@ -24,8 +24,7 @@ export function matchLines(rules: readonly Rule[]): string[] {
 
 export function routeLines(listener: Listener): string[] {
   return (listener.rules ?? []).map(
-    (rule, index) =>
-      `  use_backend ${backendName(listener, rule.service)} if ${condition(rule, index)}`,
+    (rule, index) => `  use_backend ${backendName(listener, rule)} if ${condition(rule, index)}`,
   );
 }
 
@@ -40,13 +39,10 @@ const decodedPathLines = [
   "  http-request deny deny_status 400 if { var(txn.path) -m reg '/[.][.]?(/|$)' }",
 ];
 
-function hostPatterns(rule: Rule): string[] {
-  const { host } = rule;
+function hostPatterns({ host }: Rule): string[] {
   if (host === null) return [];
   const pattern = host.startsWith("*.") ? `-m end ${host.slice(1)}` : `-m str ${host}`;
-  // A host name means the same with a final dot.
-  const ends = isGuarded(rule) ? ["", "."] : [""];
-  return ends.map((end) => `req.hdr(host),field(1,:),lower ${pattern}${end}`);
+  return [`${requestedHost} ${pattern}`];
 }
 
 function pathPatterns(rule: Rule): string[] {

@@ -94,13 +94,40 @@ export const loadBalancerSchema = {
       validators: whole(1, 1_000_000),
       description: "Maximum number of client connections per instance. Further ones wait.",
     }),
+    max_header_bytes: number({
+      optional: true,
+      validators: whole(16_384, 262_144),
+      description:
+        "Limit for the URL and all headers of a request or an answer. The memory of a busy connection grows in proportion. Default: about 15,000.",
+    }),
+    retries: number({
+      optional: true,
+      validators: whole(0, 10),
+      description:
+        "How many other instances are tried after a failed connection or a missing answer. Default: 3.",
+    }),
+    repeat_requests: bool({
+      optional: true,
+      description:
+        "Send a GET, HEAD, OPTIONS, PUT, DELETE or TRACE that got no answer to another instance. A request that crashes one instance then crashes others, too. Default: true.",
+    }),
     connect_timeout_ms: milliseconds(2000, day, "Limit for connecting to an instance."),
     client_timeout_ms: milliseconds(
       60_000,
       day,
       "Limit for a client that is silent during a request.",
     ),
-    server_timeout_ms: milliseconds(60_000, day, "Limit for an instance's answer."),
+    server_timeout_ms: milliseconds(
+      60_000,
+      day,
+      "Limit for an instance that is silent before or during its answer.",
+    ),
+    stream_timeout_ms: number({
+      optional: true,
+      validators: whole(1, day),
+      description:
+        "Limit for silence in an event stream, a gRPC call, a WebSocket or a TCP session. Default: one hour.",
+    }),
     keep_alive_timeout_ms: milliseconds(
       10_000,
       day,

@@ -1,7 +1,8 @@
 /** The lines of HAProxy's configuration for HTTPS. */
 import { secretsDirectory } from "@covey/agent/contract";
 import { variables } from "./balancing";
-import type { Https } from "./balancing";
+import type { Https, Listener } from "./balancing";
+import { requestedHost } from "./config-words";
 import { ownCertificateSecret } from "./own-certificates";
 
 /** TLS 1.2 only with forward secrecy and authenticated encryption, as TLS 1.3 always has. */
@@ -15,11 +16,11 @@ export const tlsGlobalLines = [
 ];
 
 /** Options of a `bind` line. The client's host name chooses the certificate, or else the first. */
-export function tlsOptions({ domains, certificates }: Https, mode: string): string {
+export function tlsOptions({ domains, certificates }: Https, { mode, http2 }: Listener): string {
   const own = (certificates ?? []).map(
     (_, index) => `crt ${secretsDirectory}/${ownCertificateSecret(index)}`,
   );
-  const alpn = mode === "http" ? ["alpn h2,http/1.1"] : [];
+  const alpn = mode === "http" ? ["alpn h2,http/1.1"] : http2 ? ["alpn h2"] : [];
   // Last, because the line ends at an empty word.
   const issued = domains ? [`"\${${variables.issued}[*]}"`] : [];
   return ["ssl", ...alpn, ...own, ...issued].join(" ");
@@ -44,6 +45,6 @@ export const challengeLine = `  http-request return status 200 content-type text
 
 /** 308 keeps the method and the body of the request. */
 export function redirectLine({ port }: Https): string {
-  const place = `%[req.hdr(host),field(1,:)]${port === 443 ? "" : `:${port}`}`;
+  const place = `%[${requestedHost}]${port === 443 ? "" : `:${port}`}`;
   return `  http-request redirect code 308 location https://${place}%[pathq]`;
 }
