@@ -23,7 +23,7 @@ resource "covey_node" "a" {
 resource "covey_service" "web" {
   name    = "web"
   cluster = covey_cluster.hello.access_key
-  image   = "nginx:1.27"
+  image   = "nginx:stable"
   ports   = [{ name = "http", container_port = 80 }]
 
   depends_on = [covey_node.a]

@@ -68,7 +68,7 @@ function clusterKey(endpoints: readonly string[]): string {
 function serviceBody(index: number): string {
   return `  name       = "web-${index}"
   cluster    = local.access_key
-  image      = "nginx:1.27"
+  image      = "nginx:stable"
   instances  = 3
   cpus       = 0.5
   memory_mib = 128

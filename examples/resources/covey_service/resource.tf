@@ -7,7 +7,7 @@ resource "covey_cluster" "prod" {
 resource "covey_service" "web" {
   name       = "web"
   cluster    = covey_cluster.prod.access_key
-  image      = "nginx:1.27"
+  image      = "nginx:stable"
   instances  = 3
   cpus       = 0.5
   memory_mib = 128

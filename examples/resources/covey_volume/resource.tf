@@ -13,6 +13,6 @@ resource "covey_volume" "uploads" {
 resource "covey_service" "files" {
   name    = "files"
   cluster = covey_cluster.prod.access_key
-  image   = "nginx:1.29"
+  image   = "nginx:stable"
   volumes = [{ volume = covey_volume.uploads.name, target = "/usr/share/nginx/html" }]
 }

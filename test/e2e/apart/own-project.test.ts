@@ -18,7 +18,7 @@ const docker = ["-H", `unix://${dockerSocket}`];
  * Image in the program that `covey init` writes. The test gives its name to a local image, because
  * no registry can be reached.
  */
-const publicImage = "nginx:1.29";
+const publicImage = "nginx:stable";
 
 /** `npm test` installs from the package file, `npm run test:long` also from a git URL. */
 const ways: readonly Way[] = [

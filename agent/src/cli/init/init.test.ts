@@ -31,7 +31,7 @@ cluster.addNodes("node", {
 
 // Other services, and every node, find it as web.service.consul.
 cluster.addService("web", {
-  image: "nginx:1.29",
+  image: "nginx:stable",
   instances: 3,
   cpus: 0.1,
   memory: Size.mebibytes(128),

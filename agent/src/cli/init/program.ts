@@ -67,7 +67,7 @@ ${hostsOf(wish)
 
 // Other services, and every node, find it as web.service.consul.
 ${wish.domain ? "const web = " : ""}cluster.addService("web", {
-  image: "nginx:1.29",
+  image: "nginx:stable",
   instances: 3,
   cpus: 0.1,
   memory: Size.mebibytes(128),

@@ -43,7 +43,7 @@ export function ServicesPage(): VNode {
       maySee={may("services")}
       collection={live.services}
       matches={services.length}
-      firstLines={'cluster.addService("web", { image: "nginx:1.29", instances: 3, port: 80 });'}
+      firstLines={'cluster.addService("web", { image: "nginx:stable", instances: 3, port: 80 });'}
     >
       <Table label="Services" columns={columns} rows={services} keyOf={({ spec }) => spec.name} />
     </ListPage>
