@@ -60,6 +60,16 @@ describe("a service that mounts another volume at the same path", () => {
   );
 });
 
+it("says in the plan that the default image of restic changes", async () => {
+  const backup = { repository: "/backups", password: "p" };
+  const pinned = volume("data", { backup: { ...backup, image: "restic/restic:0.18.0" } });
+  const prior = await used(pinned);
+  expect(await said("covey_volume", pinned, prior)).toBe("");
+  expect(await said("covey_volume", volume("data", { backup }), prior)).toMatch(
+    /^warning: .*restic:0\.18\.1, in place of restic\/restic:0\.18\.0/,
+  );
+});
+
 it("says in the plan when the data of a destroyed volume is deleted", async () => {
   expect(await said("covey_volume", null, await used(volume("kept")))).toBe("");
   const doomed = await used(volume("data", { on_destroy: "delete" }));

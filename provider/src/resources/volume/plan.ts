@@ -50,11 +50,8 @@ export function fateOf({ name, on_destroy: fate, delete_after_ms: afterMs }: Vol
     : `It is kept for ${taker}; 'covey volumes rm ${name}' deletes it.`;
 }
 
-function check(
-  { diagnostics }: Context,
-  volume: VolumeModel,
-  prior: VolumeModel | undefined,
-): void {
+function check(context: Context, volume: VolumeModel, prior: VolumeModel | undefined): void {
+  const { diagnostics } = context;
   const { name, size_mib: sizeMiB, form } = volume;
   for (const { path, message } of volumeProblems(inputOf(volumeInputFields, volume)))
     diagnostics.error(
@@ -75,6 +72,17 @@ function check(
     diagnostics.warn(
       `The size of volume '${name}' is not enforced`,
       "It is a directory, so its tasks can fill the node's disk. The forms 'image' and 'btrfs' prevent that.",
+    );
+  warnOfImage(context, volume, prior);
+}
+
+/** A newer Covey may change the default image although the program is the same. */
+function warnOfImage({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {
+  const [before, after] = [prior, volume].map((one) => (one?.backup ?? one?.restore_from)?.image);
+  if (before && after !== before && after === volumeInputFields.backup.fields.image.default)
+    diagnostics.warn(
+      `Volume '${volume.name}' gets another image of restic`,
+      `Its next backup or restore uses the default, ${after}, in place of ${before}. Nothing restarts, and its backups stay readable. Set 'image' to keep the earlier one.`,
     );
 }
 
