@@ -18,7 +18,7 @@ export function NodeBox({ node }: { readonly node: NodeView }): VNode {
   const { total, used, reserved, free } = occupancyOfNode(node, unit);
   const hidden = used - sum(tasks, (task) => task[unit]);
   const widthOf = (amount: number): string => `${total > 0 ? (amount / total) * 100 : 0}%`;
-  const amounts = Object.entries({ used, reserved, free }).map(
+  const amounts = Object.entries({ requested: used, reserved, free }).map(
     ([name, amount]) => `${formatMeasure(amount, unit)} ${name}`,
   );
   return (
@@ -29,7 +29,7 @@ export function NodeBox({ node }: { readonly node: NodeView }): VNode {
     >
       <Tasks tasks={tasks} share={total > 0 ? sum(tasks, (task) => task[unit]) / total : 0} />
       {hidden > total / 1000 && (
-        <div class="hidden" style={{ width: widthOf(hidden) }} title="Used by other tasks" />
+        <div class="hidden" style={{ width: widthOf(hidden) }} title="Requested by other tasks" />
       )}
       {reserved > 0 && (
         <div class="reserved" style={{ width: widthOf(reserved) }} title={amounts[1]} />

@@ -39,6 +39,12 @@ export function Users({ member: { tasks } }: MemberProps): VNode {
 
 /** A backup counts only when it has been read back. */
 export function LastBackup({ volume }: Pick<MemberProps, "volume">): VNode {
-  if (volume.lastBackupMs !== undefined) return <RelativeTime atMs={volume.lastBackupMs} />;
+  if (volume.lastBackupMs !== undefined)
+    return (
+      <>
+        <RelativeTime atMs={volume.lastBackupMs} />
+        {volume.spec.members > 1 && <span class="quiet">, from one member</span>}
+      </>
+    );
   return <span class="quiet">{volume.spec.backup ? "none yet" : "no backups"}</span>;
 }
