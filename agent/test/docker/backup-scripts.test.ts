@@ -129,6 +129,12 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       expect(await restored()).toBe("22");
     });
 
+    it("restore from the repository that a cluster of 0.2.0 wrote", async () => {
+      bench.unpack(join(__dirname, "../stored/0.2.0-restic.tar.gz"), "a password of one's own");
+      await succeeds(bench.run("restore", { VOLUME: "image" }));
+      expect(readFileSync(join(bench.data, "note"), "utf8").trim()).toBe("second");
+    });
+
     it("fail a restore without a backup that has files, before anything is deleted", async () => {
       await fails(bench.run("restore"), 74);
       await succeeds(backUp(undefined));

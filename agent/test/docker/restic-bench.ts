@@ -35,6 +35,13 @@ export class ResticBench {
     writeFileSync(join(this.root, "secrets/password"), "p");
   }
 
+  /** Takes the repository from an archive instead. */
+  unpack(archive: string, password: string): void {
+    for (const name of ["keys", "config"]) rmSync(join(this.repository, name), { recursive: true });
+    execFileSync("tar", ["-xzf", archive, "-C", this.repository]);
+    writeFileSync(join(this.root, "secrets/password"), password);
+  }
+
   /** The volume holds only these files afterwards. */
   hold(files: Env): void {
     for (const name of readdirSync(this.data)) rmSync(join(this.data, name), { recursive: true });
