@@ -59,6 +59,7 @@ export const hookFields = {
   check: command({
     optional: true,
     since: "0.3.0",
+    withoutIt: "a member on that agent's node is backed up whenever its task is ready",
     max: taskLimits.commandWords,
     says: "Runs in the task that uses the volume, before and after a backup's snapshot. A member is backed up only if its task is ready and this command exits with 0 within a minute.",
   }),
