@@ -93,7 +93,7 @@ export class KnownNodes {
 
   /** When `passTime` must be called next; Infinity: it need not be. */
   nextMs(): number {
-    return Math.min(...this.staysAtMs.values());
+    return this.staysAtMs.size === 0 ? Infinity : Math.min(...this.staysAtMs.values());
   }
 
   private setDraining(node: string, draining: boolean): void {

@@ -45,8 +45,9 @@ export class CanaryWatch {
   /** Called when a canary may have started. */
   look(): void {
     if (this.timer || this.isAsking) return;
-    if (this.sight.canaries().length === 0) this.seen.clear();
-    else this.timer = afterInTerm(this.host, everyMs, () => void this.ask());
+    if (this.sight.canaries().length > 0)
+      this.timer = afterInTerm(this.host, everyMs, () => void this.ask());
+    else if (this.seen.size > 0) this.seen.clear();
   }
 
   private async ask(): Promise<void> {

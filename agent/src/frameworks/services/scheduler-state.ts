@@ -265,7 +265,7 @@ export class SchedulerState {
     // A canary that is ready waits on purpose, so that time does not count.
     const waits = ready >= (this.canaryOf(service) ?? Infinity);
     if (!progress || ready > progress.ready || progress.waits || waits)
-      this.change(name, { progress: { ready, waits, atMs: nowMs } });
+      service.progress = { ready, waits, atMs: nowMs };
   }
 
   /** Notes how many instances the service seeks a place for. */

@@ -49,9 +49,8 @@ export interface ServiceState {
   readonly unplaced: boolean;
   /** How many instances we last sought a place for. */
   readonly sought: number;
-  /** When the version was last seen to make progress, monotonic. */
-  readonly progress?:
-    { readonly ready: number; readonly waits: boolean; readonly atMs: number } | undefined;
+  /** When the version was last seen to make progress, monotonic. Changed in place, at each status. */
+  progress: { readonly ready: number; readonly waits: boolean; readonly atMs: number } | undefined;
   /** Why its instance does not leave a draining node yet. */
   readonly stays?: string | undefined;
   /** How the job is that must succeed before this version starts. undefined: none is awaited. */
@@ -70,6 +69,7 @@ export function newService(spec: ServiceSpec): ServiceState {
     refusals: new Map(),
     unplaced: false,
     sought: 0,
+    progress: undefined,
   };
 }
 

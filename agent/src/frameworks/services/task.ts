@@ -1,7 +1,6 @@
 import { servicesRole } from "../../model/sharing/role";
 import { labelsOfTags, taskLabels } from "../../model/task/task-labels";
-import type { TaskPort, TaskSpec, TaskTerms } from "../../model/task/task";
-import { templateOf } from "../../model/task/task";
+import type { TaskPort, TaskSpec, TaskTerms, templateFields } from "../../model/task/task";
 import { placedLabels } from "../kit/known-task";
 import type { OfferedRoom } from "../kit/offer-pass";
 import type { ServiceState } from "./service-state";
@@ -19,17 +18,37 @@ export function taskBuilder(
 ): TaskBuilder {
   const { spec, version } = service;
   const terms = termsBuilder(service);
-  const template = { ...templateOf(spec), image: imageOf(service) };
   const prefix = `${spec.name}.${version}.`;
-  return (candidate, ports, suffix) => ({
-    id: prefix + suffix,
-    framework: frameworkName,
-    ...template,
-    ...(spec.keepsHost && { env: { HOST: candidate.address, ...spec.env } }),
-    ports,
-    ...terms((attribute) => candidate.attributes[attribute]),
-    catalogName: spec.name,
-  });
+  const image = imageOf(service);
+  return ({ address, attributes }, ports, suffix) => {
+    const { labels, health, readiness, killGraceMs } = terms((attribute) => attributes[attribute]);
+    // Written out, because spreading the template makes each task slower to build and to read.
+    return {
+      id: prefix + suffix,
+      framework: frameworkName,
+      catalogName: spec.name,
+      labels,
+      ports,
+      image,
+      imageBuild: spec.imageBuild,
+      command: spec.command,
+      env: spec.keepsHost ? { HOST: address, ...spec.env } : spec.env,
+      cpus: spec.cpus,
+      memMiB: spec.memMiB,
+      gpus: spec.gpus,
+      network: spec.network,
+      health,
+      readiness,
+      killGraceMs,
+      container: spec.container,
+      containerLabels: spec.containerLabels,
+      volumes: spec.volumes,
+      member: spec.member,
+      dnsNames: spec.dnsNames,
+      consulToken: spec.consulToken,
+      provision: spec.provision,
+    } satisfies TaskSpec & Record<keyof typeof templateFields, unknown>;
+  };
 }
 
 /** The first instance's build of the image: the tag may name another build by now. */
