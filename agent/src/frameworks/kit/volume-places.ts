@@ -44,6 +44,16 @@ export function restoreIdOf(volumes: Volumes, mounts: readonly VolumeMount[]): s
   return ids.length > 0 ? ids.join("-") : undefined;
 }
 
+/** A member learns its size here, because its file system shows the whole disk unless it is an image. */
+function variablesOf(volumes: Volumes, mounts: readonly VolumeMount[]): Record<string, string> {
+  const restoreId = restoreIdOf(volumes, mounts);
+  const first = volumes.get(mounts[0]?.volume ?? "");
+  return {
+    ...(restoreId !== undefined && { [restoreVariable]: restoreId }),
+    ...(first && first.members > 1 && { COVEY_MEMBER_MIB: `${first.sizeMiB}` }),
+  };
+}
+
 interface Use {
   readonly volume: Volume;
   readonly number: number;
@@ -65,8 +75,7 @@ export class VolumeNeed {
     wanted: readonly VolumeMount[],
     private readonly task: number,
   ) {
-    const restoreId = restoreIdOf(volumes, wanted);
-    this.env = restoreId === undefined ? {} : { [restoreVariable]: restoreId };
+    this.env = variablesOf(volumes, wanted);
     for (const mount of wanted) {
       const volume = volumes.get(mount.volume);
       const number = volume && volume.members > 1 ? task : 0;

@@ -30,6 +30,13 @@ function threeMembers() {
   };
 }
 
+it("tells each member the size of its volume", () => {
+  const sizes = [...threeMembers().world.tasks.values()].map(
+    ({ spec }) => spec.env["COVEY_MEMBER_MIB"],
+  );
+  expect(sizes).toEqual(["1", "1", "1"]);
+});
+
 describe("a service with fewer members", () => {
   it("stops the surplus ones only when the one that stays is ready in the new version", () => {
     const { world, want, idOf, stopping } = threeMembers();

@@ -35,7 +35,10 @@ def programs_of(version):
 
 
 def is_empty():
-    return not (os.path.isdir(DATA) and os.listdir(DATA))
+    try:
+        return not os.listdir(DATA)
+    except FileNotFoundError:
+        return True
 
 
 def is_whole():

@@ -11,6 +11,7 @@ CURRENT_WITHIN_S = 40
 LOOKS_WHILE_RUNNING = 30
 LOOKS_WHILE_DOWN = 300
 MOST_MEMBERS = 32
+NEVER = float("-inf")
 
 # Patroni ignores these parameters in a member's own file, and takes them only from its store.
 STORED_PARAMETERS = frozenset(
@@ -131,7 +132,7 @@ class Replication:
     def __init__(self, name):
         self.name = name
         # The replica has all commits before this time.
-        self.current_at = float("-inf")
+        self.current_at = NEVER
         self.marks = deque(maxlen=600)
         self.furthest = (0, "")
         self.idle_looks = 0

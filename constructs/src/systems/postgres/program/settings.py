@@ -2,7 +2,7 @@
 
 import hashlib
 import json
-import os
+import shutil
 
 import rules
 from data import DATA, VOLUME, programs_of
@@ -23,6 +23,7 @@ class Settings:
         self.members = int(env["MEMBERS"])
         self.version = env.get("MAJOR_VERSION")
         self.parameters = {key.lower(): value for key, value in json.loads(env["PARAMETERS"]).items()}
+        self.size_mib = int(env.get("COVEY_MEMBER_MIB") or shutil.disk_usage(VOLUME).total >> 20)
         self.data_uid = env["DATA_UID"]
         self.restore_id = env.get("COVEY_RESTORE_ID")
         self.sql = f"{env['HOST']}:{env['PGPORT']}"
@@ -61,7 +62,6 @@ class Settings:
             json.dump(config, file, ensure_ascii=False)
 
     def for_postgresql(self, version):
-        disk = os.statvfs(VOLUME)
         return {
             "listen": self.sql,
             "connect_address": self.sql,
@@ -79,8 +79,8 @@ class Settings:
             },
             "parameters": {
                 "unix_socket_directories": "/tmp",
-                # Patroni 4 keeps the log for an absent member for 30 minutes. That must not fill the volume.
-                "max_slot_wal_keep_size": f"{disk.f_blocks * disk.f_frsize // 4 >> 20}MB",
+                # Patroni 4 keeps the log for an absent member for 30 minutes.
+                "max_slot_wal_keep_size": f"{self.size_mib // 4}MB",
                 **self.parameters,
             },
             "pg_hba": [

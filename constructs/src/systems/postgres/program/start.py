@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import time
+import traceback
 
 import data
 from admission import Admission, Wait
@@ -66,7 +67,11 @@ class Member:
     def watch_until_stuck(self, watch):
         """Returns False when Patroni ends, and True when the member needs a new copy and can get one."""
         while self.patroni.poll() is None and not self.is_stopping:
-            watch.look()
+            try:
+                watch.look()
+            except Exception:
+                # The database must not end for this. The member stops being ready if it lasts.
+                traceback.print_exc()
             if watch.replication.is_stuck and data.is_whole():
                 why = watch.why_keep_data()
                 if why is None:

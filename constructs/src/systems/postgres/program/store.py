@@ -29,8 +29,6 @@ def status_at(url):
     """The status of a member's Patroni. It is empty if Patroni does not answer."""
     try:
         return (url and call("GET", url)) or {}
-    except urllib.error.HTTPError as error:
-        return json.load(error) if error.headers.get_content_type() == "application/json" else {}
     except OSError:
         return {}
 

@@ -18,6 +18,7 @@ class Watch:
         self.keys = Keys({})
         self.replication = rules.Replication(settings.name)
         self.has_set_passwords = False
+        self.has_files = False
         self.restart = rules.SecondRestart(settings.name)
 
     def look(self):
@@ -45,6 +46,10 @@ class Watch:
     def look_as_replica(self, now, primary, own):
         why = self.replication.why_not_current(now, primary, own)
         is_replica = why is None and not rules.is_primary(own)
+        had_files, self.has_files = self.has_files, not data.is_empty()
+        # A copy from a living primary has failed, perhaps for lack of room.
+        if had_files and not self.has_files and primary:
+            data.drop_stale()
         if why is None:
             data.drop_stale()
             why = self.take_over()
