@@ -84,7 +84,7 @@ it("restores one member, starts the others empty, and undoes that", async () => 
   expect(await notes("data")).toEqual(later);
 });
 
-it("warns of a new name, and keeps the data with renamedFrom", async () => {
+it("warns of a new name, and keeps data and backups with renamedFrom", async () => {
   place.write(program("orders"));
   const { text } = await place.project.plan();
   expect(text).toContain("Service 'db' gets an empty volume at /data");
@@ -94,6 +94,8 @@ it("warns of a new name, and keeps the data with renamedFrom", async () => {
   expect(applied.text).not.toMatch(/gets an empty volume|found no data/);
   expect(await notes("orders")).toEqual(later);
   expectDone(await place.project.plan());
+  await place.covey("volumes", "restore", "orders", "--backup", "latest");
+  expect(await notes("orders")).toEqual(["saved", "empty", "empty"]);
 });
 
 it("shows the data of a node that joins after its volume has started empty", async () => {

@@ -25,6 +25,16 @@ it("does not wait for a volume that no task asks for", async () => {
   expect(await restore({ state: "free" }, { state: "pending" })).toBe("pending");
 });
 
+it("waits for a second copy despite a problem of the present one, and for the old tasks", async () => {
+  const staging = { state: "restoring", staging: true, problem: "its data is missing" };
+  expect(await restore(used, staging, { state: "releasing" }, { state: "free" })).toBe("free");
+});
+
+it("fails when the second copy is given up", async () => {
+  const views = [used, { state: "restoring", staging: true }, { ...used, givenUp: "no room" }];
+  await expect(restore(...views)).rejects.toThrow("data: no room");
+});
+
 it("fails when the restore does", async () => {
   await expect(restore(used, { state: "restoring", problem: "no such backup" })).rejects.toThrow(
     "data: no such backup",

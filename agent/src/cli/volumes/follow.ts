@@ -29,7 +29,8 @@ export async function follow(
   for (;;) {
     const member = volume.members[action.member ?? 0];
     if (!member || !isUnderWay(member)) {
-      if (told !== "" && member?.givenUp)
+      // An old copy comes back at once, so only another action can have been given up for it.
+      if (told !== "" && member?.givenUp && action.action !== "restore-copy")
         throw new Error(`${nameOf(volume, member.member)}: ${member.givenUp}`);
       return volume;
     }

@@ -61,7 +61,7 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
   acting(
     add("rm <name>", "delete the data of a volume that is not declared any more").option(
       "--copy <id>",
-      "delete only this old copy, at once",
+      "delete only this old copy, unless it is the last",
     ),
     ({ copy }) =>
       copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },

@@ -8,6 +8,7 @@ import {
   type Staged,
   withoutStaged,
 } from "../../model/volume/record";
+import { hasService } from "./move";
 import type { Pass, Step } from "./pass";
 import { switched } from "./restore";
 import { insist } from "./rules";
@@ -83,10 +84,14 @@ function claimed(pass: Pass, staged: Staged, run: RunView): Member | undefined {
 }
 
 /** Lets the other members start, once the restored one is ready. */
-export const lead: Step = ({ member, registry }) =>
-  member.leads && !member.fresh && registry.isServed(member)
-    ? { ...member, leads: undefined }
-    : undefined;
+export const lead: Step = (pass) => {
+  const { member, registry, tasks } = pass;
+  if (!member.leads || member.fresh) return undefined;
+  // A job has no readiness, so a volume that only jobs mount goes on when one of them runs.
+  const isRunning = (): boolean =>
+    !hasService(pass) && tasks.some(({ status }) => status.state === "TASK_RUNNING");
+  return registry.isServed(member) || isRunning() ? { ...member, leads: undefined } : undefined;
+};
 
 /** Starts the run unless it has begun. */
 function runOf(

@@ -124,7 +124,7 @@ function finished({ member, report }: Pass, { other, snapshot }: Move): Member |
   return advanced(member, { move: undefined, old: [...member.old, retired(other, isProven)] });
 }
 
-function hasService({ registry, volume, number }: Pass): boolean {
+export function hasService({ registry, volume, number }: Pass): boolean {
   return Object.values(registry.host.desired().services).some(
     ({ instances, volumes }) =>
       instances > number && volumes?.some((one) => one.volume === volume.name && !one.snapshot),
