@@ -83,6 +83,7 @@ function balancerOf({ domain, machines }: Wish): string {
 // Point the domain at the nodes. The cluster then gets its certificate from Let's Encrypt.
 const front = cluster.addLoadBalancer("front", {
   instances: ${Math.max(1, machines.length)},
+  cpus: 0.2,
   address: "any",
   listeners: [{ port: 443, service: web }],
   https: { domains: ["${domain}"] },
