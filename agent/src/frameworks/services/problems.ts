@@ -6,6 +6,8 @@ import type {
   StandingProblem,
 } from "../../contract/index";
 
+type Problem = Omit<StandingProblem, "kind" | "name">;
+
 const causeByPhase: Partial<Record<ServicePhase, string>> = {
   failing: "failing",
   unplaceable: "no-place",
@@ -15,7 +17,7 @@ const causeByPhase: Partial<Record<ServicePhase, string>> = {
 /** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
 export function serviceProblems(service: ServiceView): StandingProblem[] {
   const { spec, phase, problem = phase, step, rolledBack, certificate } = service;
-  const found: Omit<StandingProblem, "kind" | "name">[] = [];
+  const found: Problem[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem });
   else if (phase === "deploying" && !step && service.problem !== undefined)
@@ -30,20 +32,17 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       severity: "warning",
       message: `its new version was taken back: ${rolledBack.why}`,
     });
-  if (certificate?.problem !== undefined)
-    found.push({ cause: "certificate", ...certificateProblem(certificate) });
+  if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
 }
 
 /** A failing renewal is a warning for as long as clients still accept the old certificate. */
-function certificateProblem({
-  notAfterMs,
-  expired,
-  problem,
-}: CertificateView): Pick<StandingProblem, "severity" | "message"> {
-  if (notAfterMs === undefined)
-    return { severity: "error", message: `it has no certificate yet: ${problem}` };
-  if (expired) return { severity: "error", message: `its certificate has expired: ${problem}` };
-  const message = `its certificate expires at ${formatTime(notAfterMs)}: ${problem}`;
-  return { severity: "warning", message };
+function certificateProblems({ notAfterMs, expired, problem }: CertificateView): Problem[] {
+  if (problem === undefined) return [];
+  const said = (severity: Problem["severity"], state: string): Problem[] => [
+    { cause: "certificate", severity, message: `${state}: ${problem}` },
+  ];
+  if (notAfterMs === undefined) return said("error", "it has no certificate yet");
+  if (expired) return said("error", "its certificate has expired");
+  return said("warning", `its certificate expires at ${formatTime(notAfterMs)}`);
 }
