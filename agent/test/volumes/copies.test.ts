@@ -1,17 +1,20 @@
-/** Moves and snapshots by the node's driver, with real files and with an old and a current rsync. */
+/** Moves and snapshots by the node's driver, with real files, real gRPC, and an old and a current rsync. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { Duplex, PassThrough } from "node:stream";
 import { ensureOldRsync } from "../../../scripts/old-rsync";
 import { firstDifference } from "../../src/adapters/volumes/comparison";
 import { Tree } from "../../src/adapters/volumes/listing";
 import { LocalDriver } from "../../src/adapters/volumes/local-driver";
 import type * as Program from "../../src/adapters/volumes/program";
+import { type GrpcServer, startGrpc } from "../../src/api/grpc/gate";
+import { VolumeClient } from "../../src/api/grpc/volume-service";
 import type { LocalCopy, MakeOrder } from "../../src/model/volume/order";
+import { TestAuthority } from "../fakes/certificates";
 import { SeededRandom } from "../fakes/seeded-random";
+import { silentLog as log } from "../fakes/silent-log";
 import { describeWith, imageProbe, rsyncProbe } from "../needs";
 import { someOf } from "../share";
 import { AwkwardFiles, described, overwrite } from "./awkward-files";
@@ -21,6 +24,7 @@ jest.setTimeout(120_000);
 const { signal } = new AbortController();
 const usualPath = process.env["PATH"] ?? "";
 const mebibyte = 1024 * 1024;
+const address = "127.79.1.77";
 
 interface Made {
   readonly copy: LocalCopy;
@@ -33,21 +37,35 @@ let made: Made[];
 /** The source's agent is 0.2.0, which knows no questions. */
 let isSourceOld: boolean;
 
+let server: GrpcServer;
+let client: VolumeClient;
+
+beforeAll(async () => {
+  const tls = await (await TestAuthority.make()).issue("n1", address);
+  server = await startGrpc({ address, port: 0, tls, log });
+  client = new VolumeClient({ tls, log });
+  server.volumes.serve({
+    obey: () => Promise.reject(new Error("no orders")),
+    async send(request, peer) {
+      const heard = isSourceOld ? { ...request, question: undefined } : request;
+      for (const { copy } of made)
+        if (copy.id === request.copy) await driver.send(copy, heard, peer);
+    },
+  });
+});
+
+afterAll(async () => {
+  client.close();
+  await server.close();
+});
+
 beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), "covey-copies-"));
   [made, isSourceOld] = [[], false];
   driver = new LocalDriver({
     root: join(root, "volumes"),
     findNamed: () => Promise.resolve(undefined),
-    dial(request) {
-      const [there, back] = [new PassThrough(), new PassThrough()];
-      const near = Duplex.from({ readable: back, writable: there });
-      const far = Duplex.from({ readable: there, writable: back }).on("error", () => undefined);
-      const source = made.find(({ copy }) => copy.id === request.copy);
-      const heard = isSourceOld ? { ...request, question: undefined } : request;
-      if (source) driver.send(source.copy, heard, far).catch((error: Error) => near.destroy(error));
-      return near;
-    },
+    dial: (request) => client.read(address, server.port, request),
   });
 });
 
@@ -189,6 +207,20 @@ describeWith("rsync", rsyncProbe, "a copy", () => {
       await stop();
     }
     expect(described(await driver.mount(from.copy, "s"))).toEqual(described(from.data));
+  });
+
+  it("a listing that is larger than the stream's buffers arrives whole", async () => {
+    const [from, to] = [await make(), await make()];
+    for (let number = 0; number < 2000; number++)
+      fs.writeFileSync(join(from.data, `${number}`.padEnd(200, "x")), `${number}`);
+    await pull(from, to, "last");
+    expect(fs.readdirSync(to.data)).toHaveLength(2000);
+  });
+
+  it.each(["first", "last"] as const)("the %s pass says why its source fails", async (pass) => {
+    const [from, to] = [await make(), await make()];
+    fs.rmdirSync(from.data);
+    await expect(pull(from, to, pass)).rejects.toThrow(/its data .* is missing/);
   });
 
   it("a move from an agent that cannot list its files fails in the first pass", async () => {
