@@ -338,6 +338,7 @@ describe("whatever Terraform knows only later", () => {
       access: "shared",
       members: 3,
       adopt: "old",
+      owner: "999:999",
       renamedFrom: "former",
       replaceAfter: hour,
       deleteAfter: hour,

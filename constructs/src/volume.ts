@@ -59,6 +59,8 @@ export interface DataVolumeProps {
   readonly constraints?: readonly Constraint[];
   /** The name of a Docker volume that a new volume takes over without copying. */
   readonly adopt?: string;
+  /** `UID` or `UID:GID` for the folder of a new volume. @default the agent's user, and all may write */
+  readonly owner?: string;
   /** The former name. The volume takes over that one's data, even if it was destroyed and kept. */
   readonly renamedFrom?: string;
   readonly snapshots?: { readonly every: Interval; readonly keep: number };
@@ -94,7 +96,7 @@ export class DataVolume extends Construct {
       name: this.name,
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
-      ...given(config, "form", "access", "members", "adopt", "onNodeGone", "onDestroy"),
+      ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
       ...given(config, "renamedFrom"),
       ...constraintsConfig(constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),

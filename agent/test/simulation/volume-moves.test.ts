@@ -1,3 +1,4 @@
+import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import { VolumeKeeper } from "../../src/volumes/volume-keeper";
 import type * as Options from "./cluster-options";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -78,5 +79,7 @@ it("a move to an agent that cannot compare is refused", async () => {
 it("a volume without a free inode shows as full", async () => {
   cluster.world.machine(home).volumes.shortage = "inodes";
   await cluster.until("the report", () => cluster.member("data").full !== undefined);
-  expect(cluster.member("data").full).toContain("no inode left for another file");
+  expect(cluster.volumes.volumes().flatMap(volumeProblems)).toMatchObject([
+    { cause: "full", message: expect.stringContaining("no inode left for another file") as string },
+  ]);
 });

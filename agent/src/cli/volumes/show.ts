@@ -8,12 +8,12 @@ export function nameOf({ spec, members }: VolumeView, member: number): string {
 
 export function showVolumes(volumes: readonly VolumeView[]): string {
   const rows = volumes.flatMap((volume) =>
-    volume.members.map(({ member, state, node, form, usedMiB, problem, oldCopies }) => [
+    volume.members.map(({ member, state, node, form, usedMiB, problem, full, oldCopies }) => [
       ...[nameOf(volume, member), state, cell(node), cell(form), `${volume.spec.sizeMiB} MiB`],
       ...[
         usedMiB === undefined ? "-" : `${usedMiB} MiB`,
         backupWords(volume),
-        cell(problem ?? otherData(oldCopies)),
+        cell(problem ?? full ?? otherData(oldCopies)),
       ],
     ]),
   );
@@ -49,9 +49,10 @@ export function sentenceOf(
   return `${nameOf(volume, member)} is ${state}${node === undefined ? "" : ` on ${node}`}: ${summary}`;
 }
 
-function detailsOf({ problem, givenUp, form, snapshots, oldCopies }: VolumeMemberView): string[] {
+function detailsOf(member: VolumeMemberView): string[] {
+  const { problem, full, givenUp, form, snapshots, oldCopies } = member;
   return [
-    ...[problem ?? [], givenUp ?? []].flat(),
+    ...[problem ?? [], full ?? [], givenUp ?? []].flat(),
     ...(form === "directory" ? ["it is a directory, so its size is not enforced"] : []),
     ...snapshots.map(
       ({ id, atMs, taken }) => `snapshot ${id}: ${taken ? fromNow(atMs) : "being taken"}`,

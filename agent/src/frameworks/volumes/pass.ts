@@ -90,12 +90,13 @@ export class Pass {
 
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
   async make(copy: Copy): Promise<Copy | undefined> {
-    const { name: volume, uid, form } = this.volume;
+    const { name: volume, uid, form, owner } = this.volume;
     await this.account.settle(copy.node);
     const wish = {
       volume,
       uid,
       form,
+      owner,
       adopted: copy.adopted,
       member: this.number,
       sizeMiB: copy.sizeMiB,

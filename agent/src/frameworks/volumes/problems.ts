@@ -29,12 +29,13 @@ function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {
 }
 
 function memberProblems({ spec }: VolumeView, member: VolumeMemberView): Found[] {
-  const { state, summary, problem, usedMiB = 0 } = member;
+  const { state, summary, problem, full, usedMiB = 0 } = member;
   const found = otherData(spec.name, member);
   if (state === "lost" || state === "unreachable")
     return [{ cause: state, severity: "error", message: summary }, ...found];
   if (problem !== undefined) found.push({ cause: "stuck", severity: "error", message: problem });
-  if (usedMiB >= spec.sizeMiB * nearlyFull)
+  if (full !== undefined) found.push({ cause: "full", severity: "error", message: full });
+  else if (usedMiB >= spec.sizeMiB * nearlyFull)
     found.push({
       cause: "nearly-full",
       severity: "warning",

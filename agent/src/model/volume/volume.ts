@@ -148,6 +148,15 @@ export const volumeFields = {
     pattern: volumePattern,
     says: "The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.",
   }),
+  owner: text({
+    optional: true,
+    since: "0.3.0",
+    pattern: {
+      regex: /^[1-3]?\d{1,9}(:[1-3]?\d{1,9})?$/,
+      rule: "a user's number, or UID:GID, such as '999:999'",
+    },
+    says: "`UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Existing data keeps its owner.",
+  }),
   snapshots: object({
     optional: true,
     fields: {

@@ -53,6 +53,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly onNodeGone?: string;
   /**
+  * `UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Existing data keeps its owner.
+  */
+  readonly owner?: string;
+  /**
   * The volume takes over the data of the volume with this name, even of a destroyed one whose data is still there. Nothing is copied.
   */
   readonly renamedFrom?: string;
@@ -1294,6 +1298,7 @@ export class Volume extends cdktf.TerraformResource {
     this._name = config.name;
     this._onDestroy = config.onDestroy;
     this._onNodeGone = config.onNodeGone;
+    this._owner = config.owner;
     this._renamedFrom = config.renamedFrom;
     this._replaceAfterMs = config.replaceAfterMs;
     this._restoreFrom.internalValue = config.restoreFrom;
@@ -1485,6 +1490,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._onNodeGone;
   }
 
+  // owner - computed: false, optional: true, required: false
+  private _owner?: string;
+  public get owner() {
+    return this.getStringAttribute('owner');
+  }
+  public set owner(value: string) {
+    this._owner = value;
+  }
+  public resetOwner() {
+    this._owner = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get ownerInput() {
+    return this._owner;
+  }
+
   // renamed_from - computed: false, optional: true, required: false
   private _renamedFrom?: string;
   public get renamedFrom() {
@@ -1584,6 +1605,7 @@ export class Volume extends cdktf.TerraformResource {
       name: cdktf.stringToTerraform(this._name),
       on_destroy: cdktf.stringToTerraform(this._onDestroy),
       on_node_gone: cdktf.stringToTerraform(this._onNodeGone),
+      owner: cdktf.stringToTerraform(this._owner),
       renamed_from: cdktf.stringToTerraform(this._renamedFrom),
       replace_after_ms: cdktf.numberToTerraform(this._replaceAfterMs),
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
@@ -1656,6 +1678,12 @@ export class Volume extends cdktf.TerraformResource {
       },
       on_node_gone: {
         value: cdktf.stringToHclTerraform(this._onNodeGone),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
+      owner: {
+        value: cdktf.stringToHclTerraform(this._owner),
         isBlock: false,
         type: "simple",
         storageClassType: "string",
