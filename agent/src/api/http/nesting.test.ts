@@ -7,7 +7,7 @@ function depthOf(value: unknown): number {
 }
 
 it("finds the depth that the parsed value has, whatever its strings contain", () => {
-  const tricky = fc.string({ unit: fc.constantFrom(...'[]{}"\\a') });
+  const tricky = fc.string({ unit: fc.constantFrom("[", "]", "{", "}", '"', "\\", "a") });
   fc.assert(
     fc.property(fc.tuple(tricky, fc.jsonValue(), tricky), (value) => {
       const [text, depth] = [JSON.stringify(value), depthOf(value)];

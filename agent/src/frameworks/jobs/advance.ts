@@ -11,8 +11,11 @@ import type { JobsState, LiveTask } from "./state";
 
 /** A node that takes no tasks for this long after the run's time does not hold up the run. */
 const nodeAwaitedMs = 60_000;
-/** How often the state of a task is asked for while its node is away. */
-const askAgainMs = 15_000;
+/**
+ * The pauses between questions about a task that nobody reports. They begin short, because a new
+ * master cannot answer until the task's agent is back, and a launch may have died with the old one.
+ */
+const askAgain = { firstMs: 1000, longestMs: 15_000 };
 
 /** The result of one pass of the scheduler over a job's open runs. */
 export interface Progress {
@@ -119,12 +122,15 @@ function isNodeClosed(state: JobsState, { job, run, part }: Place, at: Instant):
 
 /** Nobody has reported the task to this master, or its node is away. The master may know more. */
 function ask(state: JobsState, { task, node }: Attempt, at: Instant, progress: Progress): void {
-  const dueMs = (state.askedMs.get(task) ?? -Infinity) + askAgainMs;
-  if (dueMs <= at.nowMs) {
-    state.askedMs.set(task, at.nowMs);
+  const { nowMs } = at;
+  let asked = state.asked.get(task) ?? { firstMs: nowMs, nextMs: nowMs };
+  if (asked.nextMs <= nowMs) {
+    const pauseMs = Math.min(askAgain.longestMs, Math.max(askAgain.firstMs, nowMs - asked.firstMs));
+    asked = { ...asked, nextMs: nowMs + pauseMs };
+    state.asked.set(task, asked);
     progress.calls.push({ kind: "reconcile", tasks: [{ taskId: task, node }] });
   }
-  progress.dueMs = Math.min(progress.dueMs, Math.max(dueMs, at.nowMs + 1000));
+  progress.dueMs = Math.min(progress.dueMs, asked.nextMs);
 }
 
 /** Returns when the run will be late, monotonic. */

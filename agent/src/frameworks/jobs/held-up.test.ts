@@ -51,6 +51,21 @@ describe("a run that finds no node", () => {
   });
 });
 
+it("a run goes on soon after a change of master when its agent returns without its task", async () => {
+  await bench.put({ ...often, mayRepeat: true });
+  await bench.pass(minute);
+  const [node = ""] = bench.nodesOf(`poll.${first}.0.1`);
+  const agent = bench.agent(node);
+  agent.tasks.clear();
+  bench.agents.delete(node);
+  await bench.changeMaster();
+  await bench.pass(500);
+  bench.agents.set(node, agent);
+  await bench.find(node);
+  await bench.pass(2000);
+  expect(bench.tasks()).toEqual([`poll.${first}.0.2`]);
+});
+
 describe("a job that is corrected while a run waits for its next retry", () => {
   beforeEach(async () => {
     const job = { ...often, retries: 10, retryDelayMs: 10 * minute };
@@ -113,7 +128,9 @@ describe("a request for a run is refused", () => {
   });
 
   it("when the job's record could not be stored with it", async () => {
-    const env = Object.fromEntries([..."ABCDE"].map((name) => [name, "x".repeat(32_000)]));
+    const env = Object.fromEntries(
+      ["A", "B", "C", "D", "E"].map((name) => [name, "x".repeat(32_000)]),
+    );
     await start(env);
     await expect(start(env)).rejects.toThrow("bytes of arguments and variables");
   });

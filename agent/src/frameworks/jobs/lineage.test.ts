@@ -8,7 +8,12 @@ function lineageOf(jobs: Readonly<Record<string, readonly string[]>>): Lineage {
 
 it("a job whose parents have different roots is the root of its followers", () => {
   const lineage = lineageOf({ c: ["a"], d: ["a", "c"], e: ["d", "b"], f: ["e"], g: ["e", "f"] });
-  expect([..."abcdefg"].map((job) => lineage.rootOf(job)).join("")).toBe("abaaeee");
+  expect(
+    "abcdefg"
+      .split("")
+      .map((job) => lineage.rootOf(job))
+      .join(""),
+  ).toBe("abaaeee");
   lineage.set("b", ["c"]);
   expect(lineage.rootOf("g")).toBe("a");
   expect([lineage.reaches("c", "b"), lineage.reaches("d", "b")]).toEqual([true, false]);

@@ -156,7 +156,7 @@ describe("records of 0.2.0", () => {
         if (added.has(name)) return undefined;
         // A follower of 0.2.0 stands for the time at which it began.
         const isFollower = JSON.stringify(value).includes('"cause":"after"') && /^\d+$/.test(name);
-        return isFollower ? { ...Object(value), nominalMs: bench.clock.wallMs() } : value;
+        return isFollower ? Object.assign({}, value, { nominalMs: bench.clock.wallMs() }) : value;
       });
       records.set(key, JSON.stringify(old));
     }

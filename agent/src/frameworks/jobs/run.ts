@@ -120,9 +120,11 @@ export function stateOf(run: Run): RunState {
 
 /** How a run ends whose parts have all ended. */
 export function endOf(run: Run): { readonly state: RunState; readonly message: string } {
-  const { parts, stop, expired } = run;
-  if (expired && parts.some(({ state }) => state !== "succeeded"))
-    return { state: "failed", message: stop ?? "" };
+  const end = endOfParts(run);
+  return run.expired && end.state === "stopped" ? { ...end, state: "failed" } : end;
+}
+
+function endOfParts({ parts, stop }: Run): { readonly state: RunState; readonly message: string } {
   const worst = (["failed", "lost", "stopped"] as const).find((state) =>
     parts.some((part) => part.state === state),
   );

@@ -1,5 +1,6 @@
 /** Fails a run that waits too long for a node or a volume. */
 import { jobLimits } from "../../model/job";
+import type { Member } from "../../model/volume/record";
 import type { Instant } from "../../ports/framework";
 import { listRefusals } from "../kit/refusals";
 import { stopRun } from "./end";
@@ -58,13 +59,22 @@ export function volumeWaitOf(state: JobsState, run: Run): string | undefined {
 function unclaimed({ tasks, volumes }: JobsState, taskId: string): string | undefined {
   const task = tasks.get(taskId);
   if (task?.state !== "TASK_STAGING") return undefined;
-  for (const { volume, member = 0 } of task.spec.volumes ?? []) {
-    const { claims = [], problem } = volumes.get(volume)?.states[member] ?? {};
-    if (claims.some((claim) => claim.task === taskId)) continue;
-    const holder = claims.find(({ snapshot }) => !snapshot)?.task;
-    const why =
-      problem ?? (holder ? `task ${holder} holds it` : `see 'covey volumes why ${volume}'`);
-    return `volume '${volume}' is not free: ${why}`;
-  }
-  return undefined;
+  const { volumes: mounts = [] } = task.spec;
+  return mounts
+    .map(({ volume, member = 0 }) =>
+      whyNotFree(volume, volumes.get(volume)?.states[member], taskId),
+    )
+    .find(Boolean);
+}
+
+function whyNotFree(
+  volume: string,
+  member: Member | undefined,
+  taskId: string,
+): string | undefined {
+  const { claims = [], staged, problem } = member ?? {};
+  if ([...claims, ...(staged?.claims ?? [])].some(({ task }) => task === taskId)) return undefined;
+  const holder = claims.find(({ snapshot }) => !snapshot)?.task;
+  const why = problem ?? (holder ? `task ${holder} holds it` : `see 'covey volumes why ${volume}'`);
+  return `volume '${volume}' is not free: ${why}`;
 }

@@ -34,8 +34,8 @@ export class JobsState {
   readonly lineage = new Lineage();
   /** By task id. */
   readonly tasks = new Map<string, LiveTask>();
-  /** When the master was last asked about a task that nobody has reported, monotonic. */
-  readonly askedMs = new Map<string, number>();
+  /** When the master was first asked about a task that nobody reports, and when next; monotonic. */
+  readonly asked = new Map<string, { readonly firstMs: number; readonly nextMs: number }>();
   volumes: Volumes = new Map();
   readonly nodes = new KnownNodes();
   readonly agenda = new Agenda();
@@ -88,7 +88,7 @@ export class JobsState {
 
   forgetTask(taskId: string): void {
     this.tasks.delete(taskId);
-    this.askedMs.delete(taskId);
+    this.asked.delete(taskId);
   }
 
   /** The job's record has changed. */

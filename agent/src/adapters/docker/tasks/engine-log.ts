@@ -34,7 +34,7 @@ export function engineLog(
       return State.Running;
     },
     rest: () => sleep(restMs),
-    fullBytes: fullBytesOf(HostConfig.LogConfig?.Config),
+    fullBytes: fullBytesOf(HostConfig.LogConfig),
   };
 }
 
@@ -60,9 +60,11 @@ async function opened(
 }
 
 /** Just after the engine has dropped a file, all others but the newest are full. */
-function fullBytesOf(options: Readonly<Record<string, string>> | undefined): number {
+function fullBytesOf(
+  log: { readonly Config: Readonly<Record<string, string>> } | undefined,
+): number {
   const option = (name: string): number =>
-    Number.parseInt(options?.[name] ?? options?.[`cache-${name}`] ?? "");
+    Number.parseInt(log?.Config[name] ?? log?.Config[`cache-${name}`] ?? "");
   return fullShare * option("max-size") * 1e6 * Math.max(1, option("max-file") - 1) || Infinity;
 }
 
