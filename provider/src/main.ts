@@ -24,6 +24,7 @@ import {
   PlannedJobs,
   reachAgentsBy,
   throughEngine,
+  VoterTurns,
 } from "./resources";
 import type { AgentBundle, ProviderData } from "./resources";
 
@@ -31,6 +32,8 @@ const machines = new Machines();
 const hashes = new ProgramHashes();
 const consul = consulSupply(setting("COVEY_CONSUL_MIRROR"));
 const plannedJobs = new PlannedJobs();
+const voterTurns = new VoterTurns();
+const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 
 export const provider = withProviderData<ProviderData>().provider({
@@ -87,6 +90,8 @@ function dataOf(accessKey: string | undefined): ProviderData {
     nodeTiming: defaultNodeTiming,
     contacts,
     plannedJobs,
+    voterTurns,
+    warnedClusters,
     now: () => new Date(),
   };
 }

@@ -36,3 +36,4 @@ export { isSameMachine } from "./ssh/ssh-target";
 export type { SshEndpoint, SshTarget } from "./ssh/ssh-target";
 export { consulSupply, ConsulSupply } from "./supply/consul-supply";
 export { removeRemains } from "./install/uninstall";
+export { KeyedMutex } from "./keyed-mutex";

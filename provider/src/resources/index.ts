@@ -8,6 +8,7 @@ export { jobResource } from "./job/job";
 export { PlannedJobs } from "./job/planned-jobs";
 export { loadBalancerResource } from "./load-balancer/load-balancer";
 export { nodeResource } from "./node/node";
+export { VoterTurns } from "./node/install/voter-turns";
 export { engineAddress } from "./node/schema/docker-schema";
 export { throughEngine } from "./node/through-engine";
 export { defaultNodeTiming } from "./provider-data";

@@ -1,6 +1,7 @@
 import type { ConsulSupply, Machines, Runtimes } from "../connection";
 import type { Contacts } from "./contacts";
 import type { PlannedJobs } from "./job/planned-jobs";
+import type { VoterTurns } from "./node/install/voter-turns";
 
 /** The agent's program, which is copied to every machine. */
 export interface AgentBundle {
@@ -73,5 +74,8 @@ export interface ProviderData {
   readonly contacts: Contacts;
   /** Of this process. */
   readonly plannedJobs: PlannedJobs;
+  readonly voterTurns: VoterTurns;
+  /** Names of the clusters about whose missing voters this process has warned. */
+  readonly warnedClusters: Set<string>;
   readonly now: () => Date;
 }

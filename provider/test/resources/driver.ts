@@ -18,6 +18,7 @@ import {
   volumeResource,
   Contacts,
   PlannedJobs,
+  VoterTurns,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
 
@@ -81,6 +82,8 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     contacts: new Contacts(() => performance.now()),
     nodeTiming: { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 },
     plannedJobs: new PlannedJobs(),
+    voterTurns: new VoterTurns(),
+    warnedClusters: new Set(),
     now: () => new Date(),
     ...over,
   };

@@ -14,6 +14,8 @@ export interface FakeBehaviour {
   readonly tasks?: number;
   /** Nodes that the master reports as dead. All others are alive. */
   readonly dead?: readonly string[];
+  /** Nodes that hold the volume `orders`, until the agent's directory has a file `moved`. */
+  readonly holders?: readonly string[];
   /** Creates a different bundle with the same behaviour. */
   readonly release?: number;
 }
@@ -30,7 +32,7 @@ export function writeFakeBundle(
 }
 
 const program = `
-const { readFileSync } = require("node:fs");
+const { existsSync, readFileSync } = require("node:fs");
 const { createServer } = require("node:https");
 if (process.argv[2] !== "agent" || process.argv[3] !== "--config") process.exit(64);
 const config = JSON.parse(readFileSync(process.argv[4], "utf8"));
@@ -64,6 +66,12 @@ const answers = {
     node: config.node, term: 1,
     voters: Object.keys(config.voters).map((name) => ({ name, status: missing.includes(name) ? "unknown" : "alive" })),
   }),
+  "GET /v1/members": () => Object.entries(config.voters).map(([name, address]) => ({
+    name, address, status: (behaviour.dead ?? []).includes(name) ? "dead" : "alive",
+  })),
+  "GET /v1/volumes": () => existsSync("moved") ? [] : (behaviour.holders ?? []).map((node) => ({
+    declared: true, spec: { name: "orders", members: 1 }, members: [{ node, state: "claimed" }],
+  })),
   "POST /v1/agent/leave": () => { setTimeout(() => process.exit(0), 50); return {}; },
 };
 createServer({ cert: config.tls.cert, key: config.tls.key }, (request, response) => {

@@ -1,9 +1,9 @@
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LocalConnection, makeAuthority } from "../../src/connection";
 import { clusterName, Driver, joinKey } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
-import { configIn, LocalNodes, nodeConfig } from "./local-nodes";
+import { configIn, LocalNodes, nodeConfig, pidIn } from "./local-nodes";
 
 jest.setTimeout(60_000);
 
@@ -46,6 +46,74 @@ test("a node moved to another address is installed there, and gone here", async 
   expect(moved.error).toBe("");
   expect(moved.state?.["api"]).toBe("https://127.77.7.20:7440");
   expect((await over.read(moved)).state?.["status"]).toBe("alive");
+});
+
+test("a healthy node with data is not reinstalled, and its destroy names the data's folder", async () => {
+  const over = driver({ holders: ["n1"] });
+  const home = join(directory, "n1");
+  const config = nodeConfig("n1", joinKey({ n1: "127.77.7.61" }), home);
+  const node = await create(over, config);
+  const moved = { ...config, cluster: joinKey({ n1: "127.77.7.62" }) };
+  const said = async (changed: typeof config) =>
+    JSON.stringify((await over.plan(changed, node)).diagnostics);
+
+  const refusal = /reinstalled, but has data.*data of orders.*covey drain n1 --move-volumes/;
+  expect(await said(moved)).toMatch(refusal);
+  expect(await said({ ...config, data_dir: `${home}-new` })).toMatch(refusal);
+  expect(await said({ ...config, attributes: { rack: "r1" } })).toBe("[]");
+  writeFileSync(join(home, "moved"), "");
+  expect(await said(moved)).toBe("[]");
+
+  mkdirSync(`${home}.volumes/4f2a`, { recursive: true });
+  const { warnings } = await over.destroy(node);
+  expect(warnings.map(({ detail }) => detail).join()).toContain(`It lies in ${home}.volumes on`);
+});
+
+describe("three running voters", () => {
+  const voters = { n1: "127.77.7.63", n2: "127.77.7.64", n3: "127.77.7.65" };
+  const names = Object.keys(voters);
+  const configOf = (name: string) => nodeConfig(name, joinKey(voters), join(directory, name));
+  const made = () => {
+    const over = driver();
+    return Promise.all(names.map((name) => create(over, configOf(name))));
+  };
+
+  test("restart one after the other, although Terraform updates them side by side", async () => {
+    const before = await made();
+    const steps: string[] = [];
+    const newer = nodes.driver({ release: 2 }, (line) => {
+      steps.push(...(/node (n\d): (?:checking|starting|waiting)/.exec(line)?.slice(1) ?? []));
+    });
+    const after = await Promise.all(
+      names.map((name, at) => newer.apply(configOf(name), before[at])),
+    );
+    expect(after.map(({ error }) => error)).toEqual(["", "", ""]);
+    expect(steps.join("")).toMatch(/^(?:(n\d)\1\1){3}$/);
+  });
+
+  test("keep their majority if the new agent does not start", async () => {
+    const before = await made();
+    const pids = () => ["n2", "n3"].map((name) => pidIn(join(directory, name, "agent.pid")));
+    const running = pids();
+    const broken = driver({ endsWith: 1 });
+    const errors: string[] = [];
+    for (const [at, name] of names.entries()) {
+      const config = { ...configOf(name), timeouts: { update: "2s" } };
+      errors.push((await broken.apply(config, before[at])).error);
+    }
+    expect(errors[0]).toContain("Node 'n1' did not start");
+    for (const error of errors.slice(1)) expect(error).toContain("update of voter 'n1' has failed");
+    expect(pids()).toEqual(running);
+  });
+
+  test("are not moved up when the first host is taken out of their list", async () => {
+    const [first] = await made();
+    const cluster = joinKey({ n1: voters.n2, n2: voters.n3, n3: "127.77.7.66" });
+    const { diagnostics } = await driver().plan({ ...configOf("n1"), cluster }, first);
+    expect(JSON.stringify(diagnostics)).toMatch(
+      /'n1' would move to the machine of node 'n2'.*addNodes/,
+    );
+  });
 });
 
 test("a node is installed again if its cluster was created again under the same name", async () => {

@@ -48,7 +48,7 @@ test("a failed node is removed and created again, despite remains of the first a
   expect(state?.["status"]).toBe("alive");
 });
 
-test("a node whose cluster has no majority yet is accepted with a warning that names the others", async () => {
+test("a node whose cluster has no majority yet is accepted with one warning that names the others", async () => {
   const over = driver({ attached: false, missingVoters: ["n2", "n3"] });
   const voters = { n1: "127.77.7.9", n2: "127.77.7.10", n3: "127.77.7.11" };
 
@@ -61,6 +61,14 @@ test("a node whose cluster has no majority yet is accepted with a warning that n
   expect(warnings.map(({ detail }) => detail).join("\n")).toContain(
     "waits for other voters: n2, n3",
   );
+
+  const address = "127.77.7.67";
+  const next = await create(
+    over,
+    nodeConfig("n4", joinKey(voters), join(directory, "n4"), { address }),
+  );
+  expect(next.error).toBe("");
+  expect(next.warnings.filter(({ summary }) => summary.includes("other voters"))).toEqual([]);
 });
 
 test("a node that the master does not accept fails at its deadline, with that reason", async () => {

@@ -27,7 +27,7 @@ test("a node is installed, started, read as alive, and removed without a trace",
   expect(node.error).toBe("");
   // This machine runs no service that could start the node at boot.
   for (const { summary } of node.warnings)
-    expect(summary).toBe("Node 'n1' does not start with its machine");
+    expect(summary).toBe("A node does not start with its machine");
   expect(node.state).toMatchObject({
     id: `${clusterName}/n1`,
     address: "127.77.7.1",

@@ -1,7 +1,7 @@
 import { Keeper, reasonOf } from "../../connection";
 import { defaultPorts } from "@covey/agent/contract";
 import { PluginError, present, timeoutMs, withProviderData } from "../../plugin";
-import type { OperationContext, PlanRequest, WriteContext } from "../../plugin";
+import type { PlanRequest, WriteContext } from "../../plugin";
 import { apiOf, decodeJoinKey } from "../keys/join-key";
 import { redact } from "./redact";
 import type { ProviderData } from "../provider-data";
@@ -27,9 +27,10 @@ import type { PlannedHashes } from "./node-plan";
 import { plannedRuntimeHash, runtimeOn } from "./install/node-runtime";
 import { offeredResources } from "./offered-resources";
 import { readNode } from "./read/read-node";
+import { isMoved, isOfOtherCluster, refuseHarmfulMove } from "./refuse-move";
 import { nodeSchema } from "./schema/schema";
 import type { NodeModel } from "./schema/schema";
-import { isOnSameMachine, targetOf } from "./target";
+import { targetOf } from "./target";
 
 type Write = WriteContext<typeof nodeSchema, ProviderData>;
 
@@ -40,18 +41,18 @@ export const nodeResource = withProviderData<ProviderData>().resource({
 
   async create(context, plan) {
     await machineOf(context, plan, "create");
-    return settle(context, plan, "create");
+    return settle(context, plan, "create", (install) => install());
   },
 
   read: (context, state) => readNode(context, state),
 
   async update(context, plan, state) {
-    if (isElsewhere(plan, state)) {
+    if (isMoved(plan, state) || isOfOtherCluster(plan.cluster, state)) {
       await destroyNode(context, state, limitOf(plan, "update"));
       context.saveState({ ...plan, status: "down" });
       await machineOf(context, plan, "update");
     }
-    return settle(context, plan, "update");
+    return settle(context, plan, "update", (install) => inTurn(context, plan, install));
   },
 
   delete: (context, state) => destroyNode(context, state, limitOf(state, "delete")),
@@ -60,9 +61,13 @@ export const nodeResource = withProviderData<ProviderData>().resource({
 
   async modifyPlan(context, request) {
     const planned = planNode(request, await plannedHashes(context.providerData, request));
-    if (planned.kind === "plan") return planned.plan;
-    const { summary, detail, path } = planned.problem;
-    throw new PluginError(summary, detail, path);
+    if (planned.kind === "problem") {
+      const { summary, detail, path } = planned.problem;
+      throw new PluginError(summary, detail, path);
+    }
+    const { readMs } = context.providerData.nodeTiming;
+    if (request.prior) await refuseHarmfulMove(planned.plan, request.prior, readMs);
+    return planned.plan;
   },
 });
 
@@ -93,15 +98,34 @@ function machineOf(context: Write, plan: NodeModel, operation: Operation): Promi
   return explained(plan.name, () => awaitMachine(context, plan, deadline));
 }
 
-/** Installs or updates the node and waits until the cluster has it. */
-async function settle(context: Write, plan: NodeModel, operation: Operation): Promise<NodeModel> {
+/** Other nodes restart side by side: their tasks and their name servers run on. */
+function inTurn(context: Write, plan: NodeModel, update: () => Promise<void>): Promise<void> {
+  const facts = factsOf(plan);
+  if (!(facts.name in facts.key.voters)) return update();
+  const { signal, providerData } = context;
+  const deadline = (): Deadline => deadlineIn(limitOf(plan, "update"), signal);
+  const turn = { access: accessOf(facts), timing: providerData.nodeTiming, deadline, signal };
+  return providerData.voterTurns.take(turn, update);
+}
+
+/**
+ * Installs or updates the node and waits until the cluster has it.
+ * @param when calls its argument as soon as the node's agent may restart
+ */
+async function settle(
+  context: Write,
+  plan: NodeModel,
+  operation: Operation,
+  when: (install: () => Promise<void>) => Promise<void>,
+): Promise<NodeModel> {
   let { runtime_hash } = plan;
+  let voted = (): Promise<void> => Promise.resolve();
   // From here on there is something to remove: an interrupted create leaves a tainted node instead
   // of an orphan.
   const begin = (): void => {
     context.saveState({ ...plan, runtime_hash, status: "down" });
   };
-  await explained(plan.name, () =>
+  const install = (): Promise<void> =>
     onMachine(context, plan, begin, async (machine) => {
       const { connection } = machine;
       const options = await installOptions(context, plan, machine);
@@ -118,9 +142,14 @@ async function settle(context: Write, plan: NodeModel, operation: Operation): Pr
       const deadline = deadlineIn(limitOf(plan, operation), context.signal);
       deadline.throwIfInterrupted();
       context.log.info(`node ${plan.name}: waiting until the cluster has it`);
-      await awaited(context, options, prepared, deadline);
-    }),
-  );
+      if (await isAttached(context, options, prepared, deadline))
+        voted = () => awaitVoter(context, options.facts, deadline);
+    });
+  await explained(plan.name, async () => {
+    await when(install);
+    // Outside of the turn, because the change of voters may wait for the next node's update.
+    await voted();
+  });
   return { ...plan, runtime_hash, status: "alive" };
 }
 
@@ -160,19 +189,25 @@ async function installOptions(
   };
 }
 
-async function awaited(
+async function isAttached(
   context: Write,
   { connection, facts }: InstallOptions,
   { paths }: Prepared,
   deadline: Deadline,
-): Promise<void> {
+): Promise<boolean> {
   const { key, name } = facts;
   const keeper = new Keeper(connection, paths, { cluster: key.cluster, node: name });
   const waiting = { access: accessOf(facts), timing: context.providerData.nodeTiming, deadline };
   const outcome = await awaitNode({ keeper, ...waiting });
   await judge(context, outcome, facts, keeper);
-  if (outcome.kind !== "attached" || !(name in key.voters)) return;
-  const unsettled = await awaitVote(waiting);
+  return outcome.kind === "attached";
+}
+
+async function awaitVoter(context: Write, facts: NodeFacts, deadline: Deadline): Promise<void> {
+  const { key, name } = facts;
+  if (!(name in key.voters)) return;
+  const { nodeTiming: timing } = context.providerData;
+  const unsettled = await awaitVote({ access: accessOf(facts), timing, deadline });
   if (unsettled !== undefined)
     context.diagnostics.warn(
       unsettled.isVoter
@@ -182,7 +217,7 @@ async function awaited(
     );
 }
 
-/** Warns that nothing on the machine can start the node at boot. */
+/** The summary names no node, so that Terraform folds the warnings of many nodes into one. */
 function warnOfBoot(
   context: Write,
   { name }: NodeModel,
@@ -190,8 +225,8 @@ function warnOfBoot(
   { paths }: Prepared,
 ): void {
   context.diagnostics.warn(
-    `Node '${name}' does not start with its machine`,
-    `On ${connection.description} the user can configure neither systemd, OpenRC, a System V init nor a cron daemon to start it. After a restart of the machine the node is down until the next apply. To change that, run a cron daemon there (Debian's package cron, elsewhere cronie) and replace or update the node, or run '/bin/sh ${paths.bootScript} start' when the machine boots.`,
+    "A node does not start with its machine",
+    `On ${connection.description} the user can configure neither systemd, OpenRC, a System V init nor a cron daemon to start node '${name}'. After a restart of the machine the node is down until the next apply. To change that, run a cron daemon there (Debian's package cron, elsewhere cronie) and replace or update the node, or run '/bin/sh ${paths.bootScript} start' when the machine boots.`,
   );
 }
 
@@ -201,16 +236,19 @@ function reachHint({ address }: NodeFacts): string {
 }
 
 async function judge(
-  context: OperationContext,
+  context: Write,
   outcome: Outcome,
   facts: NodeFacts,
   keeper: Keeper,
 ): Promise<void> {
   if (outcome.kind === "attached") return;
   if (outcome.kind === "alone") {
+    const { warnedClusters } = context.providerData;
+    if (warnedClusters.has(facts.key.cluster)) return;
+    warnedClusters.add(facts.key.cluster);
     context.diagnostics.warn(
       `Node '${facts.name}' waits for other voters`,
-      `The agent runs and waits for other voters: ${outcome.missing.join(", ")}. The cluster elects a master when a majority of the voters runs.`,
+      `The agent runs and waits for other voters: ${outcome.missing.join(", ")}. The cluster elects a master when a majority of the voters runs. Further nodes that wait for it give no warning.`,
     );
     return;
   }
@@ -220,24 +258,6 @@ async function judge(
   throw new PluginError(
     `Node '${facts.name}' did not start`,
     `Waiting for the agent at ${apiOf(facts.address)}: ${outcome.reason}.${reachHint(facts)}\n\nLast lines of ${where}:\n${tail === "" ? "(nothing)" : tail}`,
-  );
-}
-
-/**
- * Whether the existing installation is in another place or belongs to another cluster, so that it
- * must be removed first.
- */
-function isElsewhere(plan: NodeModel, state: NodeModel): boolean {
-  const moved =
-    plan.address !== state.address ||
-    plan.data_dir !== state.data_dir ||
-    plan.docker_socket !== state.docker_socket ||
-    !isOnSameMachine(plan, state);
-  // After an import the state has no key; the installation checks which cluster owns the directory.
-  if (moved || (state.cluster as string | null) === null) return moved;
-  const [now, before] = [decodeJoinKey(plan.cluster), decodeJoinKey(state.cluster)];
-  return (
-    now.cluster !== before.cluster || now.authority.certificate !== before.authority.certificate
   );
 }
 

@@ -10,6 +10,7 @@ import { nameOf } from "../schema/schema";
 import type { NodeModel } from "../schema/schema";
 import { targetOf } from "../target";
 import { forgetNode } from "./forget-node";
+import { warnOfKeptData } from "./kept-volumes";
 import { removeUnlessLost } from "./lost-machine";
 import type { Removal } from "./removal";
 import { removeLostNode, removeNode } from "./remove-node";
@@ -89,7 +90,10 @@ async function attempt(
     const paths = nodePaths(present(state.data_dir, "data_dir"));
     await context.providerData.machines.use(targetOf(state), operationOf(heeding), (connection) => {
       const { name } = removal;
-      const takeOff = (): Promise<void> => removeRemains(connection, { name, paths, dockerSocket });
+      const takeOff = async (): Promise<void> => {
+        await removeRemains(connection, { name, paths, dockerSocket });
+        await warnOfKeptData(removal, connection, paths);
+      };
       return removeNode({ ...options, connection, paths, takeOff });
     });
   } finally {

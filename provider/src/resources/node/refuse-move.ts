@@ -1,0 +1,104 @@
+import type { MemberView, VolumeView } from "@covey/agent/contract";
+import { isUnknown, PluginError } from "../../plugin";
+import { decodeJoinKey } from "../keys/join-key";
+import { allKnown } from "../known";
+import { accessInState, clusterClient, othersOf } from "./node-access";
+import { volumesOn } from "./remove/kept-volumes";
+import type { NodeModel, NodePlan } from "./schema/schema";
+import { isOnSameMachine } from "./target";
+
+type Place = Pick<NodeModel, "address" | "data_dir" | "docker_socket" | "ssh" | "docker">;
+
+export interface Move {
+  readonly node: string;
+  readonly from: string | null;
+  readonly to: string | null;
+  /** The node's name after the plan. */
+  readonly renamed: string;
+}
+
+export interface ClusterNow {
+  readonly members: readonly Pick<MemberView, "name" | "address" | "status">[];
+  readonly volumes: readonly VolumeView[];
+}
+
+/** Whether the existing installation is in another place, so that it must be removed first. */
+export function isMoved(plan: Place, state: Place): boolean {
+  return (
+    plan.address !== state.address ||
+    plan.data_dir !== state.data_dir ||
+    plan.docker_socket !== state.docker_socket ||
+    !isOnSameMachine(plan, state)
+  );
+}
+
+/** After an import the state has no key; the installation checks which cluster owns the directory. */
+export function isOfOtherCluster(joinKey: string, state: NodeModel): boolean {
+  const access = accessInState(state);
+  if (!access) return false;
+  const { cluster, authority } = decodeJoinKey(joinKey);
+  return cluster !== access.cluster || authority.certificate !== access.ca;
+}
+
+/**
+ * Refuses a plan that would reinstall the node and harm the running cluster. The cluster is asked
+ * only if the node moves. If it does not answer, the apply still refuses to remove volumes.
+ */
+export async function refuseHarmfulMove(
+  plan: NodePlan,
+  state: NodeModel,
+  withinMs: number,
+): Promise<void> {
+  const move = moveOf(plan, state);
+  const access = accessInState(state);
+  if (!move || !access) return;
+  const client = clusterClient(access, [...othersOf(access), access.api]);
+  const call = { signal: AbortSignal.timeout(withinMs) };
+  const [members, volumes] = await Promise.all([
+    client.members(call).catch(() => []),
+    client.volumes(call).catch(() => []),
+  ]);
+  client.close();
+  const harm = harmOf(move, { members, volumes });
+  if (harm) throw harm;
+}
+
+/** undefined: the node stays, its place is not known yet, or its whole cluster is replaced. */
+function moveOf(plan: NodePlan, state: NodeModel): Move | undefined {
+  const { name, cluster, address, data_dir, docker_socket } = plan;
+  if (isUnknown(name) || isUnknown(cluster) || isOfOtherCluster(cluster, state)) return undefined;
+  if (isUnknown(address) || isUnknown(data_dir) || isUnknown(docker_socket)) return undefined;
+  const ssh = allKnown(plan.ssh) ? plan.ssh : state.ssh;
+  const docker = allKnown(plan.docker) ? plan.docker : state.docker;
+  const place = { address, data_dir, docker_socket, ssh, docker };
+  if (name === state.name && !isMoved(place, state)) return undefined;
+  return { node: state.name, from: state.address, to: address, renamed: name };
+}
+
+export function harmOf(move: Move, { members, volumes }: ClusterNow): PluginError | undefined {
+  const { node, from, to } = move;
+  const alive = members.filter(({ status }) => status === "alive" || status === "suspect");
+  const owner = alive.find(({ name, address }) => address === to && name !== node);
+  if (owner)
+    return new PluginError(
+      `Node '${node}' would move to the machine of node '${owner.name}'`,
+      `The plan changes its address from ${from} to ${to}, where '${owner.name}' runs, and would reinstall that machine. ${numberedHosts} To give this machine another name, remove '${owner.name}' in one apply and add the new node in the next.`,
+      ["address"],
+    );
+  const held = volumesOn(node, volumes);
+  if (held.length === 0 || !alive.some(({ name }) => name === node)) return undefined;
+  return new PluginError(
+    `Node '${node}' would be reinstalled, but has data`,
+    `${changeOf(move)}, so the node would be removed and installed anew. It is healthy and holds the data of ${held.join(", ")}. Undo the change, or run 'covey drain ${node} --move-volumes' first. ${numberedHosts}`,
+  );
+}
+
+function changeOf({ node, from, to, renamed }: Move): string {
+  if (renamed !== node) return `Its name changes to '${renamed}'`;
+  return from === to
+    ? "Its machine, data_dir or docker_socket changes"
+    : `Its address changes from ${from} to ${to}`;
+}
+
+const numberedHosts =
+  'If you took a host out of a list in addNodes, the hosts after it got other names. Give each its present number instead: addNodes("node", { 2: host2, 3: host3 }).';
