@@ -14,7 +14,7 @@ export class Questions {
   readonly failures: string[] = [];
   /** Why each repeated question was repeated. */
   readonly repeated: string[] = [];
-  private answered = 0;
+  answered = 0;
   private going = true;
   private readonly clients: Promise<void>[];
 
@@ -56,7 +56,7 @@ export class Questions {
     resolver.setServers([server]);
     return resolver.resolve4(this.name).then(
       () => undefined,
-      (error: NodeJS.ErrnoException) => error.code ?? error.message,
+      (error: unknown) => (error as NodeJS.ErrnoException).code ?? String(error),
     );
   }
 }

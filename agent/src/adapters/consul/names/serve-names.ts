@@ -98,7 +98,8 @@ async function takeOver(server: NameServer, holder: () => OsProcess | undefined)
   const listen = async (protocol: Protocol): Promise<void> => {
     for (;;)
       try {
-        return await server.listen(protocol);
+        await server.listen(protocol);
+        return;
       } catch (error) {
         if (performance.now() > untilMs) throw error;
         await delay(bindRetryMs);
