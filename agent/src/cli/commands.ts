@@ -158,7 +158,10 @@ function addTasks(
     }),
   );
   const logs = addLogsOptions(
-    add("logs <name>", "show the output of a task, of a job's newest run, or of JOB/RUN"),
+    add(
+      "logs <name>",
+      "show the output of a task, of a service, of a job's newest run, or of JOB/RUN",
+    ),
   );
   inquire(logs, ([name = ""]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));
   inquire(add("top [service]", "show how much CPU and memory running tasks use"), ([service]) =>
