@@ -38,7 +38,10 @@ export function definitionOf(props: today.PostgresProps, constructs = today): De
   return service;
 }
 
-export const eventually = <T>(what: string, look: () => Promise<T | false | undefined>) =>
+export const eventually = <T>(
+  what: string,
+  look: () => Promise<T | false | undefined>,
+): Promise<T> =>
   waitFor({ what, deadlineMs: 150_000, everyMs: 1000 }, async () => {
     const found = await look();
     return found === false ? undefined : found;

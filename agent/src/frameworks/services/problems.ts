@@ -20,12 +20,7 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
   const found: Problem[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem });
-  else if (phase === "deploying" && !step && service.problem !== undefined)
-    found.push({
-      cause: "not-ready",
-      severity: service.healthy === 0 ? "error" : "warning",
-      message: problem,
-    });
+  found.push(...unreadyProblem(service));
   if (rolledBack)
     found.push({
       cause: "rolled-back",
@@ -34,6 +29,17 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
     });
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
+}
+
+/** Without a step, a service that deploys has no other problem. */
+function unreadyProblem({
+  phase,
+  step,
+  problem,
+  healthy,
+}: ServiceView): Omit<StandingProblem, "kind" | "name">[] {
+  if (phase !== "deploying" || step || problem === undefined) return [];
+  return [{ cause: "not-ready", severity: healthy === 0 ? "error" : "warning", message: problem }];
 }
 
 /** A failing renewal is a warning for as long as clients still accept the old certificate. */

@@ -43,7 +43,7 @@ const endsFirst = "each instance ends first, then starts";
 function howReplaced(service: ServiceModel): string {
   const { volumes, instances } = service;
   if (!volumes?.length) return howReplacedWithoutVolumes(service);
-  return `${endsFirst}${(instances ?? 1) > 1 ? ", one by one" : ""}`;
+  return `${endsFirst}${instances > 1 ? ", one by one" : ""}`;
 }
 
 function howReplacedWithoutVolumes({ exclusive, everywhere, ports, update }: ServiceModel): string {
