@@ -18,6 +18,7 @@ interface Reply {
 interface Payload {
   readonly identifiers?: readonly { readonly value: string }[];
   readonly replaces?: string;
+  readonly contact?: readonly string[];
   readonly csr?: string;
 }
 
@@ -36,7 +37,7 @@ export function problem(status: number, type: string, detail: string): Reply {
 
 /**
  * An ACME server on loopback with the limits of Let's Encrypt, and nonces that are valid once. It
- * holds one order at a time, and does not check signatures.
+ * holds one account and one order, and does not check signatures.
  */
 export class StrictAcme {
   /** The path of each request, such as `authz/shop.test`. */
@@ -55,6 +56,7 @@ export class StrictAcme {
   /** The status of each domain of the order. */
   #domains = new Map<string, string>();
   #chain: string | undefined;
+  #hasAccount = false;
 
   constructor() {
     this.#openssl(
@@ -129,13 +131,15 @@ export class StrictAcme {
     return { body };
   }
 
-  #act(path: string, { identifiers = [], csr = "" }: Payload): Reply {
+  #act(path: string, { identifiers, csr = "", contact }: Payload): Reply {
     const [action, domain = ""] = path.split("/");
     switch (action) {
       case "new-account":
-        return { status: 201, headers: { location: this.url("account") }, body: {} };
+        return this.#account();
+      case "account":
+        return contact ? { body: {} } : problem(400, "malformed", "the update is empty");
       case "new-order":
-        this.#domains = new Map(identifiers.map(({ value }) => [value, "pending"]));
+        this.#domains = new Map(identifiers?.map(({ value }) => [value, "pending"]));
         this.#chain = undefined;
         return { status: 201, headers: { location: this.url("order") }, body: this.#order() };
       case "challenge":
@@ -151,6 +155,12 @@ export class StrictAcme {
       default:
         return { body: this.#order() };
     }
+  }
+
+  #account(): Reply {
+    const status = this.#hasAccount ? 200 : 201;
+    this.#hasAccount = true;
+    return { status, headers: { location: this.url("account") }, body: {} };
   }
 
   #authorization(domain: string): object {

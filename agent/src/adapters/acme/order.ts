@@ -77,7 +77,8 @@ async function issue(
   const { domains, emails, certificateKey } = order;
   await client.createAccount({
     termsOfServiceAgreed: true,
-    ...(emails.length > 0 && { contact: emails.map((email) => `mailto:${email}`) }),
+    // The library updates an existing account with this, and some authorities refuse an empty update.
+    contact: emails.map((email) => `mailto:${email}`),
   });
   const placed = (await findOrder(client, order)) ?? (await newOrder(client, order, exchange));
   await proveDomains(client, placed, hostOf(order.directory));
