@@ -9,7 +9,7 @@ const web = webOf({ instances: 12, memMiB: 10, cpus: 0.01, health: undefined });
 const watchedMs = 25_000;
 
 /** The invariant fails if a task of another host is killed. */
-async function kill(world: ClusterWorld, victim: string): Promise<void> {
+async function expectSurvived(world: ClusterWorld, victim: string): Promise<void> {
   world.invariants.spare(tasksOf(world, ...others(world, victim)));
   world.powerOff(victim);
   await world.advance(watchedMs);
@@ -24,7 +24,7 @@ describe("the death of a host ends no task elsewhere", () => {
       await served(world, { ...web, constraints: [notLast] });
       await world.advance(15_000);
       await world.put(web);
-      await kill(world, masterOf(world));
+      await expectSurvived(world, masterOf(world));
     });
   });
 
@@ -32,10 +32,10 @@ describe("the death of a host ends no task elsewhere", () => {
     await eachCluster(3, { nodes: 5 }, async (world) => {
       // The pause keeps the move open until the mesh has noticed the death.
       await served(world, { ...web, update: { pauseMs: 15_000 } });
-      await kill(world, "n5");
+      await expectSurvived(world, "n5");
       world.powerOn("n5");
       await within(world, 60_000, "a move begins", () => tasksOf(world, "n5").length > 0);
-      await kill(world, "n4");
+      await expectSurvived(world, "n4");
     });
   });
 });

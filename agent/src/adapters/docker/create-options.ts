@@ -149,7 +149,7 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
     MemorySwap: memory,
     PidsLimit: options.pidsLimit ?? containerDefaults.pidsLimit,
     RestartPolicy: { Name: "no" },
-    NetworkMode: spec.network === "host" ? "host" : (options.network ?? place.network ?? "bridge"),
+    NetworkMode: networkOf(options, place, spec.network),
     PortBindings: Object.fromEntries(
       bridged(spec).map((port) => [
         exposed(port),
@@ -164,18 +164,23 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
   };
 }
 
+function networkOf(options: ContainerOptions, place: NodePlace, kind: TaskSpec["network"]): string {
+  return kind === "host" ? "host" : (options.network ?? place.network ?? "bridge");
+}
+
 /**
  * The service's search domains come before the node's. Behind a bridge, a loopback address means
  * the container itself, where no resolver listens, so such a container gets Docker's choice.
  */
 function resolverOf(
-  { dnsSearch = [], extraHosts, network: own }: ContainerOptions,
+  options: ContainerOptions,
   place: NodePlace,
   network: TaskSpec["network"],
 ): HostConfig {
+  const { dnsSearch = [], extraHosts } = options;
   const dns = network === "bridge" && place.dns?.startsWith("127.") ? undefined : place.dns;
   const search = [...dnsSearch, ...(dns === undefined ? [] : place.dnsSearch)];
-  const isUserNetwork = network === "bridge" && (own ?? place.network ?? "bridge") !== "bridge";
+  const isUserNetwork = !["host", "bridge"].includes(networkOf(options, place, network));
   return {
     ...(dns === undefined ? {} : { Dns: [dns] }),
     ...(search.length === 0 ? {} : { DnsSearch: search }),
