@@ -67,17 +67,17 @@ export class BackupRuns implements JobOwner {
     }
     const view = findJob(this.registry, job.name);
     const last = sources.findIndex((number) => members[number]?.copy?.node === lastSource(view));
-    const turn = Math.max(0, last) + attempt.failures + Math.floor(attempt.waitedMs / turnMs);
-    const member = sources[turn % sources.length] ?? 0;
+    const member = inTurn(sources, last, attempt);
+    const { id = "", node = "" } = members[member]?.copy ?? {};
     const env = {
       COVEY_HAD_BACKUP: flag(view !== undefined && hasBackedUp(view)),
       COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
       COVEY_SOURCE_MEMBER: String(member),
-      COVEY_SOURCE_NODE: members[member]?.copy?.node ?? "",
+      COVEY_SOURCE_NODE: node,
     };
     // Restic takes a lock of its own host name for stale if it cannot see the process. With the node's
     // name, a container would remove the live locks of the node and of other containers.
-    const container = { ...job.container, hostname: `covey-${members[member]?.copy?.id ?? ""}` };
+    const container = { ...job.container, hostname: `covey-${id}` };
     return { spec: { ...withEnv(job, env), container }, member };
   }
 
@@ -111,6 +111,12 @@ export class BackupRuns implements JobOwner {
     const isGone = ({ old }: Member): boolean => this.registry.isGone(old.at(-1)?.node ?? "");
     return onNodeGone === "restore" && states.some(isGone);
   }
+}
+
+/** Begins with the source at the index `last`, and goes on after each failure and each long wait. */
+function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt): number {
+  const turn = Math.max(0, last) + attempt.failures + Math.floor(attempt.waitedMs / turnMs);
+  return sources[turn % sources.length] ?? 0;
 }
 
 function noSource({ name }: Volume, flaws: readonly (string | undefined)[]): string {

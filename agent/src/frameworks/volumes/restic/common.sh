@@ -69,7 +69,8 @@ read_backups() {
           files = after(one, "\"total_files_processed\":", "[,}]")
           bytes = after(one, "\"total_bytes_processed\":", "[,}]")
         }
-        row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " tag("number") \
+        number = data[i] == "-" ? "-" : tag("number")
+        row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " number \
           " " files " " bytes " " tag("member") " " tag("node") " " tag("anew")
       }
     }
