@@ -9,8 +9,9 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
   ],
   "0.2.0": [
     /^covey_node\.shop_node-4_.*\.depends_on$/,
-    // RabbitMQ: the members' program.
-    /^covey_service\.shop_service-(own-)?bus_.*\.command$/,
+    // RabbitMQ: the members' program and settings, and the default image.
+    /^covey_service\.shop_service-(own-)?bus_.*\.(command|secrets\.rabbitmq\.conf)$/,
+    /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
     // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.
     /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init)|secrets\.\w+\.py)$/,
     /^covey_service\.shop_service-(own-)?db_\w+\.(env\.(STRICT|MEMBERS)|ports|dns_names|readiness\.\w+)$/,

@@ -85,4 +85,6 @@ it("starts with every feature flag that the next version requires, and keeps its
   await run("docker", ["stop", "--time", "50", first]);
   await startBroker(process.env["COVEY_NEXT_RABBITMQ"] ?? image);
   expect(await receive(dial, "orders", 1)).toEqual(["kept"]);
+  const transient = withChannel(dial, (channel) => channel.assertQueue("work", { durable: false }));
+  await expect(transient).resolves.toMatchObject({ queue: "work" });
 });

@@ -35,7 +35,7 @@ export interface RabbitMQProps extends MemberProps {
   readonly port?: number;
   /** The port on which members ask each other for their other ports. @default 4369 */
   readonly epmdPort?: number;
-  /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.2.9-management" */
+  /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.3.5-management" */
   readonly image?: string;
   /** @default 1 GiB */
   readonly memory?: Size;
@@ -157,7 +157,7 @@ interface Erlang {
 }
 
 function erlangOf(cluster: Ground, name: string, props: RabbitMQProps): Erlang {
-  const { image = "rabbitmq:4.2.9-management", epmdPort = 4369 } = props;
+  const { image = "rabbitmq:4.3.5-management", epmdPort = 4369 } = props;
   const common = {
     image,
     ...given(props, "constraints", "registryAuth"),

@@ -49,6 +49,8 @@ function defaultsOf({ name, user, port, memory }: Broker): Settings {
 
     default_queue_type: "quorum",
     queue_leader_locator: "balanced",
+    // RabbitMQ 4.3 would refuse these queues, which many clients declare by default.
+    "deprecated_features.permit.transient_nonexcl_queues": true,
 
     // RabbitMQ sees the machine's memory, not the container's limit.
     total_memory_available_override_value: `${mebibytes}MiB`,
