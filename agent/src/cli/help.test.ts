@@ -19,5 +19,5 @@ it("shows the help of the command that all words name", () => {
 });
 
 it("fails for a command that does not exist", () => {
-  expect(() => helpOf("volumes", "restroe")).toThrow(expect.objectContaining({ exitCode: 1 }));
+  expect(() => helpOf("volumes", "restroe")).toThrow("(outputHelp)");
 });

@@ -124,7 +124,8 @@ describe("a restore", () => {
     await world.put(mounting("db", ["data"]));
     await cluster.until("the job", () => rules.uses().some(({ job }) => job === "seed-data"));
     world.powerOff(cluster.member("data").node ?? "");
-    await cluster.until("the restored rows", () => rows() >= 5000);
+    await cluster.until("the service", () => instances().length === 1);
+    expect(rows()).toBeGreaterThanOrEqual(5000);
   });
 
   it("keeps the other members waiting for as long as the restored one is not ready", async () => {

@@ -58,23 +58,32 @@ interface Origin {
 
 /** A volume starts empty only if no node has data under its name, or under its former one. */
 async function origin(registry: Registry, spec: VolumeSpec): Promise<Origin> {
-  const { name, renamedFrom } = spec;
-  const own = registry.find(name);
+  const own = registry.find(spec.name);
   const first = own ? undefined : await foundRecord(registry, spec);
   if (first) return { first };
-  if (renamedFrom !== undefined && own?.renamedFrom !== renamedFrom) {
-    const stored = registry.find(renamedFrom);
-    const record = stored ?? (await foundRecord(registry, { ...spec, name: renamedFrom }));
-    // A volume without data must not displace data.
-    const isUseful = !own || record?.states.some((member) => copiesOf(member).length > 0);
-    if (record && isUseful) return { source: { record, isStored: record === stored } };
-    if (own && !own.formerNames?.includes(renamedFrom))
-      throw new ControlError(
-        "conflict",
-        `volume '${name}' cannot take over '${renamedFrom}', because no available node has data of that name: correct 'renamedFrom', or wait for its node`,
-      );
-  }
+  const source = await sourceOf(registry, spec, own);
+  if (source) return { source };
   return own ? {} : { first: await newRecord(registry, spec) };
+}
+
+/** Only a new `renamedFrom` counts, because another volume may get that name afterwards. */
+async function sourceOf(
+  registry: Registry,
+  spec: VolumeSpec,
+  own: Volume | undefined,
+): Promise<Origin["source"]> {
+  const { name, renamedFrom } = spec;
+  if (renamedFrom === undefined || own?.renamedFrom === renamedFrom) return undefined;
+  const stored = registry.find(renamedFrom);
+  const record = stored ?? (await foundRecord(registry, { ...spec, name: renamedFrom }));
+  // A volume without data must not displace data.
+  if (record && (!own || record.states.flatMap(copiesOf).length > 0))
+    return { record, isStored: record === stored };
+  if (!own || own.formerNames?.includes(renamedFrom)) return undefined;
+  throw new ControlError(
+    "conflict",
+    `volume '${name}' cannot take over '${renamedFrom}', because no available node has data of that name: correct 'renamedFrom', or wait for its node`,
+  );
 }
 
 export async function undeclare(registry: Registry, name: string): Promise<void> {
@@ -153,20 +162,24 @@ async function keepJobs(
   for (const name of Object.values(jobsOf(volume))) {
     const [spec, present] = [wanted.find((one) => one.name === name), findJob(registry, name)];
     if (spec) await desk.putJob(withRepositorySince(spec, present, registry.host.clock.wallMs()));
-    else if (present && isOwn(present, volume)) await desk.deleteJob(name).catch(unlessMissing);
+    else if (present && isOwn(present, volume))
+      await desk.deleteJob(name).catch((error: unknown) => {
+        // A rename and the removal of the former volume may both delete its jobs.
+        if (!isNotFound(error)) throw error;
+      });
   }
 }
 
-/** A rename and the removal of the former volume may both delete its jobs. */
-function unlessMissing(error: unknown): undefined {
-  if (!(error instanceof ControlError && error.fault === "not-found")) throw error;
+function isNotFound(error: unknown): boolean {
+  return error instanceof ControlError && error.fault === "not-found";
 }
 
 export function findJob({ master }: Registry, name: string): JobView | undefined {
   try {
     return master.jobs().job(name);
   } catch (error) {
-    return unlessMissing(error);
+    if (isNotFound(error)) return undefined;
+    throw error;
   }
 }
 

@@ -95,10 +95,10 @@ export const lead: Step = (pass) => {
 
 /** Starts the run unless it has begun. */
 function runOf(
-  { registry, member, volume: { formerNames } }: Pass,
+  { registry, member }: Pass,
   { job, backup }: NonNullable<Member["restore"]>,
 ): Promise<RunView> {
-  const env = { BACKUP: backup, ...(formerNames && { FORMER_VOLUMES: formerNames.join(" ") }) };
+  const env = { BACKUP: backup };
   return registry.master.jobs().startRun(job, { key: runKeyOf(member), args: [], env });
 }
 

@@ -51,7 +51,10 @@ function renamed(before: Member, from: string, to: string): Member {
 }
 
 /** The names under which nodes and repositories may know the volume's data. */
-export function formerNamesOf(before: Volume, { name, renamedFrom }: VolumeSpec) {
+export function formerNamesOf(
+  before: Volume,
+  { name, renamedFrom }: VolumeSpec,
+): Volume["formerNames"] {
   const names = new Set([...(before.formerNames ?? []), renamedFrom ?? name]);
   names.delete(name);
   return names.size > 0 ? [...names] : undefined;

@@ -30,7 +30,7 @@ export async function findOn(
   registry: Registry,
   node: string,
   { name, adopt, formerNames }: Sought,
-) {
+): Promise<{ readonly copies: readonly LocalCopy[]; readonly adoptable: boolean }> {
   const order = { kind: "find", volume: formerNames ? undefined : name, adopt } as const;
   // A node does not answer a master that it does not know yet. Clients then ask again.
   const answer = await registry.order(node, order, "recovering");

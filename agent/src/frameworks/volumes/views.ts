@@ -46,9 +46,8 @@ export function viewVolume(
 }
 
 function viewMember(seen: Seen): VolumeMemberView {
-  const { epoch, copy, claims, move, old, problem, givenUp } = seen.member;
+  const { epoch, copy, claims, move, problem, givenUp } = seen.member;
   const [state, summary] = restoreState(seen) ?? stateOf(seen);
-  const source = move && isSwitched(move) ? [retired(move.other, false)] : [];
   return {
     member: seen.number,
     state,
@@ -64,10 +63,15 @@ function viewMember(seen: Seen): VolumeMemberView {
     tasks: claims.map(({ task }) => task),
     move: move?.phase,
     staging: seen.member.staged && true,
-    oldCopies: [...old, ...source]
-      .filter(({ discard }) => !discard)
-      .map(({ id, node, foreign, doomed }) => ({ id, node, foreign, doomed })),
+    oldCopies: oldCopiesOf(seen.member),
   };
+}
+
+function oldCopiesOf({ old, move }: Member): VolumeMemberView["oldCopies"] {
+  const source = move && isSwitched(move) ? [retired(move.other, false)] : [];
+  return [...old, ...source]
+    .filter(({ discard }) => !discard)
+    .map(({ id, node, foreign, doomed }) => ({ id, node, foreign, doomed }));
 }
 
 type Said = [VolumeState, string];

@@ -63,17 +63,21 @@ function check(context: Context, volume: VolumeModel, prior: VolumeModel | undef
       `Volume '${name}' cannot shrink`,
       `size_mib is ${sizeMiB}, but the volume has ${prior.size_mib}: keep that, or restore a backup into a new volume.`,
     );
-  if (prior?.nodes?.length && volume.restore_from && !prior.restore_from)
-    diagnostics.warn(
-      `Volume '${name}' is not restored`,
-      `restore_from fills only a new volume, and this one has data. Give it that repository as its 'backup', and run 'covey volumes restore ${name} --backup ID'.`,
-    );
   if (!prior && (form === "directory" || volume.adopt !== null))
     diagnostics.warn(
       `The size of volume '${name}' is not enforced`,
       "It is a directory, so its tasks can fill the node's disk. The forms 'image' and 'btrfs' prevent that.",
     );
+  warnOfLateSeed(context, volume, prior);
   warnOfImage(context, volume, prior);
+}
+
+function warnOfLateSeed({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {
+  if (prior?.nodes?.length && volume.restore_from && !prior.restore_from)
+    diagnostics.warn(
+      `Volume '${volume.name}' is not restored`,
+      `restore_from fills only a new volume, and this one has data. Give it that repository as its 'backup', and run 'covey volumes restore ${volume.name} --backup ID'.`,
+    );
 }
 
 /** A newer Covey may change the default image although the program is the same. */

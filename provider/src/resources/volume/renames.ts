@@ -43,7 +43,7 @@ export function noteDeclared(
   if (isUnknown(name)) return;
   const isNew = prior?.name !== name;
   if (prior && isNew) plansOf(context).destroyed.set(prior.name, prior);
-  const isNews = typeof from === "string" && (isNew || from !== prior?.renamed_from);
+  const isNews = typeof from === "string" && (isNew || from !== prior.renamed_from);
   plansOf(context).declared.set(name, { plan, isNew, takes: isNews ? from : undefined });
   checkPairs(context, name);
 }
