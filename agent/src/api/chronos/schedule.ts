@@ -30,14 +30,18 @@ export function readSchedule(
   // A period of zero means "again at once", and a second is the shortest here.
   const period = /^P(T?0+[A-Z])+$/.test(asked) ? "PT1S" : asked;
   const zone = timeZone === "" || start === "" ? undefined : ianaZone(timeZone);
-  const from = (first: string): string => `${repeats}/${first}/${period}`;
-  const given = { schedule: from(startOf(start, zone, nowMs)), timeZone: zone };
+  const given = { schedule: `${repeats}/${startOf(start, zone, nowMs)}/${period}`, timeZone: zone };
   refuseProblem(given);
+  return withDueRun(given, nowMs);
+}
+
+function withDueRun(given: Omit<ChronosSchedule, "dueMs">, nowMs: number): ChronosSchedule {
   const { times, passed = 0, lastMs } = progressOf(given, nowMs) ?? {};
   if (lastMs === undefined || times === Infinity || passed === 1)
     return { ...given, dueMs: lastMs };
   // Covey counts times, not runs. So the count begins with the time that runs now.
-  return { schedule: from(clockOf(lastMs, zone)), timeZone: zone, dueMs: lastMs };
+  const schedule = given.schedule.split("/").with(1, clockOf(lastMs, given.timeZone)).join("/");
+  return { ...given, schedule, dueMs: lastMs };
 }
 
 /** Chronos keeps the hands of the clock and ignores the offset if there is a time zone. */

@@ -58,8 +58,7 @@ function viewMember(seen: Seen): VolumeMemberView {
     node: copy?.node,
     form: copy?.form,
     snapshots: copy?.snapshots ?? [],
-    usedMiB: copy && seen.memory?.usedMiB,
-    full: copy && explainFull(copy, seen.memory?.shortage),
+    ...usageOf(seen),
     tasks: claims.map(({ task }) => task),
     move: move?.phase,
     staging: seen.member.staged && true,
@@ -72,6 +71,10 @@ function oldCopiesOf({ old, move }: Member): VolumeMemberView["oldCopies"] {
   return [...old, ...source]
     .filter(({ discard }) => !discard)
     .map(({ id, node, foreign, doomed }) => ({ id, node, foreign, doomed }));
+}
+
+function usageOf({ member: { copy }, memory }: Seen): Pick<VolumeMemberView, "usedMiB" | "full"> {
+  return { usedMiB: copy && memory?.usedMiB, full: copy && explainFull(copy, memory?.shortage) };
 }
 
 type Said = [VolumeState, string];
