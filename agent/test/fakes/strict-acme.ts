@@ -139,9 +139,7 @@ export class StrictAcme {
       case "account":
         return contact ? { body: {} } : problem(400, "malformed", "the update is empty");
       case "new-order":
-        this.#domains = new Map(identifiers?.map(({ value }) => [value, "pending"]));
-        this.#chain = undefined;
-        return { status: 201, headers: { location: this.url("order") }, body: this.#order() };
+        return this.#newOrder(identifiers);
       case "challenge":
         this.#domains.set(domain, "valid");
         return { body: {} };
@@ -161,6 +159,12 @@ export class StrictAcme {
     const status = this.#hasAccount ? 200 : 201;
     this.#hasAccount = true;
     return { status, headers: { location: this.url("account") }, body: {} };
+  }
+
+  #newOrder(identifiers: Payload["identifiers"] = []): Reply {
+    this.#domains = new Map(identifiers.map(({ value }) => [value, "pending"]));
+    this.#chain = undefined;
+    return { status: 201, headers: { location: this.url("order") }, body: this.#order() };
   }
 
   #authorization(domain: string): object {
