@@ -33,9 +33,9 @@ async function said(type: string, config: Model | null, prior?: Outcome): Promis
 }
 
 /** The state of a volume that a task has used. */
-async function used(config: Model): Promise<Outcome> {
+async function used(config: Model, nodes = ["n1"]): Promise<Outcome> {
   const { planned } = await new Driver("covey_volume").plan(config);
-  const state = { ...(planned as Model), id: "id", uid: "uid", nodes: ["n1"] };
+  const state = { ...(planned as Model), id: "id", uid: "uid", nodes };
   return { state, prior: { state }, error: "", warnings: [] };
 }
 
@@ -72,7 +72,8 @@ it("says in the plan that the default image of restic changes", async () => {
 
 it("says in the plan when the data of a destroyed volume is deleted", async () => {
   expect(await said("covey_volume", null, await used(volume("kept")))).toBe("");
-  const doomed = await used(volume("data", { on_destroy: "delete" }));
+  // The state of a volume that was never refreshed has no nodes.
+  const doomed = await used(volume("data", { on_destroy: "delete" }), []);
   expect(await said("covey_volume", null, doomed)).toContain("deletes it 3600 s after the destroy");
   expect(await said("covey_volume", volume("orders"), doomed)).toContain("deletes it 3600 s");
   expect(await said("covey_volume", volume("orders", { renamed_from: "data" }), doomed)).toBe("");

@@ -37,8 +37,9 @@ export function planDestroy(context: Context, state: VolumeModel): void {
   if (!isTaken) warnOfDeletion(context, state);
 }
 
+/** A destroy may be planned with the state before the refresh, so `nodes` says nothing here. */
 function warnOfDeletion({ diagnostics }: Context, state: VolumeModel): void {
-  if (state.on_destroy === "delete" && state.nodes?.length)
+  if (state.on_destroy === "delete")
     diagnostics.warn(`This plan may delete the data of volume '${state.name}'`, fateOf(state));
 }
 
