@@ -40,7 +40,7 @@ export class ReleasedShop {
     this.root = await authority.start();
   }
 
-  /** The load balancer is on h2: HTTP and HTTPS lead to `web`, port 7000 to one instance by TCP. */
+  /** The load balancer is on h2: ports 443 and 8080 lead to `web`, 7000 to one instance by TCP. */
   program(greeting: string): Program {
     return (cluster, covey) => {
       const { Constraint, Health, Schedule, Size } = covey;
@@ -77,7 +77,8 @@ export class ReleasedShop {
         address: "any",
         ...on("h2"),
         listeners: [
-          { port: 80, service: web },
+          { port: 443, service: web },
+          { port: 8080, service: web },
           { port: 7000, mode: "tcp", service: "directory" },
         ],
         https: { domains: [shopDomain], directory: this.#directory, directoryCa: this.root },

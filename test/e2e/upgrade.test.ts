@@ -1,14 +1,17 @@
-/** An upgrade from the last release to today's version and back, by the provider. */
+/** An upgrade from the first release to today's version under load, and back, by the provider. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { version } from "../../agent/src/contract/index";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
-import { terraformConfig } from "../../scripts/paths";
+import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
+import { haproxyImage } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
-import { type Release, releasedVersion } from "../../scripts/released";
+import { waitFor } from "../../scripts/wait";
 import { expectDone, TerraformProject } from "./terraform-project";
+import { ask } from "./traffic";
+import { announcedIn, underLoad } from "./upgrade-load";
 import { webService } from "./web-service";
 
 jest.setTimeout(600_000);
@@ -16,15 +19,20 @@ jest.setTimeout(600_000);
 const net = "127.78.27";
 const names = ["n1", "n2", "n3"];
 
-describeWith("docker", dockerProbe, "a cluster of three that the last release has created", () => {
+describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has created", () => {
   const folder = mkdtempSync(join(tmpdir(), "covey-e2e-upgrade-"));
   const project = new TerraformProject();
-  let release: Release;
   let before = "";
 
   beforeAll(async () => {
-    release = await releasedVersion("0.1.0");
-    use("released");
+    await ensureHaproxyImage(() => undefined);
+    const depends_on = names.map((name) => `covey_node.${name}`);
+    const command = [
+      "sh",
+      "-uc",
+      "mkdir /www; echo $HOST > /www/index.html; exec httpd -f -p 80 -h /www",
+    ];
+    const served = { command, cpus: 0.5, depends_on };
     project.write({
       covey_cluster: { c: { name: "upgraded", voters: byName((_, end) => `${net}.${end}`) } },
       covey_node: byName((name) => ({
@@ -32,21 +40,34 @@ describeWith("docker", dockerProbe, "a cluster of three that the last release ha
         cluster: "${covey_cluster.c.join_key}",
         data_dir: join(folder, name),
         local: {},
-        resources: { cpus: 1, memory_mib: 128 },
+        resources: { cpus: 4, memory_mib: 1024 },
       })),
       covey_service: {
         web: webService({
+          ...served,
           instances: 3,
           constraints: [{ attribute: "node", operator: "UNIQUE" }],
           secrets: { token: "example" },
-          depends_on: names.map((name) => `covey_node.${name}`),
         }),
+        lone: webService({ ...served, name: "lone" }),
+      },
+      covey_load_balancer: {
+        front: {
+          name: "front",
+          cluster: "${covey_cluster.c.access_key}",
+          image: haproxyImage,
+          constraints: [{ attribute: "node", operator: "LIKE", value: "n1" }],
+          listeners: [
+            { port: 8080, service: "${covey_service.web.name}" },
+            { port: 8081, mode: "tcp", service: "${covey_service.lone.name}" },
+          ],
+        },
       },
     });
-    expectDone(await project.terraform("init", "-upgrade"));
+    await project.use("0.1.0");
     expectDone(await project.apply());
     before = await containers();
-    expect(before.split("\n")).toHaveLength(4);
+    expect(before.split("\n")).toHaveLength(5);
   });
 
   afterAll(async () => {
@@ -55,29 +76,42 @@ describeWith("docker", dockerProbe, "a cluster of three that the last release ha
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test("is upgraded node by node and downgraded again, and no container restarts", async () => {
-    for (const provider of ["today's", "released"] as const) {
-      use(provider);
-      expectDone(await project.terraform("init", "-upgrade"));
-      // The upgrade goes node by node, the way back is one apply.
-      for (const name of provider === "released" ? [] : names) {
-        expectDone(await project.apply(`-target=covey_node.${name}`));
-        expect(await containers()).toBe(before);
-      }
-      expectDone(await project.apply());
-      expect(await containers()).toBe(before);
-      expect((await project.plan()).code).toBe(0);
-      const runs = provider === "released" ? release.version : version;
-      // Consul's servers have restarted, too.
-      await covey("n1", "roles", "set", "kept", "--weight", "3", "--wait", "30");
-      for (const name of names) expect(await covey(name, "status")).toContain(`, version ${runs}`);
-    }
+  test("is upgraded by a plain apply, which loses no request and keeps the services", async () => {
+    await project.use();
+    expect(announcedIn((await project.plan()).text)).toEqual(["covey_load_balancer.front"]);
+    const host = `${net}.1`;
+    const load = {
+      listeners: { HTTP: { host, port: 8080 }, TCP: { host, port: 8081 } },
+      nodes: Object.values(byName((_, end) => `${net}.${end}`)),
+      name: "lone.service.consul",
+    };
+    const { lost } = await underLoad(load, async () => expectDone(await project.apply()));
+    expect(lost).toEqual([]);
+    await expectSettledOn(version);
   });
 
-  /** Makes Terraform use this provider. */
-  function use(provider: "released" | "today's"): void {
-    project.environment["TF_CLI_CONFIG_FILE"] =
-      provider === "released" ? release.terraformConfig : terraformConfig;
+  test("still gives the next container of a service the variable HOST", async () => {
+    const [id = ""] = await idsOf("lone");
+    await run("docker", ["kill", id]);
+    const { text } = await waitFor({ what: "the next container", deadlineMs: 60_000 }, () =>
+      ask({ host: `${net}.1`, port: 8081 }),
+    );
+    expect(text).toContain(`${net}.`);
+    before = await containers();
+  });
+
+  test("is downgraded again, and keeps the services", async () => {
+    await project.use("0.1.0");
+    expectDone(await project.apply());
+    await expectSettledOn("0.1.0");
+  });
+
+  async function expectSettledOn(runs: string): Promise<void> {
+    expect(await containers()).toBe(before);
+    expectDone(await project.plan());
+    // Consul's servers have restarted, too.
+    await covey("n1", "roles", "set", "kept", "--weight", "3", "--wait", "30");
+    for (const name of names) expect(await covey(name, "status")).toContain(`, version ${runs}`);
   }
 
   function covey(name: string, ...words: string[]): Promise<string> {
@@ -85,9 +119,18 @@ describeWith("docker", dockerProbe, "a cluster of three that the last release ha
     return run("covey", words, { env });
   }
 
+  async function idsOf(...services: string[]): Promise<string[]> {
+    const filters = [
+      "label=covey.cluster=upgraded",
+      ...services.map((one) => `name=covey-${one}.`),
+    ];
+    const filter = filters.flatMap((one) => ["--filter", one]);
+    return (await run("docker", ["ps", "-q", "--no-trunc", ...filter])).trim().split("\n");
+  }
+
+  /** The services' containers, without the load balancer's. */
   async function containers(): Promise<string> {
-    const filter = ["--filter", "label=covey.cluster=upgraded"];
-    const ids = (await run("docker", ["ps", "-q", "--no-trunc", ...filter])).trim().split("\n");
+    const ids = await idsOf("web", "lone");
     return run("docker", ["inspect", "-f", "{{.Id}} {{.State.StartedAt}}", ...ids.sort()]);
   }
 });
