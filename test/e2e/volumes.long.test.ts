@@ -7,6 +7,7 @@ import {
   Health,
   Size,
 } from "@covey/constructs";
+import type { Backup } from "../../agent/src/cli/volumes/backups";
 import type { VolumeView } from "../../agent/src/contract/index";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
@@ -46,6 +47,10 @@ const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
 async function view(name: string) {
   const volume = JSON.parse(await place.covey("volumes", "why", name, "--json")) as VolumeView;
   return { ...volume, ...volume.members[0] };
+}
+
+async function backups(name: string): Promise<Backup[]> {
+  return JSON.parse(await place.covey("volumes", "backups", name, "--json")) as Backup[];
 }
 
 const makeFiles =
@@ -151,7 +156,9 @@ describe("a backup", () => {
     await inside("shop", "echo first > state");
     await place.covey("run", "backup-shop");
     files = await inside("shop", `echo second > state; (${makeFiles}); ${describeFiles}`);
-    expect(await place.covey("run", "backup-shop")).toMatch(/^1 snapshots/m);
+    await place.covey("run", "backup-shop");
+    const { uid, node } = await view("shop");
+    expect(await backups("shop")).toMatchObject([{ data: "own", uid, member: 0, node }]);
     expect(await place.covey("volumes")).not.toMatch(/FAILING|none yet/);
     expect(await inside("shop", "ls")).not.toContain("dump");
   });
@@ -168,6 +175,22 @@ describe("a backup", () => {
     expect(await inside("again", `cat dump; ${describeFiles}`)).toBe(`second\n${files}`);
     expect(await inside("kept", "cat note")).toBe("mine\n");
   });
+
+  it("outlives a new volume of the same name, which can go back to it", async () => {
+    expectDone(
+      await place.deploy((cluster) => {
+        app(cluster, "shop", { size, backup: { ...sftp, keep: 1 }, ...deleted });
+        app(cluster, "kept", { size, ...deleted });
+      }),
+    );
+    expect(await place.covey("run", "backup-shop")).toContain("never pruned");
+    const [earlier, ...own] = await backups("shop");
+    expect([earlier?.data, own.length]).toEqual(["other", 1]);
+    const restore = (id: string) => place.covey("volumes", "restore", "shop", "--backup", id);
+    await expect(restore("latest")).rejects.toThrow("'latest' is ambiguous");
+    await restore(earlier?.id ?? "");
+    expect(await eventually("the files", () => inside("shop", describeFiles))).toBe(files);
+  });
 });
 
 it("goes back to a backup in a folder of the node", async () => {
@@ -178,10 +201,31 @@ it("goes back to a backup in a folder of the node", async () => {
       app(cluster, "kept", { size, backup, ...deleted, ...on("h2") }),
     ),
   );
+  await inside("kept", "busybox truncate -s 300M sparse; echo end >> sparse");
   await place.covey("run", "backup-kept");
   await inside("kept", "busybox rm note");
   await place.covey("volumes", "restore", "kept", "--backup", "latest");
   expect(await eventually("the note", () => inside("kept", "cat note"))).toBe("mine\n");
+  await lab.host("h2").shell("mv /tmp/folder /tmp/unplugged && mkdir /tmp/folder");
+  await expect(place.covey("run", "backup-kept")).rejects.toThrow("earlier backups is gone");
+  expect(await place.covey("volumes", "why", "kept")).toContain("earlier backups is gone");
+});
+
+it("backs up the member that passes the check", async () => {
+  const backup = { ...sftp, check: ["sh", "-c", '[ "$COVEY_MEMBER" = 1 ]'] };
+  expectDone(
+    await place.deploy((cluster) => {
+      const volume = cluster.addVolume("trio", { size, members: 3, backup, ...deleted });
+      cluster.addService("trio", {
+        image: place.image(demoImage),
+        command: ["sh", "-c", "echo $COVEY_MEMBER > /data/member; exec sleep 9999"],
+        instances: 3,
+        volumes: [volume.at("/data")],
+      });
+    }),
+  );
+  await place.covey("run", "backup-trio");
+  expect(await backups("trio")).toMatchObject([{ member: 1, files: 1 }]);
 });
 
 it("leaves nothing behind", async () => {
