@@ -39,7 +39,8 @@ class Admission:
             self.await_founding(store, keys)
             version, founds = settings.version or data.installed_versions()[-1], True
         config = keys.json("config") or rules.first_config(data.remembered_config(), settings.members)
-        if not store.write("config", rules.declared(config, settings.parameters), keys):
+        config = rules.declared(config, settings.members, settings.parameters)
+        if not store.write("config", config, keys):
             raise Wait("another member is changing Patroni's configuration")
         return store, version, founds
 

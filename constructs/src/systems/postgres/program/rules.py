@@ -62,7 +62,7 @@ def first_config(remembered, members):
     return config
 
 
-def declared(config, parameters):
+def declared(config, members, parameters):
     """The store's configuration with this deploy's parameters. Values that were set by hand stay."""
     config = copy.deepcopy(config)
     notes = config.setdefault("covey", {})
@@ -72,6 +72,9 @@ def declared(config, parameters):
         stored.pop(name, None)
     stored.update(wanted)
     notes["parameters"] = sorted(wanted)
+    # A primary of Patroni 3 that was promoted in strict mode waits for a replica even after that mode.
+    if members < 3:
+        config["synchronous_mode_strict"] = False
     return config
 
 
@@ -79,8 +82,6 @@ def steered(config, name, leader, members):
     """The store's configuration as this member wants it. Members of two deploys must not undo each other."""
     config = copy.deepcopy(config)
     notes = config.setdefault("covey", {})
-    if name == leader:
-        config["synchronous_mode_strict"] = members >= 3
     wants_handover = not stays(leader, members)
     handover = notes.get("handover")
     if handover and (handover["from"] != leader or (handover["by"] == name and not wants_handover)):
@@ -90,6 +91,9 @@ def steered(config, name, leader, members):
         notes["handover"] = {"from": leader, "by": name, "count": count}
         # Only a synchronous replica may take over, so all replicas become synchronous.
         config["synchronous_node_count"] = MOST_MEMBERS
+    # The next primary needs its own mode before it is promoted.
+    if name == notes.get("handover", {}).get("by", leader):
+        config["synchronous_mode_strict"] = members >= 3
     return config
 
 

@@ -66,9 +66,14 @@ class Replication(unittest.TestCase):
 class Configuration(unittest.TestCase):
     def test_declared_parameters_come_and_go_and_those_set_by_hand_stay(self):
         by_hand = {"postgresql": {"parameters": {"max_wal_senders": 20}}}
-        first = rules.declared(by_hand, {"max_connections": "200", "work_mem": "8MB"})
+        first = rules.declared(by_hand, 3, {"max_connections": "200", "work_mem": "8MB"})
         self.assertEqual(first["postgresql"]["parameters"], {"max_wal_senders": 20, "max_connections": "200"})
-        self.assertEqual(rules.declared(first, {})["postgresql"], by_hand["postgresql"])
+        self.assertEqual(rules.declared(first, 3, {})["postgresql"], by_hand["postgresql"])
+
+    def test_a_member_of_a_small_database_ends_the_strict_mode_before_it_starts(self):
+        strict = {"synchronous_mode_strict": True}
+        modes = [rules.declared(strict, members, {})["synchronous_mode_strict"] for members in (1, 2, 3)]
+        self.assertEqual(modes, [False, False, True])
 
     def test_a_backup_gives_its_settings_but_not_its_pause_or_its_strictness(self):
         config = rules.first_config({"pause": True, "ttl": 30, "synchronous_mode_strict": True}, 1)
@@ -86,7 +91,7 @@ class Configuration(unittest.TestCase):
             return config["synchronous_node_count"], config["synchronous_mode_strict"]
 
         during = settled({"synchronous_node_count": 2}, "member2", [1, 3, 3])
-        self.assertEqual(facts(during), (rules.MOST_MEMBERS, True))
+        self.assertEqual(facts(during), (rules.MOST_MEMBERS, False))
         self.assertEqual(facts(settled(during, "member0", [1, 3, 3])), (2, False))
         rolled_back = settled(during, "member2", [3, 3, 3])
         self.assertEqual(facts(rolled_back), (2, True))
