@@ -3,7 +3,7 @@ import { type Asked, Traffic } from "./traffic";
 
 const enough = 20;
 
-export interface Load {
+interface Load {
   /** The listeners to send requests to, by a name for messages. */
   readonly listeners: Readonly<Record<string, Asked>>;
   /** Addresses of the name servers to ask. */
@@ -11,7 +11,7 @@ export interface Load {
   readonly name: string;
 }
 
-export interface Losses {
+interface Losses {
   /** Requests that failed, and questions with a wrong answer or none. */
   readonly lost: readonly string[];
   /** Questions that were answered only at the second time. */

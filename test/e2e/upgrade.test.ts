@@ -85,8 +85,10 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
       nodes: Object.values(byName((_, end) => `${net}.${end}`)),
       name: "lone.service.consul",
     };
-    const { lost } = await underLoad(load, async () => expectDone(await project.apply()));
+    const { lost, repeated } = await underLoad(load, async () => expectDone(await project.apply()));
     expect(lost).toEqual([]);
+    // On each node, Consul ends and port 53 passes to the name server once.
+    expect(repeated.length).toBeLessThanOrEqual(2 * names.length);
     await expectSettledOn(version);
   });
 

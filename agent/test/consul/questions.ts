@@ -5,8 +5,8 @@ const pauseMs = 10;
 /** The default of glibc and musl. */
 const timeoutMs = 5000;
 const repeatAfterMs = 100;
-/** The port was closed, or the process ended with the question unanswered. */
-const unanswered = ["ECONNREFUSED", "ETIMEOUT"];
+/** Both libraries ask again after these, but not after "no such name". */
+const unanswered = ["ECONNREFUSED", "ETIMEOUT", "ESERVFAIL"];
 
 /** Asks name servers for a name until it is stopped. An unanswered question is repeated once. */
 export class Questions {

@@ -6,7 +6,7 @@ import type { Deadline } from "../../waiting";
 import { askAgent, ownClient } from "../node-access";
 import type { NodeAccess } from "../node-access";
 
-export interface Turn {
+interface Turn {
   /** The voter before its update. */
   readonly access: NodeAccess;
   readonly timing: NodeTiming;
