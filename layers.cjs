@@ -147,8 +147,9 @@ module.exports = {
       may: ["engine.ts", "provider-files.ts", "lock-file.ts", "terraform-settings.ts"],
       node: true,
     },
+    "certified-host.ts": { may: [], node: true },
     systems: { may: ["*"], node: true },
-    "*": { may: ["engine.ts", "generated", "bring-provider.ts", "systems"] },
+    "*": { may: ["engine.ts", "generated", "bring-provider.ts", "certified-host.ts", "systems"] },
   },
   // It runs in a browser, and knows the agent by its contract alone.
   console: {

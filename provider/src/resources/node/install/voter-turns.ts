@@ -1,6 +1,5 @@
 import { KeyedMutex, reasonOf } from "../../../connection";
 import { PluginError } from "../../../plugin";
-import type { NodeTiming } from "../../provider-data";
 import { describeDuration, pause } from "../../waiting";
 import type { Deadline } from "../../waiting";
 import { askAgent, ownClient } from "../node-access";
@@ -9,7 +8,7 @@ import type { NodeAccess } from "../node-access";
 interface Turn {
   /** The voter before its update. */
   readonly access: NodeAccess;
-  readonly timing: NodeTiming;
+  readonly timing: { readonly pollMs: number; readonly readMs: number };
   /** Starts the deadline for the voter's Consul. */
   readonly deadline: () => Deadline;
   readonly signal: AbortSignal;
