@@ -1,0 +1,92 @@
+/** Knows the bytes, rows and backups that must exist, and looks for them without asking Covey. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Change, describeFolder } from "./awkward-files";
+import { eventually, keptBackups, repositories, type Site } from "./site";
+
+export type Subject = "files" | "db";
+
+/** All that was written and confirmed. */
+export interface Written {
+  readonly files: readonly Change[];
+  readonly db: readonly string[];
+}
+
+interface PromisedBackup {
+  readonly id: string;
+  readonly subject: Subject;
+  /** Counts the times that the volumes started empty. Each line of data keeps its own backups. */
+  readonly line: number;
+  readonly holds: Written;
+}
+
+export class Checker {
+  written: Written = { files: [], db: [] };
+  line = 0;
+  private backups: readonly PromisedBackup[] = [];
+
+  constructor(private readonly site: Site) {}
+
+  /** Notes a backup that Covey calls good. It may push the oldest of its own line out. */
+  promise(subject: Subject, id: string): void {
+    const all = [...this.backups, { id, subject, line: this.line, holds: this.written }];
+    const own = all.filter((one) => one.subject === subject && one.line === this.line);
+    this.backups = all.filter((one) => !own.slice(0, -keptBackups).includes(one));
+  }
+
+  /** Oldest first. */
+  promised(subject: Subject): PromisedBackup[] {
+    return this.backups.filter((one) => one.subject === subject);
+  }
+
+  /** After a restore, one subject has earlier data again. */
+  goBack(subject: Subject, to: Written): void {
+    this.written = { ...this.written, [subject]: to[subject] };
+  }
+
+  async expectAll(): Promise<void> {
+    await this.expectFiles();
+    await this.expectRows();
+    await this.expectBackups();
+  }
+
+  /** A task that runs must see the right files at its first look. */
+  private async expectFiles(): Promise<void> {
+    const found = await eventually("the files to be readable", async () =>
+      describeFolder(`${(await this.site.keeper()).root}/data`),
+    );
+    const reference = mkdtempSync(join(tmpdir(), "covey-reference-"));
+    try {
+      for (const change of this.written.files) change(reference);
+      expect(found).toEqual(describeFolder(reference));
+    } finally {
+      rmSync(reference, { recursive: true });
+    }
+  }
+
+  /** The primary must have all rows at once. Replicas may lag, but not for long. */
+  private async expectRows(): Promise<void> {
+    const { site } = this;
+    const rows = [...this.written.db].sort();
+    const select = "select id from rows";
+    const found = await eventually("the primary to answer", () => site.onPrimary(select));
+    expect(found.sort()).toEqual(rows);
+    await eventually("each replica to be in DNS with all rows", async () => {
+      const replicas = await site.databaseHosts("replica");
+      expect(replicas).toHaveLength(site.program.members - 1);
+      for (const host of replicas) expect((await site.sql(host, select)).sort()).toEqual(rows);
+      return true;
+    });
+  }
+
+  /** restic keeps each backup in a file that has the backup's id as its name. */
+  private async expectBackups(): Promise<void> {
+    const listing = `find ${repositories}/*/snapshots -type f 2>/dev/null || true`;
+    const files = await this.site.place.lab.host("h1").shell(listing);
+    const lost = this.backups.filter(
+      ({ subject, id }) => !files.includes(`/${subject}/snapshots/${id}`),
+    );
+    expect(lost.map(({ subject, id }) => `backup ${id} of ${subject}`)).toEqual([]);
+  }
+}

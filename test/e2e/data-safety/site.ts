@@ -1,0 +1,181 @@
+/** The cluster under test: its program, and ways to its data that go around Covey. */
+import { Resolver } from "node:dns/promises";
+import { type Backup, Duration, Health, Schedule, Size } from "@covey/constructs";
+import { run } from "../../../scripts/command";
+import { consulVoters } from "../../../scripts/lab/consul-voters";
+import type { LabHost } from "../../../scripts/lab/lab-host";
+import { ensureOldRsync } from "../../../scripts/old-rsync";
+import { demoImage } from "../../../scripts/paths";
+import { waitFor } from "../../../scripts/wait";
+import { LabCluster } from "../lab-cluster";
+import { expectDone } from "../terraform-project";
+
+/** The versions of the programs that handle the data. */
+export interface Programs {
+  readonly restic: string;
+  readonly postgres: string;
+  /** These hosts have rsync 3.2.7, and the others have the machine's. */
+  readonly oldRsyncOn: readonly string[];
+  /** The size of the hole in a sparse file. */
+  readonly holeMiB: number;
+}
+
+export const keptBackups = 2;
+export const repositories = "/tmp/backups";
+const password = "it's a password";
+
+/** If /tmp/zero-at-stop exists, the task zeroes the second half of a file while it stops. */
+const keeper = `trap '[ -f /tmp/zero-at-stop ] && busybox dd if=/dev/zero of=/data/ending bs=512k seek=1 count=1 conv=notrunc; exit 0' TERM; httpd -p 80; while :; do sleep 60 & wait; done`;
+
+export const eventually = <T>(what: string, look: () => Promise<T | undefined>): Promise<T> =>
+  waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+
+/** A running container, and its root folder as this machine reaches it. */
+export interface Container {
+  readonly host: LabHost;
+  readonly id: string;
+  readonly root: string;
+}
+
+export class Site {
+  readonly place = new LabCluster();
+  /** The steps change these values, and then deploy. */
+  readonly program = {
+    volume: "files",
+    renamedFrom: undefined as string | undefined,
+    sizeMiB: 64,
+    members: 3,
+    /** The backup from which a new database starts. */
+    databaseFrom: undefined as string | undefined,
+  };
+
+  constructor(readonly programs: Programs) {}
+
+  async up(): Promise<void> {
+    const { restic, postgres, oldRsyncOn } = this.programs;
+    await this.place.up(3, [restic, postgres]);
+    const rsync = await ensureOldRsync();
+    for (const name of oldRsyncOn) {
+      const version = `cp ${rsync} /usr/bin/rsync && rsync --version`;
+      expect(await this.place.lab.host(name).shell(version)).toContain("3.2.7");
+    }
+    await this.deploy();
+  }
+
+  async deploy(): Promise<void> {
+    const { volume, renamedFrom, sizeMiB, members, databaseFrom } = this.program;
+    const applied = await this.place.deploy((cluster) => {
+      const files = cluster.addVolume(volume, {
+        size: Size.mebibytes(sizeMiB),
+        backup: this.backup("files"),
+        ...(renamedFrom !== undefined && { renamedFrom }),
+      });
+      cluster.addService("keeper", {
+        image: this.place.image(demoImage),
+        command: ["sh", "-c", keeper],
+        port: 80,
+        health: Health.tcp(),
+        volumes: [files.at("/data")],
+      });
+      const { every, keep, ...repository } = this.backup("db");
+      cluster.addPostgres("db", {
+        image: this.place.image(this.programs.postgres),
+        size: Size.mebibytes(900),
+        memory: Size.mebibytes(512),
+        form: "directory",
+        members,
+        password,
+        replaceAfter: Duration.hours(1),
+        backup: this.backup("db"),
+        ...(databaseFrom !== undefined && { restoreFrom: { ...repository, backup: databaseFrom } }),
+      });
+    });
+    expectDone(applied);
+  }
+
+  /** Only the test starts backups, so it knows what each one must hold. */
+  private backup(folder: string): Backup {
+    const sftp = this.place.repository(this.programs.restic);
+    const repository = `${sftp.repository}/${folder}`;
+    return { ...sftp, repository, every: Schedule.cron("0 0 29 2 *"), keep: keptBackups };
+  }
+
+  get hosts(): LabHost[] {
+    return this.place.lab.hosts.filter(({ isUp }) => isUp);
+  }
+
+  /** Asks each host's Docker for the running containers whose task's id begins so. */
+  async containers(prefix: string): Promise<Container[]> {
+    const found: Container[] = [];
+    for (const host of this.hosts) {
+      const all = (await host.engine("GET", "/containers/json")) as Listed[];
+      for (const { Id: id, Labels } of all) {
+        if (Labels["covey.task"]?.startsWith(prefix) !== true) continue;
+        const { State } = (await host.engine("GET", `/containers/${id}/json`)) as Inspected;
+        found.push({
+          host,
+          id,
+          root: `/proc/${host.processes.first()}/root/proc/${State.Pid}/root`,
+        });
+      }
+    }
+    return found;
+  }
+
+  /** The only container of the service that mounts the volume of files. */
+  keeper(): Promise<Container> {
+    return eventually("the service with the files", async () => {
+      const [only, second] = await this.containers("keeper.");
+      return second ? undefined : only;
+    });
+  }
+
+  /** The hosts that DNS names for `primary` or `replica`. */
+  async databaseHosts(role: string): Promise<LabHost[]> {
+    const resolver = new Resolver({ timeout: 1000, tries: 1 });
+    resolver.setServers(this.hosts.map(({ address }) => address));
+    const addresses = await resolver
+      .resolve4(`db--${role}.service.consul`)
+      .catch((): string[] => []);
+    return this.hosts.filter(({ address }) => addresses.includes(address));
+  }
+
+  /** Runs statements in the member on this host, and returns the lines of their result. */
+  async sql(host: LabHost | undefined, statements: string): Promise<string[]> {
+    const member = (await this.containers("db.")).find((one) => one.host.name === host?.name);
+    if (!member)
+      throw new Error(`no member of the database runs on ${host?.name ?? "any such host"}`);
+    const psql = ["docker", "exec", "-i", member.id, "psql", "-qAt", "-v", "ON_ERROR_STOP=1"];
+    const [program, ...args] = member.host.enterCommand(psql);
+    const output = await run(program, args, { input: Buffer.from(statements) });
+    return output.split("\n").filter((line) => line !== "");
+  }
+
+  async onPrimary(statements: string): Promise<string[]> {
+    const [primary] = await this.databaseHosts("primary");
+    return this.sql(primary, statements);
+  }
+
+  /** Waits until the cluster can bear the next fault. */
+  async whole(): Promise<void> {
+    await eventually("Consul's three voters", async () => {
+      const counts = await Promise.all(this.hosts.map(consulVoters));
+      return counts.every((count) => count === 3) || undefined;
+    });
+    await eventually("all instances to be healthy", async () => {
+      const services = JSON.parse(await this.place.covey("services", "--json")) as {
+        phase: string;
+      }[];
+      return services.every(({ phase }) => phase === "running") || undefined;
+    });
+  }
+}
+
+interface Listed {
+  readonly Id: string;
+  readonly Labels: Readonly<Record<string, string>>;
+}
+
+interface Inspected {
+  readonly State: { readonly Pid: number };
+}
