@@ -3,7 +3,8 @@
 set -eu
 export DEBIAN_FRONTEND=noninteractive
 
-echo "deb http://deb.debian.org/debian $1 main" >/etc/apt/sources.list.d/haproxy.list
+mirror=$(awk '$1 == "deb" { print $2; exit }' /etc/apt/sources.list)
+echo "deb $mirror $1 main" >/etc/apt/sources.list.d/haproxy.list
 apt-get update --option Acquire::Languages=none
 # The official image has no ps, and only the core of Perl. usrmerge would keep the rest of Perl.
 apt-get install --yes --purge --autoremove usr-is-merged/bookworm usrmerge- perl- procps-
