@@ -105,6 +105,25 @@ export function describeFolder(
     const first = seen.get(stat.ino);
     if (first !== undefined) return `${line} is a hard link to ${JSON.stringify(first)}`;
     seen.set(stat.ino, name);
-    return `${line} ${stat.size} ${createHash("sha1").update(fs.readFileSync(path)).digest("hex")}`;
+    return `${line} ${stat.size} ${digestOf(path)}`;
   });
+}
+
+const zeros = Buffer.alloc(mebibyte);
+const block = Buffer.alloc(mebibyte);
+
+/** Skips blocks of zeros, because hashing a large sparse file after each step takes long. */
+function digestOf(path: Buffer): string {
+  const hash = createHash("sha1");
+  const file = fs.openSync(path, "r");
+  try {
+    for (let index = 0, read = 1; read > 0; index++) {
+      read = fs.readSync(file, block, 0, mebibyte, index * mebibyte);
+      if (!block.equals(zeros)) hash.update(`${index}:`).update(block.subarray(0, read));
+      block.fill(0, 0, read);
+    }
+  } finally {
+    fs.closeSync(file);
+  }
+  return hash.digest("hex");
 }
