@@ -16,7 +16,7 @@ export interface Backup {
   readonly bytes: number;
   /** The name that the volume had. */
   readonly volume: string;
-  /** Whose data it holds. `unknown`: Covey 0.2.0 made it, and recorded none of the fields below. */
+  /** The owner of its data. `unknown`: Covey 0.2.0 made it, and recorded none of the fields below. */
   readonly data: "own" | "other" | "unknown";
   /** The `uid` of the volume that was backed up. */
   readonly uid: string | undefined;

@@ -256,7 +256,7 @@ function summaryOf(input: ViewInput, view: ServiceView): string {
   return `${counted}, ${others}${awaited(input)}`;
 }
 
-/** What an instance of the present version waits for, in its agent's words. '': none has said. */
+/** The agent's reason why an instance of the present version waits. '': no agent has given one. */
 function awaited({ service, counts }: ViewInput): string {
   const waiting = [...counts.instances.values()].find(
     (one) => one.version === service.version && one.awaits !== undefined && counts.isAlive(one),

@@ -25,7 +25,7 @@ export const localFields = {
   hooks: object({ default: {}, fields: hookFields }),
   /** The last pass of its move has ended. */
   pulled: flag({ optional: true, unless: false }),
-  /** That pass has compared it with its source, and found them equal. Agents before 0.3.0 did not. */
+  /** The last pass has found the copy equal to its source. Agents before 0.3.0 did not. */
   compared: flag({ optional: true, unless: false }),
   /** Containers that are paused for a snapshot. An agent that starts lets them go on. */
   paused: list({ default: [], max: Infinity, of: text({}) }),
