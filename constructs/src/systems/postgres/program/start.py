@@ -90,6 +90,7 @@ class Member:
             sys.exit("covey: PostgreSQL has not stopped, so the member starts again")
         # The primary may have died while Patroni stopped.
         if not self.is_stopping and watch.why_keep_data() is None:
+            watch.renew_slot()
             data.set_aside()
 
 

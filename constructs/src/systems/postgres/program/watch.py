@@ -108,11 +108,23 @@ class Watch:
             keys = self.keys = self.store.read()
             if not self.primary() or self.settings.name in (keys.leader, *keys.standbys):
                 return "a failover may need its data"
-            source = urllib.parse.urlsplit(keys.leader_member["conn_url"])
-            target = f"host={source.hostname} port={source.port} user=replicator replication=true"
-            found = data.psql(target, "IDENTIFY_SYSTEM;", self.settings.passwords["replicator"])
+            found = self.ask_primary("IDENTIFY_SYSTEM;")
         except OSError as error:
             return f"the primary gives no copy: {error}"
         if found.split("|")[0] != data.control()["Database system identifier"]:
             return "the primary has another database"
         return None
+
+    def renew_slot(self):
+        """A new copy cannot stream through a slot that is missing or has lost its log, and Patroni may not notice."""
+        name = self.settings.name
+        for command in (f"DROP_REPLICATION_SLOT {name};", f"CREATE_REPLICATION_SLOT {name} PHYSICAL RESERVE_WAL;"):
+            # Patroni may drop or create the slot at the same time.
+            with contextlib.suppress(OSError):
+                self.ask_primary(command)
+
+    def ask_primary(self, command):
+        """Sends a command of the replication protocol. Raises OSError."""
+        source = urllib.parse.urlsplit(self.keys.leader_member["conn_url"])
+        target = f"host={source.hostname} port={source.port} user=replicator replication=true"
+        return data.psql(target, command, self.settings.passwords["replicator"])
