@@ -63,7 +63,11 @@ export function playOrdinaryDays(title: string, prepare: () => Promise<Programs>
   const random = new SeededRandom(`${title} ${seed}`);
   const names = process.env["COVEY_STEPS"]?.split(",") ?? shuffledSteps(random.fork("order"));
   let site: Site | undefined;
-  afterAll(() => site?.place.down(), 300_000);
+  let hasPassed = false;
+  afterAll(async () => {
+    if (site && !hasPassed) process.stderr.write(await site.evidence());
+    await site?.place.down();
+  }, 300_000);
 
   async function play(operator: Operator, name: string): Promise<string> {
     const step = steps[name];
@@ -93,5 +97,6 @@ export function playOrdinaryDays(title: string, prepare: () => Promise<Programs>
       const seconds = Math.round((performance.now() - startedMs) / 1000);
       process.stderr.write(`${outcome}; all data is there (${seconds} s)\n`);
     }
+    hasPassed = true;
   }, 7_200_000);
 }

@@ -156,6 +156,13 @@ export class Site {
     return this.sql(primary, statements);
   }
 
+  /** The cluster's own account of a failure, because the lab is removed afterwards. */
+  async evidence(): Promise<string> {
+    const commands = ["problems", "volumes", "tasks", "logs db --tail 60"];
+    const outputs = commands.map((one) => this.place.covey(...one.split(" ")).catch(String));
+    return `\n${(await Promise.all(outputs)).join("\n")}`;
+  }
+
   /** Waits until the cluster can bear the next fault. */
   async whole(): Promise<void> {
     await eventually("Consul's three voters", async () => {
