@@ -1,12 +1,19 @@
 /** 100 steps of operators try to lose data, with current restic, PostgreSQL and Patroni, and both versions of rsync. */
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
-import { playOrdinaryDays } from "./ordinary-days";
+import { OrdinaryDays } from "./ordinary-days";
 
-playOrdinaryDays("current programs", async () => ({
-  restic: await ensureResticImage(() => undefined),
-  postgres: await ensurePostgresImage(() => undefined),
-  oldRsyncOn: ["h1"],
-  // The sparse file is larger than the volume.
-  holeMiB: 120,
-}));
+jest.setTimeout(7_200_000);
+
+const days = new OrdinaryDays();
+afterAll(() => days.end());
+
+it("loses no data with current programs", async () => {
+  await days.expectNoLoss("current programs", {
+    restic: await ensureResticImage(() => undefined),
+    postgres: await ensurePostgresImage(() => undefined),
+    oldRsyncOn: ["h1"],
+    // The sparse file is larger than the volume.
+    holeMiB: 120,
+  });
+});

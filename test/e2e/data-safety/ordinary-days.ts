@@ -15,37 +15,49 @@ interface Step {
 }
 
 const steps: Readonly<Record<string, Step>> = {
-  "write files": { times: 25, play: (it) => it.writeFiles() },
-  "write rows": { times: 22, play: (it) => it.writeRows() },
-  "back up files": { times: 9, play: (it) => it.backUp("files") },
-  "back up rows": { times: 5, play: (it) => it.backUp("db") },
-  move: { times: 6, play: (it) => it.move() },
-  "restore files": { times: 4, play: (it) => it.restore("files") },
-  "restore rows": { times: 2, play: (it) => it.restore("db") },
-  "restore and undo": { times: 2, play: (it) => it.restoreAndUndo() },
-  "go back to a snapshot": { times: 2, play: (it) => it.snapshotAndGoBack() },
-  "delete old copies": { times: 3, play: (it) => it.deleteOldCopies(), mayFail: true },
+  "write files": { times: 25, play: (operator) => operator.writeFiles() },
+  "write rows": { times: 22, play: (operator) => operator.writeRows() },
+  "back up files": { times: 9, play: (operator) => operator.backUp("files") },
+  "back up rows": { times: 5, play: (operator) => operator.backUp("db") },
+  move: { times: 6, play: (operator) => operator.move() },
+  "restore files": { times: 4, play: (operator) => operator.restore("files") },
+  "restore rows": { times: 2, play: (operator) => operator.restore("db") },
+  "restore and undo": { times: 2, play: (operator) => operator.restoreAndUndo() },
+  "go back to a snapshot": { times: 2, play: (operator) => operator.snapshotAndGoBack() },
+  "delete old copies": { times: 3, play: (operator) => operator.deleteOldCopies(), mayFail: true },
   "restore a mistyped id of files": {
     times: 1,
-    play: (it) => it.restoreMistyped("files"),
+    play: (operator) => operator.restoreMistyped("files"),
     mayFail: true,
   },
   "restore a mistyped id of rows": {
     times: 1,
-    play: (it) => it.restoreMistyped("db"),
+    play: (operator) => operator.restoreMistyped("db"),
     mayFail: true,
   },
-  rename: { times: 3, play: (it) => it.rename() },
-  grow: { times: 3, play: (it) => it.grow() },
-  "change members": { times: 3, play: (it) => it.changeMembers() },
-  "kill a backup of files": { times: 2, play: (it) => it.killBackup("files"), mayFail: true },
-  "kill a backup of rows": { times: 1, play: (it) => it.killBackup("db"), mayFail: true },
-  "unplug the repository": { times: 1, play: (it) => it.backUpUnplugged("files"), mayFail: true },
-  "kill the host of the files": { times: 1, play: (it) => it.killHost("files") },
-  "kill the host of the primary": { times: 1, play: (it) => it.killHost("db") },
-  "leave a replica behind": { times: 1, play: (it) => it.leaveReplicaBehind() },
-  "destroy and deploy": { times: 1, play: (it) => it.destroyAndDeploy() },
-  "lose all disks": { times: 1, play: (it) => it.rebuild() },
+  rename: { times: 3, play: (operator) => operator.rename() },
+  grow: { times: 3, play: (operator) => operator.grow() },
+  "change members": { times: 3, play: (operator) => operator.changeMembers() },
+  "kill a backup of files": {
+    times: 2,
+    play: (operator) => operator.killBackup("files"),
+    mayFail: true,
+  },
+  "kill a backup of rows": {
+    times: 1,
+    play: (operator) => operator.killBackup("db"),
+    mayFail: true,
+  },
+  "unplug the repository": {
+    times: 1,
+    play: (operator) => operator.backUpUnplugged("files"),
+    mayFail: true,
+  },
+  "kill the host of the files": { times: 1, play: (operator) => operator.killHost("files") },
+  "kill the host of the primary": { times: 1, play: (operator) => operator.killHost("db") },
+  "leave a replica behind": { times: 1, play: (operator) => operator.leaveReplicaBehind() },
+  "destroy and deploy": { times: 1, play: (operator) => operator.destroyAndDeploy() },
+  "lose all disks": { times: 1, play: (operator) => operator.rebuild() },
 };
 
 function shuffledSteps(random: SeededRandom): string[] {
@@ -57,33 +69,31 @@ function shuffledSteps(random: SeededRandom): string[] {
     .map(({ name }) => name);
 }
 
-/** Declares the tests. `title` is part of the seed, so each file plays another order. */
-export function playOrdinaryDays(title: string, prepare: () => Promise<Programs>): void {
-  const seed = process.env["COVEY_SEED"] ?? "1";
-  const random = new SeededRandom(`${title} ${seed}`);
-  const names = process.env["COVEY_STEPS"]?.split(",") ?? shuffledSteps(random.fork("order"));
-  let site: Site | undefined;
-  let hasPassed = false;
-  afterAll(async () => {
-    if (site && !hasPassed) process.stderr.write(await site.evidence());
-    await site?.place.down();
-  }, 300_000);
-
-  async function play(operator: Operator, name: string): Promise<string> {
-    const step = steps[name];
-    if (!step)
-      throw new Error(`there is no step '${name}'; there are: ${Object.keys(steps).join(", ")}`);
-    try {
-      await step.play(operator);
-      return "done";
-    } catch (error) {
-      if (!step.mayFail || !isLoud(error)) throw error;
-      return `failed loudly (${error.result.stderr.trim().split("\n").at(-1) ?? ""})`;
-    }
+async function play(operator: Operator, name: string): Promise<string> {
+  const step = steps[name];
+  if (!step)
+    throw new Error(`there is no step '${name}'; there are: ${Object.keys(steps).join(", ")}`);
+  try {
+    await step.play(operator);
+    return "done";
+  } catch (error) {
+    if (!step.mayFail || !isLoud(error)) throw error;
+    return `failed loudly (${error.result.stderr.trim().split("\n").at(-1) ?? ""})`;
   }
+}
 
-  it(`loses no data in ${names.length} steps with ${title}, seed ${seed}`, async () => {
-    site = new Site(await prepare());
+export class OrdinaryDays {
+  private site: Site | undefined;
+  private hasPassed = false;
+
+  /** `title` is part of the seed, so each test plays another order. */
+  async expectNoLoss(title: string, programs: Programs): Promise<void> {
+    const seed = process.env["COVEY_SEED"] ?? "1";
+    const random = new SeededRandom(`${title} ${seed}`);
+    const names = process.env["COVEY_STEPS"]?.split(",") ?? shuffledSteps(random.fork("order"));
+    process.stderr.write(`data-safety: ${names.length} steps with ${title}, seed ${seed}\n`);
+    const site = new Site(programs);
+    this.site = site;
     await site.up();
     const checker = new Checker(site);
     const operator = new Operator(site, checker, random);
@@ -97,6 +107,11 @@ export function playOrdinaryDays(title: string, prepare: () => Promise<Programs>
       const seconds = Math.round((performance.now() - startedMs) / 1000);
       process.stderr.write(`${outcome}; all data is there (${seconds} s)\n`);
     }
-    hasPassed = true;
-  }, 7_200_000);
+    this.hasPassed = true;
+  }
+
+  async end(): Promise<void> {
+    if (this.site && !this.hasPassed) process.stderr.write(await this.site.evidence());
+    await this.site?.place.down();
+  }
 }
