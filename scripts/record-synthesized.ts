@@ -5,13 +5,16 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { TerraformStack, Testing } from "cdktf";
+import type * as Sources from "../constructs/src/index";
 import { declareSince020 } from "../constructs/test/released/program-0.2.0";
 import { repository } from "./paths";
 import { lastRelease, releasedConstructs } from "./released";
 
 async function main(): Promise<void> {
   const stack = new TerraformStack(Testing.app(), "released");
-  declareSince020(stack, await releasedConstructs(lastRelease));
+  // TypeScript tells the classes of the built package from the same classes in the sources.
+  const covey: unknown = await releasedConstructs(lastRelease);
+  declareSince020(stack, covey as typeof Sources);
   const file = join(repository, `constructs/test/released/${lastRelease}.json`);
   writeFileSync(file, `${Testing.synth(stack)}\n`);
   process.stdout.write(`${file}\n`);
