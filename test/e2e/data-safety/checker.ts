@@ -7,7 +7,7 @@ import { eventually, keptBackups, repositories, type Site } from "./site";
 
 export type Subject = "files" | "db";
 
-/** All that was written and confirmed. */
+/** The changes of files and the rows whose writes were confirmed. */
 export interface Written {
   readonly files: readonly Change[];
   readonly db: readonly string[];
