@@ -88,6 +88,37 @@ describe("a volume with members", () => {
   });
 });
 
+describe("volumes with one repository", () => {
+  const names = ["data", "more", "other"];
+
+  /** Backs all up at once, and returns how many containers ran side by side at most. */
+  async function backUpAll(): Promise<number> {
+    for (const name of names)
+      await cluster.world.settled(
+        cluster.jobs.startRun(`backup-${name}`, { args: [], env: {}, key: `k${runs++}` }),
+      );
+    let most = 0;
+    await cluster.until("all runs to end", () => {
+      const all = [...cluster.world.machines.values()].flatMap((machine) => machine.running());
+      most = Math.max(most, all.filter(({ spec }) => spec.env["COVEY_RUN"]).length);
+      return names.every((name) => cluster.jobs.job(`backup-${name}`).open === 0);
+    });
+    for (const name of names)
+      expect(cluster.jobs.job(`backup-${name}`).lastEnded?.state).toBe("succeeded");
+    return most;
+  }
+
+  it("take turns for their first backups, so that only one run creates it", async () => {
+    for (const name of names) {
+      await cluster.declare(name, { backup });
+      await cluster.world.put(mounting(name, [name]));
+    }
+    await cluster.settled();
+    expect(await backUpAll()).toBe(1);
+    expect(await backUpAll()).toBeGreaterThan(1);
+  });
+});
+
 describe("a lone volume", () => {
   it("is backed up without a task; without its node the backup fails, but the list works", async () => {
     await deploy({});

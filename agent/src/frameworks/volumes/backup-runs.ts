@@ -29,6 +29,9 @@ const failures: Readonly<Record<number, (name: string) => string>> = {
 };
 
 export class BackupRuns implements JobOwner {
+  /** By repository, the job that was last let in without an earlier backup there. */
+  private readonly founders = new Map<string, string>();
+
   constructor(private readonly registry: Registry) {}
 
   plan(job: JobSpec, attempt: ComingAttempt): AttemptPlan | undefined {
@@ -66,11 +69,18 @@ export class BackupRuns implements JobOwner {
       return { spec: { ...job, startWithinMs }, refusal: noSource(volume, flaws) };
     }
     const view = findJob(this.registry, job.name);
+    const hadBackup = view !== undefined && hasBackedUp(view);
+    const founder = hadBackup ? job.name : this.founderFor(job);
+    if (founder !== job.name)
+      return {
+        spec: job,
+        refusal: `job '${founder}' makes the first backup in the same repository`,
+      };
     const last = sources.findIndex((number) => members[number]?.copy?.node === lastSource(view));
     const member = inTurn(sources, last, attempt);
     const { id = "", node = "" } = members[member]?.copy ?? {};
     const env = {
-      COVEY_HAD_BACKUP: flag(view !== undefined && hasBackedUp(view)),
+      COVEY_HAD_BACKUP: flag(hadBackup),
       COVEY_RESTORED: flag(members[0]?.restoreId !== undefined),
       COVEY_SOURCE_MEMBER: String(member),
       COVEY_SOURCE_NODE: node,
@@ -79,6 +89,19 @@ export class BackupRuns implements JobOwner {
     // name, a container would remove the live locks of the node and of other containers.
     const container = { ...job.container, hostname: `covey-${id}` };
     return { spec: { ...withEnv(job, env), container }, member };
+  }
+
+  /**
+   * First backups in one repository take turns. If two runs create it at once, both succeed and leave
+   * two master keys, of which restic may pick the wrong one ever after.
+   */
+  private founderFor(job: JobSpec): string {
+    const repository = repositoryOf(job).replace(/\/+$/, "");
+    const before = this.founders.get(repository);
+    const view = before === undefined ? undefined : findJob(this.registry, before);
+    const founder = view && view.open > 0 && !hasBackedUp(view) ? view.spec.name : job.name;
+    this.founders.set(repository, founder);
+    return founder;
   }
 
   /** Why the member cannot be backed up. A lone volume without `check` needs no task. */
