@@ -153,6 +153,14 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       await succeeds(backUp("1", { ...again, COVEY_FORCE: "1" }));
     });
 
+    it("name a changed password as the cause, even when forced", async () => {
+      await succeeds(backUp("1"));
+      bench.usePassword("another");
+      await fails(backUp("1", again), 77);
+      await fails(backUp("1", { ...again, COVEY_FORCE: "1" }), 77);
+      await fails(bench.run("restore"), 77);
+    });
+
     it("give up on a server that does not answer, with restic's reason in the log", async () => {
       const away = { RESTIC_REPOSITORY: "rest:http://127.0.0.1:1/", COVEY_PROBE_SECONDS: "3" };
       expect(await fails(backUp("1", away), 70)).toContain("connection refused");

@@ -32,13 +32,17 @@ export class ResticBench {
     const name = createHash("sha256").update(key).digest("hex");
     writeFileSync(join(this.repository, "keys", name), key);
     writeFileSync(join(this.repository, "config"), Buffer.from(empty.config, "base64"));
-    writeFileSync(join(this.root, "secrets/password"), "p");
+    this.usePassword("p");
   }
 
   /** Takes the repository from an archive instead. */
   unpack(archive: string, password: string): void {
     for (const name of ["keys", "config"]) rmSync(join(this.repository, name), { recursive: true });
     execFileSync("tar", ["-xzf", archive, "-C", this.repository]);
+    this.usePassword(password);
+  }
+
+  usePassword(password: string): void {
     writeFileSync(join(this.root, "secrets/password"), password);
   }
 

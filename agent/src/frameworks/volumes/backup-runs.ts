@@ -26,6 +26,8 @@ const failures: Readonly<Record<number, (name: string) => string>> = {
   75: (name) => `the backup is empty: 'covey volumes backups ${name}' lists the others`,
   76: (name) =>
     `the backups hold different data, so 'latest' is ambiguous: name one that 'covey volumes backups ${name}' lists`,
+  77: () =>
+    "the password does not open the repository: use the former one, or add the new one with 'restic key add'",
 };
 
 export class BackupRuns implements JobOwner {

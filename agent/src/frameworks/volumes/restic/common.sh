@@ -33,7 +33,10 @@ probe() {
 
 # Takes no lock, because a stale lock would refuse it.
 opens() {
-  probe cat config --no-lock >/dev/null
+  if errors=$(probe cat config --no-lock 2>&1 >/dev/null); then return 0; fi
+  echo "$errors" >&2
+  case $errors in *"wrong password"*) fail 77 "The password does not open the repository." ;; esac
+  return 1
 }
 
 # Writes the volume's backups to /tmp/backups, oldest first, and this data's unverified ones to
