@@ -47,11 +47,11 @@ export class LabCluster {
     return `${this.lab.state.registry}/${name}`;
   }
 
-  /** A repository for backups on the first host, reached by SFTP. */
-  repository(resticImage: string): Repository {
+  /** A repository for backups on one of the hosts, reached by SFTP. */
+  repository(resticImage: string, on = "h1"): Repository {
     const { keyFile, hosts } = this.lab.state;
     return {
-      repository: `sftp:root@${this.lab.host("h1").address}:/tmp/backups`,
+      repository: `sftp:root@${this.lab.host(on).address}:/tmp/backups`,
       image: this.image(resticImage),
       password: "a password of one's own",
       credentials: {
