@@ -28,6 +28,13 @@ describe("running a program", () => {
     });
   });
 
+  it("fails one that was cut off, although it ends with the code 0", async () => {
+    const stop = new AbortController();
+    const script = "trap 'exit 0' TERM; echo up; while :; do sleep 0.05; done";
+    const options = { signal: stop.signal, onOutput: () => stop.abort() };
+    await expect(run("sh", ["-c", script], options)).rejects.toThrow("ended with -1");
+  });
+
   it("ends one when told to", async () => {
     const controller = new AbortController();
     const running = attempt("sleep", ["60"], { signal: controller.signal });

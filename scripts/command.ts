@@ -41,7 +41,9 @@ export function attempt(
     const child = spawn(program, args, { cwd: options.cwd, env: options.env, stdio: "pipe" });
     let stdout = "";
     let stderr = "";
+    let isCutOff = false;
     const end = (): void => {
+      isCutOff = true;
       child.kill("SIGTERM");
       setTimeout(() => child.kill("SIGKILL"), 2000).unref();
     };
@@ -70,7 +72,8 @@ export function attempt(
       done(-1);
     });
     child.on("close", (code) => {
-      done(code ?? -1);
+      // Some programs, such as `docker exec`, answer SIGTERM with the code 0.
+      done(isCutOff && code === 0 ? -1 : (code ?? -1));
     });
   });
 }
