@@ -176,6 +176,20 @@ describe("a database of release 0.2.0", () => {
   });
 });
 
+describe("two members with Patroni 3", () => {
+  beforeAll(begin);
+  afterAll(() => db.down());
+
+  it("commit without a replica that has left before the store knew of it", async () => {
+    const two = definitionOf({ image: await ensureOldPostgresImage(() => undefined), members: 2 });
+    for (const member of [0, 1]) await db.start(member, two);
+    await db.ready(0, 1);
+    await db.loseUnrecorded(1, 0);
+    await write();
+    await expectRows([0]);
+  });
+});
+
 describe("a single member", () => {
   beforeAll(begin);
   afterAll(() => db.down());

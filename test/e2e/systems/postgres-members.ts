@@ -172,6 +172,17 @@ export class PostgresMembers {
     await run("docker", ["unpause", this.#name(member)]);
   }
 
+  /** Ends the only replica as if the primary had not yet recorded it in the store. */
+  async loseUnrecorded(replica: number, primary: number): Promise<void> {
+    await eventually("a synchronous replica", () => this.#hasStandby());
+    await run("docker", ["pause", this.#name(primary)]);
+    await run("docker", ["rm", "--force", this.#name(replica)]);
+    this.#running.delete(replica);
+    const body = JSON.stringify({ leader: `member${primary}`, sync_standby: null });
+    await fetch(`${consulUrl}/v1/kv/db/uid/sync`, { method: "PUT", body });
+    await run("docker", ["unpause", this.#name(primary)]);
+  }
+
   /** Ends all members at once, and leaves their data and keys. */
   async kill(): Promise<void> {
     const names = [...this.#running.keys()].map((member) => this.#name(member));

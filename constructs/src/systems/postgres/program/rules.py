@@ -97,6 +97,11 @@ def steered(config, name, leader, members):
     return config
 
 
+def needs_no_standby(config, standbys, own):
+    """Whether a primary has no replica, and may commit without one."""
+    return not (config.get("synchronous_mode_strict") or standbys or own.get("replication"))
+
+
 def why_not_found(name, reports, members):
     """Why an empty member must not found a database. `reports` has None for an empty member."""
     holders = sorted(other for other, rank in reports.items() if rank is not None)

@@ -19,6 +19,7 @@ class Watch:
         self.replication = rules.Replication(settings.name)
         self.has_set_passwords = False
         self.has_files = False
+        self.commits_alone = False
         self.restart = rules.SecondRestart(settings.name)
 
     def look(self):
@@ -38,6 +39,8 @@ class Watch:
             self.health.set("it restarts for its parameters")
         elif leads and rules.is_primary(own):
             self.replication.current_at = now
+            with contextlib.suppress(OSError):
+                self.release_commits(own)
             self.health.set(self.why_not_serving(), current_at=now)
         else:
             self.has_set_passwords = False
@@ -74,6 +77,20 @@ class Watch:
             with contextlib.suppress(OSError):
                 self.store.write("failover", {"leader": keys.leader, "member": name}, keys)
         return f"it waits for {keys.leader}, which is to stop, to hand the primary over"
+
+    def release_commits(self, own):
+        """Patroni 3 compares the replicas with its store, and not with the server.
+
+        If a replica leaves after the server was told of it, but before the store was, commits wait
+        forever. A name in the store that no member has makes Patroni correct both.
+        """
+        keys = self.keys
+        if not rules.needs_no_standby(keys.json("config"), keys.standbys, own):
+            self.commits_alone = False
+        elif not self.commits_alone:
+            self.commits_alone = not data.psql("dbname=postgres", "show synchronous_standby_names").strip()
+            if not self.commits_alone:
+                self.store.write("sync", {"leader": self.settings.name, "sync_standby": "nobody"}, keys)
 
     def why_not_serving(self):
         if not self.has_set_passwords:
