@@ -145,6 +145,8 @@ it("gets the certificate though a host with balancer and master dies during the 
   await authority.signal("CONT");
   const serial = await eventually("the new certificate", () => serialAt("h2", www));
   await lab.boot("h3");
+  // A boot renews /etc/hosts, and h3 checks the domains if it becomes master again.
+  for (const domain of [shop, www]) await point(domain, "h3", "h2");
   expect(await eventually("the booted host to serve", () => serialAt("h3", www))).toBe(serial);
 });
 
@@ -156,7 +158,10 @@ it("renews the certificate without one failed request", async () => {
   try {
     await Promise.all(lab.hosts.map((host) => host.skew(9 * 3600)));
     for (const host of ["h2", "h3"])
-      await eventually("the renewal", async () => (await serialAt(host)) !== before || undefined);
+      await eventually("the renewal", async () => {
+        if ((await serialAt(host)) === before) throw new Error(await place.covey("why", "front"));
+        return true;
+      });
     await settled();
   } finally {
     await traffic.stop();
