@@ -19,7 +19,7 @@ const url = `http://${place.address}:8080/`;
 
 /** A server that passes its check and answers all other requests with this status. */
 const answering = (status: number): string =>
-  `echo 'I answer ${status}'; printf 'global\\n maxconn 200\\n nbthread 1\\nfrontend f\\n mode http\\n timeout client 1m\\n bind :80\\n monitor-uri /up\\n http-request return status ${status}\\n' > /c; exec haproxy -f /c`;
+  `echo 'I answer ${status}'; printf 'global\\n maxconn 200\\n nbthread 1\\nfrontend f\\n mode http\\n timeout client 1m\\n bind :80\\n monitor-uri /up\\n http-request return status ${status}\\n' > /tmp/c; exec haproxy -f /tmp/c`;
 
 function write(script: string, update: object = { canary: 1 }): void {
   const web = place.service({
