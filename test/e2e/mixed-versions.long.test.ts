@@ -65,20 +65,18 @@ describe.each(["0.1.0", "0.2.0"] as const)("release %s and today's version", (re
         ({ agent: old } = await releasedVersion(release));
         await cluster.startAll(old);
         for (const name of names) runs.set(name, old);
-        await cluster.withClient(async (client) => {
-          for (const service of services)
-            await client.putService(service, { signal: AbortSignal.timeout(60_000) });
-        });
+        await putAll();
         await settled();
         before = cluster.containers();
         expect(before).toHaveLength(4);
       });
       afterAll(() => cluster.close());
 
-      /** Puts the same services again, as the next apply does. */
-      const putAgain = (): Promise<void> =>
+      /** As an apply does, it waits while Consul elects a leader. */
+      const putAll = (): Promise<void> =>
         cluster.withClient(async (client) => {
-          for (const service of services) await client.putService(service);
+          for (const service of services)
+            await client.putService(service, { signal: AbortSignal.timeout(60_000) });
         });
 
       test("keeps every container, with masters of both versions in turn", async () => {
@@ -88,7 +86,7 @@ describe.each(["0.1.0", "0.2.0"] as const)("release %s and today's version", (re
           if ((await cluster.master()).name !== next)
             await cluster.withClient((client) => client.transfer(next));
           await settled();
-          await putAgain();
+          await putAll();
           expect(cluster.containers()).toEqual(before);
           await replaceAgent(next, runs.get(next) ?? "");
           expect(cluster.containers()).toEqual(before);
@@ -99,7 +97,7 @@ describe.each(["0.1.0", "0.2.0"] as const)("release %s and today's version", (re
         for (const bundle of [agentBundle, old])
           for (const name of names) {
             await replaceAgent(name, bundle);
-            await putAgain();
+            await putAll();
             expect(cluster.containers()).toEqual(before);
           }
       });
