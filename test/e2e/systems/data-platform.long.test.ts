@@ -63,7 +63,8 @@ afterAll(async () => {
 });
 
 it("is deployed by one command", async () => {
-  await inProject("cdktf", "deploy", "--auto-approve");
+  // cdktf prints Terraform's errors to standard output.
+  await inProject("sh", "-c", "cdktf deploy --auto-approve --no-color 2>&1");
   const services = JSON.parse(await inProject("covey", "services", "--json")) as {
     spec: { name: string };
     phase: string;
