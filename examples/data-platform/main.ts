@@ -10,7 +10,7 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
   registry: string;
   hosts: { address: string; hostKey: string }[];
 };
-const image = (name: string, tag = 1): string => `${lab.registry}/covey-${name}:${tag}`;
+const image = (name: string): string => `${lab.registry}/${name}`;
 
 const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
@@ -30,13 +30,13 @@ const disposable = {
 } as const;
 
 // Each has three members. Without `image`, each runs a public image.
-const db = cluster.addPostgres("db", { image: image("postgres", 2), ...disposable });
-const bus = cluster.addRabbitMQ("bus", { image: image("rabbitmq"), ...disposable });
-const zookeeper = cluster.addZooKeeper("zk", { image: image("zookeeper"), ...disposable });
-const spark = cluster.addSpark("spark", { image: image("spark"), workers: 2, zookeeper });
+const db = cluster.addPostgres("db", { image: image("covey-postgres:2"), ...disposable });
+const bus = cluster.addRabbitMQ("bus", { image: image("covey-rabbitmq:2"), ...disposable });
+const zookeeper = cluster.addZooKeeper("zk", { image: image("covey-zookeeper:1"), ...disposable });
+const spark = cluster.addSpark("spark", { image: image("covey-spark:1"), workers: 2, zookeeper });
 
 const shop = cluster.addService("shop", {
-  image: image("example-shop"),
+  image: image("covey-example-shop:1"),
   instances: 2,
   cpus: 0.5,
   port: 8000,
@@ -45,7 +45,7 @@ const shop = cluster.addService("shop", {
   readiness: Health.http("/ready", { timeoutMs: 5000 }),
 });
 const front = cluster.addLoadBalancer("front", {
-  image: image("haproxy"),
+  image: image("covey-haproxy:2"),
   instances: 2,
   listeners: [{ port: 80, service: shop }],
 });
