@@ -156,7 +156,7 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
     it("name a changed password as the cause, even when forced", async () => {
       await succeeds(backUp("1"));
       bench.usePassword("another");
-      await fails(backUp("1", again), 77);
+      expect(await fails(backUp("1", again), 77)).toContain("wrong password");
       await fails(backUp("1", { ...again, COVEY_FORCE: "1" }), 77);
       await fails(bench.run("restore"), 77);
     });
