@@ -9,14 +9,14 @@ async function main(argv: readonly string[]): Promise<void> {
   // Supervisors start an agent with exactly these words. The full command line parser would stay in
   // the agent's memory.
   if (command === "agent" && option === "--config" && file !== undefined && more.length === 0) {
-    const { runAgent } = await import("./agent.js");
+    const { runAgent } = await import("./wiring/agent.js");
     await runAgent(file);
   } else if (command === "names" && option !== undefined && file !== undefined) {
     // Only an agent starts this (adapters/consul/names/names-process.ts).
     const { serveNames } = await import("./adapters/consul/names/serve-names.js");
     await serveNames(option, file, more.includes("--replace-consul"));
   } else {
-    const { runCommandLine } = await import("./command-line.js");
+    const { runCommandLine } = await import("./wiring/command-line.js");
     await runCommandLine(argv);
   }
 }

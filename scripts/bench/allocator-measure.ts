@@ -2,8 +2,8 @@
  * Measures one size of cluster: `node BUNDLE NODES FRAMEWORKS ROUNDS` prints `Samples` as JSON.
  * `allocator.ts` runs it, bundled like the agent.
  */
-import { Allocator, portion } from "../../agent/src/allocation/index";
-import type { Allocation, Grant } from "../../agent/src/allocation/index";
+import { Allocator, portion } from "../../agent/src/master/allocation/index";
+import type { Allocation, Grant } from "../../agent/src/master/allocation/index";
 import { coreMs } from "./mesh/core-time";
 
 interface Size {

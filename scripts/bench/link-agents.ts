@@ -4,7 +4,7 @@ import { createMasterDialer } from "../../agent/src/api/grpc/dialer";
 import type { MasterRecord } from "../../agent/src/model/mesh/member";
 import type { NodeInfo } from "../../agent/src/model/node/node-info";
 import type { TaskRecord } from "../../agent/src/model/task/task";
-import { Attachment } from "../../agent/src/node/attachment";
+import { Attachment } from "../../agent/src/runtime/attachment";
 import type { AgentMessage, MasterMessage } from "../../agent/src/ports/master-link";
 import type { TestAuthority } from "../../agent/test/fakes/certificates";
 import { MemoryDisk } from "../../agent/test/fakes/memory-disk";

@@ -3,7 +3,7 @@ import { sampleNode, sampleService } from "../../test/samples/views";
 import { serviceSchema, toServiceSpec } from "../contract/index";
 import { builtInFrameworks } from "../frameworks/built-in";
 import { ControlError, stillRecovering } from "../ports/control";
-import { problemSamples } from "../problems/metrics";
+import { problemSamples } from "../master/problems/metrics";
 
 let line: CommandLine;
 

@@ -83,11 +83,11 @@ export type {
   RunView,
 } from "./job";
 export { jobInputFields } from "../model/job";
-export { localTime, readLocalTime } from "../schedule/local-time";
-export { next, nextTimes, progressOf, scheduleProblem } from "../schedule/schedule";
-export { compactTime, formatTime, parseTime } from "../schedule/time";
-export { otherReadings, scheduleInWords } from "../schedule/words";
-export type { Schedule, ScheduleProblem } from "../schedule/schedule";
+export { localTime, readLocalTime } from "../calendar/local-time";
+export { next, nextTimes, progressOf, scheduleProblem } from "../calendar/schedule";
+export { compactTime, formatTime, parseTime } from "../calendar/time";
+export { otherReadings, scheduleInWords } from "../calendar/words";
+export type { Schedule, ScheduleProblem } from "../calendar/schedule";
 export { execControlSchema, execMessageBytesMax, execSchema, execStreams } from "./exec";
 export type { ExecControl, ExecEnd, ExecInput, TerminalSize } from "./exec";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";

@@ -1,6 +1,6 @@
 import type { VolumeMount } from "../model/volume/mount";
 import type { VolumeInput } from "../model/volume/volume";
-import { scheduleProblem } from "../schedule/schedule";
+import { scheduleProblem } from "../calendar/schedule";
 import { isFilter } from "./everywhere";
 import { type RuleProblem, within } from "./rule";
 

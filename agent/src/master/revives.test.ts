@@ -1,6 +1,6 @@
 import { frameworkInfo } from "../../test/benches/kernel-bench";
 import { MasterBench } from "../../test/benches/master-bench";
-import { Allocator } from "../allocation/index";
+import { Allocator } from "./allocation/index";
 import { offerIntervalMs } from "./term/offer-rounds";
 
 it("a framework that revives without a pause causes one cycle for each interval, not for each call", async () => {

@@ -1,7 +1,7 @@
 /** One worker on fakes, with the master's end of its stream, for tests of the worker alone. */
 import type { TaskSpec, TaskStatus } from "../../src/model/task/task";
 import type { AgentMessage } from "../../src/ports/master-link";
-import { Worker } from "../../src/worker/worker";
+import { Worker } from "../../src/node/worker/worker";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryContainers } from "../fakes/memory-containers";
 import { MemoryDisk } from "../fakes/memory-disk";

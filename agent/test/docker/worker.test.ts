@@ -3,7 +3,7 @@ import { probeGrpc } from "../../src/adapters/grpc/probe-grpc";
 import { createProber } from "../../src/adapters/system/prober";
 import type { TaskSpec, TaskStatus } from "../../src/model/task/task";
 import type { Clock } from "../../src/ports/clock";
-import { Worker } from "../../src/worker/worker";
+import { Worker } from "../../src/node/worker/worker";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryDisk } from "../fakes/memory-disk";
 import { describeWith } from "../needs";

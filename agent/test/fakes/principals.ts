@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { PrincipalCache } from "../../src/access/principal-cache";
+import { PrincipalCache } from "../../src/api/access/principal-cache";
 import type { Principal } from "../../src/model/principal";
 import { silentLog } from "./silent-log";
 

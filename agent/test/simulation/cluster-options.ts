@@ -1,8 +1,8 @@
 import { version } from "../../src/contract/version";
-import { defaultElection } from "../../src/election/election";
-import { localMembership } from "../../src/membership/options";
+import { defaultElection } from "../../src/cluster/election/election";
+import { localMembership } from "../../src/cluster/membership/options";
 import { noResources } from "../../src/model/sharing/resources";
-import type { NodeOptions } from "../../src/node/options";
+import type { NodeOptions } from "../../src/runtime/options";
 
 export const meshPort = 7442;
 export const nodeMemMiB = 1000;

@@ -1,4 +1,4 @@
-import { localMembership } from "../../src/membership/options";
+import { localMembership } from "../../src/cluster/membership/options";
 import { eachCluster } from "./cluster-seeds";
 import { convergedWithin, served, within } from "./cluster-stories";
 import type { ClusterWorld } from "./cluster-world";

@@ -1,8 +1,8 @@
-import { defaultElection, type ElectionTiming } from "../../src/election/options";
+import { defaultElection, type ElectionTiming } from "../../src/cluster/election/options";
 import type { Electorate } from "../../src/model/mesh/electorate";
 import type { Endpoint } from "../../src/model/mesh/endpoint";
 import type { MeshTransport } from "../../src/ports/mesh-transport";
-import { ElectionDriver } from "../../src/node/election-driver";
+import { ElectionDriver } from "../../src/runtime/election-driver";
 import { SeededRandom } from "../fakes/seeded-random";
 import type { NetworkFaults } from "../fakes/simulated-network";
 import { quietNetwork, SimulatedNetwork } from "../fakes/simulated-network";

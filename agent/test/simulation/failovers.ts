@@ -1,4 +1,4 @@
-import type { ElectionTiming } from "../../src/election/options";
+import type { ElectionTiming } from "../../src/cluster/election/options";
 import { quietNetwork } from "../fakes/simulated-network";
 import { ElectionWorld } from "./election-world";
 

@@ -1,7 +1,7 @@
-import type { PersistedVote, ElectionEffect, ElectionOptions } from "../../src/election/election";
-import { Election, parsePersistedVote } from "../../src/election/election";
-import type { MembershipEffect, MembershipOptions } from "../../src/membership/membership";
-import { Membership } from "../../src/membership/membership";
+import type { PersistedVote, ElectionEffect, ElectionOptions } from "../../src/cluster/election/election";
+import { Election, parsePersistedVote } from "../../src/cluster/election/election";
+import type { MembershipEffect, MembershipOptions } from "../../src/cluster/membership/membership";
+import { Membership } from "../../src/cluster/membership/membership";
 import type { Endpoint } from "../../src/model/mesh/endpoint";
 import type { MemberRecord } from "../../src/model/mesh/member";
 import type { MemberUpdate, MeshPacket, MeshPath } from "../../src/model/mesh/mesh-message";

@@ -1,6 +1,6 @@
-import { defaultElection } from "../../src/election/election";
-import type { MembershipOptions } from "../../src/membership/membership";
-import { lanMembership } from "../../src/membership/options";
+import { defaultElection } from "../../src/cluster/election/election";
+import type { MembershipOptions } from "../../src/cluster/membership/membership";
+import { lanMembership } from "../../src/cluster/membership/options";
 import type { Endpoint } from "../../src/model/mesh/endpoint";
 import type { MemberStatus } from "../../src/model/mesh/member";
 import type { MeshPacket } from "../../src/model/mesh/mesh-message";

@@ -1,5 +1,5 @@
 import { decodePacket, encodePacket } from "../../src/adapters/udp/packet-codec";
-import { membershipPresets } from "../../src/membership/options";
+import { membershipPresets } from "../../src/cluster/membership/options";
 import { type NetworkFaults, quietNetwork } from "../fakes/simulated-network";
 import { SeededRandom } from "../fakes/seeded-random";
 import { MeshWorld } from "./mesh-world";

@@ -1,5 +1,5 @@
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
-import { VolumeKeeper } from "../../src/volumes/volume-keeper";
+import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
 import type * as Options from "./cluster-options";
 import { mounting, VolumeCluster } from "./volume-cluster";
 

@@ -1,4 +1,4 @@
-import { VolumeKeeper } from "../../src/volumes/volume-keeper";
+import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
 import { MemoryDriver } from "../fakes/memory-volumes";
 import { someOf } from "../share";
 import { runVolumeChaos } from "./volume-chaos";

@@ -1,4 +1,4 @@
-import type { MembershipOptions } from "../../../agent/src/membership/membership";
+import type { MembershipOptions } from "../../../agent/src/cluster/membership/membership";
 import { MeshField, type Sighting } from "./field";
 
 /** Ten probe intervals, so that crashes happen at any point of one. */

@@ -1,4 +1,4 @@
-import type { Membership } from "../../../agent/src/membership/membership";
+import type { Membership } from "../../../agent/src/cluster/membership/membership";
 
 /**
  * Makes a member behave like memberlist in Lifeguard's experiments. memberlist has one loop each

@@ -1,4 +1,4 @@
-import { lanMembership } from "../../../agent/src/membership/options";
+import { lanMembership } from "../../../agent/src/cluster/membership/options";
 import { coreMs } from "./core-time";
 import { MeshField, type Sighting } from "./field";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { lanMembership } from "../../../agent/src/membership/options";
+import { lanMembership } from "../../../agent/src/cluster/membership/options";
 import { bundleProgram } from "../../bundle";
 import { run } from "../../command";
 import { median, type Figure } from "../figure";

@@ -1,5 +1,5 @@
-import type { MembershipOptions } from "../../../agent/src/membership/membership";
-import { lanMembership } from "../../../agent/src/membership/options";
+import type { MembershipOptions } from "../../../agent/src/cluster/membership/membership";
+import { lanMembership } from "../../../agent/src/cluster/membership/options";
 
 /** Percent of SWIM's figures, from the tables of the Lifeguard paper (arXiv 1707.00788 v2). */
 interface Published {

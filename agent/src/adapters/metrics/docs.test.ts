@@ -10,8 +10,8 @@ import { jobMetrics } from "../../frameworks/jobs/metrics";
 import { certificateMetrics } from "../../frameworks/services/certificates/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
-import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../metrics/index";
-import { problemMetric, problemSamples } from "../../problems/metrics";
+import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../api/metrics/index";
+import { problemMetric, problemSamples } from "../../master/problems/metrics";
 import { createMetrics } from "./metrics";
 
 const page = readFileSync(join(__dirname, "../../../../docs/metrics.md"), "utf8");

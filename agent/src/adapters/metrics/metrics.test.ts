@@ -1,6 +1,6 @@
 import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/figures";
 import { silentLog } from "../../../test/fakes/silent-log";
-import { agentSamples, masterSamples, metricDefinitions } from "../../metrics/index";
+import { agentSamples, masterSamples, metricDefinitions } from "../../api/metrics/index";
 import type { Sample } from "../../ports/metrics";
 import { createMetrics } from "./metrics";
 

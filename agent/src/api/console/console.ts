@@ -1,5 +1,5 @@
 /** The agent's side of the web console: its page, its sessions, and the streams that it reads. */
-import { identityOf } from "../../access/identity";
+import { identityOf } from "../access/identity";
 import type { ConsoleFiles } from "../../contract/console";
 import type { Clock } from "../../ports/clock";
 import type { Disk } from "../../ports/disk";

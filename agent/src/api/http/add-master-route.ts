@@ -1,6 +1,6 @@
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { guardedMaster } from "../../access/guarded-master";
+import { guardedMaster } from "../access/guarded-master";
 import type { Control } from "../../ports/control";
 import type { Log } from "../../ports/log";
 import { forward } from "./forward";

@@ -14,7 +14,7 @@ import type { ChronosDoor } from "../../ports/control/chronos-door";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { Log } from "../../ports/log";
 import type { Metrics } from "../../ports/metrics";
-import type { KnownPrincipals } from "../../access/access";
+import type { KnownPrincipals } from "../access/access";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";

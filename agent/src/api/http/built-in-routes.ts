@@ -1,7 +1,7 @@
 import { createHmac } from "node:crypto";
 import type { FastifyRequest } from "fastify";
 import type { BuiltInFramework, FrameworkRequest } from "../../ports/framework";
-import { standingProblems } from "../../problems/standing-problems";
+import { standingProblems } from "../../master/problems/standing-problems";
 import { credentialsOf } from "./credentials";
 import { namedBody, parseBody, parseName, partOf } from "./input";
 import { get, type MasterRoute } from "./master-routes";

@@ -1,11 +1,11 @@
 import { timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { principalAccess, wholeAccess, type Access } from "../../access/access";
-import { RateLimiter } from "../../access/rate-limiter";
+import { principalAccess, wholeAccess, type Access } from "../access/access";
+import { RateLimiter } from "../access/rate-limiter";
 import type { Principal } from "../../model/principal";
 import type { Log } from "../../ports/log";
-import type { KnownPrincipals } from "../../access/access";
+import type { KnownPrincipals } from "../access/access";
 import {
   certificateDigest,
   credentialsOf,

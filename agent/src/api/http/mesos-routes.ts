@@ -1,6 +1,6 @@
 import type { FastifyRequest } from "fastify";
 import * as z from "zod";
-import { agentSamples, masterSamples, mesosSnapshot } from "../../metrics/index";
+import { agentSamples, masterSamples, mesosSnapshot } from "../metrics/index";
 import { mesosDoorHeader, mesosLists } from "../../contract/index";
 import { ControlError, type AgentControl, type MasterControl } from "../../ports/control";
 import { parseQuery } from "./input";

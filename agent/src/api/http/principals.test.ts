@@ -8,7 +8,7 @@ import { knownPrincipals, samplePrincipal, sha256 } from "../../../test/fakes/pr
 import { sampleOffer } from "../../../test/samples/views";
 import { silentLog } from "../../../test/fakes/silent-log";
 import type { Problem } from "../../contract/index";
-import type { PrincipalCache } from "../../access/principal-cache";
+import type { PrincipalCache } from "../access/principal-cache";
 import { createApi, type Api } from "./api";
 
 const address = "127.77.5.9";

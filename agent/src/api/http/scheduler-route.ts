@@ -4,8 +4,8 @@
  */
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import type { Access } from "../../access/access";
-import { guardedMaster } from "../../access/guarded-master";
+import type { Access } from "../access/access";
+import { guardedMaster } from "../access/guarded-master";
 import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";

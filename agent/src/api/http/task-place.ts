@@ -1,5 +1,5 @@
 /** Finds the agent that can answer for a task: the one on its node. The others redirect. */
-import type { Access } from "../../access/access";
+import type { Access } from "../access/access";
 import { everyRole, type Right } from "../../model/principal";
 import { ContainerError } from "../../ports/containers";
 import type { Control } from "../../ports/control";

@@ -2,7 +2,7 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { logsSchema, runOutputSchema, statsSchema } from "../../contract/index";
 import type { TaskStatsView } from "../../contract/index";
-import { guardedMaster } from "../../access/guarded-master";
+import { guardedMaster } from "../access/guarded-master";
 import type { BuiltInFramework } from "../../ports/framework";
 import { frameworkRequest } from "./built-in-routes";
 import { parseQuery } from "./input";

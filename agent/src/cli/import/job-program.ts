@@ -3,8 +3,8 @@ import { isShell } from "../../api/chronos/shell";
 import { ownEnvironment } from "../../api/chronos/to-job";
 import type { JobSpec } from "../../model/job";
 import type { Constraint } from "../../model/service";
-import { equalCron } from "../../schedule/equal-cron";
-import { next, type Schedule } from "../../schedule/schedule";
+import { equalCron } from "../../calendar/equal-cron";
+import { next, type Schedule } from "../../calendar/schedule";
 import { commandImage, type Import, type ImportedJob } from "./chronos-jobs";
 
 /** Code by property. undefined: the property is left out. */

@@ -17,7 +17,7 @@ import type {
   Instant,
   StepRunner,
 } from "../../ports/framework";
-import { parseTime } from "../../schedule/time";
+import { parseTime } from "../../calendar/time";
 import { StoredCollection } from "../kit/stored-items";
 import { storedVolumes } from "../kit/volume-places";
 import { type JobsCommands, routes, rules } from "./commands";

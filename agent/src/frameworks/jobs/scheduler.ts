@@ -4,7 +4,7 @@ import { jobFields, jobLimits, type JobSpec } from "../../model/job";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { Instant, Step, StepState } from "../../ports/framework";
-import { nextTimes } from "../../schedule/schedule";
+import { nextTimes } from "../../calendar/schedule";
 import type { StoredItems } from "../kit/stored-items";
 import type { Volumes } from "../kit/volume-places";
 import { noRoomFor } from "./admission";

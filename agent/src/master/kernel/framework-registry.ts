@@ -1,4 +1,4 @@
-import type { FrameworkTerms, Holder } from "../../allocation/index";
+import type { FrameworkTerms, Holder } from "../allocation/index";
 import type { FrameworkInfo } from "../../model/sharing/framework";
 import type { OfferWishes } from "../../model/sharing/offer-wishes";
 import { plainFramework } from "../../model/sharing/framework";

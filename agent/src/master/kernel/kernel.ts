@@ -1,4 +1,4 @@
-import type { Allocator } from "../../allocation/index";
+import type { Allocator } from "../allocation/index";
 import type { NodeInfo } from "../../model/node/node-info";
 import type { Resources } from "../../model/sharing/resources";
 import type { OperationOutcome, Refusal, SchedulerCall } from "../../model/sharing/scheduler";

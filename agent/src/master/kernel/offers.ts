@@ -1,4 +1,4 @@
-import type { Grant, InverseOffer as Asked } from "../../allocation/index";
+import type { Grant, InverseOffer as Asked } from "../allocation/index";
 import type { Offer } from "../../model/sharing/offer";
 import type { Portion } from "../../model/sharing/portion";
 import { sumResources } from "../../model/sharing/resources";

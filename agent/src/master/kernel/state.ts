@@ -1,4 +1,4 @@
-import { Allocator } from "../../allocation/index";
+import { Allocator } from "../allocation/index";
 import type { FrameworkInfo } from "../../model/sharing/framework";
 import type { Unavailability } from "../../model/node/maintenance";
 import type { MemberStatus } from "../../model/mesh/member";

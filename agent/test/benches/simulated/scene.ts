@@ -1,8 +1,8 @@
-import { guardedMaster } from "../../../src/access/guarded-master";
-import { wholeAccess } from "../../../src/access/access";
+import { guardedMaster } from "../../../src/api/access/guarded-master";
+import { wholeAccess } from "../../../src/api/access/access";
 import { serviceSchema, toServiceSpec, type ServiceInput } from "../../../src/contract/index";
 import { servicesFramework } from "../../../src/frameworks/services/services";
-import type { NodeOptions } from "../../../src/node/options";
+import type { NodeOptions } from "../../../src/runtime/options";
 import type { MasterControl } from "../../../src/ports/control";
 import type { ClusterWorld } from "../../simulation/cluster-world";
 import type { ProgramOf } from "./programs";

@@ -11,7 +11,7 @@ import { sumResources } from "../../../model/sharing/resources";
 import type { Clock } from "../../../ports/clock";
 import type { MasterControl } from "../../../ports/control";
 import type { ReservedOnNode } from "../../../ports/control/operators";
-import { standingProblems } from "../../../problems/standing-problems";
+import { standingProblems } from "../../../master/problems/standing-problems";
 import { JobResults } from "./job-results";
 import { LiveTasks } from "./live-tasks";
 import { Mirror, type Entry, type Shape } from "./mirror";

@@ -2,7 +2,7 @@ import { runningMaster, servicesOf } from "../../../../test/benches/master-bench
 import { FakeControl } from "../../../../test/fakes/control";
 import { silentLog } from "../../../../test/fakes/silent-log";
 import { serviceSpec } from "../../../../test/samples/specs";
-import { wholeAccess } from "../../../access/access";
+import { wholeAccess } from "../../access/access";
 import type { Changes } from "../../../contract/console";
 import type { Clock } from "../../../ports/clock";
 import type { MasterControl } from "../../../ports/control";

@@ -1,4 +1,4 @@
-import { maySee, type Access } from "../../../access/access";
+import { maySee, type Access } from "../../access/access";
 import type { Collection } from "../../../contract/console";
 import type { Entry } from "./mirror";
 

@@ -1,7 +1,7 @@
 /** `GET /v1/events`. Any agent answers, so that the stream goes on when the master changes. */
 import type { FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
-import { identityOf } from "../../../access/identity";
+import { identityOf } from "../../access/identity";
 import type { ClusterEvents } from "../../../contract/console";
 import { nameSchema } from "../../../contract/index";
 import { every } from "../../../ports/clock";

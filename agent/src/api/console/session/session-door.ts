@@ -2,8 +2,8 @@
 import type { IncomingMessage } from "node:http";
 import type { FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
-import type { Access } from "../../../access/access";
-import { identityOf } from "../../../access/identity";
+import type { Access } from "../../access/access";
+import { identityOf } from "../../access/identity";
 import { consolePaths, type SessionView, type SignIn } from "../../../contract/console";
 import type { Clock } from "../../../ports/clock";
 import type { Disk } from "../../../ports/disk";

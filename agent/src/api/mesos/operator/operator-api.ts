@@ -1,7 +1,7 @@
 /**
  * Mesos' v1 operator API (src/master/http.cpp, `Master::Http::api`) on top of the master's control.
  */
-import { agentSamples, masterSamples, mesosSnapshot } from "../../../metrics/index";
+import { agentSamples, masterSamples, mesosSnapshot } from "../../metrics/index";
 import type { Clock } from "../../../ports/clock";
 import type {
   AskedAgent,

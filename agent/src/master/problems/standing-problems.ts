@@ -1,0 +1,55 @@
+/**
+ * The one list that the API, the command line, the console and the metrics show. It is derived from
+ * the master's present state at each request, so an entry cannot outlive its cause.
+ */
+import type { StandingProblem } from "../../contract/index";
+import { ControlError, type MasterControl } from "../../ports/control";
+import type { BuiltInFramework } from "../../ports/framework";
+import { nodeProblems } from "./node-problems";
+
+interface Sources {
+  readonly master: Pick<MasterControl, "nodes" | "commandsOf">;
+  readonly frameworks: readonly BuiltInFramework[];
+  /** Why Consul does not answer. undefined: it does. */
+  readonly consul: string | undefined;
+}
+
+const causesFirst: readonly StandingProblem["kind"][] = [
+  "store",
+  "node",
+  "volume",
+  "service",
+  "job",
+];
+
+/**
+ * Lists errors before warnings, and causes such as a lost node before their effects. Throws
+ * ControlError `recovering`, because a new master would take every node for lost.
+ */
+export function standingProblems({ master, frameworks, consul }: Sources): StandingProblem[] {
+  let storeFault = consul;
+  const ofFrameworks = frameworks.flatMap((framework) => {
+    try {
+      const found = framework.problems?.(master.commandsOf(framework)) ?? [];
+      return found.map((problem) => ({ ...problem, role: framework.name }));
+    } catch (error) {
+      if (!(error instanceof ControlError) || error.fault !== "store-unavailable") throw error;
+      storeFault ??= error.message;
+      return [];
+    }
+  });
+  const ofStore = storeFault === undefined ? [] : [storeProblem(storeFault)];
+  return [...ofStore, ...master.nodes().flatMap(nodeProblems), ...ofFrameworks].sort(byUrgency);
+}
+
+function storeProblem(reason: string): StandingProblem {
+  const message = `tasks go on, but nothing can be changed: ${reason}`;
+  return { kind: "store", name: "Consul", cause: "down", severity: "error", message };
+}
+
+function byUrgency(a: StandingProblem, b: StandingProblem): number {
+  return (
+    Number(a.severity === "warning") - Number(b.severity === "warning") ||
+    causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind)
+  );
+}

@@ -1,0 +1,87 @@
+import type { Member } from "../../model/mesh/member";
+import { isOlder } from "../../model/node/version-order";
+import { attemptNameOf } from "../../model/task/output-copies";
+import type { CopyKeeper, CopyState, OutputArchive } from "../../ports/output-copies";
+import type { OutputKeeper } from "./output-keeper";
+
+interface NodesWorld {
+  /** This node. */
+  readonly self: string;
+  readonly keeper: OutputKeeper;
+  members(): readonly Member[];
+  dial(address: string, port: number): CopyKeeper;
+}
+
+/** The version that first kept copies. */
+const firstVersion = "0.2.0";
+/** How many nodes are asked for a copy at a time. */
+const askedAtOnce = 8;
+
+/** The nodes that can keep copies, and the way to each. */
+export class OutputNodes implements OutputArchive {
+  private readonly own: CopyKeeper;
+
+  constructor(private readonly world: NodesWorld) {
+    const { keeper, self } = world;
+    this.own = { keep: (piece) => keeper.keep(self, piece), find: (task) => keeper.find(task) };
+  }
+
+  /** The node may come, go and move: each call looks it up. */
+  keeperOn(node: string): CopyKeeper {
+    return {
+      keep: async (piece) => this.reach(node).keep(piece),
+      find: async (task) => this.reach(node).find(task),
+    };
+  }
+
+  async holderOf(taskId: string): Promise<string | undefined> {
+    if (!attemptNameOf(taskId)) return undefined;
+    const nodes = this.world.members().filter(canKeep);
+    let best: Found | undefined;
+    for (let at = 0; at < nodes.length && !best?.state.isComplete; at += askedAtOnce) {
+      const asked = nodes.slice(at, at + askedAtOnce).map(({ record }) => record.name);
+      const found = await Promise.all(asked.map((node) => this.ask(node, taskId)));
+      best = [best, ...found].reduce(better);
+    }
+    return best?.node;
+  }
+
+  read(...asked: Parameters<OutputArchive["read"]>): ReturnType<OutputArchive["read"]> {
+    return this.world.keeper.read(...asked);
+  }
+
+  private async ask(node: string, task: string): Promise<Found | undefined> {
+    const state = await this.keeperOn(node)
+      .find(task)
+      .catch(() => undefined);
+    return state && { node, state };
+  }
+
+  private reach(node: string): CopyKeeper {
+    if (node === this.world.self) return this.own;
+    const member = this.world.members().find(({ record }) => record.name === node);
+    if (!member || !canKeep(member))
+      throw new Error(
+        `node ${node} is ${member ? member.status : "unknown"}, or too old for copies`,
+      );
+    const { host, mesh, grpcPort } = member.record;
+    return this.world.dial(host ?? mesh.address, grpcPort);
+  }
+}
+
+interface Found {
+  readonly node: string;
+  readonly state: CopyState;
+}
+
+function canKeep({ status, record }: Member): boolean {
+  return (status === "alive" || status === "suspect") && !isOlder(record.version, firstVersion);
+}
+
+/** A complete copy, otherwise the one with the latest output. */
+function better(one: Found | undefined, other: Found | undefined): Found | undefined {
+  if (!one || !other) return one ?? other;
+  if (one.state.isComplete !== other.state.isComplete) return one.state.isComplete ? one : other;
+  const [a = "", b = ""] = [one, other].map(({ state }) => state.last.at(-1)?.time);
+  return b > a ? other : one;
+}

@@ -1,0 +1,140 @@
+import { Semaphore } from "../../model/semaphore";
+import { mountOf } from "../../model/volume/mount";
+import type { LocalCopy } from "../../model/volume/order";
+import type { Clock } from "../../ports/clock";
+import type { Containers, FoundContainer } from "../../ports/containers";
+import type { Random } from "../../ports/random";
+import type { VolumeDriver } from "../../ports/volumes";
+
+export interface VolumeWorld {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly containers: Containers;
+  readonly driver: VolumeDriver;
+}
+
+/** The records of the copies on this node. A change counts once it is on the disk. */
+export class LocalCopies {
+  private readonly known = new Map<string, LocalCopy>();
+  private readonly confirmed = new Set<string>();
+  private readonly writing = new Semaphore(1);
+  private readonly pausing = new Semaphore(1);
+  private readonly waiting: (() => void)[] = [];
+  private loading: Promise<void> | undefined;
+
+  constructor(private readonly world: VolumeWorld) {}
+
+  /** Reads the records once, and resumes containers that the agent before has left paused. */
+  load(): Promise<void> {
+    this.loading ??= this.read().catch((error: unknown) => {
+      this.loading = undefined;
+      throw error;
+    });
+    return this.loading;
+  }
+
+  all(): LocalCopy[] {
+    return [...this.known.values()];
+  }
+
+  get(id: string): LocalCopy | undefined {
+    return this.known.get(id);
+  }
+
+  /** Throws unless the node has the very copy that it once made under this id. */
+  marked(id: string, mark: string | undefined): LocalCopy {
+    const copy = this.known.get(id);
+    if (copy && copy.mark === mark) return copy;
+    throw new Error(
+      `its data (copy ${id}) is missing: bring the node's disk back, or see 'covey volumes restore --help'`,
+    );
+  }
+
+  async put(copy: LocalCopy): Promise<LocalCopy> {
+    if (JSON.stringify(copy) === JSON.stringify(this.known.get(copy.id))) return copy;
+    await this.world.driver.save(copy);
+    this.known.set(copy.id, copy);
+    return copy;
+  }
+
+  /** A master has just told the copy's claims. */
+  confirm(id: string): void {
+    this.confirmed.add(id);
+    for (const wake of this.waiting.splice(0)) wake();
+  }
+
+  /** Claims from before the agent's start do not count: the copy may have been replaced meanwhile. */
+  claimedBy(task: string): LocalCopy[] {
+    return this.all().filter(
+      ({ id, claims }) =>
+        this.confirmed.has(id) && claims.some((one) => one.task === task && !one.releasing),
+    );
+  }
+
+  /** Throws if `changes` has a lower epoch than the record. */
+  change({ id, mark }: LocalCopy, changes: Partial<LocalCopy>): Promise<LocalCopy> {
+    return this.writing.run(() => {
+      const before = this.marked(id, mark);
+      const { epoch = before.epoch } = changes;
+      if (epoch < before.epoch)
+        throw new Error(
+          `the order is from epoch ${epoch}, but copy ${id} has seen ${before.epoch}`,
+        );
+      return this.put({ ...before, ...changes });
+    });
+  }
+
+  /** Before a removal. No later change is written, because it would bring the record back. */
+  forget(id: string): Promise<void> {
+    return this.writing.run(async () => {
+      const copy = this.known.get(id);
+      // If the removal is interrupted, nobody may take the remains for the volume's data.
+      if (copy) await this.put({ ...copy, role: "partial", claims: [] });
+      this.known.delete(id);
+      this.confirmed.delete(id);
+    });
+  }
+
+  nextClaims(): Promise<void> {
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+
+  /** Containers that use the copy or may start to. Only the engine knows that after a restart. */
+  async users({ id, volume, member, adopted }: LocalCopy): Promise<FoundContainer[]> {
+    // A restore fills another copy of the same member beside the running task.
+    const filling = this.all()
+      .filter((one) => one.id !== id && one.role === "partial")
+      .filter((one) => one.volume === volume && one.member === member)
+      .flatMap(({ claims }) => claims.map(({ task }) => task));
+    return (await this.world.containers.list()).filter(
+      ({ spec, state }) =>
+        state !== "exited" &&
+        !filling.includes(spec.id) &&
+        (mountOf(spec, volume, member) ??
+          spec.container?.volumes?.some(({ source }) => source === adopted)),
+    );
+  }
+
+  /** Notes the containers first, so that they are resumed even if the agent dies. */
+  pause(copy: LocalCopy, containers: readonly string[]): Promise<void> {
+    return this.pausing.run(async () => {
+      await this.change(copy, { paused: containers });
+      for (const id of containers) await this.world.containers.pause(id, true);
+    });
+  }
+
+  /** A container with two volumes stays paused until the snapshots of both are taken. */
+  resume(copy: LocalCopy): Promise<void> {
+    return this.pausing.run(async () => {
+      const others = this.all().flatMap(({ id, paused }) => (id === copy.id ? [] : paused));
+      for (const id of this.get(copy.id)?.paused ?? [])
+        if (!others.includes(id)) await this.world.containers.pause(id, false);
+      await this.change(copy, { paused: [] });
+    });
+  }
+
+  private async read(): Promise<void> {
+    for (const copy of await this.world.driver.list()) this.known.set(copy.id, copy);
+    for (const copy of this.all()) await this.resume(copy);
+  }
+}

@@ -1,0 +1,126 @@
+import { Semaphore } from "../../model/semaphore";
+import { mountOf } from "../../model/volume/mount";
+import type { LocalCopy } from "../../model/volume/order";
+import type { Hooks } from "../../model/volume/volume";
+import type { FoundContainer } from "../../ports/containers";
+import type { LocalCopies, VolumeWorld } from "./local-copies";
+
+const hour = { ms: 3_600_000, words: "an hour" };
+const hookLimits = { check: { ms: 60_000, words: "a minute" }, before: hour, after: hour };
+
+/** The name of the snapshot that a task reads. */
+export function snapshotFor(task: string): string {
+  return `task-${task}`;
+}
+
+/** Takes snapshots that hold the files of one moment, as a power cut would leave them. */
+export class Snapshots {
+  /** By copy, while one is taken. */
+  private readonly turns = new Map<
+    string,
+    { readonly turn: Semaphore; readonly names: Set<string> }
+  >();
+  private readonly undisturbed = new Set<string>();
+
+  constructor(
+    private readonly world: VolumeWorld,
+    private readonly copies: LocalCopies,
+  ) {}
+
+  /** The snapshots of this copy that are under way. */
+  underWay({ id }: LocalCopy): ReadonlySet<string> {
+    return this.turns.get(id)?.names ?? new Set();
+  }
+
+  take(copy: LocalCopy, name: string): Promise<void> {
+    return this.inTurn(copy, name, () =>
+      this.betweenHooks(copy, name).catch(async (error: unknown) => {
+        // It exists if only the command after it has failed.
+        await this.world.driver.dropSnapshot(copy, name);
+        throw error;
+      }),
+    );
+  }
+
+  /** The second check notices a member that lost its data while the files were copied. */
+  async takeChecked(copy: LocalCopy, name: string): Promise<void> {
+    const [writer] = await this.writers(copy);
+    await this.hook(copy, "check", writer);
+    await this.take(copy, name);
+    await this.hook(copy, "check", writer);
+  }
+
+  /** Resumes containers that stayed paused because the engine did not answer. */
+  async resumeForgotten(copy: LocalCopy): Promise<void> {
+    if (copy.paused.length > 0 && !this.turns.has(copy.id))
+      await this.inTurn(copy, "", () => this.copies.resume(copy));
+  }
+
+  /** A task that may write is about to start, which spoils a snapshot under way. */
+  writerStarts({ id }: LocalCopy): void {
+    this.undisturbed.delete(id);
+  }
+
+  private async inTurn({ id }: LocalCopy, name: string, work: () => Promise<void>): Promise<void> {
+    const queue = this.turns.get(id) ?? { turn: new Semaphore(1), names: new Set() };
+    this.turns.set(id, queue);
+    queue.names.add(name);
+    try {
+      await queue.turn.run(work);
+    } finally {
+      queue.names.delete(name);
+      if (queue.names.size === 0) this.turns.delete(id);
+    }
+  }
+
+  private async betweenHooks(copy: LocalCopy, name: string): Promise<void> {
+    const [writer] = await this.writers(copy);
+    try {
+      await this.hook(copy, "before", writer);
+      await this.world.driver.snapshot(copy, name, (work) => this.still(copy, work));
+    } finally {
+      if (writer) await this.hook(copy, "after", writer);
+    }
+  }
+
+  private async hook(
+    { hooks }: LocalCopy,
+    when: keyof Hooks,
+    writer?: FoundContainer,
+  ): Promise<void> {
+    const command = hooks[when];
+    if (!command) return;
+    // Otherwise yesterday's dump would pass for today's backup.
+    if (!writer) throw new Error(`no task uses the volume, so the command '${when}' cannot run`);
+    const limit = hookLimits[when];
+    const { exitCode, output } = await this.world.containers.exec(writer.id, command, limit.ms);
+    if (exitCode === 0) return;
+    const end =
+      exitCode === undefined
+        ? `did not end within ${limit.words}`
+        : `ended with exit code ${exitCode}`;
+    throw new Error(`the command '${when}' ${end} in task ${writer.spec.id}: ${output}`);
+  }
+
+  private async still(copy: LocalCopy, work: () => Promise<void>): Promise<void> {
+    this.undisturbed.add(copy.id);
+    const writers = await this.writers(copy);
+    try {
+      await this.copies.pause(
+        copy,
+        writers.map(({ id }) => id),
+      );
+      await work();
+      if (!this.undisturbed.delete(copy.id) || writers.some(({ state }) => state !== "running"))
+        throw new Error("a task was starting while the snapshot was taken: try again");
+    } finally {
+      await this.copies.resume(copy);
+    }
+  }
+
+  private async writers(copy: LocalCopy): Promise<FoundContainer[]> {
+    return (await this.copies.users(copy)).filter(
+      ({ spec }) => !mountOf(spec, copy.volume, copy.member)?.snapshot,
+    );
+  }
+}

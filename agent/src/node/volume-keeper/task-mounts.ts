@@ -1,0 +1,69 @@
+import { errorMessage } from "../../model/error-message";
+import type { TaskSpec } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
+import type { LocalCopy } from "../../model/volume/order";
+import { jobsOf } from "../../model/volume/volume";
+import { ContainerError, type Mount } from "../../ports/containers";
+import type { TaskVolumes, VolumeDriver } from "../../ports/volumes";
+import type { LocalCopies } from "./local-copies";
+import { snapshotFor, type Snapshots } from "./snapshots";
+
+/**
+ * Lets a task mount only what the master has claimed for it. The claim is checked again between the
+ * creation and the start of the container. So a claim that is released either stops the start, or
+ * finds the container among the users.
+ */
+export class TaskMounts implements TaskVolumes {
+  constructor(
+    private readonly driver: VolumeDriver,
+    private readonly copies: LocalCopies,
+    private readonly snapshots: Snapshots,
+  ) {}
+
+  async prepare(
+    task: TaskSpec,
+    told: (progress: string) => void,
+    ended: Promise<void>,
+  ): Promise<void> {
+    const over = ended.then(() => true);
+    for (const { volume, snapshot } of task.volumes ?? []) {
+      told(`waits for volume '${volume}': see 'covey volumes why ${volume}'`);
+      await refusing(volume, this.copies.load());
+      let copy: LocalCopy | undefined;
+      while (!(copy = this.claimed(task, volume)))
+        if (await Promise.race([over, this.copies.nextClaims()])) return;
+      if (!snapshot) continue;
+      const take = task.labels[taskLabels.job] === jobsOf(volume).backup ? "takeChecked" : "take";
+      await refusing(volume, this.snapshots[take](copy, snapshotFor(task.id)));
+    }
+  }
+
+  mounts(task: TaskSpec): Promise<Mount[]> {
+    return Promise.all(
+      (task.volumes ?? []).map(async ({ volume, target, readOnly, snapshot }) => {
+        await refusing(volume, this.copies.load());
+        const copy = this.claimed(task, volume);
+        if (!copy)
+          throw new ContainerError("refused", `the task has lost its claim on volume '${volume}'`);
+        const source = this.driver.mount(copy, snapshot ? snapshotFor(task.id) : undefined);
+        const mayWrite = !readOnly && !snapshot && !copy.readOnly;
+        if (mayWrite) this.snapshots.writerStarts(copy);
+        return { source: await refusing(volume, source), target, readOnly: !mayWrite };
+      }),
+    );
+  }
+
+  isPaused(containerId: string): boolean {
+    return this.copies.all().some(({ paused }) => paused.includes(containerId));
+  }
+
+  private claimed({ id }: TaskSpec, name: string): LocalCopy | undefined {
+    return this.copies.claimedBy(id).find(({ volume }) => volume === name);
+  }
+}
+
+function refusing<T>(volume: string, work: Promise<T>): Promise<T> {
+  return work.catch((cause: unknown) => {
+    throw new ContainerError("refused", `volume '${volume}': ${errorMessage(cause)}`, { cause });
+  });
+}

@@ -1,0 +1,164 @@
+import { errorMessage } from "../../model/error-message";
+import type {
+  Addressed,
+  CopyOrder,
+  CopyReport,
+  DataSource,
+  HoldOrder,
+  LocalCopy,
+  MakeOrder,
+  VolumeAnswer,
+  VolumeOrder,
+} from "../../model/volume/order";
+import type { TaskVolumes } from "../../ports/volumes";
+import { LocalCopies, type VolumeWorld } from "./local-copies";
+import { Operations } from "./operations";
+import { snapshotFor, Snapshots } from "./snapshots";
+import { TaskMounts } from "./task-mounts";
+
+type LongOrder = Exclude<CopyOrder, HoldOrder> & Addressed;
+
+/** Carries out the master's orders for the volumes on this node. It decides nothing by itself. */
+export class VolumeKeeper {
+  readonly tasks: TaskVolumes;
+  private readonly copies: LocalCopies;
+  private readonly snapshots: Snapshots;
+  private readonly operations: Operations;
+  /** A late order must not make these copies again. Such an order does not outlive the process. */
+  private readonly removed = new Set<string>();
+
+  constructor(private readonly world: VolumeWorld) {
+    this.copies = new LocalCopies(world);
+    this.snapshots = new Snapshots(world, this.copies);
+    this.operations = new Operations(world.clock);
+    this.tasks = new TaskMounts(world.driver, this.copies, this.snapshots);
+  }
+
+  /** If the records cannot be read, the next order reports why. */
+  start(): void {
+    this.copies.load().catch(() => undefined);
+  }
+
+  async obey(order: VolumeOrder): Promise<VolumeAnswer> {
+    try {
+      await this.copies.load();
+      if (order.kind === "find") return await this.find(order.volume, order.adopt);
+      if (order.kind === "hold") return await this.hold(order);
+      const { epoch, ...key } = order;
+      const known = this.copies.get(order.copy);
+      if (known) await this.copies.change(known, { epoch });
+      const isDone = await this.operations.run(order.copy, JSON.stringify(key), (signal) =>
+        this.perform(order, signal),
+      );
+      return isDone ? { kind: "done", copy: this.copies.get(order.copy) } : { kind: "working" };
+    } catch (error) {
+      return { kind: "failed", message: errorMessage(error) };
+    }
+  }
+
+  /** The copy that another node asks for. Rejects if it is missing. */
+  async source({ copy, mark }: DataSource): Promise<LocalCopy> {
+    await this.copies.load();
+    return this.copies.marked(copy, mark);
+  }
+
+  private async find(name: string | undefined, adopt: string | undefined): Promise<VolumeAnswer> {
+    const all = this.copies.all();
+    const isFree =
+      adopt !== undefined && all.every((one) => one.adopted !== adopt || one.volume === name);
+    const adoptable = isFree && (await this.world.driver.canAdopt(adopt));
+    const copies = all.filter(({ volume }) => volume === (name ?? volume));
+    return { kind: "found", copies, adoptable };
+  }
+
+  private async hold(order: HoldOrder & Addressed): Promise<CopyReport> {
+    const { driver } = this.world;
+    const { epoch, role, claims, readOnly, hooks = {} } = order;
+    const known = this.copies.marked(order.copy, order.mark);
+    const uid = order.uid ?? known.uid;
+    const held = await this.copies.change(known, { epoch, uid, role, claims, readOnly, hooks });
+    const copy = await this.renamed(held, order);
+    this.copies.confirm(copy.id);
+    await this.snapshots.resumeForgotten(copy);
+    const users = await this.usersOf(copy);
+    if (!order.close) {
+      const [usedMiB, shortage] = [await driver.usedMiB(copy), await driver.shortage(copy)];
+      return { kind: "done", copy, users, usedMiB, shortage };
+    }
+    // The others use its successor on this node.
+    const own = users.filter((user) => claims.some(({ task }) => task === user));
+    if (own.length === 0) await driver.unmount(copy);
+    return { kind: "done", copy, users: own };
+  }
+
+  /** Containers name the volume that they mount, so a new name would hide the copy's users. */
+  private async renamed(copy: LocalCopy, { volume, epoch }: HoldOrder & Addressed) {
+    if (volume === undefined || volume === copy.volume || copy.claims.length > 0) return copy;
+    const isUsed = copy.role === "current" && (await this.copies.users(copy)).length > 0;
+    return isUsed ? copy : this.copies.change(copy, { volume, epoch });
+  }
+
+  /** A task that has read a snapshot counts as a user until the snapshot is removed. */
+  private async usersOf(copy: LocalCopy): Promise<string[]> {
+    const users = (await this.copies.users(copy)).map(({ spec }) => spec.id);
+    for (const { task, snapshot, releasing } of copy.claims) {
+      if (!snapshot || !releasing || users.includes(task)) continue;
+      const name = snapshotFor(task);
+      const drop = (): Promise<void> => this.world.driver.dropSnapshot(copy, name);
+      const isTaken = !this.snapshots.underWay(copy).has(name);
+      if (!isTaken || !(await this.operations.run(`${copy.id}/${name}`, "drop", drop)))
+        users.push(task);
+    }
+    return users;
+  }
+
+  private async perform(order: LongOrder, signal: AbortSignal): Promise<unknown> {
+    const { driver } = this.world;
+    if (order.kind === "make") return this.copies.get(order.copy) ?? this.make(order);
+    if (order.kind === "remove") return this.remove(order.copy);
+    const copy = this.copies.marked(order.copy, order.mark);
+    switch (order.kind) {
+      case "grow":
+        await driver.grow(copy, order.sizeMiB, order.isIdle);
+        return this.copies.change(copy, { sizeMiB: order.sizeMiB });
+      case "pull":
+        // After the last pass the master may have switched to this copy.
+        if (copy.pulled) return copy;
+        await driver.pull(copy, order.from, { last: order.last, signal });
+        return this.copies.change(copy, { pulled: order.last, compared: order.last });
+      case "snapshot":
+        return this.snapshots.take(copy, order.snapshot);
+      case "drop-snapshot":
+        return driver.dropSnapshot(copy, order.snapshot);
+      default:
+        throw new Error("this agent does not know the order: upgrade it");
+    }
+  }
+
+  private async make(order: MakeOrder & Addressed): Promise<LocalCopy> {
+    const { copy: id, volume, uid, member, sizeMiB, adopted, epoch } = order;
+    if (this.removed.has(id)) throw new Error(`copy ${id} was removed`);
+    const form = await this.world.driver.make(id, order);
+    return this.copies.put({
+      id,
+      volume,
+      uid,
+      member,
+      sizeMiB,
+      adopted,
+      epoch,
+      form,
+      mark: this.world.random.hex(8),
+      role: "partial",
+      claims: [],
+      hooks: {},
+      paused: [],
+    });
+  }
+
+  private async remove(id: string): Promise<void> {
+    this.removed.add(id);
+    await this.copies.forget(id);
+    await this.world.driver.remove(id);
+  }
+}

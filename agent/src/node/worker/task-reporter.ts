@@ -1,0 +1,198 @@
+import type { HealthCheck } from "../../model/task/health";
+import type { TaskSpec, TaskStatus } from "../../model/task/task";
+import type { Clock } from "../../ports/clock";
+import type { Containers } from "../../ports/containers";
+import type { Log } from "../../ports/log";
+import type { Prober } from "../../ports/prober";
+import type { Random } from "../../ports/random";
+import type { TaskVolumes } from "../../ports/volumes";
+import type { TaskReport } from "../reconcile/step";
+import { catalogEntriesOf, catalogIdsOf, furtherNamesOf } from "./catalog-entry";
+import type { CatalogSync } from "./catalog-sync";
+import { type HealthListener, HealthWatch } from "./health-watch";
+import { Semaphore } from "../../model/semaphore";
+import type { CompiledWorkerOptions } from "./options";
+import { probeOf, unlessPaused } from "./probe";
+import type { StatusOutbox } from "./status-outbox";
+import type { CheckName, Task } from "./task";
+
+interface ReporterDependencies {
+  readonly catalog: CatalogSync;
+  readonly outbox: StatusOutbox;
+  readonly prober: Prober;
+  readonly containers: Containers;
+  readonly volumes?: TaskVolumes | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly log: Log;
+}
+
+/**
+ * Publishes what happens to a task: in its status for the framework, and in the catalog with its
+ * health for everybody else.
+ */
+export class TaskReporter {
+  private readonly commands: Semaphore;
+
+  constructor(
+    private readonly deps: ReporterDependencies,
+    private readonly options: CompiledWorkerOptions,
+    private readonly kick: (task: Task) => void,
+  ) {
+    this.commands = new Semaphore(options.commandsAtOnce);
+  }
+
+  report(task: Task, report: TaskReport): void {
+    task.status = this.statusOf(task.spec, report, task);
+    this.deps.log.info("task", {
+      task: task.spec.id,
+      state: report.state,
+      reason: report.reason,
+      message: report.message,
+    });
+    this.deps.outbox.put(task.spec, task.status);
+    if (report.state === "TASK_RUNNING") this.running(task);
+    else {
+      task.stopChecks();
+      void this.withdraw(task);
+    }
+  }
+
+  /**
+   * Reports progress on the way to the container, in the status only. The log would repeat it for
+   * every task that waits for the same pull.
+   */
+  progress(task: Task, said: string): void {
+    if (task.reported !== "TASK_STAGING" || task.ending) return;
+    const report = { reason: undefined, message: said, exitCode: undefined };
+    task.status = this.statusOf(task.spec, { state: "TASK_STAGING", ...report }, task);
+    this.deps.outbox.put(task.spec, task.status);
+  }
+
+  /** Resolves when the task has left the catalog, or if the catalog does not answer. */
+  async withdraw({ spec, ending, status }: Task): Promise<void> {
+    const why = (ending ?? status).message;
+    const further = furtherNamesOf(spec, this.options.place).map(({ entry }) => entry.id);
+    await Promise.all(
+      [...catalogIdsOf(spec), ...further].map((id) => this.deps.catalog.drop(id, why)),
+    );
+  }
+
+  /**
+   * STAGING is not sent, because the master reports it itself. KILLING is sent once. Neither is
+   * acknowledged.
+   */
+  statusOf(spec: TaskSpec, report: TaskReport, task?: Task): TaskStatus {
+    const silent = report.state === "TASK_STAGING" || report.state === "TASK_KILLING";
+    return {
+      taskId: spec.id,
+      ...report,
+      healthy: report.state === "TASK_RUNNING" ? task?.healthy : undefined,
+      node: this.options.node,
+      containerId: task?.containerId,
+      atMs: this.deps.clock.wallMs(),
+      uuid: silent ? "" : this.deps.random.hex(16),
+    };
+  }
+
+  /** The task runs: register it in the catalog and start its checks. */
+  private running(task: Task): void {
+    const { spec } = task;
+    const checked = spec.health !== undefined || spec.readiness !== undefined;
+    for (const entry of catalogEntriesOf(spec, this.options.place))
+      this.deps.catalog.want(entry, checked ? undefined : { passing: true, note: "running" });
+    this.watchAll(task);
+    this.watchNames(task);
+  }
+
+  private watchNames(task: Task): void {
+    const { catalog } = this.deps;
+    for (const { entry, check } of furtherNamesOf(task.spec, this.options.place)) {
+      catalog.want(entry, check ? undefined : { passing: true, note: "running" });
+      // A role such as a primary's ends at once, so one failure is enough by default.
+      const asked = check && { minFailures: 1, ...check, graceMs: 0, maxFailures: Infinity };
+      const watch = this.watchOf(task, asked, {
+        probed: (passing, note) => catalog.setHealth(entry.id, passing, note),
+        exhausted: () => undefined,
+      });
+      if (watch) task.nameWatches.push(watch);
+      void watch?.start(0);
+    }
+  }
+
+  /**
+   * Changes a task's terms. Checks start again, and their last results stay valid until they report
+   * anew.
+   */
+  amend(tasks: ReadonlyMap<string, Task>, spec: TaskSpec): void {
+    const task = tasks.get(spec.id);
+    task?.amend(spec);
+    if (task?.reported !== "TASK_RUNNING") return;
+    for (const entry of catalogEntriesOf(task.spec, this.options.place))
+      this.deps.catalog.amend(entry);
+    for (const watch of task.watches.splice(0)) watch.stop();
+    this.watchAll(task);
+  }
+
+  private watchAll(task: Task): void {
+    const ranForMs =
+      task.startedAtMs === undefined ? 0 : this.deps.clock.wallMs() - task.startedAtMs;
+    this.watch(task, "health", (note) => this.exhausted(task, note));
+    // A task that is not ready is left running: it may be waiting for others.
+    this.watch(task, "readiness", () => undefined);
+    task.firstProbe = Promise.all(task.watches.map((one) => one.start(Math.max(0, ranForMs))));
+  }
+
+  private watch(task: Task, name: CheckName, exhausted: (note: string) => void): void {
+    const probed = (passing: boolean, note: string): void => this.probed(task, name, passing, note);
+    const watch = this.watchOf(task, task.spec[name], { probed, exhausted });
+    if (watch) task.watches.push(watch);
+  }
+
+  private watchOf(
+    { spec, containerId }: Task,
+    check: HealthCheck | undefined,
+    listener: HealthListener,
+  ): HealthWatch | undefined {
+    const { prober, containers, clock, volumes } = this.deps;
+    const world = { prober, containers, commands: this.commands, address: this.options.address };
+    const probe = check && probeOf(spec, check, containerId, world);
+    if (!probe) return undefined;
+    const isPaused = (): boolean => volumes?.isPaused(containerId ?? "") === true;
+    const ask = spec.volumes ? unlessPaused(probe, isPaused) : probe;
+    return new HealthWatch(
+      { clock, ask, overloaded: () => prober.overloaded?.() ?? false },
+      { ...check, ...this.options.probe },
+      listener,
+    );
+  }
+
+  /**
+   * A task is healthy if it passes all its checks. While one has not run yet, its health is
+   * undecided.
+   */
+  private probed(task: Task, name: CheckName, passing: boolean, said: string): void {
+    task.verdicts.set(name, passing);
+    const asked = task.verdicts.size === task.watches.length;
+    const healthy = [...task.verdicts.values()].every((one) => one);
+    if (healthy && !asked) return;
+    if (passing && !healthy) return;
+    if (task.healthy === healthy) return;
+    const note = name === "readiness" && !passing ? `not ready: ${said}` : said;
+    for (const id of catalogIdsOf(task.spec)) this.deps.catalog.setHealth(id, healthy, note);
+    task.healthy = healthy;
+    const report: TaskReport = {
+      state: "TASK_RUNNING",
+      reason: undefined,
+      message: note,
+      exitCode: undefined,
+    };
+    task.status = this.statusOf(task.spec, report, task);
+    this.deps.outbox.put(task.spec, task.status);
+  }
+
+  private exhausted(task: Task, note: string): void {
+    task.end({ state: "TASK_FAILED", reason: "unhealthy", message: note, exitCode: undefined });
+    this.kick(task);
+  }
+}

@@ -1,0 +1,43 @@
+import type { ElectionOptions } from "../cluster/election/election";
+import type { MembershipOptions } from "../cluster/membership/membership";
+import type { GarbageTerms } from "../model/node/garbage";
+import type { MemberRecord, MemberStatus } from "../model/mesh/member";
+import type { Portion } from "../model/sharing/portion";
+import type { Resources } from "../model/sharing/resources";
+import type { TaskRecord } from "../model/task/task";
+
+export interface NodeOptions {
+  readonly cluster: string;
+  readonly datacenter: string;
+  readonly record: MemberRecord;
+  /** The declared voters, name to address. They are also the seeds of the mesh. */
+  readonly voters: Readonly<Record<string, string>>;
+  /** The first electorate. */
+  readonly founders: readonly string[];
+  readonly meshPort: number;
+  /**
+   * From the configuration, in hex. The first encrypts, all decrypt, until the master sends others.
+   */
+  readonly gossipKeys: readonly string[];
+  readonly resources: Resources;
+  /** The parts of the resources that are reserved for one role. */
+  readonly reserved?: readonly Portion[] | undefined;
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly membership: MembershipOptions;
+  readonly election: Omit<ElectionOptions, "voters" | "self">;
+  /** undefined: the defaults. */
+  readonly garbage?: GarbageTerms;
+  readonly configHash: string;
+  readonly pid: number;
+  /**
+   * Called when most voters are lost, perhaps with Consul's servers. Returns what was done, or must
+   * be done.
+   */
+  readonly recoverConsul: () => Promise<string>;
+  /** Called when the node has left the cluster: end the process. */
+  readonly left: () => void;
+  /** Called with each status of this node's tasks, also when it is sent again. */
+  readonly reported?: (task: TaskRecord) => void;
+  /** Called when the status of another member changes. */
+  readonly seen?: (address: string, status: MemberStatus) => void;
+}

@@ -1,0 +1,435 @@
+/** Composition root of the agent's process: it lists the parts of an agent. */
+import { join, resolve } from "node:path";
+import { setFlagsFromString } from "node:v8";
+import { PrincipalCache } from "../api/access/principal-cache";
+import { acmeAuthority } from "../adapters/acme/acme";
+import { createConsulCatalog, type ConsulCatalogOptions } from "../adapters/consul/catalog/catalog";
+import { actsOnConsul, followMembers } from "../adapters/consul/process/follow-members";
+import { watchPrincipals } from "../adapters/consul/store/principals";
+import { ManagedConsul } from "../adapters/consul/process/managed-consul";
+import { createConsulStore, type ConsulStoreOptions } from "../adapters/consul/store/store";
+import { openDisk } from "../adapters/disk/disk";
+import { openShelf } from "../adapters/disk/shelf";
+import { connectDocker, type DockerOptions } from "../adapters/docker/docker";
+import { connectDockerSource } from "../adapters/docker/tasks/output-source";
+import { connectDockerOutput } from "../adapters/docker/tasks/task-output";
+import { connectDockerExec } from "../adapters/docker/tasks/task-exec";
+import { followExits } from "../adapters/grpc/containerd-exits";
+import { probeGrpc } from "../adapters/grpc/probe-grpc";
+import { createLog } from "../adapters/log/log";
+import { createMetrics } from "../adapters/metrics/metrics";
+import { systemClock } from "../adapters/system/clock";
+import { readGpus, readMachine } from "../adapters/system/machine";
+import { findOwnAddress, watchOwnAddress } from "../adapters/system/own-address";
+import { notifier } from "../adapters/system/notifier";
+import { createProber } from "../adapters/system/prober";
+import { systemRandom } from "../adapters/system/random";
+import { systemResolver } from "../adapters/system/resolver";
+import { openMeshSockets } from "../adapters/udp/transport";
+import { LocalDriver } from "../adapters/volumes/local-driver";
+import { findNamedVolume } from "../adapters/docker/volumes/named-volumes";
+import { VolumeClient } from "../api/grpc/volume-service";
+import { CopyClient } from "../api/grpc/copy-client";
+import { createMasterDialer } from "../api/grpc/dialer";
+import { type GrpcServer, startGrpc } from "../api/grpc/gate";
+import { createApi } from "../api/http/api";
+import type { LoadConsole } from "../api/http/console-routes";
+import type { MesosApis } from "../api/http/scheduler-route";
+import { loadConfig } from "../config/config";
+import { reservedByNode } from "../config/reserved";
+import type { AgentConfig } from "../contract/index";
+import { defaultElection } from "../cluster/election/election";
+import { builtInFrameworks as frameworks } from "../frameworks/built-in";
+import { jobsFramework } from "../frameworks/jobs/jobs";
+import { membershipPresets } from "../cluster/membership/options";
+import { ConsulStart } from "../runtime/consul-start";
+import { CoveyNode, type NodeWorld } from "../runtime/node";
+import type { NodeOptions } from "../runtime/options";
+import { agentSamples, masterSamples, metricDefinitions } from "../api/metrics/index";
+import { problemMetric, problemSamples } from "../master/problems/metrics";
+import type { Member } from "../model/mesh/member";
+import { setsByName } from "../model/sharing/item-set";
+import { OutputCopier } from "../node/job-logs/output-copier";
+import { OutputKeeper } from "../node/job-logs/output-keeper";
+import { OutputNodes } from "../node/job-logs/output-nodes";
+import type { Containers } from "../ports/containers";
+import type { Control } from "../ports/control";
+import type { ChronosDoor } from "../ports/control/chronos-door";
+import type { Disk } from "../ports/disk";
+import type { Log, RootLog } from "../ports/log";
+import type { Metrics } from "../ports/metrics";
+import type { CopyKeeper, OutputArchive } from "../ports/output-copies";
+import type { TaskExec } from "../ports/task-exec";
+import type { TaskOutput } from "../ports/task-output";
+import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
+import { version } from "../contract/version";
+
+const externalConsul =
+  "Covey does not manage this Consul: if most of its servers are lost too, recover it as Consul's manual says (raft/peers.json)";
+
+/**
+ * V8 discards compiled code that has not run since the last full garbage collection, instead of
+ * after six of them: most code runs only once, at the start.
+ */
+const forgetful = "--bytecode-old-age=1 --flush-baseline-code";
+
+export async function runAgent(configFile: string): Promise<void> {
+  setFlagsFromString(forgetful);
+  const { config: declared, hash } = loadConfig(configFile);
+  const log = createLog({ level: declared.logLevel, name: declared.node });
+  const address = await findOwnAddress(declared.address, systemResolver);
+  const config = { ...declared, address, host: declared.address };
+  log.info("agent starts", { cluster: config.cluster, address: config.address, version });
+  const agent = await startAgent(config, hash, log);
+  const world = { clock: systemClock, log, resolver: systemResolver };
+  // The supervisor starts the agent again, and it then uses the new address.
+  watchOwnAddress({ declared: config.host, address }, world, () => {
+    void agent.stop().finally(() => process.exit(1));
+  });
+  for (const signal of ["SIGTERM", "SIGINT"] as const)
+    process.once(signal, () => {
+      log.info("agent stops; its containers keep running", { signal });
+      void agent.stop().finally(() => process.exit(0));
+    });
+}
+
+/**
+ * `address` is the node's address; `host` is what the configuration calls it, which may be a name.
+ */
+type PlacedConfig = AgentConfig & { readonly host: string };
+
+async function startAgent(
+  config: PlacedConfig,
+  configHash: string,
+  log: RootLog,
+): Promise<{ stop(): Promise<void> }> {
+  const { address, ports, tls, token } = config;
+  const disk = openDisk(join(config.dataDir, "state"));
+  const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
+  const transport = await openMesh(config, log);
+  const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
+  const control = (): Control => node.control();
+  const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits });
+  const copies = outputCopies(config, log, { grpc, containers, members: () => node.members() });
+  const volumes = volumesOf(config, log, { grpc, containers, node: () => node });
+  const metrics = metricsOf(control, log);
+  const doors = taskDoors(config, log);
+  const mesos = mesosApis(config, log, doors.output);
+  const principals = new PrincipalCache({ disk, log });
+  const over = new AbortController();
+  const world = { clock: systemClock, log };
+  const starting = consul && new ConsulStart(world, consul, (missing) => node.lacks(missing));
+  const known = { principals, frameworks, chronos: chronosApi(config), console: webConsole(disk) };
+  const shown = { ...doors, archive: copies.archive };
+  const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
+
+  const close = async (leave: boolean): Promise<void> => {
+    over.abort();
+    starting?.stop();
+    copies.close();
+    await api.close();
+    await grpc.close();
+    await transport.close();
+    await (leave ? consul?.stop({ leave: true }) : consul?.detach());
+  };
+  const node: CoveyNode = new CoveyNode(
+    worldOf(config, log, { disk, transport, containers, gate: grpc.gate, ...volumes }),
+    {
+      ...nodeOptions(config, configHash),
+      reported: ({ spec, status }) => copies.copier.heard(spec, status),
+      recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
+      left: () => void close(true).finally(() => process.exit(0)),
+      ...(config.consul.mode === "managed" && {
+        seen: followMembers(systemClock, actsOnConsul({ address, ...config.consul }, log)),
+      }),
+    },
+  );
+  await api.listen(address, ports.api);
+  await starting?.begin();
+  watchPrincipals(accessToStore(config, log), (...all) => principals.take(...all), over.signal);
+  await node.start();
+  void copies.copier.start();
+  return { stop: () => node.stop().then(() => close(false)) };
+}
+
+function worldOf(
+  config: PlacedConfig,
+  log: Log,
+  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate">,
+): NodeWorld {
+  return {
+    ...made,
+    clock: systemClock,
+    log,
+    random: systemRandom,
+    prober: { ...createProber(), grpc: probeGrpc },
+    catalog: createConsulCatalog(accessToConsul(config)),
+    notifier,
+    store: createConsulStore(accessToStore(config, log)),
+    dialer: createMasterDialer({ tls: config.tls, log }),
+    resolver: systemResolver,
+    authority: acmeAuthority,
+  };
+}
+
+/** Loaded at the first request, so that an agent without Mesos clients stays small. */
+function mesosApis({ mesos }: AgentConfig, log: RootLog, output: TaskOutput): MesosApis {
+  const world = { clock: systemClock, log, output };
+  return {
+    "/api/v1/scheduler": async () => {
+      const { createSchedulerApi } = await import("../api/mesos/scheduler/scheduler-api.js");
+      return createSchedulerApi({ ...world, ...mesos });
+    },
+    "/api/v1": async () => {
+      const { createOperatorApi } = await import("../api/mesos/operator/operator-api.js");
+      return createOperatorApi(world);
+    },
+  };
+}
+
+/** Loaded at the first request, as Mesos' APIs are. */
+function chronosApi({ mesos }: AgentConfig): () => Promise<ChronosDoor> {
+  return async () => {
+    const { createChronosApi } = await import("../api/chronos/chronos-api.js");
+    return createChronosApi({ jobs: jobsFramework, wallMs: () => systemClock.wallMs(), ...mesos });
+  };
+}
+
+/** Loaded at the first request, with the files of its page. */
+function webConsole(disk: Disk): LoadConsole {
+  return async (world) => {
+    const { createConsole } = await import("../api/console/console.js");
+    const { builtFiles } = await import("../api/console/built-files.js");
+    return createConsole(world, { clock: systemClock, disk, files: builtFiles });
+  };
+}
+
+/** Copies of the output of jobs: of this node's on others, and of others' here. */
+function outputCopies(
+  config: PlacedConfig,
+  log: Log,
+  parts: {
+    readonly grpc: GrpcServer;
+    readonly containers: Containers;
+    readonly members: () => readonly Member[];
+  },
+): { readonly archive: OutputArchive; readonly copier: OutputCopier; close(): void } {
+  const world = { clock: systemClock, log };
+  const { node, tls, dataDir } = config;
+  const { grpc, containers, members } = parts;
+  const keeper = new OutputKeeper({ ...world, shelf: openShelf(join(dataDir, "output")) });
+  const client = new CopyClient({ tls, log });
+  const archive = new OutputNodes({ self: node, keeper, members, dial: client.dial });
+  const source = connectDockerSource(dockerOptions(config, log));
+  const keeperOn = (name: string): CopyKeeper => archive.keeperOn(name);
+  const copier = new OutputCopier({ ...world, containers, source, keeperOn });
+  grpc.copies.serve(keeper);
+  const close = (): void => {
+    copier.stop();
+    keeper.stop();
+    client.close();
+  };
+  return { archive, copier, close };
+}
+
+/** The volumes on this node, and the way to those on others. */
+function volumesOf(
+  config: PlacedConfig,
+  log: Log,
+  parts: { readonly grpc: GrpcServer; readonly containers: Containers; node(): CoveyNode },
+): Pick<NodeWorld, "volumes" | "orderVolume"> {
+  const client = new VolumeClient({ tls: config.tls, log });
+  const endpointOf = (name: string): [string, number] => {
+    const { record } =
+      parts
+        .node()
+        .members()
+        .find((one) => one.record.name === name) ?? {};
+    if (!record) throw new Error(`the mesh does not know node '${name}'`);
+    return [record.host ?? record.mesh.address, record.grpcPort];
+  };
+  const driver = new LocalDriver({
+    // Beside the data directory, which is removed with the node.
+    root: `${resolve(config.dataDir)}.volumes`,
+    findNamed: (name) => findNamedVolume(dockerOptions(config, log), name),
+    dial: (from) => client.read(...endpointOf(from.node), from),
+  });
+  const { containers } = parts;
+  const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
+  keeper.start();
+  parts.grpc.volumes.serve({
+    obey: async (from, order) => {
+      if (from === parts.node().control().agent.master()?.view.name) return keeper.obey(order);
+      throw new Error(`it does not know '${from}' as the master`);
+    },
+    send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
+  });
+  return {
+    volumes: keeper.tasks,
+    orderVolume: async (node, order) => client.order(...endpointOf(node), order),
+  };
+}
+
+/** The API's access to the containers of this agent's tasks. */
+function taskDoors(
+  config: AgentConfig,
+  log: Log,
+): { readonly output: TaskOutput; readonly exec: TaskExec } {
+  const docker = dockerOptions(config, log);
+  return { output: connectDockerOutput(docker), exec: connectDockerExec(docker) };
+}
+
+function metricsOf(control: () => Control, log: Log): Metrics {
+  return createMetrics({
+    definitions: [
+      ...metricDefinitions,
+      problemMetric,
+      ...frameworks.flatMap(({ metrics }) => metrics?.definitions ?? []),
+    ],
+    sources: [
+      () => agentSamples(control().agent.figures()),
+      () => {
+        const { master } = control();
+        return master ? masterSamples(master.masterFigures()) : [];
+      },
+      () => problemSamples(control(), frameworks),
+      ...frameworks.map((one) => () => {
+        const { master } = control();
+        return (master && one.metrics?.samples(master.commandsOf(one))) ?? [];
+      }),
+    ],
+    log,
+  });
+}
+
+function openMesh(config: AgentConfig, log: Log): ReturnType<typeof openMeshSockets> {
+  const { address, ports, cluster } = config;
+  const keys = gossipKeys(config).map((key) => Buffer.from(key, "hex"));
+  return openMeshSockets({ address, port: ports.mesh, cluster, keys, log });
+}
+
+function gossipKeys({ gossipKey, otherGossipKeys = [] }: AgentConfig): string[] {
+  return [gossipKey, ...otherGossipKeys].map((key) => Buffer.from(key, "base64").toString("hex"));
+}
+
+function foundersOf({ founders, voters }: AgentConfig): readonly string[] {
+  return founders ?? Object.keys(voters);
+}
+
+function nodeOptions(
+  config: PlacedConfig,
+  configHash: string,
+): Omit<NodeOptions, "left" | "recoverConsul"> {
+  const machine = readMachine(config.dataDir);
+  const { resources, ports } = config;
+  const offered = {
+    cpus: resources.cpus ?? machine.cpus,
+    memMiB: resources.memMiB ?? machine.memMiB,
+    diskMiB: resources.diskMiB ?? machine.diskMiB,
+    gpus: gpusOf(config).length,
+    ports: resources.ports ?? machine.ports,
+    sets: setsByName(resources.sets),
+  };
+  return {
+    cluster: config.cluster,
+    datacenter: config.datacenter,
+    record: {
+      name: config.node,
+      mesh: { address: config.address, port: ports.mesh },
+      ...(config.host !== config.address && { host: config.host }),
+      apiPort: ports.api,
+      grpcPort: ports.grpc,
+      voter: foundersOf(config).includes(config.node),
+      version,
+    },
+    voters: config.voters,
+    founders: foundersOf(config),
+    meshPort: ports.mesh,
+    gossipKeys: gossipKeys(config),
+    resources: offered,
+    reserved: reservedByNode(resources, offered),
+    attributes: config.attributes,
+    membership: membershipPresets[config.preset],
+    election: defaultElection,
+    garbage: config.garbage,
+    configHash,
+    pid: process.pid,
+  };
+}
+
+/** A managed Consul knows each agent by its node's name. */
+function accessToConsul(config: AgentConfig): ConsulCatalogOptions {
+  const { cluster, node, consul, address } = config;
+  const common = { cluster, node };
+  if (consul.mode === "external") {
+    const { address: url, token, ca, cert, key } = consul;
+    return { ...common, address: url, token, tls: { ca, cert, key } };
+  }
+  return {
+    ...common,
+    // Only our own Consul gets the token, so the token never leaves the machine.
+    address: `http://${address}:${consul.httpPort}`,
+    token: consul.token,
+    consulNode: (name) => name,
+  };
+}
+
+function accessToStore(config: AgentConfig, log: Log): ConsulStoreOptions {
+  return { ...accessToConsul(config), log, datacenter: config.datacenter };
+}
+
+function dockerOptions(config: AgentConfig, log: Log): DockerOptions {
+  return {
+    socket: config.docker.socket,
+    network: config.docker.network,
+    cluster: config.cluster,
+    node: config.node,
+    address: config.address,
+    dns: resolverOf(config),
+    dnsSearch: ["service.consul"],
+    volumes: join(config.dataDir, "volumes"),
+    gpus: gpusOf(config),
+    artifactsDir: join(config.dataDir, "artifacts"),
+    log,
+  };
+}
+
+function gpusOf({ resources }: AgentConfig): readonly string[] {
+  return resources.gpus ?? readGpus();
+}
+
+/**
+ * The resolver that containers use: the node's Consul, where it answers on the port that resolvers
+ * ask.
+ */
+function resolverOf(config: AgentConfig): string | undefined {
+  if (config.consul.mode === "external") return config.consul.dns;
+  return config.consul.dnsPort === 53 ? config.address : undefined;
+}
+
+function managedConsul(config: AgentConfig, log: Log): ManagedConsul | undefined {
+  if (config.consul.mode !== "managed") return undefined;
+  const { binary, httpPort, dnsPort, gossipKey, token, recursors } = config.consul;
+  return new ManagedConsul({
+    binary,
+    httpPort,
+    dnsPort,
+    gossipKey,
+    token,
+    resolvers: recursors,
+    program: [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)],
+    dataDir: join(config.dataDir, "consul"),
+    cluster: config.cluster,
+    node: config.node,
+    address: config.address,
+    datacenter: config.datacenter,
+    server: config.node in config.voters,
+    // Consul resolves the names itself at each attempt, but must be told which address is its own.
+    servers: Object.entries(config.voters).map(([name, host]) =>
+      name === config.node ? config.address : host,
+    ),
+    tls: config.tls,
+    log,
+    clock: systemClock,
+  });
+}

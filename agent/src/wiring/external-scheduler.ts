@@ -1,0 +1,216 @@
+/**
+ * Composition root of `covey scheduler`: runs the services framework in its own process, beside the
+ * one in the master.
+ */
+import { createHmac } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Command } from "commander";
+import type { OutsideFramework } from "../api/mesos/client/outside-framework";
+import { addConnectionOptions, connect, reachOf, type ConnectionOptions } from "../cli/connection";
+import { processTerminal } from "../cli/terminal";
+import { digestedText, serviceSchema, toServiceSpec, type ServiceView } from "../contract/index";
+import { sameSpec } from "../frameworks/services/version";
+import type { ServiceSpec } from "../model/service";
+import type { Log } from "../ports/log";
+
+interface SchedulerOptions extends ConnectionOptions {
+  readonly name: string;
+  readonly role: string;
+  readonly failover: string;
+}
+
+/** How often the file and the state of its services are checked. */
+const lookMs = 1000;
+
+export function registerScheduler(program: Command): void {
+  const command = program
+    .command("scheduler <file>")
+    .description(
+      "keep the services in a JSON file running, as a separate framework that can run on any machine",
+    )
+    .requiredOption(
+      "--name <id>",
+      "the framework's id, by which it finds its tasks after a restart",
+    )
+    .option("--role <role>", "the role whose share of the cluster it uses", "*")
+    .option(
+      "--failover <seconds>",
+      "how long its tasks keep running while the framework is away",
+      "604800",
+    );
+  addConnectionOptions(command).action((file: string, options: SchedulerOptions) =>
+    runScheduler(file, options),
+  );
+}
+
+async function runScheduler(file: string, options: SchedulerOptions): Promise<void> {
+  const { endpoints, ...reach } = reachOf(options, processTerminal);
+  const { createLog } = await import("../adapters/log/log.js");
+  const { systemClock: clock } = await import("../adapters/system/clock.js");
+  const { systemRandom: random } = await import("../adapters/system/random.js");
+  const { OutsideFramework } = await import("../api/mesos/client/outside-framework.js");
+  const { SchedulerHttp } = await import("../api/mesos/client/scheduler-http.js");
+  const { frameworkInfo, SchedulerLink } = await import("../api/mesos/client/scheduler-link.js");
+  const { servicesFramework } = await import("../frameworks/services/services.js");
+  const log = createLog({ level: "info", name: options.name });
+  const { token } = reach;
+  const client = connect(options, processTerminal);
+  const first = readServices(file, token);
+  const framework = new OutsideFramework(
+    {
+      clock,
+      random,
+      send: (call) => link.send(call),
+      why: () => client.whyFramework(options.name),
+      supply: () => client.supplyOf(options.name),
+    },
+    servicesFramework,
+  );
+  const info = frameworkInfo({ ...options, failoverSeconds: Number(options.failover) });
+  const link = new SchedulerLink(
+    { clock, log, http: new SchedulerHttp(reach) },
+    { endpoints, framework: info },
+    {
+      event: (event) => framework.event(event),
+      lost: () => framework.lost(),
+      ended: (reason) => {
+        log.error("the cluster refused the framework", { reason });
+        process.exit(1);
+      },
+    },
+  );
+  framework.want(first.services);
+  link.start();
+  for (const signal of ["SIGTERM", "SIGINT"] as const)
+    process.once(signal, () => {
+      log.info("scheduler stops; its tasks keep running", {
+        signal,
+        failoverSeconds: options.failover,
+      });
+      link.stop();
+      process.exit(0);
+    });
+  const watch = new FileWatch(file, token, first.text, log);
+  await follow(framework, first.services, watch, new Journal(framework, log));
+}
+
+/** Runs forever, which also keeps the process alive. */
+async function follow(
+  framework: OutsideFramework,
+  first: Services,
+  watch: FileWatch,
+  journal: Journal,
+): Promise<void> {
+  let before = first;
+  for (;;) {
+    const services = watch.changed();
+    if (services) {
+      await journal.foresee(changedIn(services, before));
+      framework.want(services);
+      before = services;
+    }
+    await journal.tell();
+    await sleep(lookMs);
+  }
+}
+
+function changedIn(services: Services, before: Services): ServiceSpec[] {
+  return Object.values(services).filter((spec) => {
+    const old = before[spec.name];
+    return !old || !sameSpec(old, spec);
+  });
+}
+
+/** Logs changes in the state of the services, each once. */
+class Journal {
+  private readonly said = new Map<string, string>();
+
+  constructor(
+    private readonly framework: OutsideFramework,
+    private readonly log: Log,
+  ) {}
+
+  /** Logs where new services would go, before they are launched. */
+  async foresee(specs: readonly ServiceSpec[]): Promise<void> {
+    if (specs.length === 0) return;
+    try {
+      for (const { service, summary, nodes } of await this.framework.dryRun(specs))
+        this.log.info("service is new or changed", { service, outlook: summary, nodes });
+    } catch (error) {
+      this.log.warn("cannot tell where services will go", { reason: String(error) });
+    }
+  }
+
+  async tell(): Promise<void> {
+    try {
+      for (const view of await this.framework.views()) this.tellOf(view);
+    } catch (error) {
+      this.log.warn("cannot tell why a service has no place", { reason: String(error) });
+    }
+  }
+
+  private tellOf({ spec, phase, problem, healthy, updated }: ServiceView): void {
+    const { name: service, instances: wanted } = spec;
+    const fields = { service, phase, wanted, healthy, updated, problem };
+    const line = JSON.stringify(fields);
+    if (this.said.get(service) !== line) this.log.info("service", fields);
+    this.said.set(service, line);
+  }
+}
+
+type Services = Readonly<Record<string, ServiceSpec>>;
+
+/** Watches the file of services. A file that cannot be read changes nothing. */
+class FileWatch {
+  constructor(
+    private readonly file: string,
+    private readonly token: string,
+    private text: string,
+    private readonly log: Log,
+  ) {}
+
+  changed(): Services | undefined {
+    try {
+      const text = readFileSync(this.file, "utf8");
+      if (text === this.text) return undefined;
+      this.text = text;
+      return servicesIn(text, this.file, this.token);
+    } catch (error) {
+      this.log.warn("the file cannot be read; the services stay as they are", {
+        reason: String(error),
+      });
+      return undefined;
+    }
+  }
+}
+
+function readServices(file: string, token: string): { text: string; services: Services } {
+  const text = readFileSync(file, "utf8");
+  return { text, services: servicesIn(text, file, token) };
+}
+
+/**
+ * Reads a list of services in the form that `PUT /v1/services/NAME` takes. Throws Error naming what
+ * is wrong.
+ */
+function servicesIn(text: string, file: string, token: string): Services {
+  const result = serviceSchema.array().safeParse(JSON.parse(text));
+  if (!result.success) {
+    const [issue] = result.error.issues;
+    throw new Error(`${file}: ${issue?.path.map(String).join(".") ?? ""} ${issue?.message ?? ""}`);
+  }
+  const everywhere = result.data.find((service) => service.everywhere);
+  if (everywhere)
+    throw new Error(
+      `${file}: service '${everywhere.name}' has 'everywhere', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
+    );
+  const specs = result.data.map((service) =>
+    toServiceSpec(service, (what, value) =>
+      createHmac("sha256", token)
+        .update(digestedText(service.name, what, value))
+        .digest("hex"),
+    ),
+  );
+  return Object.fromEntries(specs.map((spec) => [spec.name, spec]));
+}
