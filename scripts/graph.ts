@@ -1,7 +1,7 @@
 /**
  * Draws into docs/architecture.md, between its two markers, which folder imports which. With
  * --check it only reports whether that picture is current. `model`, `ports` and `contract` are left
- * out, because every folder may use them.
+ * out, because every folder may use them, and so is `wiring`, which may use every folder.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -18,13 +18,13 @@ const begin = "<!-- graph: drawn by `tsx scripts/graph.ts` -->";
 const end = "<!-- /graph -->";
 const everywhere = ["model", "ports", "contract"];
 /** Folders whose sub-folders are drawn separately. */
-const deep = ["adapters", "api", "frameworks", "master"];
+const deep = ["adapters", "api", "cluster", "frameworks", "master", "node"];
 
 function roomOf(file: string): string | undefined {
   const path = /^agent\/src\/(.+)$/.exec(file)?.[1];
   if (path === undefined || path.endsWith(".test.ts")) return undefined;
   const folders = path.split("/").slice(0, -1);
-  if (folders.length === 0) return undefined;
+  if (folders.length === 0 || folders[0] === "wiring") return undefined;
   return folders.slice(0, deep.includes(folders[0] ?? "") ? 2 : 1).join("/");
 }
 

@@ -3,7 +3,7 @@ import type { Disk } from "../../src/ports/disk";
 
 /**
  * How long a lying disk keeps writes in its cache. Shorter than the time for which a restarted
- * voter stays silent, see `node/vote-file.ts`.
+ * voter stays silent, see `runtime/vote-file.ts`.
  */
 const liesForMs = 600;
 

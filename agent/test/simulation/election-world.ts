@@ -31,7 +31,7 @@ const silentLog = traceLog(() => undefined);
 
 /**
  * Voters without mesh and master: thousands of elections take seconds. They run
- * `node/election-driver.ts`, as agents do. Checks after every event that two masters never act at
+ * `runtime/election-driver.ts`, as agents do. Checks after every event that two masters never act at
  * once.
  */
 export class ElectionWorld {

@@ -40,7 +40,7 @@
  * refuses candidates with an older electorate, so removed voters cannot elect a master.
  *
  * `Election` has no clock, network or disk. Its methods take events and the time, and return
- * effects that the driver, `node/election-driver.ts`, carries out in order. `voting.ts` has the
+ * effects that the driver, `runtime/election-driver.ts`, carries out in order. `voting.ts` has the
  * pre-votes and votes, `heartbeats.ts` the lease and the electorate.
  */
 import { type Electorate, type ElectorateId, declaredId, isNewer } from "../../model/mesh/electorate";

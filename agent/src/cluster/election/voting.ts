@@ -9,7 +9,7 @@ type Reply = Extract<ElectionMessage, { granted: boolean }>;
 type StandNow = Extract<ElectionMessage, { kind: "stand-now" }>;
 
 /**
- * How many terms one answer may move a joining voter ahead. It is so few that `node/vote-file.ts`
+ * How many terms one answer may move a joining voter ahead. It is so few that `runtime/vote-file.ts`
  * has always made its reservation long before a vote in these terms.
  */
 const maxTermStep = 8;
