@@ -6,7 +6,9 @@ import tseslint from "typescript-eslint";
 const portInstead = (port) =>
   `Pure folders have no world of their own: take it through ports/${port}.`;
 
-const pureFolders = ["model", "contract", "cluster", "master", "frameworks", "node", "runtime"].map((folder) => `agent/src/${folder}/**/*.ts`);
+const pureFolders = ["model", "contract", "cluster", "master", "frameworks", "node", "runtime"].map(
+  (folder) => `agent/src/${folder}/**/*.ts`,
+);
 
 export default defineConfig(
   globalIgnores([

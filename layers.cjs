@@ -7,11 +7,11 @@ const preact = ["preact", "@preact/signals"];
  */
 module.exports = {
   agent: {
-    "model": { may: [] },
-    "calendar": { may: ["model"], npm: ["croner"] },
-    "contract": { may: ["model", "calendar"], npm: ["zod"] },
-    "config": { may: ["model", "contract"], npm: ["zod"], node: true },
-    "ports": { may: ["model", "contract"] },
+    model: { may: [] },
+    calendar: { may: ["model"], npm: ["croner"] },
+    contract: { may: ["model", "calendar"], npm: ["zod"] },
+    config: { may: ["model", "contract"], npm: ["zod"], node: true },
+    ports: { may: ["model", "contract"] },
     "cluster/membership": { may: ["model"] },
     "cluster/election": { may: ["model"] },
     "master/allocation": { may: ["model"] },
@@ -48,7 +48,7 @@ module.exports = {
     "frameworks/kit": { may: ["model", "contract", "ports"] },
     "frameworks/services": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/jobs": { may: ["model", "contract", "ports", "calendar", "frameworks/kit"] },
-    "runtime": {
+    runtime: {
       may: [
         "model",
         "contract",
@@ -106,8 +106,8 @@ module.exports = {
     "adapters/grpc": { may: ["ports"], npm: ["@grpc/grpc-js", "@grpc/proto-loader"] },
     "adapters/metrics": { may: ["ports"], npm: ["prom-client"] },
     "adapters/log": { may: ["ports"], npm: ["pino"], node: true },
-    "client": { may: ["contract"], npm: ["ws"], node: true },
-    "cli": {
+    client: { may: ["contract"], npm: ["ws"], node: true },
+    cli: {
       may: ["model", "contract", "client", "calendar", "api/chronos"],
       npm: ["commander", "json5"],
       node: true,
