@@ -1,17 +1,26 @@
 /**
- * `npm run test:long [-- NAME ...]`: runs the rare and long tests, all or those named, and prints
+ * `npm run test:long [-- NAME ...] [--changed REV] [--list]`: runs the rare and long tests, and prints
  * one line with the numbers and the time.
  */
+import { parseArgs } from "node:util";
 import { addCounts, formatCounts, type Counts } from "./test-run/counts";
 import { chooseLongTests, longTests } from "./test-run/long-tests";
 import { runJest } from "./test-run/run-jest";
+import { testsChangedSince } from "./test-run/subjects";
 import { inTestRun, type TestRun } from "./test-run/test-run";
 
-async function main(run: TestRun, names: readonly string[]): Promise<number> {
+async function main(run: TestRun): Promise<number> {
   const startedMs = performance.now();
-  const chosen = chooseLongTests(longTests(), names);
-  if (names.length === 0)
+  const { positionals: names, values } = parseArgs({
+    allowPositionals: true,
+    options: { changed: { type: "string" }, list: { type: "boolean", default: false } },
+  });
+  const named = chooseLongTests(longTests(), names);
+  const { changed, list } = values;
+  const chosen = changed === undefined ? named : await testsChangedSince(named, changed);
+  if (list || changed !== undefined || names.length === 0)
     process.stderr.write(chosen.map(({ name, what }) => `${name}: ${what}\n`).join(""));
+  if (list) return 0;
   const all: Counts[] = [];
   for (const { name, args } of chosen) {
     if (run.isInterrupted) break;
@@ -23,4 +32,4 @@ async function main(run: TestRun, names: readonly string[]): Promise<number> {
   return counts.failed === 0 ? 0 : 1;
 }
 
-inTestRun((run) => main(run, process.argv.slice(2)));
+inTestRun(main);

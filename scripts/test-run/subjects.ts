@@ -1,0 +1,130 @@
+/** Chooses the long tests whose subject has changed. */
+import { join } from "node:path";
+import { run } from "../command";
+import { repository } from "../paths";
+import { commitOf } from "../revision";
+import type { LongTest } from "./long-tests";
+
+interface Subject {
+  /** Beginnings of paths. */
+  readonly sources: readonly string[];
+  /** Names of long tests, separated by blanks. */
+  readonly tests: string;
+}
+
+const below = (folder: string, names: string): string[] =>
+  names.split(" ").map((name) => `${folder}/src/${name}`);
+const agent = (names: string) => below("agent", names);
+const provider = (names: string) => below("provider", names);
+const system = (name: string) => below("constructs", `systems/${name}/`);
+
+/** Tests run the built programs, so their imports cannot tell which parts of these they prove. */
+export const subjects: readonly Subject[] = [
+  { sources: ["agent/src/"], tests: "simulations" },
+  { sources: ["agent/src/", "provider/src/", "constructs/src/"], tests: "properties" },
+  {
+    sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
+    tests: "voters all-voters recover keys names paused-master lab lab-faults chaos dead-server",
+  },
+  { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
+  {
+    sources: agent("adapters/consul/"),
+    tests: "damaged-log recover-consul hanging-consul external-consul default-bridge",
+  },
+  {
+    sources: agent("model/ contract/since.ts adapters/consul/store/"),
+    tests: "mixed-versions upgrade-shop",
+  },
+  {
+    sources: [...agent("frameworks/services/ frameworks/kit/"), ...provider("resources/service/")],
+    tests: "service-lifecycle bad-versions moved-tag outside-services",
+  },
+  {
+    sources: agent("node/worker/ node/reconcile/ adapters/docker/"),
+    tests: "service-lifecycle moved-tag item-sets job-output lab",
+  },
+  {
+    sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],
+    tests: "jobs-simulation jobs-kills job-output chronos",
+  },
+  {
+    sources: [
+      ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/"),
+      ...provider("resources/volume/"),
+    ],
+    tests: "volumes restores dead-server data-safety-current data-safety-old",
+  },
+  { sources: agent("frameworks/services/certificates/ adapters/acme/"), tests: "https" },
+  { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
+  { sources: agent("api/chronos/"), tests: "chronos" },
+  {
+    sources: ["console/src/", ...agent("api/console/")],
+    tests: "console console-views console-streams",
+  },
+  { sources: provider("plugin/"), tests: "toy-lifecycle toy-failures size interrupted" },
+  {
+    sources: provider("connection/ resources/node/ resources/cluster/"),
+    tests: `boot-entry login-shells machine remote-engine shared-programs docker-node docker-tls-node
+      lost-machine ssh-node ssh-systemd docker-nodes docker-interrupted through-engine named-node
+      late-values interrupted all-voters upgrade-shop`,
+  },
+  {
+    sources: provider("resources/load-balancer/"),
+    tests: "load-balancer-streams bad-versions https",
+  },
+  { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
+  { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
+  { sources: system("zookeeper"), tests: "zookeeper" },
+  { sources: system("spark"), tests: "spark" },
+  {
+    sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
+    tests: "data-platform",
+  },
+  {
+    sources: ["scripts/release", "scripts/build.ts", "package.json", ...agent("cli/init/")],
+    tests: "release own-project",
+  },
+  { sources: ["scripts/demo/", "examples/hello/"], tests: "demo" },
+  { sources: ["scripts/test-run/"], tests: "interrupted-tests" },
+  { sources: ["scripts/bench/swarm"], tests: "swarm-managers" },
+];
+
+export const namesIn = ({ tests }: Subject): string[] => tests.split(/\s+/);
+
+/** `related`: files of long tests that are among the changed files, or import one. */
+export function testsAffectedBy(
+  all: readonly LongTest[],
+  changed: readonly string[],
+  related: readonly string[],
+): readonly LongTest[] {
+  const sources = changed.filter((path) => !/\.test\.ts$|\.md$/.test(path));
+  const names = subjects
+    .filter((one) => sources.some((path) => one.sources.some((start) => path.startsWith(start))))
+    .flatMap(namesIn);
+  return all.filter(
+    ({ name, args }) => names.includes(name) || args.some((word) => related.includes(word)),
+  );
+}
+
+/**
+ * Files that are not committed count as changed.
+ * @throws Error if git does not know the revision
+ */
+export async function testsChangedSince(
+  all: readonly LongTest[],
+  revision: string,
+): Promise<readonly LongTest[]> {
+  const changed = [
+    ...(await linesOf("git", "diff", "--name-only", "--no-renames", await commitOf(revision))),
+    ...(await linesOf("git", "ls-files", "--others", "--exclude-standard")),
+  ];
+  // Nearly every test imports something of the product and of the scripts' basics.
+  const support = changed.filter((path) => /^(\w+\/)?test\/|^scripts\/(lab|images)\//.test(path));
+  const jest = join(repository, "node_modules/.bin/jest");
+  const query = ["--selectProjects", "long", "--listTests", "--findRelatedTests", ...support];
+  return testsAffectedBy(all, changed, support.length > 0 ? await linesOf(jest, ...query) : []);
+}
+
+async function linesOf(program: string, ...words: string[]): Promise<string[]> {
+  return (await run(program, words, { cwd: repository })).split("\n").filter(Boolean);
+}
