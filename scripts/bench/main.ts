@@ -1,13 +1,16 @@
 /**
- * `npm run bench -- NAME [--json] [--page] [--rounds N]` exits with 0 only if every goal is met.
+ * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV]` exits with 0 only if every
+ * goal is met. `--against` also runs the bench of that commit, and compares.
  * `--page` prints the table of docs/performance.md. `npm run bench` lists the names.
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { errorMessage } from "../../agent/src/model/error-message";
+import { commitOf } from "../revision";
 import { runAllocatorBench } from "./allocator";
 import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
+import { benchOf, formatComparison } from "./earlier";
 import { runElectionBench } from "./election";
 import { formatPage, formatRows, toRow, type Figure } from "./figure";
 import { runJobsBench } from "./jobs";
@@ -176,6 +179,7 @@ interface Options {
   readonly rounds: number;
   readonly json: boolean;
   readonly page: boolean;
+  readonly against: string | undefined;
 }
 
 /** undefined: there is nothing to run, and the reason has been printed. */
@@ -186,6 +190,7 @@ function parseOptions(): Options | undefined {
       json: { type: "boolean", default: false },
       page: { type: "boolean", default: false },
       rounds: { type: "string" },
+      against: { type: "string" },
     },
   });
   const name = positionals[0];
@@ -198,22 +203,26 @@ function parseOptions(): Options | undefined {
   const rounds = Number(values.rounds ?? bench.defaultRounds);
   if (!Number.isInteger(rounds) || rounds < 1)
     throw new Error(`--rounds '${values.rounds ?? ""}' must be a whole number above 0`);
-  return { bench, rounds, json: values.json, page: values.page };
+  return { bench, rounds, json: values.json, page: values.page, against: values.against };
 }
 
 async function main(): Promise<number> {
   const options = parseOptions();
   if (!options) return 0;
+  const { bench, rounds, against } = options;
+  const earlier =
+    against === undefined ? [] : await benchOf(await commitOf(against), bench.name, rounds);
   const load = { before: loadavg()[0] ?? 0, after: 0 };
-  const rows = (await options.bench.run(options.rounds)).map(toRow);
+  const rows = (await bench.run(rounds)).map(toRow);
   load.after = loadavg()[0] ?? 0;
   console.log(options.page ? formatPage(rows) : formatRows(rows));
+  if (against !== undefined) console.log(`\n${formatComparison(rows, earlier, against)}`);
   console.log(
     `machine load (1 min): ${load.before.toFixed(2)} before, ${load.after.toFixed(2)} after`,
   );
   const missed = rows.filter((row) => !row.met);
   if (missed.length > 0) console.log(`missed: ${missed.map((row) => row.name).join(", ")}`);
-  if (options.json) console.log(JSON.stringify({ name: options.bench.name, load, figures: rows }));
+  if (options.json) console.log(JSON.stringify({ name: bench.name, load, figures: rows }));
   return missed.length === 0 ? 0 : 1;
 }
 
