@@ -1,30 +1,6 @@
-/**
- * `npm run check`: the checks that every commit passes. `npm test` does not repeat them for the
- * same files.
- */
+/** `npm run check`: the checks that read the sources and run no test, one on each processor. */
 import { availableParallelism } from "node:os";
-import { CheckedFiles } from "./test-run/checked-files";
 import { runCheck, sourceChecks, type Check } from "./test-run/checks";
-
-const jest = (...words: readonly string[]): Check["command"] => {
-  return ["jest", "--maxWorkers=1", "--silent", "--selectProjects", ...words];
-};
-
-const cores = availableParallelism();
-/** Parts into which the unit tests are split, because they take most of the time. */
-const parts = Math.max(1, Math.floor(cores / 2));
-const unitTests = Array.from({ length: parts }, (_, index): Check => {
-  const part = `${index + 1}/${parts}`;
-  return { name: `unit tests ${part}`, command: jest("unit", "--shard", part) };
-});
-
-/** The longest first, so that all processors finish at about the same time. */
-const checks: readonly Check[] = [
-  ...unitTests,
-  ...sourceChecks.slice(0, 1),
-  { name: "simulations", command: jest("simulation") },
-  ...sourceChecks.slice(1),
-];
 
 /** Runs checks from the list until it is empty. Resolves to the names of the failed ones. */
 async function runLane(left: Check[]): Promise<readonly string[]> {
@@ -35,13 +11,10 @@ async function runLane(left: Check[]): Promise<readonly string[]> {
 }
 
 async function main(): Promise<void> {
-  const files = await CheckedFiles.now();
-  const left = [...checks];
-  const failed = (await Promise.all(Array.from({ length: cores }, () => runLane(left)))).flat();
-  if (failed.length === 0) {
-    await files.pass();
-    return;
-  }
+  const left = [...sourceChecks];
+  const lanes = Array.from({ length: availableParallelism() }, () => runLane(left));
+  const failed = (await Promise.all(lanes)).flat();
+  if (failed.length === 0) return;
   console.log(`check failed: ${failed.join(", ")}`);
   process.exitCode = 1;
 }

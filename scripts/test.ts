@@ -4,8 +4,6 @@
  */
 import { ensureHaproxyImage } from "./images/haproxy-image";
 import { ensureNodeImage } from "./images/node-image";
-import { CheckedFiles } from "./test-run/checked-files";
-import { runCheck, sourceChecks } from "./test-run/checks";
 import { addCounts, formatCounts, type Counts } from "./test-run/counts";
 import { realLanes } from "./test-run/lanes";
 import { runJest } from "./test-run/run-jest";
@@ -16,7 +14,7 @@ interface Round {
   readonly options: readonly string[];
 }
 
-/** Tests that need only Node.js. `npm run check` runs them, too. */
+/** Tests that need only Node.js. */
 const nodeRound: Round = { projects: ["unit", "simulation"], options: ["--maxWorkers=100%"] };
 /**
  * Tests with containers; then tests that cannot run beside them, together with those that have no
@@ -46,14 +44,9 @@ async function runChosen(run: TestRun, chosen: readonly string[]): Promise<reado
 async function runAll(run: TestRun): Promise<readonly Counts[]> {
   const rounds = realRounds();
   const images = buildImages();
-  const isChecked = (await CheckedFiles.now()).arePassed;
-  if (isChecked) say("`npm run check` has passed on these files: not repeated");
-  const first = isChecked ? [] : await runRounds(run, [nodeRound]);
+  const first = await runRounds(run, [nodeRound]);
   await images;
-  // Real tests often wait, so the checks of the sources run beside them at the lowest priority.
-  const sources = isChecked ? Promise.resolve([]) : checkSources(run);
-  const real = await runRounds(run, rounds);
-  return [...first, ...real, ...(await sources)];
+  return [...first, ...(await runRounds(run, rounds))];
 }
 
 async function runRounds(
@@ -68,17 +61,6 @@ async function runRounds(
     all.push(await runJest({ name: projects[0], args }));
   }
   return all;
-}
-
-/** A check that fails counts as a failed test. */
-async function checkSources(run: TestRun): Promise<readonly Counts[]> {
-  const failed: Counts[] = [];
-  for (const check of sourceChecks) {
-    if (run.isInterrupted) break;
-    if (!(await runCheck(check, say, { inBackground: true })))
-      failed.push({ passed: 0, failed: 1, skipped: 0 });
-  }
-  return failed;
 }
 
 /**

@@ -28,30 +28,26 @@ export const sourceChecks: readonly Check[] = [
   { name: "links in docs", command: ["tsx", "scripts/links.ts"] },
 ];
 
-export interface CheckOptions {
-  /** Runs at the lowest priority. */
-  readonly inBackground?: boolean;
-}
-
 /**
  * Runs a check and reports its result, with its output if it failed. Resolves to true if it passed.
  */
 export async function runCheck(
   { name, command: [program, ...args] }: Check,
   say: (line: string) => void,
-  { inBackground = false }: CheckOptions = {},
 ): Promise<boolean> {
   const startedMs = performance.now();
   const path = join(repository, "node_modules/.bin", program);
-  const words = inBackground ? ["nice", "-n", "19", path, ...args] : [path, ...args];
-  const { code, output } = await outcomeOf(words);
+  const { code, output } = await outcomeOf(path, args);
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   say(`${code === 0 ? "ok    " : "FAILED"} ${name} (${seconds} s)`);
   if (code !== 0) say(output);
   return code === 0;
 }
 
-function outcomeOf([program = "", ...args]: readonly string[]): Promise<{
+function outcomeOf(
+  program: string,
+  args: readonly string[],
+): Promise<{
   readonly code: number | null;
   readonly output: string;
 }> {
