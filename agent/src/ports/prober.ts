@@ -1,13 +1,12 @@
 /** Reported if the port is closed. More patience would not help. */
 export const nothingListens = "connection refused";
 
-/** The reason if the answer took too long. `what` did not come. */
-export function tooLate(what: string, timeoutMs: number): string {
-  return `${what} within ${timeoutMs} ms`;
-}
+/** A short reason why a probe has failed. `late`: the reason, if the answer took too long. */
+export type ProbeFault = string | { readonly late: string };
 
-export function isTooLate(reason: string): boolean {
-  return / within \d+ ms$/.test(reason);
+/** `what` did not come. */
+export function tooLate(what: string, timeoutMs: number): ProbeFault {
+  return { late: `${what} within ${timeoutMs} ms` };
 }
 
 /** An HTTP check with more than a path. */
@@ -16,22 +15,22 @@ export interface HttpQuestion {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** Probes a task's port once. undefined: healthy. Otherwise a short reason. */
+/** Probes a task's port once. undefined: healthy. */
 export interface Prober {
   http(
     address: string,
     port: number,
     asked: string | HttpQuestion,
     timeoutMs: number,
-  ): Promise<string | undefined>;
+  ): Promise<ProbeFault | undefined>;
   /** `service` '' means the server as a whole. */
   grpc(
     address: string,
     port: number,
     service: string,
     timeoutMs: number,
-  ): Promise<string | undefined>;
-  tcp(address: string, port: number, timeoutMs: number): Promise<string | undefined>;
+  ): Promise<ProbeFault | undefined>;
+  tcp(address: string, port: number, timeoutMs: number): Promise<ProbeFault | undefined>;
   /**
    * Whether programs on this machine wait for a processor most of the time. A late answer then
    * says more about the node than about the task. undefined: nobody can tell.

@@ -70,7 +70,9 @@ describe("a gRPC health check", () => {
   });
 
   it("ends at its deadline", async () => {
-    expect(await probeGrpc("127.0.0.1", port, "slow", 50)).toBe("no answer within 50 ms");
+    expect(await probeGrpc("127.0.0.1", port, "slow", 50)).toEqual({
+      late: "no answer within 50 ms",
+    });
   });
 
   it("says that nothing listens", async () => {

@@ -2,7 +2,7 @@ import { Client, credentials, status } from "@grpc/grpc-js";
 import type { ServiceError } from "@grpc/grpc-js";
 import { fromJSON } from "@grpc/proto-loader";
 import type { MethodDefinition } from "@grpc/proto-loader";
-import { nothingListens, tooLate } from "../../ports/prober";
+import { nothingListens, type ProbeFault, tooLate } from "../../ports/prober";
 
 interface Answer {
   readonly status: string;
@@ -20,7 +20,7 @@ export function probeGrpc(
   port: number,
   service: string,
   timeoutMs: number,
-): Promise<string | undefined> {
+): Promise<ProbeFault | undefined> {
   // A connection pool of its own: another probe's half-open connection would be used otherwise.
   const client = new Client(`${address}:${port}`, credentials.createInsecure(), {
     "grpc.use_local_subchannel_pool": 1,
@@ -45,7 +45,7 @@ function judge(answer: Answer | undefined): string | undefined {
   return answer?.status === "SERVING" ? undefined : `answered ${answer?.status ?? "nothing"}`;
 }
 
-function explain(error: ServiceError, timeoutMs: number): string {
+function explain(error: ServiceError, timeoutMs: number): ProbeFault {
   if (error.details.includes("ECONNREFUSED")) return nothingListens;
   switch (error.code) {
     case status.DEADLINE_EXCEEDED:

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
+import type { ProbeFault } from "../../ports/prober";
 import { createProber } from "./prober";
 
 const prober = createProber();
@@ -27,7 +28,7 @@ async function unusedPort(): Promise<number> {
   return port;
 }
 
-const tcp = (port: number): Promise<string | undefined> => prober.tcp("127.0.0.1", port, 2000);
+const tcp = (port: number): Promise<ProbeFault | undefined> => prober.tcp("127.0.0.1", port, 2000);
 
 describe("a tcp check", () => {
   it("is content with who holds the connection, or speaks at once", async () => {
@@ -51,7 +52,7 @@ describe("a tcp check", () => {
 });
 
 describe("an http check", () => {
-  const status = async (code: number): Promise<string | undefined> => {
+  const status = async (code: number): Promise<ProbeFault | undefined> => {
     const server = createHttpServer((_, response) => response.writeHead(code).end("x"));
     return prober.http("127.0.0.1", await listening(server), "/", 2000);
   };
@@ -91,7 +92,9 @@ describe("an http check", () => {
 
   it("says that no answer came, and when it gave up", async () => {
     const silent = await listening(createServer());
-    expect(await prober.http("127.0.0.1", silent, "/", 50)).toBe("no answer within 50 ms");
+    expect(await prober.http("127.0.0.1", silent, "/", 50)).toEqual({
+      late: "no answer within 50 ms",
+    });
     const closes = await listening(createServer((socket) => socket.resume().end()));
     expect(await prober.http("127.0.0.1", closes, "/", 2000)).toMatch(/hang up|reset|closed/);
   });

@@ -2,7 +2,7 @@ import { request } from "node:http";
 import { connect } from "node:net";
 import { nothingListens, tooLate } from "../../ports/prober";
 import { isOverloaded } from "./pressure";
-import type { HttpQuestion, Prober } from "../../ports/prober";
+import type { HttpQuestion, ProbeFault, Prober } from "../../ports/prober";
 
 /** Reads no more of an answer's body, but so much that the server can finish normally. */
 const bodyBytes = 64 * 1024;
@@ -24,7 +24,7 @@ function probeHttp(
   port: number,
   question: string | HttpQuestion,
   timeoutMs: number,
-): Promise<string | undefined> {
+): Promise<ProbeFault | undefined> {
   const { path, headers } =
     typeof question === "string" ? { path: question, headers: {} } : question;
   return new Promise((resolve) => {
@@ -69,10 +69,14 @@ function lowerCase(headers: Readonly<Record<string, string>>): Record<string, st
 }
 
 /** A server is healthy if it sends data or holds the connection open: see `heldMs`. */
-function probeTcp(address: string, port: number, timeoutMs: number): Promise<string | undefined> {
+function probeTcp(
+  address: string,
+  port: number,
+  timeoutMs: number,
+): Promise<ProbeFault | undefined> {
   return new Promise((resolve) => {
     const socket = connect({ host: address, port });
-    const decide = (problem: string | undefined): void => {
+    const decide = (problem: ProbeFault | undefined): void => {
       clearTimeout(timer);
       resolve(problem);
       socket.destroy();

@@ -1,6 +1,6 @@
 import type { TaskSpec } from "../../model/task/task";
 import type { ExecOutcome } from "../../ports/containers";
-import { nothingListens } from "../../ports/prober";
+import { nothingListens, tooLate } from "../../ports/prober";
 import { WorkerBench, benchHealth, benchTask } from "../../../test/benches/worker-bench";
 
 describe("readiness", () => {
@@ -122,22 +122,30 @@ describe("health", () => {
     bench.launch(benchTask("t1", { health: benchHealth }));
     await bench.clock.advanceSettled(1000);
     bench.prober.isOverloaded = true;
-    bench.prober.set(31000, "no answer within 500 ms");
+    bench.prober.set(31000, tooLate("no answer", 500));
     await bench.clock.advanceSettled(60_000);
     expect(bench.last("t1")).toMatchObject({ state: "TASK_RUNNING", healthy: false });
     expect(bench.catalog.passing("web")).toEqual([]);
     bench.prober.set(31000, undefined);
     await bench.clock.advanceSettled(1000);
     expect(bench.last("t1")).toMatchObject({ state: "TASK_RUNNING", healthy: true });
-    bench.prober.set(31000, "no answer within 500 ms");
+    bench.prober.set(31000, tooLate("no answer", 500));
     await bench.clock.advanceSettled(130_000);
+    expect(bench.last("t1")).toMatchObject({ state: "TASK_FAILED", reason: "unhealthy" });
+  });
+
+  it("excuses no answer that only reads like a late one", async () => {
+    const bench = await probed(undefined, { health: benchHealth });
+    bench.prober.isOverloaded = true;
+    bench.prober.set(31000, "the database gave no answer within 500 ms");
+    await bench.clock.advanceSettled(60_000);
     expect(bench.last("t1")).toMatchObject({ state: "TASK_FAILED", reason: "unhealthy" });
   });
 
   it("survives a short stall: only three failures in a row take the task out of DNS", async () => {
     const health = { ...benchHealth, maxFailures: 10 };
     const bench = await probed(undefined, { health });
-    bench.prober.set(31000, "no answer within 500 ms");
+    bench.prober.set(31000, tooLate("no answer", 500));
     await bench.clock.advanceSettled(2000);
     bench.prober.set(31000, undefined);
     await bench.clock.advanceSettled(1000);
@@ -211,7 +219,7 @@ describe("health", () => {
 
   it("keeps the task in DNS when the agent restarts during a stall", async () => {
     const bench = await probed(undefined, { health: { ...benchHealth, graceMs: 0 } });
-    bench.prober.set(31000, "no answer within 500 ms");
+    bench.prober.set(31000, tooLate("no answer", 500));
     await bench.restart();
     await bench.clock.advanceSettled(1000);
     expect(bench.catalog.passing("web")).toEqual(["10.0.0.1:31000"]);

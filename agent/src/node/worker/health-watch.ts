@@ -2,7 +2,7 @@ import { usualMinFailures } from "../../model/task/health";
 import type { HealthCheck } from "../../model/task/health";
 import { untilRoundMs } from "../../ports/clock";
 import type { Clock, Timer } from "../../ports/clock";
-import { isTooLate, nothingListens } from "../../ports/prober";
+import { nothingListens, type ProbeFault } from "../../ports/prober";
 import { describeCheck } from "./probe";
 import type { Probe } from "./probe";
 
@@ -85,7 +85,7 @@ export class HealthWatch {
     this.timer = this.world.clock.after(this.pauseMs(ageMs), () => void this.probe(ranBeforeMs));
   }
 
-  private judge(wrong: string | undefined, ageMs: number): void {
+  private judge(wrong: ProbeFault | undefined, ageMs: number): void {
     if (wrong === undefined) {
       this.success();
       return;
@@ -108,10 +108,10 @@ export class HealthWatch {
     this.listener.probed(true, "healthy");
   }
 
-  private failure(wrong: string): void {
+  private failure(wrong: ProbeFault): void {
     const { clock } = this.world;
     if (this.failures++ === 0) this.failingSinceMs = clock.nowMs();
-    const note = `${describeCheck(this.check)}: ${wrong}`;
+    const note = `${describeCheck(this.check)}: ${typeof wrong === "string" ? wrong : wrong.late}`;
     const patience = wrong === nothingListens ? 1 : (this.check.minFailures ?? usualMinFailures);
     if (this.failures >= patience) {
       this.passing = false;
@@ -121,9 +121,10 @@ export class HealthWatch {
       this.listener.exhausted(`${this.failures} failed checks in a row; the last: ${note}`);
   }
 
-  private isExcused(wrong: string): boolean {
+  private isExcused(wrong: ProbeFault): boolean {
     const failingForMs = this.world.clock.nowMs() - this.failingSinceMs;
-    return isTooLate(wrong) && failingForMs < excusedForMs && this.world.overloaded();
+    const isLate = typeof wrong !== "string";
+    return isLate && failingForMs < excusedForMs && this.world.overloaded();
   }
 
   private pauseMs(ageMs: number): number {

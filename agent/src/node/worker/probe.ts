@@ -2,7 +2,7 @@ import type { HealthCheck } from "../../model/task/health";
 import type { TaskSpec } from "../../model/task/task";
 import { ContainerError } from "../../ports/containers";
 import type { Containers } from "../../ports/containers";
-import type { Prober } from "../../ports/prober";
+import type { ProbeFault, Prober } from "../../ports/prober";
 import { tooLate } from "../../ports/prober";
 import type { Semaphore } from "../../model/semaphore";
 
@@ -10,7 +10,7 @@ import type { Semaphore } from "../../model/semaphore";
  * Probes once. undefined: healthy. Otherwise a short reason. Rejects if the probe could not run,
  * which says nothing about the task.
  */
-export type Probe = () => Promise<string | undefined>;
+export type Probe = () => Promise<ProbeFault | undefined>;
 
 interface ProbeWorld {
   readonly prober: Prober;
@@ -93,7 +93,7 @@ function untilFirst(ask: Probe, also: Probe): Probe {
  * Docker's proxy holds connections to a container that has just ended for some seconds, as if it
  * was healthy. A new version that ends at its start would so take the place of the old one.
  */
-async function stillRuns(containers: Containers, taskId: string): Promise<string | undefined> {
+async function stillRuns(containers: Containers, taskId: string): Promise<ProbeFault | undefined> {
   const found = await containers.look(taskId);
   return found?.state === "running" ? undefined : "its container has ended";
 }
@@ -122,7 +122,7 @@ async function runs(
   containerId: string,
   command: readonly string[],
   timeoutMs: number,
-): Promise<string | undefined> {
+): Promise<ProbeFault | undefined> {
   const { exitCode, output } = await containers.exec(containerId, command, timeoutMs);
   if (exitCode === 0) return undefined;
   if (exitCode === undefined) return tooLate("has not ended", timeoutMs);
