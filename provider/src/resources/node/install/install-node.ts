@@ -135,30 +135,25 @@ async function startAgent(
   keeper: Keeper,
 ): Promise<void> {
   info(`node ${facts.name}: starting the agent`);
-  const ports = neededPorts(facts);
   const program = runtimePath(paths, runtime.hash);
   await keeper.restart(program, stopGraceMs, () =>
     // The new agent takes over a Consul that outlived the old one.
-    checkPorts(
-      connection,
-      listensAt,
-      config === undefined ? ports : ports.filter(({ use }) => !use.startsWith("Consul")),
-    ),
+    checkPorts(connection, listensAt, config === undefined ? neededPorts(facts) : agentPorts),
   );
   await restarted(connection, paths, consul ? [program, consul.path] : [program]);
 }
 
+const agentPorts: readonly NeededPort[] = [
+  { port: defaultPorts.api, protocol: "tcp", use: "the agent's API" },
+  { port: defaultPorts.grpc, protocol: "tcp", use: "the agents' streams" },
+  { port: defaultPorts.mesh, protocol: "udp", use: "the mesh" },
+  { port: defaultPorts.mesh, protocol: "tcp", use: "the mesh" },
+];
+
 function neededPorts({ key }: NodeFacts): readonly NeededPort[] {
-  const { api, grpc, mesh } = defaultPorts;
-  const own: readonly NeededPort[] = [
-    { port: api, protocol: "tcp", use: "the agent's API" },
-    { port: grpc, protocol: "tcp", use: "the agents' streams" },
-    { port: mesh, protocol: "udp", use: "the mesh" },
-    { port: mesh, protocol: "tcp", use: "the mesh" },
-  ];
-  if (key.consul.mode !== "managed") return own;
+  if (key.consul.mode !== "managed") return agentPorts;
   return [
-    ...own,
+    ...agentPorts,
     { port: 8500, protocol: "tcp", use: "Consul's API" },
     { port: 53, protocol: "udp", use: "Consul's DNS" },
     { port: 53, protocol: "tcp", use: "Consul's DNS" },
