@@ -19,10 +19,10 @@ import { registerKeys } from "./keys";
 import type { Question } from "./question";
 import { registerMesosDoor } from "./mesos-door";
 import { registerPrincipals } from "./principals";
-import { problemsBelowStatus, problemsQuestion } from "./problems";
+import { problemsQuestion, statusQuestion } from "./problems";
 import { registerRecover } from "./recover";
 import { processScreen, type Screen } from "./screen";
-import { showMembers, showNodes, showServices, showStatus, showTasks } from "./show";
+import { showMembers, showNodes, showServices, showTasks } from "./show";
 import { topQuestion } from "./top";
 import { registerRollout } from "./rollout";
 import { registerVacate } from "./vacate";
@@ -115,14 +115,11 @@ function tellerOf(terminal: Terminal): Tell {
 }
 
 function addStatus(add: (name: string, text: string) => Command, inquire: Inquire): void {
-  inquire(
-    add("status", "show the cluster as one agent sees it: master, voters, Consul, Docker"),
-    () => ({
-      ask: (client, call) => client.status(call),
-      show: showStatus,
-      add: (_status, client, call) => problemsBelowStatus(client, call),
-    }),
-  );
+  const status = add(
+    "status",
+    "show the cluster as one agent sees it: master, voters, Consul, Docker",
+  ).option("--check", "exit with 3 if a standing problem is an error, with 4 if all are warnings");
+  inquire(status, () => statusQuestion(status.opts()));
   inquire(add("problems", "list all that is wrong in the cluster"), () => problemsQuestion);
   inquire(add("nodes", "list the machines with their resources, usage and tasks"), () => ({
     ask: (client, call) => client.nodes(call),
@@ -256,6 +253,8 @@ async function answer<T>(
       if (typeof shown !== "string") for await (const text of shown) terminal.out(text);
       else if (options.json === true) terminal.out(`${JSON.stringify(given, undefined, 2)}\n`);
       else terminal.out(`${shown}${(await question.add?.(given, client, { signal })) ?? ""}`);
+      const code = (await question.exitCode?.(client, { signal })) ?? 0;
+      if (code !== 0) terminal.exit(code);
     } finally {
       client.close();
     }

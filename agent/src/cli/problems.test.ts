@@ -51,6 +51,21 @@ test("status, problems and the metric show one list: errors first, a cause befor
   ]);
 });
 
+test("status --check tells the worst problem by its exit code, and status alone does not", async () => {
+  const check = async (...more: string[]) => (await line.run("status", "--check", ...more)).code;
+  expect(await check()).toBe(0);
+  breakCluster();
+  expect([await check(), await check("--json"), (await line.run("status")).code]).toEqual([
+    3, 3, 0,
+  ]);
+  line.fake.nodeViews = [];
+  line.fake.serviceViews = line.fake.serviceViews.filter(({ phase }) => phase !== "failing");
+  expect(await line.run("status", "--check")).toMatchObject({
+    code: 4,
+    out: expect.stringContaining("warning   service front") as string,
+  });
+});
+
 test("a store that cannot be read is a problem, and hides no other", async () => {
   breakCluster();
   line.fake.volumes = () => {
@@ -68,5 +83,6 @@ test("a new master says that it has no list yet, and status still answers", asyn
   const { code, out } = await line.run("status");
   expect(code).toBe(0);
   expect(out).toMatch(/cannot be listed: .*the master has just changed/);
+  expect((await line.run("status", "--check")).code).toBe(1);
   expect(problemSamples(line.fake.control(), builtInFrameworks)).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { ApiError, UnreachableError } from "../contract/index";
-import type { ApiClient, CallOptions, StandingProblem } from "../contract/index";
+import type { ApiClient, CallOptions, StandingProblem, StatusView } from "../contract/index";
 import type { Question } from "./question";
+import { showStatus } from "./show";
 import { cell, table } from "./table";
 
 export const problemsQuestion: Question<StandingProblem[]> = {
@@ -8,10 +9,31 @@ export const problemsQuestion: Question<StandingProblem[]> = {
   show: (problems) => (problems.length === 0 ? "no problems\n" : showProblems(problems)),
 };
 
+/** They follow the codes of all commands, so that a script can tell a problem from a failed call. */
+const checkCodes = { error: 3, warning: 4 } as const;
+
+/** `check`: the exit code tells the worst problem. */
+export function statusQuestion({ check }: { readonly check?: true }): Question<StatusView> {
+  // The table and the exit code must tell of the same list.
+  let asked: Promise<StandingProblem[]> | undefined;
+  const list = (client: ApiClient, call: CallOptions) => (asked ??= client.problems(call));
+  return {
+    ask: (client, call) => client.status(call),
+    show: showStatus,
+    add: (_status, client, call) => problemsBelowStatus(list(client, call)),
+    ...(check && { exitCode: async (client, call) => checkCodeOf(await list(client, call)) }),
+  };
+}
+
+function checkCodeOf(problems: readonly StandingProblem[]): number {
+  if (problems.some(({ severity }) => severity === "error")) return checkCodes.error;
+  return problems.length > 0 ? checkCodes.warning : 0;
+}
+
 /** `covey status` must work without a master, so a missing list is a remark and no failure. */
-export async function problemsBelowStatus(client: ApiClient, call: CallOptions): Promise<string> {
+async function problemsBelowStatus(list: Promise<StandingProblem[]>): Promise<string> {
   try {
-    const problems = await client.problems(call);
+    const problems = await list;
     return problems.length === 0 ? "" : `\n${showProblems(problems)}`;
   } catch (error) {
     if (!(error instanceof ApiError || error instanceof UnreachableError)) throw error;

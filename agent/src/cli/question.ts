@@ -10,4 +10,6 @@ export interface Question<T> {
   show(answer: T): string | AsyncIterable<string>;
   /** Additional help for people, shown after the answer; programs get only the API's answer. */
   add?(answer: T, client: ApiClient, call: CallOptions): Promise<string>;
+  /** The exit code after the answer was shown. @default 0 */
+  exitCode?(client: ApiClient, call: CallOptions): Promise<number>;
 }
