@@ -1,4 +1,4 @@
-import { concernsOf } from "./concerns";
+import { needingAttention, underWay } from "./concerns";
 
 const nowMs = 1_000_000;
 const node = { status: "alive", attached: true };
@@ -15,7 +15,7 @@ function concerns(cluster: Record<string, unknown>): string[] {
     volumes: [],
     ...cluster,
   } as never;
-  return concernsOf(whole, nowMs).map(({ name, label }) => `${name}: ${label}`);
+  return underWay(whole, nowMs).map(({ name, label }) => `${name}: ${label}`);
 }
 
 it("has none for what is well, at work, or at rest on purpose", () => {
@@ -33,10 +33,13 @@ it("has none for what is well, at work, or at rest on purpose", () => {
   expect(concerns(cluster)).toEqual([]);
 });
 
-it("puts what is broken first, and a cause before its effect", () => {
+it("shows what waits before what goes on, and leaves what is broken to the master", () => {
   const spec = (name: string): object => ({ name, instances: 2, sizeMiB: 100 });
   const cluster = {
-    nodes: [{ name: "n1", status: "dead" }],
+    nodes: [
+      { name: "n1", status: "dead" },
+      { ...node, name: "n2", draining: true },
+    ],
     services: [
       { ...service, spec: spec("rolls"), phase: "deploying" },
       { ...service, spec: spec("asks"), canary: { state: "waits" } },
@@ -44,13 +47,7 @@ it("puts what is broken first, and a cause before its effect", () => {
     ],
     volumes: [{ spec: spec("data"), members: [{ state: "claimed", usedMiB: 95 }] }],
   };
-  expect(concerns(cluster)).toEqual([
-    "n1: Lost",
-    "stuck: No place",
-    "data: Nearly full",
-    "asks: Canary",
-    "rolls: Deploying",
-  ]);
+  expect(concerns(cluster)).toEqual(["n2: Drained", "asks: Canary", "rolls: Deploying"]);
 });
 
 it("calls a run late after a minute of waiting, unless it is a backfill", () => {
@@ -68,15 +65,17 @@ it("calls a run late after a minute of waiting, unless it is a backfill", () => 
   expect(concerns({ jobs })).toEqual(["late: Late"]);
 });
 
-it("shows each problem of the master's list, in place of its own view of that thing", () => {
+it("shows each problem of the master's list, a cause before its effect, and nothing twice", () => {
   const problems = [
-    { kind: "volume", name: "data", cause: "other-backups", severity: "warning", message: "" },
+    { kind: "service", name: "web", cause: "not-ready", severity: "warning", message: "" },
     { kind: "volume", name: "data", cause: "backup-fails", severity: "error", message: "" },
     { kind: "node", name: "n1", cause: "lost", severity: "error", message: "" },
-  ];
-  expect(concerns({ problems, nodes: [{ name: "n1", status: "dead" }] })).toEqual([
+  ] as const;
+  expect(needingAttention(problems).map(({ name, label }) => `${name}: ${label}`)).toEqual([
     "n1: Lost",
     "data: Backup fails",
-    "data: Other backups",
+    "web: Not ready",
   ]);
+  const services = [{ ...service, spec: { name: "web" }, phase: "deploying" }];
+  expect(concerns({ problems, services })).toEqual([]);
 });

@@ -37,33 +37,37 @@ interface Cluster {
   readonly services: readonly ServiceView[];
   readonly jobs: readonly LiveJob[];
   readonly volumes: readonly VolumeView[];
-  /** Why the store does not answer. */
-  readonly consul: string | undefined;
 }
 
 const causesFirst = ["store", "node", "volume", "service", "job"];
 
-/**
- * The master's problems, and the state of all else that is not at rest, such as a deploy. The most
- * urgent first. Among equals, causes such as a lost node come before their effects.
- */
-export function concernsOf(cluster: Cluster, nowMs: number): Concern[] {
-  const { problems, nodes, services, jobs, volumes, consul } = cluster;
+/** The most urgent first. Among equals, causes such as a lost node come before their effects. */
+function byUrgency(a: Concern, b: Concern): number {
+  return compareTones(a.tone, b.tone) || causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind);
+}
+
+/** Only the master says what is wrong. The stream gives its list in no order. */
+export function needingAttention(problems: readonly StandingProblem[]): Concern[] {
+  return problems.map(ofProblem).sort(byUrgency);
+}
+
+/** What has no problem but is not at rest, such as a deploy, a drain or a run that waits. */
+export function underWay(cluster: Cluster, nowMs: number): Concern[] {
+  const { problems, nodes, services, jobs, volumes } = cluster;
   const listed = new Set(problems.map(({ kind, name }) => `${kind} ${name}`));
-  const others = [
-    ...(consul === undefined ? [] : [ofStore(consul)]),
+  return [
     ...nodes.map(ofNode),
-    ...volumes.map(ofVolume),
-    ...services.map(ofService),
-    // A job that runs is its normal work.
-    ...jobs.map((job) => ofJob(job, nowMs)).filter(({ tone }) => tone !== "busy"),
-  ].filter(
-    ({ tone, kind, name }) => tone !== "good" && tone !== "idle" && !listed.has(`${kind} ${name}`),
-  );
-  return [...problems.map(ofProblem), ...others].sort(
-    (a, b) =>
-      compareTones(a.tone, b.tone) || causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind),
-  );
+    ...volumes.map(ofVolume).filter(({ tone }) => tone === "busy"),
+    ...services.filter(({ phase, canary }) => canary ?? phase === "deploying").map(ofService),
+    // A job that runs in time does its normal work.
+    ...jobs
+      .filter(({ open }) => open > 0)
+      .map((job) => ofJob(job, nowMs))
+      .filter(({ tone }) => tone !== "busy"),
+  ]
+    .filter(({ tone }) => tone === "busy" || tone === "warn")
+    .filter(({ kind, name }) => !listed.has(`${kind} ${name}`))
+    .sort(byUrgency);
 }
 
 function ofProblem({ kind, name, member, cause, severity, message }: StandingProblem): Concern {
@@ -75,11 +79,6 @@ function ofProblem({ kind, name, member, cause, severity, message }: StandingPro
     summary: `${member === undefined ? "" : `member ${member}: `}${inBrief(message)}`,
     href: kind === "store" ? links.nodes : links[kind](name),
   };
-}
-
-function ofStore(reason: string): Concern {
-  const summary = `tasks go on, but nothing can be changed: ${reason}`;
-  return { tone: "bad", label: "Down", kind: "store", name: "Consul", summary, href: links.nodes };
 }
 
 function ofNode(node: NodeView): Concern {

@@ -12,7 +12,7 @@ import { Meter } from "../../ui/meter";
 import { Callout, Page, Pending, Section } from "../../ui/page";
 import { RecentActivity } from "../activity/entries";
 import { ClusterMap } from "../nodes/cluster-map";
-import { type Concern, concernsOf, nextStepOf } from "./concerns";
+import { type Concern, needingAttention, nextStepOf, underWay } from "./concerns";
 
 const firstConcerns = 6;
 
@@ -66,23 +66,47 @@ function Capacity(): VNode {
 }
 
 function Attention(): VNode {
-  const [isWhole, setWhole] = useState(false);
-  const concerns = concernsOf(
+  const problems = live.problems.list.value;
+  const changing = underWay(
     {
-      problems: live.problems.list.value,
+      problems,
       nodes: live.nodes.list.value,
       services: live.services.list.value,
       jobs: live.jobs.list.value,
       volumes: live.volumes.list.value,
-      consul: cluster.value?.consul,
     },
     nowMs.value,
   );
-  if (concerns.length === 0) return <AllIsWell />;
-  const urgent = concerns.filter(({ tone }) => tone !== "busy").length;
+  return (
+    <>
+      {live.services.isKnown && !live.problems.isKnown && <NoList />}
+      <Concerns title="Needs attention" concerns={needingAttention(problems)} />
+      <Concerns title="Under way" concerns={changing} />
+      {problems.length + changing.length === 0 && <AllIsWell />}
+    </>
+  );
+}
+
+/** A master of 0.2.0 has no list, and a new master has none until it has read the store. */
+function NoList(): VNode {
+  return (
+    <Callout tone="warn" title="The master does not list its problems.">
+      <p>The pages of nodes, services, jobs and volumes show the state of each.</p>
+    </Callout>
+  );
+}
+
+interface ConcernsProps {
+  readonly title: string;
+  readonly concerns: readonly Concern[];
+}
+
+function Concerns({ title, concerns }: ConcernsProps): VNode | null {
+  const [isWhole, setWhole] = useState(false);
+  if (concerns.length === 0) return null;
   const shown = isWhole ? concerns : concerns.slice(0, firstConcerns);
   return (
-    <Section title={urgent > 0 ? "Needs attention" : "Under way"}>
+    <Section title={title}>
       <div class="card">
         <ul class="rows">
           {shown.map((concern) => (
@@ -120,9 +144,10 @@ function ConcernRow(concern: Concern): VNode {
   );
 }
 
-function AllIsWell(): VNode {
+function AllIsWell(): VNode | null {
   // A new master sends the nodes before it has read the services.
   if (!live.services.isKnown) return <Pending />;
+  if (!live.problems.isKnown) return null;
   if (may("services") && live.services.size + live.jobs.size === 0)
     return (
       <Callout tone="good" title="The cluster is ready, and has nothing to run yet.">
