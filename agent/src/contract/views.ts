@@ -1,7 +1,7 @@
 import type { MemberStatus } from "../model/mesh/member";
 import type { Resources } from "../model/sharing/resources";
 import type { Refusal } from "../model/sharing/scheduler";
-import type { TaskPort, TaskState } from "../model/task/task";
+import type { TaskPort, TaskReason, TaskState } from "../model/task/task";
 
 export interface MasterView {
   readonly name: string;
@@ -209,6 +209,8 @@ export interface WhyView {
   readonly failures: readonly {
     readonly taskId: string;
     readonly node: string;
+    /** Why it ended, for programs. A master of 0.2.0 does not say. */
+    readonly reason?: TaskReason | undefined;
     readonly message: string;
     readonly atMs: number;
   }[];

@@ -120,9 +120,10 @@ function withoutLeaving({ nodes, refusals, ...room }: Supply): Supply {
 function withReserved(refusals: readonly Refusal[], { nodes }: Supply): readonly Refusal[] {
   const reservedFor = new Map(nodes.map((one) => [one.node, one.reservedFor]));
   return refusals.map((refusal) => {
-    const roles = (reservedFor.get(refusal.node) ?? []).map((role) => `'${role}'`).join(", ");
-    if (refusal.rule !== "resources" || roles === "") return refusal;
-    return { ...refusal, message: `${refusal.message}, and what is reserved for ${roles}` };
+    const roles = reservedFor.get(refusal.node) ?? [];
+    if (refusal.rule !== "resources" || roles.length === 0) return refusal;
+    const names = roles.map((role) => `'${role}'`).join(", ");
+    return { ...refusal, roles, message: `${refusal.message}, and what is reserved for ${names}` };
   });
 }
 

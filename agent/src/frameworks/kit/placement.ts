@@ -2,12 +2,12 @@ import { subtractSets } from "../../model/sharing/item-set";
 import type { Resources } from "../../model/sharing/resources";
 import {
   explainShortage,
+  lackedAmount,
   noResources,
   subtractPorts,
   thousandths,
 } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
-import type { Constraint } from "../../model/service";
 import type { TaskPort } from "../../model/task/task";
 import { explainConstraint } from "./constraints";
 import { Heap } from "./heap";
@@ -86,11 +86,7 @@ const almostOne = 0.999;
 
 type Verdict =
   | { readonly kind: "fits"; readonly ports: readonly TaskPort[]; readonly nextPort: number }
-  | {
-      readonly kind: "refused";
-      readonly why: Pick<Refusal, "rule" | "message">;
-      readonly constraint?: Constraint;
-    };
+  | { readonly kind: "refused"; readonly why: Refusal };
 
 /**
  * Finds places for equal tasks, one after the other. Filters come first, and each says why it turns
@@ -108,11 +104,14 @@ export class Placing<R extends Room> {
   /** Turned down by GROUP_BY until the other groups have filled up. */
   private readonly aside: R[] = [];
   private readonly amounts: Resources;
+  /** All refusals share it. */
+  private readonly needed: Refusal["needed"];
 
   constructor(private readonly terms: PlacingTerms<R>) {
     const { need, rooms, heldAgainst } = terms;
     const { cpus, memMiB, gpus = 0 } = need;
     this.amounts = { ...noResources, cpus, memMiB, gpus };
+    this.needed = { cpus, memMiB, gpus };
     const fitting: R[] = [];
     for (const room of rooms) {
       room.fits = this.fitsIn(room);
@@ -135,11 +134,11 @@ export class Placing<R extends Room> {
         return { kind: "placed", room, ports, nextPort };
       }
       heap.pop();
-      if (verdict.constraint?.operator === "GROUP_BY") this.aside.push(room);
+      if (verdict.why.constraint?.operator === "GROUP_BY") this.aside.push(room);
     }
     const refusals = this.terms.rooms.flatMap((room) => {
       const verdict = this.examine(room);
-      return verdict.kind === "fits" ? [] : [{ node: room.node, ...verdict.why }];
+      return verdict.kind === "fits" ? [] : verdict.why;
     });
     return { kind: "refused", refusals };
   }
@@ -169,27 +168,34 @@ export class Placing<R extends Room> {
 
   private examine(room: Room): Verdict {
     const { need, explainHeldPort, explainVolumes } = this.terms;
+    const { node, attributes, free } = room;
     const apart = explainVolumes?.(room);
-    if (apart !== undefined) return { kind: "refused", why: { rule: "volume", message: apart } };
+    if (apart !== undefined) return refused({ node, rule: "volume", message: apart });
     for (const constraint of need.constraints) {
-      const message = explainConstraint(constraint, {
-        node: room.node,
-        attributes: room.attributes,
-        spread: this.spread,
-      });
-      if (message !== undefined)
-        return { kind: "refused", why: { rule: "constraint", message }, constraint };
+      const message = explainConstraint(constraint, { node, attributes, spread: this.spread });
+      if (message !== undefined) return refused({ node, rule: "constraint", message, constraint });
     }
-    const shortage = explainShortage(room.free, this.amounts);
+    const shortage = explainShortage(free, this.amounts);
     if (shortage !== undefined)
-      return { kind: "refused", why: { rule: "resources", message: shortage } };
-    const held = explainHeldPort?.(room.node);
-    if (held !== undefined) return { kind: "refused", why: { rule: "port", message: held } };
-    const choice = choosePorts(need, room.free.ports, room.nextPort);
-    if (choice.kind === "refused")
-      return { kind: "refused", why: { rule: "port", message: choice.message } };
+      return refused({
+        node,
+        rule: "resources",
+        message: shortage,
+        lacks: lackedAmount(free, this.amounts),
+        needed: this.needed,
+        // A copy, because the room changes in place.
+        free: { cpus: free.cpus, memMiB: free.memMiB, gpus: free.gpus },
+      });
+    const held = explainHeldPort?.(node);
+    if (held !== undefined) return refused({ node, rule: "port", message: held });
+    const choice = choosePorts(need, free.ports, room.nextPort);
+    if (choice.kind === "refused") return refused({ node, rule: "port", message: choice.message });
     return { kind: "fits", ports: choice.ports, nextPort: choice.nextPort };
   }
+}
+
+function refused(why: Refusal): Verdict {
+  return { kind: "refused", why };
 }
 
 /** As `subtractResources`, in place. */

@@ -35,9 +35,9 @@ function lackOf(what: Unplaced, refusals: readonly Refusal[]): [string, string] 
   const { name, cpus, memMiB, unit, countedBy } = what;
   const all = (test: (refusal: Refusal) => boolean) => refusals.every(test);
   const add = `or add a node that has it`;
-  if (all(({ message }) => message.startsWith(`needs ${memMiB} MiB of memory`)))
+  if (all(({ lacks }) => lacks === "memMiB"))
     return [`no node has ${memMiB} MiB of memory for one ${unit}`, `Lower 'memMiB', ${add}`];
-  if (all(({ message }) => message.startsWith(`needs ${cpus} cpus`)))
+  if (all(({ lacks }) => lacks === "cpus"))
     return [`no node has ${cpus} cpus for one ${unit}`, `Lower 'cpus', ${add}`];
   if (all(({ rule }) => rule === "resources"))
     return [

@@ -106,6 +106,10 @@ describe("a dry run", () => {
       node: "n1",
       rule: "resources",
       message: "needs 3 cpus, 0 free, and what is reserved for 'ops'",
+      lacks: "cpus",
+      needed: { cpus: 3, memMiB: 100, gpus: 0 },
+      free: { cpus: 0, memMiB: expect.any(Number) as number, gpus: 0 },
+      roles: ["ops"],
     });
     await bench.settled(servicesOf(master.control).putService(web));
     await bench.clock.advanceSettled(100);

@@ -107,8 +107,14 @@ export function evidenceOf(input: ViewInput, atMs: number): Evidence {
   };
 }
 
-function failureView({ taskId, node, message, atMs }: Failure): WhyView["failures"][number] {
-  return { taskId, node, message, atMs };
+function failureView({
+  taskId,
+  node,
+  reason,
+  message,
+  atMs,
+}: Failure): WhyView["failures"][number] {
+  return { taskId, node, reason, message, atMs };
 }
 
 function phaseOf(input: ViewInput): ServicePhase {
@@ -183,15 +189,10 @@ function lostSentence({ service, taskId, node }: Instance): string {
 }
 
 function failingSentence(service: ServiceState, last: Failure | undefined): string {
-  const { name, image } = service.spec;
+  const { name } = service.spec;
   // The agent's message has the registry's answer and the way out.
-  if (last?.reason === "image-not-found" && last.message.startsWith("image "))
-    return `no instance of '${name}' can be started: ${last.message}`;
   if (last?.reason === "image-not-found")
-    return (
-      `image '${image}' does not exist on the node and could not be pulled (${last.node}): ` +
-      `correct 'image' of service '${name}', or bring it to the nodes; the engine said: ${last.message}`
-    );
+    return `no instance of '${name}' can be started: ${last.message}`;
   // The instance was never launched, so it has no log.
   if (last?.reason === "task-invalid")
     return `the master refuses an instance of '${name}': ${last.message}`;

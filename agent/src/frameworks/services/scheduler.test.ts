@@ -198,8 +198,6 @@ describe("an update in place", () => {
       world.pass(500);
     }
     expect(view()).toMatchObject({ phase: "failing", healthy: 2, updated: 0 });
-    expect(view()?.problem).toMatch(
-      /^image 'nope:1' does not exist on the node and could not be pulled \(n[12]\): correct 'image'/,
-    );
+    expect(view()?.problem).toBe("no instance of 'web' can be started: no such image");
   });
 });

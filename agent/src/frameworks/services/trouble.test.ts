@@ -135,12 +135,17 @@ describe("why", () => {
   it("names for each node the rule that turned the instance down, the kernel's where it has one", () => {
     const { world, want, why, view } = bench();
     world.addNode("n1", resources({ memMiB: 100 })).addNode("n2", resources(), { rack: "r1" });
-    const constraints = [{ attribute: "rack", operator: "LIKE" as const, value: "r2" }];
-    want(serviceSpec("web", { memMiB: 200, constraints }));
+    const constraint = { attribute: "rack", operator: "LIKE" as const, value: "r2" };
+    want(serviceSpec("web", { memMiB: 200, constraints: [constraint] }));
     const draining = { node: "n3", rule: "draining", message: "it is being drained" };
     expect(why([declined("n1"), declined("n2"), draining])?.refusals).toEqual([
-      { node: "n1", rule: "constraint", message: "rack LIKE r2: the node has no attribute 'rack'" },
-      { node: "n2", rule: "constraint", message: "rack LIKE r2: 'r1' does not match" },
+      {
+        node: "n1",
+        rule: "constraint",
+        message: "rack LIKE r2: the node has no attribute 'rack'",
+        constraint,
+      },
+      { node: "n2", rule: "constraint", message: "rack LIKE r2: 'r1' does not match", constraint },
       draining,
     ]);
     expect(view([declined("n1"), draining])?.problem).toMatch(

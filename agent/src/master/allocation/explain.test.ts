@@ -40,6 +40,13 @@ describe("the reason why a node with too few resources is not offered", () => {
     });
   });
 
+  it("gives a full node's amounts as data", () => {
+    const allocator = cluster(portion({ cpus: 0.5, memMiB: 4000 }), [{ cpus: 1 }]);
+    const { needed, free } = allocator.explain(spark, 0) ?? {};
+    expect(needed).toEqual({ cpus: 1 });
+    expect(free).toEqual({ cpus: 0.5, memMiB: 4000, diskMiB: 0, gpus: 0 });
+  });
+
   it("names the guarantee that holds resources back, not a limit with room left", () => {
     const allocator = cluster(portion({ cpus: 4, memMiB: 4000 }));
     allocator.setQuota("ops", { guarantee: {}, limit: { cpus: 3 } });
@@ -47,6 +54,7 @@ describe("the reason why a node with too few resources is not offered", () => {
     expect(allocator.explain(spark, 0)).toMatchObject({
       rule: "quota-guarantee",
       message: "the free resources are kept for the guarantee of role 'eng', which lacks 4 cpus",
+      roles: ["eng"],
     });
   });
 
@@ -59,6 +67,8 @@ describe("the reason why a node with too few resources is not offered", () => {
     expect(allocator.explain({ ...spark, role: "eng/web" }, 0)).toMatchObject({
       rule: "quota-limit",
       message: "the quota of role 'eng' allows only 2 MiB of memory more",
+      free: { memMiB: 2 },
+      roles: ["eng"],
     });
   });
 });

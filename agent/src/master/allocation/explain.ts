@@ -1,3 +1,4 @@
+import { amountWords } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { Claimant } from "./claimant";
 import { ineligibility } from "./eligibility";
@@ -6,13 +7,21 @@ import { Offering } from "./offering";
 import type { AllocatorState } from "./state";
 import type { SupplyNode } from "./supply-node";
 import { isWorth } from "./claimant";
-import type { Scalars } from "./quantity/scalars";
-import { addScaled, at, copyScalars, kinds, zeroScalars } from "./quantity/scalars";
+import type { Scalars, ScalarUnits } from "./quantity/scalars";
+import {
+  addScaled,
+  at,
+  copyScalars,
+  kinds,
+  scalarKinds,
+  unitsOf,
+  zeroScalars,
+} from "./quantity/scalars";
 import { mayUse, owed, roomBesideGuarantees, roomUnderLimits } from "./roles";
 import type { Role } from "./roles";
 import { sumInto, sumOf, unreserved } from "./supply-node";
 
-export type Reason = Pick<Refusal, "rule" | "message">;
+export type Reason = Omit<Refusal, "node">;
 
 /**
  * Why this framework is not offered this node. The reason is computed from the current state,
@@ -114,8 +123,7 @@ function ofFilter({ node, claimant, nowMs }: Case): Reason | undefined {
   return { rule: "declined", message };
 }
 
-/** In the order of `scalarKinds`. */
-const words = ["cpus", "MiB of memory", "MiB of disk", "gpus"] as const;
+const words = scalarKinds.map((kind) => amountWords[kind]);
 
 /** Says which resource the node lacks for the claimant, and who keeps it if it is there. */
 function explainTooLittle(state: AllocatorState, node: SupplyNode, claimant: Claimant): Reason {
@@ -125,26 +133,38 @@ function explainTooLittle(state: AllocatorState, node: SupplyNode, claimant: Cla
   for (const stock of node.free)
     if (mayUse(role.path, stock.role)) addScaled(usable, stock.scalars, 1);
   if (!isWorth(usable, minimum)) {
-    const least = wordsOf(lackingOf(usable, minimum), (k) => leastOf(minimum, k));
+    const lacking = lackingOf(usable, minimum);
+    const least = wordsOf(lacking, (k) => leastOf(minimum, k));
+    const amounts = { needed: unitsAt(lacking, (k) => leastOf(minimum, k)), free: unitsOf(usable) };
     const message = `has ${freeWords(node, claimant, usable)} free; '${framework.name}' takes at least ${least}`;
     return isWorth(sumInto(zeroScalars(), node.free), minimum)
-      ? { rule: "reserved", message: `${message}, and the rest is reserved for other roles` }
-      : { rule: "resources", message };
+      ? {
+          rule: "reserved",
+          message: `${message}, and the rest is reserved for other roles`,
+          ...amounts,
+        }
+      : { rule: "resources", message, ...amounts };
   }
   const within = lessened(usable, node, (k) => roomUnderLimits(role, k));
   const [overLimit] = lackingOf(within, minimum);
-  if (overLimit !== undefined && !isWorth(within, minimum)) return ofLimit(role, overLimit);
+  if (overLimit !== undefined && !isWorth(within, minimum)) return ofLimit(claimant, overLimit);
   const beside = lessened(usable, node, (k) =>
     roomBesideGuarantees(owed(role, k), at(state.available, k), at(state.roles.headroom, k)),
   );
   return ofGuarantee(state, role, lackingOf(beside, minimum)[0] ?? 0);
 }
 
-function ofLimit(role: Role, k: number): Reason {
+function ofLimit({ role, framework }: Claimant, k: number): Reason {
   const left = (one: Role): number => Math.max(0, at(one.limit, k) - at(one.consumed, k));
   const tightest = role.limited.reduce((a, b) => (left(b) < left(a) ? b : a), role);
   const message = `the quota of role '${tightest.path}' allows only ${amount(left(tightest), k)} more`;
-  return { rule: "quota-limit", message };
+  return {
+    rule: "quota-limit",
+    message,
+    needed: unitsAt([k], () => leastOf(framework.minimum, k)),
+    free: unitsAt([k], () => left(tightest)),
+    roles: [tightest.path],
+  };
 }
 
 /**
@@ -160,7 +180,9 @@ function ofGuarantee({ roles }: AllocatorState, role: Role, k: number): Reason {
     ? `the guarantee of role '${first.path}', which lacks ${amount(missing(first), k)}`
     : "guarantees of other roles";
   const more = others.length > 0 ? `, and for ${others.length} more` : "";
-  return { rule: "quota-guarantee", message: `the free resources are kept for ${whose}${more}` };
+  const message = `the free resources are kept for ${whose}${more}`;
+  // The reader may have no right to see other roles, so the data names no more than the sentence.
+  return { rule: "quota-guarantee", message, roles: first ? [first.path] : [] };
 }
 
 /** `usable`, with at most `room` of the unreserved resources. */
@@ -200,6 +222,12 @@ function wordsOf(
 ): string {
   const all = [...which.map((k) => amount(of(k), k)), ...more];
   return all.length < 2 ? all.join("") : `${all.slice(0, -1).join(", ")} and ${all.at(-1) ?? ""}`;
+}
+
+function unitsAt(which: readonly number[], of: (k: number) => number): ScalarUnits {
+  return Object.fromEntries(
+    scalarKinds.flatMap((kind, k) => (which.includes(k) ? [[kind, of(k) / 1000]] : [])),
+  );
 }
 
 function amount(thousandths: number, k: number): string {

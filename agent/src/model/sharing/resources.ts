@@ -77,17 +77,30 @@ export function coversResources(have: Resources, need: Resources): boolean {
   return explainShortage(have, need) === undefined;
 }
 
+export const amountWords = {
+  cpus: "cpus",
+  memMiB: "MiB of memory",
+  diskMiB: "MiB of disk",
+  gpus: "gpus",
+} as const;
+
+/** The first amount of which `have` has less than `need`. undefined: it has enough of each. */
+export function lackedAmount(
+  have: Resources,
+  need: Resources,
+): keyof typeof amountWords | undefined {
+  if (thousandths(need.cpus) > thousandths(have.cpus)) return "cpus";
+  if (thousandths(need.memMiB) > thousandths(have.memMiB)) return "memMiB";
+  if (thousandths(need.diskMiB) > thousandths(have.diskMiB)) return "diskMiB";
+  return need.gpus > have.gpus ? "gpus" : undefined;
+}
+
 /**
  * One sentence about the first thing that `have` lacks for `need`. undefined: nothing is missing.
  */
 export function explainShortage(have: Resources, need: Resources): string | undefined {
-  if (thousandths(need.cpus) > thousandths(have.cpus))
-    return `needs ${need.cpus} cpus, ${have.cpus} free`;
-  if (thousandths(need.memMiB) > thousandths(have.memMiB))
-    return `needs ${need.memMiB} MiB of memory, ${have.memMiB} free`;
-  if (thousandths(need.diskMiB) > thousandths(have.diskMiB))
-    return `needs ${need.diskMiB} MiB of disk, ${have.diskMiB} free`;
-  if (need.gpus > have.gpus) return `needs ${need.gpus} gpus, ${have.gpus} free`;
+  const kind = lackedAmount(have, need);
+  if (kind) return `needs ${need[kind]} ${amountWords[kind]}, ${have[kind]} free`;
   const lacking = missingPort(have.ports, need.ports);
   if (lacking !== undefined) return `port ${lacking} is taken or not offered here`;
   return explainMissingItem(have.sets, need.sets);

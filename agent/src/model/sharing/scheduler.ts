@@ -1,6 +1,8 @@
 import type { Unavailability } from "../node/maintenance";
+import type { Constraint } from "../service";
 import type { Offer } from "./offer";
 import type { ChangeKind, ReservationChange } from "./reservations";
+import type { RoleAmounts } from "./role";
 import type { TaskSpec, TaskStatus, TaskTerms } from "../task/task";
 
 /**
@@ -151,11 +153,24 @@ export interface ReconciledTask {
   readonly node: string | undefined;
 }
 
-/** Why one node does not take a task, or is not offered to a framework. */
+/**
+ * Why one node does not take a task, or is not offered to a framework. Programs read the data, and
+ * never `message`. A master of 0.2.0 gives only `node`, `rule` and `message`.
+ */
 export interface Refusal {
   readonly node: string;
   /** The rule that excluded the node: resources, port, constraint, draining, unhealthy, ... */
   readonly rule: string;
   /** One sentence. */
   readonly message: string;
+  /** What the task needs. If the node was not even offered: the least that the framework takes. */
+  readonly needed?: RoleAmounts | undefined;
+  /** What the node has free for it, or what the quota's limit leaves. */
+  readonly free?: RoleAmounts | undefined;
+  /** The first resource that is too scarce for the task. undefined: no task was tried there. */
+  readonly lacks?: keyof RoleAmounts | undefined;
+  /** The task's constraint that excludes the node. */
+  readonly constraint?: Constraint | undefined;
+  /** The roles whose limit, guarantees or reservations hold resources back. */
+  readonly roles?: readonly string[] | undefined;
 }

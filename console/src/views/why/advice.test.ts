@@ -1,11 +1,14 @@
 import { editsForFailure, editsForRefusals, groupByRule, type Refusal } from "./advice";
 
-const lacks = (node: string, message: string): Refusal => ({ node, rule: "resources", message });
+function lacks(node: string, kind: "cpus" | "memMiB" = "cpus", amount = 0): Refusal {
+  const free = { cpus: 8, memMiB: 8000, [kind]: amount };
+  return { node, rule: "resources", message: "", lacks: kind, free };
+}
 const drained = { node: "n1", rule: "draining", message: "it is being drained" };
 
 it("puts the rule of most nodes first, and keeps a rule that it has no advice for", () => {
   const future = { node: "n3", rule: "future", message: "" };
-  const groups = groupByRule([drained, lacks("n10", ""), future, lacks("n2", "")]);
+  const groups = groupByRule([drained, lacks("n10"), future, lacks("n2")]);
   expect(groups.map(({ rule, refusals }) => [rule, ...refusals.map(({ node }) => node)])).toEqual([
     ["resources", "n2", "n10"],
     ["draining", "n1"],
@@ -15,17 +18,22 @@ it("puts the rule of most nodes first, and keeps a rule that it has no advice fo
 });
 
 it("suggests the most memory that one node has free", () => {
-  const refusals = [100, 700.5].map((free) => lacks("n", `needs 900 MiB of memory, ${free} free`));
+  const refusals = [100, 700.5].map((free) => lacks("n", "memMiB", free));
   expect(editsForRefusals([drained, ...refusals])).toEqual({
     set: { memory: "Size.mebibytes(700)" },
   });
 });
 
 it("suggests fewer processors, but never none", () => {
-  expect(editsForRefusals([lacks("n", "needs 2 cpus, 0.5 free")])).toEqual({
+  expect(editsForRefusals([lacks("n", "cpus", 0.5)])).toEqual({
     set: { cpus: "0.5" },
   });
-  expect(editsForRefusals([lacks("n", "needs 2 cpus, 0 free"), drained])).toBeUndefined();
+  expect(editsForRefusals([lacks("n", "cpus", 0), drained])).toBeUndefined();
+});
+
+it("suggests no amount if an older master gives only a sentence", () => {
+  const refusal = { node: "n", rule: "resources", message: "needs 2 cpus, 0.5 free" };
+  expect(editsForRefusals([refusal])).toBeUndefined();
 });
 
 it("suggests twice the memory for a task that the kernel killed", () => {

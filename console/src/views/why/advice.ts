@@ -45,17 +45,20 @@ export function groupByRule(refusals: readonly Refusal[]): RuleGroup[] {
 
 /** The change to the program that would find the task a place. undefined: there is none. */
 export function editsForRefusals(refusals: readonly Refusal[]): Edits | undefined {
-  const memMiB = mostFree(refusals, /^needs [\d.]+ MiB of memory, ([\d.]+) free/);
+  const memMiB = mostFree(refusals, "memMiB");
   if (memMiB >= 4) return { set: { memory: sizeCode(Math.floor(memMiB)) } };
-  const cpus = mostFree(refusals, /^needs [\d.]+ cpus, ([\d.]+) free/);
+  const cpus = mostFree(refusals, "cpus");
   if (cpus >= 0.01) return { set: { cpus: String(cpus) } };
   return refusals.some(({ rule }) => rule === "constraint")
     ? { review: ["constraints"] }
     : undefined;
 }
 
-function mostFree(refusals: readonly Refusal[], shortage: RegExp): number {
-  return Math.max(0, ...refusals.map(({ message }) => Number(shortage.exec(message)?.[1] ?? 0)));
+function mostFree(refusals: readonly Refusal[], kind: NonNullable<Refusal["lacks"]>): number {
+  return Math.max(
+    0,
+    ...refusals.map(({ lacks, free }) => (lacks === kind ? (free?.[kind] ?? 0) : 0)),
+  );
 }
 
 /** The change that would keep a task from ending like this. undefined: the message names none. */
