@@ -21,7 +21,6 @@ import {
   serviceResource,
   volumeResource,
   Contacts,
-  PlannedJobs,
   reachAgentsBy,
   throughEngine,
   VoterTurns,
@@ -31,7 +30,7 @@ import type { AgentBundle, ProviderData } from "./resources";
 const machines = new Machines();
 const hashes = new ProgramHashes();
 const consul = consulSupply(setting("COVEY_CONSUL_MIRROR"));
-const plannedJobs = new PlannedJobs();
+const plannedJobs = new Map<string, readonly string[]>();
 const voterTurns = new VoterTurns();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);

@@ -5,6 +5,7 @@ export type { AgentConfig, RawAgentConfig } from "./agent-config";
 export { ApiClient } from "./client/api-client";
 export type { ApiClientOptions, CallOptions } from "./client/api-client";
 export { Endpoints, followRedirects, redirectTarget } from "./client/endpoints";
+export { findCycle } from "../model/cycle";
 export { errorMessage } from "../model/error-message";
 export { ApiError, explainFault, isMissing, UnreachableError } from "./client/errors";
 export type { FailedAttempt } from "./client/errors";

@@ -5,7 +5,6 @@
 export { clusterResource } from "./cluster/cluster";
 export { frameworkResource } from "./framework/framework";
 export { jobResource } from "./job/job";
-export { PlannedJobs } from "./job/planned-jobs";
 export { loadBalancerResource } from "./load-balancer/load-balancer";
 export { nodeResource } from "./node/node";
 export { VoterTurns } from "./node/install/voter-turns";

@@ -1,6 +1,5 @@
 import type { ConsulSupply, Machines, Runtimes } from "../connection";
 import type { Contacts } from "./contacts";
-import type { PlannedJobs } from "./job/planned-jobs";
 import type { VoterTurns } from "./node/install/voter-turns";
 
 /** The agent's program, which is copied to every machine. */
@@ -72,8 +71,11 @@ export interface ProviderData {
   readonly nodeTiming: NodeTiming;
   /** Shared by all plans of the process. */
   readonly contacts: Contacts;
-  /** Of this process. */
-  readonly plannedJobs: PlannedJobs;
+  /**
+   * The parents of each job that this process has planned, all as `CLUSTER/NAME`. Terraform plans
+   * each job alone, so only this map can show a cycle.
+   */
+  readonly plannedJobs: Map<string, readonly string[]>;
   readonly voterTurns: VoterTurns;
   /** Names of the clusters about whose missing voters this process has warned. */
   readonly warnedClusters: Set<string>;

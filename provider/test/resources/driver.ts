@@ -17,7 +17,6 @@ import {
   serviceResource,
   volumeResource,
   Contacts,
-  PlannedJobs,
   VoterTurns,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
@@ -81,7 +80,7 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     machines,
     contacts: new Contacts(() => performance.now()),
     nodeTiming: { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 },
-    plannedJobs: new PlannedJobs(),
+    plannedJobs: new Map(),
     voterTurns: new VoterTurns(),
     warnedClusters: new Set(),
     now: () => new Date(),

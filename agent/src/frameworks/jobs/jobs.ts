@@ -5,6 +5,7 @@ import type {
   RunRequest,
   RunView,
 } from "../../contract/index";
+import { findCycle } from "../../model/cycle";
 import type { DesiredState } from "../../model/desired-state";
 import { readStored } from "../../model/definition/read";
 import { jobFields, type JobSpec } from "../../model/job";
@@ -21,7 +22,6 @@ import { parseTime } from "../../calendar/time";
 import { StoredCollection } from "../kit/stored-items";
 import { storedVolumes } from "../kit/volume-places";
 import { type JobsCommands, routes, rules } from "./commands";
-import { findCycle } from "./cycles";
 import { Ledger } from "./ledger";
 import { jobMetrics } from "./metrics";
 import { NoticeSender } from "./notices";
@@ -193,7 +193,7 @@ class JobsFramework implements Framework<JobsCommands> {
     const { name } = wanted;
     const before = items.get(name);
     const spec = this.scheduler.settle(before, wanted, this.now());
-    const cycle = findCycle(spec, items);
+    const cycle = findCycle(name, (job) => (job === name ? spec : items.get(job))?.after);
     if (cycle)
       throw new ControlError(
         "invalid",

@@ -1,4 +1,4 @@
-import { formatTime } from "@covey/agent/contract";
+import { findCycle, formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
 import { isUnknown, PluginError, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { PlanRequest } from "../../plugin";
@@ -19,7 +19,6 @@ import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
 import { emptyJob, jobInput, jobModel } from "./job-input";
-import type { PlannedJobs } from "./planned-jobs";
 import {
   isSameSchedule,
   plannedWords,
@@ -97,7 +96,7 @@ export const jobResource = withProviderData<ProviderData>().resource({
 });
 
 function planJob(
-  plannedJobs: PlannedJobs,
+  plannedJobs: ProviderData["plannedJobs"],
   { planned, prior }: PlanRequest<typeof jobSchema>,
 ): JobPlan {
   const { name, cluster } = planned;
@@ -105,7 +104,7 @@ function planJob(
   if (isUnknown(name) || isUnknown(cluster)) return { ...planned, id: UNKNOWN, next_runs };
   const access = accessOf(cluster);
   const id = declaredId(access, name);
-  refuseCircle(plannedJobs, planned.after, { name, id, idOf: (one) => declaredId(access, one) });
+  refuseCycle(plannedJobs, planned.after, { name, id, idOf: (one) => declaredId(access, one) });
   return { ...planned, id, next_runs };
 }
 
@@ -125,16 +124,17 @@ interface Named {
 }
 
 /** @throws PluginError if jobs of this program wait for each other */
-function refuseCircle(
-  plannedJobs: PlannedJobs,
+function refuseCycle(
+  plannedJobs: ProviderData["plannedJobs"],
   after: JobPlan["after"],
   { name, id, idOf }: Named,
 ): void {
   const parents = after === null || isUnknown(after) ? [] : after;
   const known = parents.filter((one) => typeof one === "string");
-  const circle = plannedJobs.plan(id, known.map(idOf));
-  if (!circle) return;
-  const names = circle.map((one) => one.slice(one.indexOf("/") + 1));
+  plannedJobs.set(id, known.map(idOf));
+  const cycle = findCycle(id, (one) => plannedJobs.get(one));
+  if (!cycle) return;
+  const names = cycle.map((one) => one.slice(one.indexOf("/") + 1));
   throw new PluginError(
     "Jobs wait for each other",
     `Job '${name}' would wait for itself: ${names.join(" after ")}. Remove one of these names from 'after'.`,
