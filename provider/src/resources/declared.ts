@@ -1,7 +1,7 @@
 import type { CallOptions, TaskView } from "@covey/agent/contract";
 import type { CoveyClient } from "../client";
-import { PluginError } from "../plugin";
-import type { OperationContext } from "../plugin";
+import { isUnknown, PluginError, UNKNOWN } from "../plugin";
+import type { OperationContext, Unknown } from "../plugin";
 import { accessOf, persist, withCluster } from "./cluster-client";
 import type { AccessKey } from "./keys/access-key";
 import { isPassing, told } from "./problems";
@@ -28,10 +28,19 @@ export interface Declared<View> {
     name: string,
     call: CallOptions,
   ) => Promise<readonly TaskView[]>;
+  /** When it moves to a recreated cluster, it is not removed from the old one. */
+  readonly staysInOldCluster?: true;
 }
 
 export function declaredId({ cluster }: AccessKey, name: string): string {
   return `${cluster}/${name}`;
+}
+
+export function plannedId({
+  name,
+  cluster,
+}: Record<keyof Place, string | Unknown>): string | Unknown {
+  return isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
 }
 
 /** @throws PluginError if the cluster has something of this name that is not in the state */
@@ -54,7 +63,7 @@ export async function refuseTakingOver<View>(
   );
 }
 
-interface Place {
+export interface Place {
   readonly name: string;
   /** The access key. */
   readonly cluster: string;
@@ -121,7 +130,7 @@ export async function followCluster<View>(
   const access = accessOf(plan.cluster);
   if (accessOf(state.cluster).ca === access.ca) return;
   const timing = { ...withdrawTiming, silenceMs: 3000 };
-  await takeBack(declared, context, state, { deadline, timing });
+  if (!declared.staysInOldCluster) await takeBack(declared, context, state, { deadline, timing });
   await refuseTakingOver(declared, access, plan.name, deadline);
 }
 

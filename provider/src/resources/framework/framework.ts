@@ -3,31 +3,31 @@ import type { Principal, PrincipalInput } from "@covey/agent/contract";
 import { isMissing } from "../../client";
 import type { CoveyClient } from "../../client";
 import { digestOf } from "../../connection";
-import { isUnknown, UNKNOWN, withProviderData } from "../../plugin";
+import { UNKNOWN, withProviderData } from "../../plugin";
 import type { PlanRequest } from "../../plugin";
-import { accessOf, persist, withCluster } from "../cluster-client";
-import {
-  declaredId,
-  declareWithinMs,
-  findToImport,
-  refuseTakingOver,
-  takeBack,
-  type Declared,
-} from "../declared";
+import { plannedId } from "../declared";
+import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { inputOf, modelOf } from "../defined/convert";
-import { orLastSeen } from "../last-seen";
-import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
-import { deadlineIn } from "../waiting";
-import type { Deadline } from "../waiting";
 import { frameworkSchema, principalFields } from "./schema";
 import type { FrameworkModel, FrameworkPlan } from "./schema";
 
-const framework: Declared<Principal> = {
+const framework: DeclaredResource<Principal, FrameworkModel> = {
   noun: "Framework",
   undo: (name) => `'covey principals remove ${name}'`,
   find: async (client, name) => (await client.principals()).find((one) => one.name === name),
   remove: removeWithFrameworks,
+  staysInOldCluster: true,
+  async put(plan, send) {
+    const token = plan.token ?? randomBytes(32).toString("base64url");
+    await send((client, call) => client.putPrincipal(principalOf(plan, token), call));
+    return { ...plan, token };
+  },
+  refreshed: frameworkModel,
+  imported(found, place) {
+    const unset = { token: null, rate: null, command_image: null };
+    return frameworkModel(found, { ...place, ...unset, token_version: 1, roles: [] });
+  },
 };
 
 /**
@@ -57,74 +57,13 @@ const rights = ["read", "register", "launch", "reserve"] as const;
 export const frameworkResource = withProviderData<ProviderData>().resource({
   type: "covey_framework",
   schema: frameworkSchema,
-
-  async create(context, plan) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    await refuseTakingOver(framework, accessOf(plan.cluster), plan.name, deadline);
-    return put(plan, deadline);
-  },
-
-  read(context, state) {
-    return orLastSeen(context, `Framework '${state.name}'`, state, async () => {
-      const found = await withCluster(accessOf(state.cluster), (client) =>
-        framework.find(client, state.name),
-      );
-      return found && frameworkModel(found, state);
-    });
-  },
-
-  async update(context, plan, state) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    const access = accessOf(plan.cluster);
-    // The cluster was recreated and has none of the old one's settings.
-    if (accessOf(state.cluster).ca !== access.ca)
-      await refuseTakingOver(framework, access, plan.name, deadline);
-    return put(plan, deadline);
-  },
-
-  delete: (context, state) => takeBack(framework, context, state),
-
-  async import(context, name) {
-    const imported = await findToImport(framework, context.providerData, name);
-    if (!imported) return undefined;
-    const { found, cluster } = imported;
-    const id = declaredId(accessOf(cluster), name);
-    const state = {
-      id,
-      name,
-      cluster,
-      token_version: 1,
-      token: null,
-      rate: null,
-      command_image: null,
-      roles: [],
-    };
-    return frameworkModel(found, state);
-  },
-
+  ...declaredOperations(framework),
   modifyPlan: (_context, request) => planFramework(request),
 });
 
 function planFramework({ planned, prior }: PlanRequest<typeof frameworkSchema>): FrameworkPlan {
-  const { name, cluster, token_version: version } = planned;
-  const isKnown = !isUnknown(name) && !isUnknown(cluster);
-  const id = isKnown ? declaredId(accessOf(cluster), name) : UNKNOWN;
-  const kept = prior && version === prior.token_version ? prior.token : null;
-  return { ...planned, id, token: kept ?? UNKNOWN };
-}
-
-/** Creates or updates the principal, with a new token if there is none. */
-async function put(plan: FrameworkModel, deadline: Deadline): Promise<FrameworkModel> {
-  const access = accessOf(plan.cluster);
-  const token = plan.token ?? randomBytes(32).toString("base64url");
-  await withCluster(access, (client) =>
-    told(`Framework '${plan.name}' could not be saved`, () =>
-      persist(deadline, () =>
-        client.putPrincipal(principalOf(plan, token), { signal: deadline.signal }),
-      ),
-    ),
-  );
-  return { ...plan, id: declaredId(access, plan.name), token };
+  const kept = prior?.token_version === planned.token_version ? prior.token : null;
+  return { ...planned, id: plannedId(planned), token: kept ?? UNKNOWN };
 }
 
 function principalOf(model: FrameworkModel, token: string): PrincipalInput {

@@ -2,22 +2,12 @@ import { findCycle, formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
 import { isUnknown, PluginError, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { PlanRequest } from "../../plugin";
-import { accessOf, persist, withCluster } from "../cluster-client";
-import {
-  declaredId,
-  declareWithinMs,
-  findToImport,
-  followCluster,
-  refuseTakingOver,
-  takeBack,
-  type Declared,
-} from "../declared";
-import { orLastSeen } from "../last-seen";
-import { mayHaveBeenDone, told } from "../problems";
+import { accessOf } from "../cluster-client";
+import { declaredId, takeBack } from "../declared";
+import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
-import type { Deadline } from "../waiting";
 import { emptyJob, jobInput, jobModel } from "./job-input";
 import {
   isSameSchedule,
@@ -29,7 +19,7 @@ import {
 import { jobSchema } from "./schema";
 import type { JobModel, JobPlan } from "./schema";
 
-const job: Declared<JobView> = {
+const job: DeclaredResource<JobView, JobModel> = {
   noun: "Job",
   undo: (name) => `DELETE /v1/jobs/${name} of the cluster's API`,
   find: (client, name) => client.findJob(name),
@@ -38,50 +28,29 @@ const job: Declared<JobView> = {
     const all = await client.tasks(undefined, call);
     return all.filter(({ id, framework }) => framework === "jobs" && id.startsWith(`${name}.`));
   },
+  async put(plan, send) {
+    const view = await send((client, call) => client.putJob(jobInput(plan), call));
+    return { ...plan, next_runs: plan.next_runs ?? view.nextMs.map(formatTime) };
+  },
+  inDoubt: (plan) => ({ ...plan, next_runs: [] }),
+  refreshed(view, state, { diagnostics }) {
+    // A state without words is from a release that did not say how it reads six fields.
+    if (state.schedule_in_words === null) warnOfReadings(diagnostics, state);
+    return withWords(jobModel(view, state));
+  },
+  imported: (view, place) =>
+    withWords(jobModel(view, { ...emptyJob, ...place, next_runs: view.nextMs.map(formatTime) })),
 };
 
 /** The resource `covey_job`. A write is done when the cluster has stored the job. */
 export const jobResource = withProviderData<ProviderData>().resource({
   type: "covey_job",
   schema: jobSchema,
-
-  async create(context, plan) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    const access = accessOf(plan.cluster);
-    await refuseTakingOver(job, access, plan.name, deadline);
-    const id = declaredId(access, plan.name);
-    return put(plan, deadline, () => context.saveState({ ...plan, id, next_runs: [] }));
-  },
-
-  read(context, state) {
-    return orLastSeen(context, `Job '${state.name}'`, state, async () => {
-      const view = await withCluster(accessOf(state.cluster), (client) =>
-        job.find(client, state.name),
-      );
-      // A state without words is from a release that did not say how it reads six fields.
-      if (view && state.schedule_in_words === null) warnOfReadings(context.diagnostics, state);
-      return view && withWords(jobModel(view, state));
-    });
-  },
-
-  async update(context, plan, state) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    await followCluster(job, context, { plan, state, deadline });
-    return put(plan, deadline);
-  },
+  ...declaredOperations(job),
 
   delete(context, state) {
     const ms = timeoutMs(jobTimeouts, state.timeouts, "delete");
     return takeBack(job, context, state, { deadline: deadlineIn(ms, context.signal) });
-  },
-
-  async import(context, name) {
-    const imported = await findToImport(job, context.providerData, name);
-    if (!imported) return undefined;
-    const { found, cluster } = imported;
-    const id = declaredId(accessOf(cluster), name);
-    const next_runs = found.nextMs.map(formatTime);
-    return withWords(jobModel(found, { ...emptyJob, id, name, cluster, next_runs }));
   },
 
   modifyPlan: ({ providerData, diagnostics }, request) => {
@@ -140,20 +109,4 @@ function refuseCycle(
     `Job '${name}' would wait for itself: ${names.join(" after ")}. Remove one of these names from 'after'.`,
     ["after"],
   );
-}
-
-/** `doubt` is called if the job may have been stored although the call failed. */
-async function put(plan: JobModel, deadline: Deadline, doubt?: () => void): Promise<JobModel> {
-  const access = accessOf(plan.cluster);
-  const { signal } = deadline;
-  const view = await withCluster(access, (client) =>
-    told(`Job '${plan.name}' could not be saved`, () =>
-      persist(deadline, () => client.putJob(jobInput(plan), { signal })).catch((error: unknown) => {
-        if (mayHaveBeenDone(error)) doubt?.();
-        throw error;
-      }),
-    ),
-  );
-  const next_runs = plan.next_runs ?? view.nextMs.map(formatTime);
-  return { ...plan, id: declaredId(access, plan.name), next_runs };
 }

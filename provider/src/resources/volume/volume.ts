@@ -2,19 +2,10 @@ import { volumeInputFields } from "@covey/agent/contract";
 import type { VolumeView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { withProviderData } from "../../plugin";
-import { accessOf, persist, withCluster } from "../cluster-client";
-import {
-  type Declared,
-  declaredId,
-  declareWithinMs,
-  findToImport,
-  followCluster,
-  refuseTakingOver,
-  takeBack,
-} from "../declared";
+import { accessOf, withCluster } from "../cluster-client";
+import { declaredId, takeBack } from "../declared";
+import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { inputOf, modelOf } from "../defined/convert";
-import { orLastSeen } from "../last-seen";
-import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { type Deadline, deadlineIn, pause } from "../waiting";
 import { fateOf, planDestroy, planVolume } from "./plan";
@@ -23,44 +14,38 @@ import { type VolumeModel, volumeSchema } from "./schema";
 /** The nodes may be destroyed next, so a delete waits this long for them to unmount or remove the data. */
 const closeWithinMs = 30_000;
 
-const volume: Declared<VolumeView> = {
+// No `inDoubt`: Terraform would replace a volume whose create failed, and so delete data.
+const volume: DeclaredResource<VolumeView, VolumeModel> = {
   noun: "Volume",
   undo: (name) => `DELETE /v1/volumes/${name} of the cluster's API`,
   find: (client, name) =>
     client.findVolume(name).then((view) => (view?.declared ? view : undefined)),
   remove: (client, name) => client.deleteVolume(name),
+  async put(plan, send) {
+    const view = await send((client, call) =>
+      client.putVolume(inputOf(volumeInputFields, plan), call),
+    );
+    return { ...plan, ...computedOf(view, plan.cluster) };
+  },
+  refreshed: (view, state) => volumeModel(view, state.cluster, state),
+  imported: (view, { cluster }) => volumeModel(view, cluster, null),
 };
+const operations = declaredOperations(volume);
 
 /** The resource `covey_volume`. A write is done when the cluster has stored the volume. */
 export const volumeResource = withProviderData<ProviderData>().resource({
   type: "covey_volume",
   schema: volumeSchema,
+  ...operations,
 
-  // A create that may have failed saves no state: Terraform would replace the volume, and so delete data.
   async create(context, plan) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    await refuseTakingOver(volume, accessOf(plan.cluster), plan.name, deadline);
-    const state = await put(plan, deadline);
+    const state = await operations.create(context, plan);
     if (plan.renamed_from !== null && !state.nodes?.length)
       context.diagnostics.warn(
         `Volume '${plan.name}' found no data to take over`,
         `No available node has data of a volume '${plan.renamed_from}'. That is right for a new cluster; otherwise correct renamed_from.`,
       );
     return state;
-  },
-
-  read: (context, state) =>
-    orLastSeen(context, `Volume '${state.name}'`, state, async () => {
-      const view = await withCluster(accessOf(state.cluster), (client) =>
-        volume.find(client, state.name),
-      );
-      return view && volumeModel(view, state.cluster, state);
-    }),
-
-  async update(context, plan, state) {
-    const deadline = deadlineIn(declareWithinMs, context.signal);
-    await followCluster(volume, context, { plan, state, deadline });
-    return put(plan, deadline);
   },
 
   async delete(context, state) {
@@ -77,25 +62,9 @@ export const volumeResource = withProviderData<ProviderData>().resource({
       );
   },
 
-  async import(context, name) {
-    const imported = await findToImport(volume, context.providerData, name);
-    return imported && volumeModel(imported.found, imported.cluster, null);
-  },
-
   modifyPlan: planVolume,
   planDestroy,
 });
-
-async function put(plan: VolumeModel, deadline: Deadline): Promise<VolumeModel> {
-  const view = await withCluster(accessOf(plan.cluster), (client) =>
-    told(`Volume '${plan.name}' could not be saved`, () =>
-      persist(deadline, () =>
-        client.putVolume(inputOf(volumeInputFields, plan), { signal: deadline.signal }),
-      ),
-    ),
-  );
-  return { ...plan, ...computedOf(view, plan.cluster) };
-}
 
 /** The cluster shows no secrets of repositories, so those come from the state. */
 function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | null): VolumeModel {

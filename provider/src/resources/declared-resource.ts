@@ -1,0 +1,109 @@
+/** The operations of a resource whose write is done when the cluster has stored it. */
+import type { CallOptions } from "@covey/agent/contract";
+import type { CoveyClient } from "../client";
+import type { DeferrableContext, OperationContext } from "../plugin";
+import { accessOf, persist, withCluster } from "./cluster-client";
+import {
+  type Declared,
+  declaredId,
+  declareWithinMs,
+  findToImport,
+  followCluster,
+  type Place,
+  refuseTakingOver,
+  takeBack,
+} from "./declared";
+import { orLastSeen } from "./last-seen";
+import { mayHaveBeenDone, told } from "./problems";
+import type { ProviderData } from "./provider-data";
+import { type Deadline, deadlineIn } from "./waiting";
+
+type Identified = Place & { readonly id: string };
+
+/** Repeats the request until the cluster has answered it. Throws PluginError. */
+export type Send = <T>(
+  request: (client: CoveyClient, call: CallOptions) => Promise<T>,
+) => Promise<T>;
+
+export interface DeclaredResource<View, Model> extends Declared<View> {
+  /** Stores the plan, which has its `id`, and returns the state. */
+  readonly put: (plan: Model, send: Send) => Promise<Model>;
+  readonly refreshed: (found: View, state: Model, context: OperationContext) => Model;
+  readonly imported: (found: View, place: Identified) => Model;
+  /** The state after a create that failed but may have been stored. Default: none is saved. */
+  readonly inDoubt?: (plan: Model) => Model;
+}
+
+interface Operations<Model> {
+  readonly create: (
+    context: OperationContext & { saveState(state: Model): void },
+    plan: Model,
+  ) => Promise<Model>;
+  readonly read: (context: OperationContext, state: Model) => Promise<Model | undefined>;
+  readonly update: (context: OperationContext, plan: Model, state: Model) => Promise<Model>;
+  readonly delete: (context: OperationContext, state: Model) => Promise<void>;
+  readonly import: (
+    context: DeferrableContext<ProviderData>,
+    name: string,
+  ) => Promise<Model | undefined>;
+}
+
+export function declaredOperations<View, Model extends Place>(
+  kind: DeclaredResource<View, Model>,
+): Operations<Model> {
+  const { noun, find, inDoubt } = kind;
+  return {
+    async create(context, plan) {
+      const deadline = deadlineIn(declareWithinMs, context.signal);
+      await refuseTakingOver(kind, accessOf(plan.cluster), plan.name, deadline);
+      return put(
+        kind,
+        withId(plan),
+        deadline,
+        inDoubt && ((one) => context.saveState(inDoubt(one))),
+      );
+    },
+
+    read: (context, state) =>
+      orLastSeen(context, `${noun} '${state.name}'`, state, async () => {
+        const found = await withCluster(accessOf(state.cluster), (one) => find(one, state.name));
+        return found && kind.refreshed(found, state, context);
+      }),
+
+    async update(context, plan, state) {
+      const deadline = deadlineIn(declareWithinMs, context.signal);
+      await followCluster(kind, context, { plan, state, deadline });
+      return put(kind, withId(plan), deadline);
+    },
+
+    delete: (context, state) => takeBack(kind, context, state),
+
+    async import({ providerData }, name) {
+      const there = await findToImport(kind, providerData, name);
+      return there && kind.imported(there.found, withId({ name, cluster: there.cluster }));
+    },
+  };
+}
+
+function withId<T extends Place>(place: T): T & Identified {
+  return { ...place, id: declaredId(accessOf(place.cluster), place.name) };
+}
+
+function put<View, Model extends Place>(
+  kind: DeclaredResource<View, Model>,
+  plan: Model,
+  deadline: Deadline,
+  doubt?: (plan: Model) => void,
+): Promise<Model> {
+  const call = { signal: deadline.signal };
+  return kind.put(plan, (request) =>
+    withCluster(accessOf(plan.cluster), (client) =>
+      told(`${kind.noun} '${plan.name}' could not be saved`, () =>
+        persist(deadline, () => request(client, call)).catch((error: unknown) => {
+          if (mayHaveBeenDone(error)) doubt?.(plan);
+          throw error;
+        }),
+      ),
+    ),
+  );
+}
