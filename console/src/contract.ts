@@ -3,6 +3,16 @@
  * values would bring the schemas into the page.
  */
 export { consolePaths, keyOf, mayExec } from "../../agent/src/contract/console";
+export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
+export {
+  code,
+  constraintCode,
+  listCode,
+  type Properties,
+  scheduleCode,
+  sizeCode,
+  workloadProperties,
+} from "../../agent/src/contract/text/typescript";
 export type {
   ActivityKind,
   ActivityView,

@@ -7,7 +7,7 @@ import {
 } from "../contract/index";
 import type { Question } from "./question";
 import { cell, table } from "./table";
-import { fromNow } from "./time-words";
+import { formatRelative } from "../contract/text/durations";
 
 type Add = (name: string, text: string) => Command;
 type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
@@ -66,7 +66,7 @@ function showHistory(versions: readonly ServiceVersionView[]): string {
     ["VERSION", "PUT", "BY", "STATE", "IMAGE", "CHANGED", "NOTE"],
     versions.map(({ version, atMs, by, state, image, changed, note }) => [
       version,
-      fromNow(atMs),
+      formatRelative(atMs, Date.now()),
       cell(by),
       state,
       image,
@@ -80,7 +80,9 @@ function showHistory(versions: readonly ServiceVersionView[]): string {
 export function showRollout({ rolledBack: back, certificate }: ServiceView): string {
   const said = [
     ...(back
-      ? [`version ${back.from} was taken back ${fromNow(back.atMs)}: ${cell(back.why)}`]
+      ? [
+          `version ${back.from} was taken back ${formatRelative(back.atMs, Date.now())}: ${cell(back.why)}`,
+        ]
       : []),
     ...(certificate ? [certificateSentence(certificate)] : []),
   ];
@@ -94,6 +96,8 @@ function certificateSentence({ domains, notAfterMs, problem, nextMs }: Certifica
     notAfterMs === undefined ? "there is none yet" : `valid until ${formatTime(notAfterMs)}`;
   const why = problem === undefined ? "" : `: ${cell(problem)}`;
   const next =
-    problem === undefined || nextMs === undefined ? "" : ` (next try ${fromNow(nextMs)})`;
+    problem === undefined || nextMs === undefined
+      ? ""
+      : ` (next try ${formatRelative(nextMs, Date.now())})`;
   return `certificate of ${name}: ${until}${why}${next}`;
 }

@@ -2,6 +2,9 @@
  * Terraform owns what it deploys, so the console changes no definition. It shows the lines of the
  * user's program instead.
  */
+import { code, type Properties } from "../contract";
+
+export { sizeCode } from "../contract";
 
 /** A call of a construct: `cluster.addService("web", { ... })`. */
 export interface Call {
@@ -10,8 +13,6 @@ export interface Call {
   /** Each as TypeScript. Those that are undefined are left out. */
   readonly properties: Properties;
 }
-
-export type Properties = Readonly<Record<string, string | undefined>>;
 
 export interface Edits {
   /** New values, as TypeScript. */
@@ -40,25 +41,10 @@ export function linesOfCall({ method, name, properties }: Call, edits: Edits = {
   });
   const unlisted = review.filter((key) => properties[key] === undefined);
   return [
-    { text: `cluster.${method}(${quoted(name)}, {` },
+    { text: `cluster.${method}(${code(name)}, {` },
     ...body,
     ...unlisted.map((key): ProgramLine => ({ text: `  // Check ${key}.`, mark: "review" })),
     { text: "  // Other properties stay as they are." },
     { text: "});" },
   ];
-}
-
-export function quoted(text: string): string {
-  return JSON.stringify(text);
-}
-
-export function sizeCode(mebibytes: number): string {
-  return mebibytes >= 1024 && mebibytes % 1024 === 0
-    ? `Size.gibibytes(${mebibytes / 1024})`
-    : `Size.mebibytes(${mebibytes})`;
-}
-
-/** undefined for an empty list. */
-export function listCode(items: readonly string[] = []): string | undefined {
-  return items.length === 0 ? undefined : `[${items.join(", ")}]`;
 }

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
+import { formatDuration, formatRelative } from "../contract";
 import { nowMs } from "../live/clock";
-import { formatDuration, formatRelative } from "../text/times";
 
 /** `3 min ago`, kept current. The exact time is its tooltip. */
 export function RelativeTime({ atMs }: { readonly atMs: number }): VNode {

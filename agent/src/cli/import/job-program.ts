@@ -2,13 +2,16 @@
 import { isShell } from "../../api/chronos/shell";
 import { ownEnvironment } from "../../api/chronos/to-job";
 import type { JobSpec } from "../../model/job";
-import type { Constraint } from "../../model/service";
 import { equalCron } from "../../calendar/equal-cron";
-import { next, type Schedule } from "../../calendar/schedule";
+import { next } from "../../calendar/schedule";
+import {
+  code,
+  listCode,
+  type Properties,
+  scheduleCode,
+  workloadProperties,
+} from "../../contract/text/typescript";
 import { commandImage, type Import, type ImportedJob } from "./chronos-jobs";
-
-/** Code by property. undefined: the property is left out. */
-type Properties = Readonly<Record<string, string | undefined>>;
 
 export function programOf({ jobs, leftOut }: Import, nowMs: number): string {
   const names = variablesOf(jobs);
@@ -51,8 +54,8 @@ function statementOf(job: ImportedJob, names: ReadonlyMap<string, string>, nowMs
   const call = `${variable === undefined ? "" : `const ${variable} = `}cluster.addJob(${code(spec.name)}, `;
   const parents = (spec.after ?? []).map((parent) => names.get(parent) ?? "");
   const when = {
-    schedule: scheduleCode(spec, nowMs),
-    after: parents.length > 0 ? `[${parents.join(", ")}]` : undefined,
+    schedule: remainingSchedule(spec, nowMs),
+    after: listCode(parents),
   };
   const { owner, ownerName, description } = chronos;
   const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")];
@@ -77,21 +80,16 @@ function notesOn({ chronos, spec, isDue, dropped }: ImportedJob, isScheduled: bo
   return notes;
 }
 
-function scheduleCode({ schedule, timeZone }: JobSpec, nowMs: number): string | undefined {
+function remainingSchedule({ schedule, timeZone }: JobSpec, nowMs: number): string | undefined {
   if (schedule === undefined || next({ schedule, timeZone }, nowMs) === undefined) return undefined;
-  const cron = equalCron({ schedule, timeZone }, nowMs);
-  const call = ({ schedule: text, timeZone: zone }: Schedule): string =>
-    `(${[text, ...(zone === undefined ? [] : [zone])].map(code).join(", ")})`;
-  return cron ? `Schedule.cron${call(cron)}` : `Schedule.repeat${call({ schedule, timeZone })}`;
+  return scheduleCode(equalCron({ schedule, timeZone }, nowMs) ?? { schedule, timeZone });
 }
 
 function propertiesOf(spec: JobSpec): Properties {
-  const { image, command, retries = 0, timeoutMs } = spec;
+  const { container, provision, retries = 0, timeoutMs } = spec;
   return {
-    image: image === commandImage ? "commandImage" : code(image),
-    command: command && code(command),
-    cpus: String(spec.cpus),
-    memory: `Size.mebibytes(${spec.memMiB})`,
+    ...workloadProperties(spec),
+    ...(spec.image === commandImage && { image: "commandImage" }),
     gpus: spec.gpus?.toString(),
     env: filled(environmentOf(spec)),
     network: spec.network === "host" ? code("host") : undefined,
@@ -99,22 +97,14 @@ function propertiesOf(spec: JobSpec): Properties {
     timeout: durationCode(timeoutMs),
     missedWithin: durationCode(spec.missedWithinMs),
     overlap: spec.overlap === "allow" ? code("allow") : undefined,
-    ...placeOf(spec),
+    container: filled(containerOf(container)),
+    pull: provision?.pull === "always" ? code("always") : undefined,
+    artifacts: filled(provision?.artifacts?.map(artifactOf)),
   };
 }
 
 function durationCode(ms: number | undefined): string | undefined {
   return ms === undefined ? undefined : `Duration.seconds(${ms / 1000})`;
-}
-
-function placeOf({ constraints, container, provision }: JobSpec): Properties {
-  return {
-    constraints:
-      constraints.length > 0 ? `[${constraints.map(constraintCode).join(", ")}]` : undefined,
-    container: filled(containerOf(container)),
-    pull: provision?.pull === "always" ? code("always") : undefined,
-    artifacts: filled(provision?.artifacts?.map(artifactOf)),
-  };
 }
 
 /** The job's environment. It has Chronos's own variables only if the command reads them. */
@@ -144,19 +134,6 @@ function artifactOf({ url, path, extract, mode }: Artifact): object {
   };
 }
 
-const constraintCalls: Readonly<Record<Constraint["operator"], string>> = {
-  CLUSTER: "cluster",
-  LIKE: "like",
-  UNLIKE: "unlike",
-  UNIQUE: "unique",
-  GROUP_BY: "groupBy",
-  MAX_PER: "maxPer",
-};
-
-function constraintCode({ attribute, operator, value = "" }: Constraint): string {
-  return `Constraint.${constraintCalls[operator]}(${code(attribute)}, ${code(value)})`;
-}
-
 function filled(value: object | undefined): string | undefined {
   return value === undefined || Object.keys(value).length === 0 ? undefined : code(value);
 }
@@ -166,20 +143,6 @@ function objectCode(properties: Properties, indent: string): string {
     value === undefined ? [] : [`${indent}  ${name}: ${value},\n`],
   );
   return `{\n${lines.join("")}${indent}}`;
-}
-
-/** A value as Prettier writes it on one line. Terraform must not take a text for its own template. */
-function code(value: unknown): string {
-  if (typeof value === "string" && /[$%]\{/.test(value)) return `literal(${JSON.stringify(value)})`;
-  if (Array.isArray(value)) return `[${value.map(code).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value)
-    .filter(([, one]) => one !== undefined)
-    .map(
-      ([name, one]) =>
-        `${/^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name)}: ${code(one)}`,
-    );
-  return `{ ${fields.join(", ")} }`;
 }
 
 function comment(text: string, indent: string): string {

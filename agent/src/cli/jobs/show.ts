@@ -7,7 +7,7 @@ import {
   type RunView,
 } from "../../contract/index";
 import { cell, table } from "../table";
-import { fromNow, lengthOf } from "../time-words";
+import { formatDuration, formatRelative } from "../../contract/text/durations";
 
 /** `wide` adds the time of the next run, on the clocks of the job's zone. */
 export function showJobs(jobs: readonly JobView[], wide: boolean): string {
@@ -36,7 +36,7 @@ function scheduleOf({ spec: { schedule, timeZone, after = [] } }: JobView): stri
 
 export function nextOf({ paused, nextMs: [next] }: JobView): string | undefined {
   if (paused) return "paused";
-  return next === undefined ? undefined : fromNow(next);
+  return next === undefined ? undefined : formatRelative(next, Date.now());
 }
 
 function nextTimeOf({ spec, nextMs: [next] }: JobView): string | undefined {
@@ -44,7 +44,10 @@ function nextTimeOf({ spec, nextMs: [next] }: JobView): string | undefined {
 }
 
 function lastOf({ lastEnded }: JobView): string | undefined {
-  return lastEnded && `${lastEnded.state} ${fromNow(lastEnded.endedMs ?? lastEnded.nominalMs)}`;
+  return (
+    lastEnded &&
+    `${lastEnded.state} ${formatRelative(lastEnded.endedMs ?? lastEnded.nominalMs, Date.now())}`
+  );
 }
 
 export function showRuns(runs: readonly RunView[]): string {
@@ -54,16 +57,16 @@ export function showRuns(runs: readonly RunView[]): string {
       run.id,
       run.cause,
       run.state,
-      cell(run.startedMs === undefined ? undefined : fromNow(run.startedMs)),
-      cell(lengthOfRun(run)),
+      cell(run.startedMs === undefined ? undefined : formatRelative(run.startedMs, Date.now())),
+      cell(formatDurationRun(run)),
       cell(nodesOf(run)),
       cell(run.message),
     ]),
   );
 }
 
-function lengthOfRun({ startedMs, endedMs = Date.now() }: RunView): string | undefined {
-  return startedMs === undefined ? undefined : lengthOf(endedMs - startedMs);
+function formatDurationRun({ startedMs, endedMs = Date.now() }: RunView): string | undefined {
+  return startedMs === undefined ? undefined : formatDuration(endedMs - startedMs);
 }
 
 const nodesShown = 3;

@@ -1,6 +1,6 @@
 import { jobsOf, type VolumeMemberView, type VolumeView } from "../../contract/index";
 import { cell, table } from "../table";
-import { fromNow } from "../time-words";
+import { formatRelative } from "../../contract/text/durations";
 
 export function nameOf({ spec, members }: VolumeView, member: number): string {
   return members.length > 1 ? `${spec.name}/${member}` : spec.name;
@@ -27,7 +27,7 @@ function otherData(oldCopies: VolumeMemberView["oldCopies"]): string | undefined
 
 function backupWords({ spec, lastBackupMs, backupError }: VolumeView): string {
   if (!spec.backup) return "-";
-  const last = lastBackupMs === undefined ? "none yet" : fromNow(lastBackupMs);
+  const last = lastBackupMs === undefined ? "none yet" : formatRelative(lastBackupMs, Date.now());
   return backupError === undefined ? last : `FAILING; ${last}`;
 }
 
@@ -55,7 +55,8 @@ function detailsOf(member: VolumeMemberView): string[] {
     ...[problem ?? [], full ?? [], givenUp ?? []].flat(),
     ...(form === "directory" ? ["it is a directory, so its size is not enforced"] : []),
     ...snapshots.map(
-      ({ id, atMs, taken }) => `snapshot ${id}: ${taken ? fromNow(atMs) : "being taken"}`,
+      ({ id, atMs, taken }) =>
+        `snapshot ${id}: ${taken ? formatRelative(atMs, Date.now()) : "being taken"}`,
     ),
     ...oldCopies.map((one) => `old copy ${one.id} on ${one.node}${fateOf(one)}`),
   ];

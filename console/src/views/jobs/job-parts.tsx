@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
-import type { LiveJob, RunResult } from "../../contract";
+import { formatDuration, type LiveJob, type RunResult } from "../../contract";
 import { nowMs } from "../../live/clock";
 import { groupBy } from "../../live/collections";
 import { links } from "../../route/links";
-import { formatDuration, formatMoment } from "../../text/times";
+import { formatMoment } from "../../text/times";
 import { RelativeTime } from "../../ui/time";
 import { knownRuns, latenessMs, runStandings } from "./standing";
 

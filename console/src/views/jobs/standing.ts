@@ -1,5 +1,5 @@
 import type { LiveJob, RunResult, RunState } from "../../contract";
-import { formatDuration, formatRelative } from "../../text/times";
+import { formatDuration, formatRelative } from "../../contract";
 import type { Standing } from "../../ui/tone";
 import { inBrief } from "../why/brief";
 

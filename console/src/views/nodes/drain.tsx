@@ -1,8 +1,7 @@
 import type { VNode } from "preact";
-import type { NodeView } from "../../contract";
+import { formatDuration, type NodeView } from "../../contract";
 import { send, v1 } from "../../live/api";
 import { counted } from "../../text/amounts";
-import { formatDuration } from "../../text/times";
 import { Action, fieldText } from "../../ui/action";
 
 const deadlinesMs = [30_000, 300_000, 3_600_000];

@@ -1,7 +1,6 @@
 import type { VNode } from "preact";
-import type { ServiceView } from "../../contract";
+import { code, type ServiceView, sizeCode } from "../../contract";
 import { serviceCall } from "../../program/calls";
-import { quoted, sizeCode } from "../../program/lines";
 import { Program } from "../../program/program";
 import { queryValue, setQueryValue } from "../../route/router";
 import { Section } from "../../ui/page";
@@ -18,7 +17,7 @@ interface Field {
 function fieldsOf({ spec }: ServiceView): Field[] {
   const whole = /^\d+$/;
   const fields: Field[] = [
-    { property: "image", label: "Image", present: spec.image, codeOf: quoted },
+    { property: "image", label: "Image", present: spec.image, codeOf: code },
     {
       property: "instances",
       label: "Instances",

@@ -1,4 +1,4 @@
-import { fromNow, lengthOf } from "./time-words";
+import { formatDuration, formatRelative } from "./durations";
 
 const second = 1000;
 const minute = 60 * second;
@@ -8,12 +8,13 @@ test.each([
   [3.5 * hour, "in 3 h"],
   [119 * minute, "in 119 min"],
   [49 * hour, "in 2 d"],
-  [500, "in 0 s"],
+  [1500, "now"],
   [-90 * second, "90 s ago"],
   [-5 * minute, "5 min ago"],
-  [0, "0 s ago"],
+  [-1999, "just now"],
+  [-2000, "2 s ago"],
 ])("%d ms from now is %s", (ms, words) => {
-  expect(fromNow(1e12 + ms, 1e12)).toBe(words);
+  expect(formatRelative(1e12 + ms, 1e12)).toBe(words);
 });
 
 test.each([
@@ -27,5 +28,5 @@ test.each([
   [49 * hour, "2 d 1 h"],
   [-5, "0.0 s"],
 ])("%d ms are %s", (ms, words) => {
-  expect(lengthOf(ms)).toBe(words);
+  expect(formatDuration(ms)).toBe(words);
 });
