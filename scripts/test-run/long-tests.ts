@@ -27,6 +27,11 @@ const withAllCounts: readonly LongTest[] = [
     args: ["--selectProjects", "unit", "--maxWorkers=100%"],
   },
   {
+    name: "backup-scripts",
+    what: "The scripts of backups with the oldest restic, too.",
+    args: ["--selectProjects", "integration", "--runInBand", "--", "backup-scripts"],
+  },
+  {
     name: "own-project",
     what: "Covey in a project of one's own, from the package file and from a git URL.",
     args: ["--selectProjects", "apart", "--runInBand", "--", "own-project"],

@@ -52,7 +52,7 @@ export const subjects: readonly Subject[] = [
       ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/"),
       ...provider("resources/volume/"),
     ],
-    tests: "volumes restores dead-server data-safety-current data-safety-old",
+    tests: "volumes restores backup-scripts dead-server data-safety-current data-safety-old",
   },
   { sources: agent("frameworks/services/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },

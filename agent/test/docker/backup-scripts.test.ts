@@ -5,12 +5,15 @@ import { join } from "node:path";
 import { ensureOldResticImage, ensureResticImage } from "../../../scripts/images/restic-image";
 import scripts from "../../src/frameworks/volumes/restic/generated.json";
 import { describeWith, dockerProbe } from "../needs";
+import { isFull } from "../share";
 import { docker } from "./engine";
 import { type Ended, releasedBackupScript, ResticBench } from "./restic-bench";
 
 jest.setTimeout(600_000);
 
 const images = { current: "", old: "" };
+/** `npm test` takes the old restic only for the backups of 0.2.0. */
+const versions = isFull ? (["current", "old"] as const) : (["current"] as const);
 const again = { COVEY_HAD_BACKUP: "1" };
 const other = { COVEY_DATA: "bb" };
 let bench: ResticBench;
@@ -62,7 +65,7 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
   });
   afterEach(() => bench.cleanUp());
 
-  describe.each(["current", "old"] as const)("with the %s restic", (version) => {
+  describe.each(versions)("with the %s restic", (version) => {
     beforeEach(() => {
       bench = new ResticBench(images[version]);
     });
