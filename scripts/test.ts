@@ -4,6 +4,8 @@
  */
 import { ensureHaproxyImage } from "./images/haproxy-image";
 import { ensureNodeImage } from "./images/node-image";
+import { ensureOldPostgresImage } from "./images/postgres-image";
+import { ensureResticImage } from "./images/restic-image";
 import { addCounts, formatCounts, type Counts } from "./test-run/counts";
 import { realLanes } from "./test-run/lanes";
 import { runJest } from "./test-run/run-jest";
@@ -64,11 +66,16 @@ async function runRounds(
 }
 
 /**
- * Builds the images that several files need, so that these do not each build them. If that fails,
+ * Builds the images while the unit tests run, so that files do not each build them. If that fails,
  * the tests that need an image report the reason.
  */
 async function buildImages(): Promise<void> {
-  for (const ensure of [ensureNodeImage, ensureHaproxyImage])
+  for (const ensure of [
+    ensureNodeImage,
+    ensureHaproxyImage,
+    ensureResticImage,
+    ensureOldPostgresImage,
+  ])
     await ensure(say).catch(() => undefined);
 }
 
