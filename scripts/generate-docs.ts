@@ -1,24 +1,35 @@
 /**
  * Writes the provider's pages in the Terraform registry's layout to `docs/`, from its schemas and
- * `examples/`. With `--check` it writes nothing, and fails if a page is not current.
+ * `examples/`, and the reference of the constructs to `docs/reference`, from their types. With
+ * `--check` it writes nothing, and fails if a page is not current.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { errorMessage } from "../agent/src/model/error-message";
 import { provider } from "../provider/src/main";
+import { constructsPages } from "./docs/constructs-pages";
 import { registryPages } from "./docs/pages";
 import { repository } from "./paths";
 
 const docs = join(repository, "docs");
 /** Folders that contain only generated pages. */
-const generatedFolders = ["resources", "data-sources", "ephemeral-resources", "functions"];
+const generatedFolders = [
+  "resources",
+  "data-sources",
+  "ephemeral-resources",
+  "functions",
+  "reference",
+];
 
 /**
  * Absolute paths of pages that are missing, outdated, or describe something that no longer exists.
  */
 async function staleFiles(): Promise<ReadonlyMap<string, string | undefined>> {
   const { format } = await import("prettier");
-  const pages = registryPages(provider.definition, join(repository, "examples"));
+  const pages = new Map([
+    ...registryPages(provider.definition, join(repository, "examples")),
+    ...constructsPages(join(repository, "constructs/src")),
+  ]);
   const stale = new Map<string, string | undefined>();
   for (const [path, markdown] of pages) {
     const file = join(docs, path);

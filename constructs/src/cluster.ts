@@ -43,12 +43,12 @@ export interface ExternalConsul {
   readonly ca?: string;
   /** Client certificate for Consul, PEM. @default none */
   readonly cert?: string;
-  /** Private key of `cert`, PEM. */
+  /** Private key of `cert`, PEM. @default none */
   readonly key?: string;
 }
 
 export interface ClusterProps {
-  /** @default the construct's id */
+  /** The cluster's name. @default the construct's id */
   readonly name?: string;
   /**
    * How many nodes elect the master: 1, 3, 5 or 7, of which 0, 1, 2 or 3 may fail. The first nodes
@@ -59,19 +59,20 @@ export interface ClusterProps {
   readonly datacenter?: string;
   /**
    * The distance between the nodes: on one machine, in one site, or in several. With more distance,
-   * the cluster waits longer before it
-   * declares a silent node dead.
+   * the cluster waits longer before it declares a silent node dead.
    * @default "local"
    */
   readonly mesh?: "local" | "lan" | "wan";
   /**
    * Image with `/bin/sh` for commands that frameworks launch without an image, as those for Mesos
-   * do. A framework's own `commandImage`
-   * takes precedence.
+   * do. A framework's own `commandImage` takes precedence.
    * @default such commands are refused
    */
   readonly commandImage?: string;
-  /** @default the agents run Consul themselves, with a server on each voter */
+  /**
+   * A Consul that you run yourself.
+   * @default the agents run Consul themselves, with a server on each voter
+   */
   readonly consul?: ExternalConsul;
 }
 
@@ -136,7 +137,10 @@ export class Cluster extends Construct {
     return this.resource.accessKey;
   }
 
-  /** @throws Error if the cluster already has a node of this name or address */
+  /**
+   * Adds a machine, on which the deploy installs the agent.
+   * @throws Error if the cluster already has a node of this name or address
+   */
   addNode(name: string, host: Host, options: NodeOptions = {}): Node {
     const namesake = this.allNodes.find((one) => one.name === name);
     if (namesake)
@@ -176,6 +180,7 @@ export class Cluster extends Construct {
   }
 
   /**
+   * Adds a program that runs until you remove it, in one or more instances.
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
    */

@@ -12,7 +12,7 @@ export interface Volume {
   readonly source: string;
   /** An absolute path in the container. */
   readonly target: string;
-  /** @default false */
+  /** Mounts it read-only. @default false */
   readonly readOnly?: boolean | Late;
 }
 
@@ -46,21 +46,21 @@ export interface ContainerOptions {
    * @default none
    */
   readonly tmpfs?: Readonly<Record<string, Size>>;
-  /** @default none */
+  /** Paths of the node and Docker volumes to mount. @default none */
   readonly volumes?: readonly Volume[];
   /** Devices of the node, such as `/dev/fuse`. @default none */
   readonly devices?: readonly string[];
   /** Names and their IP addresses, for `/etc/hosts`. @default none */
   readonly extraHosts?: Readonly<Record<string, string>>;
-  /** @default chosen by Docker, different for each instance */
+  /** The container's host name. @default chosen by Docker, different for each instance */
   readonly hostname?: string;
   /** DNS search domains that are tried before `service.consul`. @default none */
   readonly dnsSearch?: readonly string[];
   /** A Docker network that exists on every node, instead of the node's own. @default the node's */
   readonly network?: string;
-  /** @default the image's */
+  /** The program that gets `command` as its arguments. @default the image's */
   readonly entrypoint?: readonly string[];
-  /** @default the image's */
+  /** The working directory. @default the image's */
   readonly workdir?: string;
   /** The signal that asks the process to end, such as `QUIT`. @default the image's, or TERM */
   readonly stopSignal?: string;

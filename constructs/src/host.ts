@@ -71,7 +71,7 @@ export type Connection =
   | { readonly ssh: NodeSsh }
   | { readonly docker: NodeDocker };
 
-/** A machine and the way to reach it. */
+/** A machine, and how to connect to it. */
 export class Host {
   private constructor(
     readonly kind: "local" | "ssh" | "docker",

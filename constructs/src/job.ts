@@ -29,11 +29,11 @@ export interface JobProps extends WorkloadProps {
   readonly timeout?: Duration;
   /**
    * A run that waits this long for a node or a volume has failed.
-   * @default 24 hours, or until the schedule's next time if the run would be in its way
+   * @default 24 hours, or until the schedule's next time if this run would block that one
    */
   readonly startWithin?: Duration;
   /**
-   * What happens when a run is due while the previous one still runs: the new run is left out, or
+   * What happens when a run is due while the previous one still runs: the new run is skipped, or
    * waits; or the previous run is stopped; or both run.
    * @default "skip"
    */
@@ -44,7 +44,7 @@ export interface JobProps extends WorkloadProps {
    * @default "latest"
    */
   readonly missed?: "latest" | "all" | "none";
-  /** Times that passed longer ago are left out. @default no limit */
+  /** Times that passed longer ago are skipped. @default no limit */
   readonly missedWithin?: Duration;
   /**
    * The job may run twice for the same time, so a run whose node is lost starts anew elsewhere at

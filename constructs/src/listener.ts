@@ -9,6 +9,7 @@ import { Service } from "./service";
 /** A service of the same cluster, or the name of a service that is defined elsewhere. */
 export type Target = Service | string;
 
+/** How a listener chooses an instance. */
 export type Balance = "roundrobin" | "leastconn" | "source";
 
 /** Which clients may send requests, and how many. A rule's setting replaces its listener's. */
@@ -25,12 +26,13 @@ const guards = ["allow", "users", "rateLimit"] as const;
 
 /** Matches requests by their host, their path, or both. */
 export type Rule = Guards & {
+  /** Gets the requests that match. */
   readonly service: Target;
   /** The service speaks HTTP/2 without TLS, as gRPC does. @default as the listener */
   readonly http2?: boolean | Late;
 } & (
     | {
-        /** `shop.example.org`, or `*.example.org` for all subdomains. */
+        /** `shop.example.org`, or `*.example.org` for all subdomains. @default any host */
         readonly host: string;
         /** `/api` matches `/api` and everything below it, but not `/apiary`. @default any path */
         readonly path?: string;
@@ -57,7 +59,7 @@ interface Port {
 }
 
 export interface HttpListener extends Port, Guards {
-  /** @default "http" */
+  /** The protocol. @default "http" */
   readonly mode?: "http";
   /** Gets the requests without a matching rule. @default they are answered 404 */
   readonly service?: Target;
@@ -73,7 +75,9 @@ export interface HttpListener extends Port, Guards {
 
 /** A TCP listener has no hosts, paths or cookies. */
 export interface TcpListener extends Port, Pick<Guards, "allow"> {
+  /** The protocol. */
   readonly mode: "tcp";
+  /** Gets all connections. */
   readonly service: Target;
 }
 

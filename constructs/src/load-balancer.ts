@@ -17,6 +17,7 @@ import type { Size } from "./size";
 
 /** HAProxy's statistics page. */
 export interface Stats {
+  /** Port on the nodes' addresses. */
   readonly port: number;
   /** Login for the page, sent unencrypted. @default everybody may see it */
   readonly login?: { readonly user: string; readonly password: string };
@@ -24,17 +25,23 @@ export interface Stats {
 
 /** Needs `domains`, `certificates` or both. */
 export interface Https {
-  /** The cluster gets a certificate for them and renews it. They must lead to the load balancer. */
+  /**
+   * The cluster gets a certificate for them and renews it. They must lead to the load balancer.
+   * @default none
+   */
   readonly domains?: readonly string[];
-  /** Where the authority may write to. */
+  /** Where the authority may write to. @default none */
   readonly email?: string;
   /** URL of the authority's ACME directory. @default Let's Encrypt */
   readonly directory?: string;
-  /** The root certificate, as PEM, of a private authority's server. */
+  /**
+   * The root certificate, as PEM, of a private authority's server.
+   * @default the system's authorities
+   */
   readonly directoryCa?: string;
-  /** Your own certificates with their chains and keys, as PEM. */
+  /** Your own certificates with their chains and keys, as PEM. @default none */
   readonly certificates?: readonly { readonly certificate: string; readonly key: string }[];
-  /** @default 443 */
+  /** The port for HTTPS. @default 443 */
   readonly port?: number;
   /** Redirects, and answers the authority. @default 80 */
   readonly httpPort?: number;
@@ -78,7 +85,7 @@ export interface LoadBalancerProps extends Limits {
   readonly https?: Https;
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
-  /** @default "haproxy:3.0" */
+  /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0" */
   readonly image?: string;
   /** Share of processors of each instance. @default 0.5 */
   readonly cpus?: number;
@@ -98,7 +105,7 @@ export interface LoadBalancerProps extends Limits {
    * @default 30000
    */
   readonly drainMs?: number;
-  /** @default none */
+  /** Serves HAProxy's statistics page. @default none */
   readonly stats?: Stats;
   /** Further constraints; there is always at most one instance per node. @default none */
   readonly constraints?: readonly Constraint[];

@@ -9,11 +9,14 @@ import { nextDockerAddress, nextLocalAddress } from "./next-address";
 import type { Size } from "./size";
 
 export interface NodeResources {
-  /** @default the machine's processors */
+  /** Processors for tasks. @default the machine's processors */
   readonly cpus?: number;
-  /** @default the machine's memory, less what the system needs */
+  /** Memory for tasks. @default the machine's memory, less what the system needs */
   readonly memory?: Size;
-  /** @default the size of the file system with the data directory */
+  /**
+   * Disk space for tasks and volumes.
+   * @default the size of the file system with the data directory
+   */
   readonly disk?: Size;
   /** Host ports for tasks, such as "31000-32000". @default the agent's own range */
   readonly ports?: string;
@@ -28,15 +31,19 @@ export interface NodeResources {
 
 type ItemSets = Readonly<Record<string, readonly string[]>>;
 
-/** Resources to reserve. Nothing is reserved of those that are left out. */
+/** The part of a node that is reserved for a role. */
 export interface NodeReservation {
+  /** Processors. @default none */
   readonly cpus?: number;
+  /** Memory. @default none */
   readonly memory?: Size;
+  /** Disk space. @default none */
   readonly disk?: Size;
+  /** Whole GPUs. @default none */
   readonly gpus?: number;
-  /** Host ports, such as "31000-31009". */
+  /** Host ports, such as "31000-31009". @default none */
   readonly ports?: string;
-  /** Items of the node's sets. Each is reserved for at most one role. */
+  /** Items of the node's sets. Each is reserved for at most one role. @default none */
   readonly sets?: ItemSets;
 }
 

@@ -8,9 +8,12 @@ export interface ServicePort {
    * node's range, which the process finds in `PORT_NAME`.
    */
   readonly port: number;
-  /** @default a free port of the instance's node */
+  /**
+   * Port on the node's address, from the node's range.
+   * @default a free port of the instance's node
+   */
   readonly hostPort?: number;
-  /** @default "tcp" */
+  /** The transport protocol. @default "tcp" */
   readonly protocol?: "tcp" | "udp";
 }
 

@@ -9,9 +9,13 @@ import type { Size } from "./size";
 
 /** Amounts for a guarantee or a limit. A missing amount means no guarantee or no limit. */
 export interface RoleAmounts {
+  /** Processors. @default none */
   readonly cpus?: number;
+  /** Memory. @default none */
   readonly memory?: Size;
+  /** Disk space. @default none */
   readonly disk?: Size;
+  /** Whole GPUs. @default none */
   readonly gpus?: number;
 }
 

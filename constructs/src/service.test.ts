@@ -53,7 +53,7 @@ describe("a service", () => {
     expect(service).toMatchObject({ everywhere: true });
     expect(service).not.toHaveProperty("instances");
     expect(() => serviceWith({ everywhere: true, instances: 3 })).toThrow(
-      "service 'web': everywhere runs one instance on each node, so instances (3) says nothing",
+      "service 'web': everywhere runs one instance on each node, so you cannot also set instances (3)",
     );
   });
 

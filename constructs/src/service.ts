@@ -35,7 +35,7 @@ export interface Update {
 }
 
 export interface ServiceProps extends WorkloadProps {
-  /** @default 1 */
+  /** How many instances run. @default 1 */
   readonly instances?: number;
   /**
    * Runs one instance on every node that meets the constraints, new nodes included. Cannot be
@@ -52,7 +52,10 @@ export interface ServiceProps extends WorkloadProps {
    * @default false
    */
   readonly exclusive?: boolean | Late;
-  /** @default none: an instance is healthy as long as it runs */
+  /**
+   * An instance that fails this check leaves DNS and is replaced.
+   * @default none: an instance is healthy as long as it runs
+   */
   readonly health?: Health;
   /**
    * While this check fails, the instance is not in DNS and an update waits, but the instance is not
@@ -77,20 +80,25 @@ export interface ServiceProps extends WorkloadProps {
    * @default true
    */
   readonly rollback?: boolean | Late;
-  /** @default a quarter of the instances at a time, without a canary */
+  /**
+   * The pace of an update, and its canary.
+   * @default a quarter of the instances at a time, without a canary
+   */
   readonly update?: Update;
   /** Whether instances move to nodes that join or return. @default true */
   readonly rebalance?: boolean | Late;
   /**
-   * Further names, `SERVICE--NAME.service.consul`, each for the instances that pass its check. These
-   * checks replace nothing and hold up no update.
+   * Further names, `SERVICE--NAME.service.consul`, each for the instances that pass its check.
+   * These checks replace nothing and hold up no update.
+   * @default none
    */
   readonly dnsNames?: Readonly<Record<string, Health>>;
   /** Gives instances the secrets `consul-token`, `consul-prefix` and `consul-url`. @default false */
   readonly consulToken?: boolean | Late;
   /**
-   * With `network: "host"`: ports outside the nodes' range, such as a database's usual one. The first
-   * is the service's port in DNS.
+   * With `network: "host"`: ports outside the nodes' range, such as a database's usual one. The
+   * first is the service's port in DNS.
+   * @default none
    */
   readonly sharedPorts?: readonly number[];
 }
@@ -181,7 +189,7 @@ type ServiceResourceConfig = ConstructorParameters<typeof ServiceResource>[2];
 function refuseNumberOfEach(service: string, { everywhere, instances }: ServiceProps): void {
   if (everywhere === true && instances !== undefined)
     throw new Error(
-      `service '${service}': everywhere runs one instance on each node, so instances (${instances}) says nothing; leave out one of the two`,
+      `service '${service}': everywhere runs one instance on each node, so you cannot also set instances (${instances}); leave out one of the two`,
     );
 }
 

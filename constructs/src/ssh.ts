@@ -16,7 +16,10 @@ export interface SshOptions {
    * @default the key in known_hosts
    */
   readonly hostKey?: string;
-  /** @default ~/.ssh/known_hosts and /etc/ssh/ssh_known_hosts */
+  /**
+   * A file with the servers' public keys.
+   * @default ~/.ssh/known_hosts and /etc/ssh/ssh_known_hosts
+   */
   readonly knownHostsFile?: string;
 }
 

@@ -23,33 +23,45 @@ export interface Repository {
   readonly repository: string;
   /** Keep it outside the cluster: no backup can be read without it. */
   readonly password: string;
-  /** Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`. */
+  /**
+   * Variables for restic, such as `AWS_ACCESS_KEY_ID`. SFTP needs `SSH_KEY` and `SSH_KNOWN_HOSTS`.
+   * @default none
+   */
   readonly credentials?: Readonly<Record<string, string>>;
-  /** @default restic's own */
+  /** An image with restic. @default restic's own */
   readonly image?: string;
-  /** @default 512 MiB */
+  /** Memory of the container that runs restic. @default 512 MiB */
   readonly memory?: Size;
 }
 
 export interface Backup extends Repository, Pick<JobProps, "notify"> {
-  /** @default daily at midnight, UTC */
+  /** When a backup is taken. @default daily at midnight, UTC */
   readonly every?: Interval | Schedule;
-  /** @default 28 */
+  /** How many backups are kept. @default 28 */
   readonly keep?: number;
-  /** Runs in the volume's task. A member is backed up only if it is ready and this exits with 0. */
+  /**
+   * Runs in the volume's task. A member is backed up only if it is ready and this exits with 0.
+   * @default none
+   */
   readonly check?: readonly string[];
-  /** Runs in the volume's task before each snapshot, such as a database's dump. */
+  /** Runs in the volume's task before each snapshot, such as a database's dump. @default none */
   readonly before?: readonly string[];
-  /** Runs there after the snapshot. */
+  /** Runs there after the snapshot. @default none */
   readonly after?: readonly string[];
 }
 
 export interface DataVolumeProps {
   /** The size of each member. It can grow, but not shrink. */
   readonly size: Size;
-  /** A directory does not enforce its size. @default the first that works of btrfs, image, directory */
+  /**
+   * How the node stores the data. A directory does not enforce its size.
+   * @default the first that works of btrfs, image, directory
+   */
   readonly form?: "auto" | "directory" | "image" | "btrfs";
-  /** @default "single": one task at a time */
+  /**
+   * How many tasks may mount it, and whether they may write.
+   * @default "single": one task at a time
+   */
   readonly access?: "single" | "shared" | "read_only";
   /** Numbered volumes on different nodes, only for programs that replicate their data. @default 1 */
   readonly members?: number;
@@ -57,19 +69,27 @@ export interface DataVolumeProps {
   readonly replaceAfter?: Interval;
   /** Which nodes may hold it. @default all; its first task decides */
   readonly constraints?: readonly Constraint[];
-  /** The name of a Docker volume that a new volume takes over without copying. */
+  /** The name of a Docker volume that a new volume takes over without copying. @default none */
   readonly adopt?: string;
   /** `UID` or `UID:GID` for the folder of a new volume. @default the agent's user, and all may write */
   readonly owner?: string;
-  /** The former name. The volume takes over that one's data, even if it was destroyed and kept. */
+  /**
+   * The former name. The volume takes over that one's data, even if it was destroyed and kept.
+   * @default none
+   */
   readonly renamedFrom?: string;
+  /** Takes snapshots on its node, and keeps the newest. @default none */
   readonly snapshots?: { readonly every: Interval; readonly keep: number };
+  /** Saves it to a restic repository on a schedule. @default none */
   readonly backup?: Backup;
-  /** A new volume starts with this backup: by default the latest of a volume with the same name. */
+  /**
+   * A new volume starts with this backup: by default the latest of a volume with the same name.
+   * @default it starts empty
+   */
   readonly restoreFrom?: Repository & { readonly volume?: string; readonly backup?: string };
   /** The reaction when its node is declared gone. @default "wait" */
   readonly onNodeGone?: "wait" | "restore";
-  /** @default "keep" */
+  /** Whether a destroy keeps the data. @default "keep" */
   readonly onDestroy?: "keep" | "delete";
   /** How long deleted data can still be brought back. @default 1 hour */
   readonly deleteAfter?: Interval;

@@ -22,7 +22,7 @@ export const sourceChecks: readonly Check[] = [
     name: "layers",
     command: ["depcruise", "agent/src", "provider/src", "constructs/src", "console/src"],
   },
-  { name: "provider's pages", command: ["tsx", "scripts/generate-docs.ts", "--check"] },
+  { name: "generated pages", command: ["tsx", "scripts/generate-docs.ts", "--check"] },
   { name: "Mesos' tables", command: ["tsx", "scripts/generate-conformance.ts", "--check"] },
   { name: "graph", command: ["tsx", "scripts/graph.ts", "--check"] },
   { name: "links in docs", command: ["tsx", "scripts/links.ts"] },

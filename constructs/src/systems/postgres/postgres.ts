@@ -20,7 +20,7 @@ export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeo
   readonly password?: string;
   /** The size of each member's volume. @default 10 GiB */
   readonly size?: Size;
-  /** @default 5432 */
+  /** The port for clients. @default 5432 */
   readonly port?: number;
   /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 18 */
   readonly image?: string;
@@ -28,9 +28,9 @@ export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeo
   readonly version?: number;
   /** The processors of each member. @default 0.25, and more while the node has idle ones */
   readonly cpus?: number;
-  /** @default 1 GiB */
+  /** The memory of each member. @default 1 GiB */
   readonly memory?: Size;
-  /** Settings of postgresql.conf, such as `shared_buffers`. */
+  /** Settings of postgresql.conf, such as `shared_buffers`. @default none */
   readonly parameters?: Readonly<Record<string, string>>;
 }
 

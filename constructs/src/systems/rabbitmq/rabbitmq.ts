@@ -37,11 +37,17 @@ export interface RabbitMQProps extends MemberProps {
   readonly epmdPort?: number;
   /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.3.5-management" */
   readonly image?: string;
-  /** @default 1 GiB */
+  /** The memory of each member. @default 1 GiB */
   readonly memory?: Size;
-  /** Settings of rabbitmq.conf, such as `consumer_timeout`. They replace Covey's own. */
+  /**
+   * Settings of rabbitmq.conf, such as `consumer_timeout`. They replace Covey's own.
+   * @default none
+   */
   readonly settings?: Settings;
-  /** Plugins besides those for the web page and the metrics, such as `rabbitmq_shovel`. */
+  /**
+   * Plugins besides those for the web page and the metrics, such as `rabbitmq_shovel`.
+   * @default none
+   */
   readonly plugins?: readonly string[];
 }
 

@@ -33,6 +33,9 @@ export interface SparkProps extends Pick<ServiceProps, "constraints" | "registry
   readonly webPort?: number;
   /** The password of the user `spark` for all pages and metrics. @default generated */
   readonly webPassword?: string;
-  /** Spark's properties for masters, workers and applications. They are not kept secret. */
+  /**
+   * Spark's properties for masters, workers and applications. They are not kept secret.
+   * @default none
+   */
   readonly conf?: Settings;
 }

@@ -48,7 +48,7 @@ export interface ZooKeeperProps extends MemberProps {
   readonly quorumPort?: number;
   /** The port on which members elect the leader. @default 3888 */
   readonly electionPort?: number;
-  /** Further settings of zoo.cfg, such as `snapCount`. */
+  /** Further settings of zoo.cfg, such as `snapCount`. @default none */
   readonly settings?: Readonly<Record<string, string>>;
 }
 
