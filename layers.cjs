@@ -57,7 +57,6 @@ module.exports = {
         "cluster/election",
         "master",
         "node/worker",
-        "frameworks/built-in.ts",
       ],
     },
     "api/http": {

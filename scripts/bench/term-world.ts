@@ -1,4 +1,5 @@
-import { builtInFrameworks } from "../../agent/src/frameworks/built-in";
+import { frameworksWith } from "../../agent/src/frameworks/built-in";
+import { absentAdapters } from "../../agent/test/fakes/framework-adapters";
 import { Term } from "../../agent/src/master/term/term";
 import { systemRandom } from "../../agent/src/adapters/system/random";
 import type { DesiredChange, DesiredState } from "../../agent/src/model/desired-state";
@@ -80,7 +81,7 @@ export function newTerm(
       store: new ObligingStore(stored),
       catalog: silentCatalog,
       notifier: { post: nothing, read: () => Promise.resolve("") },
-      frameworks: builtInFrameworks,
+      frameworks: frameworksWith({ ...absentAdapters, catalog: silentCatalog }),
       region: () => undefined,
       lastDesired: () => stored,
       members: () => members,

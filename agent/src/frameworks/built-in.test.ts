@@ -1,5 +1,5 @@
 import { SchedulerBench } from "../../test/benches/scheduler-bench";
-import { probesFramework } from "../../test/samples/probes-framework";
+import { Probes, probesFramework } from "../../test/samples/probes-framework";
 import { nodeInfo } from "../../test/samples/specs";
 
 let bench: SchedulerBench;
@@ -7,7 +7,9 @@ let bench: SchedulerBench;
 /** The entry in the list of frameworks is all that the master and its API are told. */
 beforeAll(async () => {
   const racks = { n1: { rack: "r1" }, n2: { rack: "r2" } };
-  bench = await SchedulerBench.listen("127.77.30.42", {}, racks, [probesFramework]);
+  bench = await SchedulerBench.listen("127.77.30.42", {}, racks, [
+    { ...probesFramework, begin: (host) => new Probes(host) },
+  ]);
 });
 afterAll(() => bench.close());
 

@@ -1,11 +1,49 @@
-import type { BuiltInFramework } from "../ports/framework";
-import { jobsFramework } from "./jobs/jobs";
-import { servicesFramework } from "./services/services";
-import { volumesFramework } from "./volumes/volumes";
+/** The only file that knows all built-in frameworks, and which of them calls which. */
+import type { Authority } from "../ports/authority";
+import type { Catalog } from "../ports/catalog";
+import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
+import type { Resolver } from "../ports/resolver";
+import type { OrderVolume } from "../ports/volumes";
+import { JobsFramework, jobsFramework } from "./jobs/jobs";
+import { Certificates } from "./services/certificates/certificates";
+import { ServicesFramework, servicesFramework } from "./services/services";
+import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 
-/** All there are: an entry here is the whole registration of a framework. */
 export const builtInFrameworks: readonly BuiltInFramework[] = [
   servicesFramework,
   jobsFramework,
   volumesFramework,
 ];
+
+/** What frameworks need from the world, and the master does not. */
+export interface FrameworkAdapters {
+  readonly catalog: Catalog;
+  readonly authority: Authority;
+  readonly resolver: Resolver;
+  readonly orderVolume: OrderVolume;
+}
+
+/** A framework that calls a later one gets a function, which it must not call in its constructor. */
+export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
+  return (hostOf) => {
+    const certificates = new Certificates(hostOf(servicesFramework.name), adapters, () => services);
+    const services: ServicesFramework = new ServicesFramework(hostOf(servicesFramework.name), {
+      catalog: adapters.catalog,
+      certificates,
+      step: (step, at) => jobs.step(step, at),
+    });
+    const jobs: JobsFramework = new JobsFramework(
+      hostOf(jobsFramework.name),
+      () => volumes.backups,
+    );
+    const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
+      orderVolume: adapters.orderVolume,
+      jobs: jobs.commands,
+    });
+    return new Map<string, Framework>([
+      [servicesFramework.name, services],
+      [jobsFramework.name, jobs],
+      [volumesFramework.name, volumes],
+    ]);
+  };
+}

@@ -1,20 +1,18 @@
 import type { MasterTerm, NodeView } from "../contract/index";
 import type { DesiredState } from "../model/desired-state";
 import type { Member } from "../model/mesh/member";
-import type { CertificateWorld } from "../ports/authority";
 import type { Catalog } from "../ports/catalog";
 import type { Clock } from "../ports/clock";
 import type { CommandedFramework, MasterControl } from "../ports/control";
 import { ControlError, stillRecovering } from "../ports/control";
 import type { MasterFigures } from "../ports/control/figures";
 import type { WatchControl } from "../ports/control/watch";
-import type { BuiltInFramework, Instant } from "../ports/framework";
+import type { BeginFrameworks, Instant } from "../ports/framework";
 import type { Log } from "../ports/log";
 import type { AgentGate } from "../ports/master-link";
 import type { Notifier } from "../ports/notifier";
 import type { Random } from "../ports/random";
 import type { Store } from "../ports/store";
-import type { OrderVolume } from "../ports/volumes";
 import {
   allocationsOf,
   inventoryOf,
@@ -45,18 +43,17 @@ import { Term } from "./term/term";
 import { readableVoters } from "./term/unread-values";
 import { type ElectorateDoor, VoterChanges } from "./operations/voter-changes";
 
-export interface MasterDependencies extends CertificateWorld {
+export interface MasterDependencies {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
   readonly store: Store;
-  readonly orderVolume?: OrderVolume;
   readonly catalog: Catalog;
   readonly notifier: Notifier;
   readonly gate: AgentGate;
   /** This node's name. */
   readonly self: string;
-  readonly frameworks: readonly BuiltInFramework[];
+  readonly frameworks: BeginFrameworks;
   readonly electorate: ElectorateDoor;
   /** The mesh's keys in this node's configuration. */
   foundingRing(): KeyRing;

@@ -1,11 +1,3 @@
-import type { Resolver } from "./resolver";
-
-/** The ports for getting certificates. A cluster without them, such as a simulated one, gets none. */
-export interface CertificateWorld {
-  readonly authority?: Authority | undefined;
-  readonly resolver?: Resolver | undefined;
-}
-
 /** Certificate authorities that speak ACME (RFC 8555). */
 export interface Authority {
   /** A new key for an account or a certificate, as PEM. */

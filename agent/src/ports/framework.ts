@@ -2,12 +2,10 @@ import type { RunOutputQuery, Schema, StandingProblem, Supply } from "../contrac
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
 import type { TaskSpec } from "../model/task/task";
-import type { CertificateWorld } from "./authority";
 import type { Clock } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
 import type { Deed } from "./control/watch";
-import type { JobOwner } from "./job-owner";
-import type { JobDesk, MasterAccess } from "./master-access";
+import type { MasterAccess } from "./master-access";
 import type { MetricDefinition, Sample } from "./metrics";
 import type { Random } from "./random";
 
@@ -20,8 +18,8 @@ export interface Instant {
 }
 
 /**
- * Everything about a framework that is built into the master, as one value.
- * `frameworks/built-in.ts` lists them. A framework has the role of its name.
+ * What the API, the console and the metrics know of a framework that is built into the master.
+ * `frameworks/built-in.ts` lists them.
  */
 export interface BuiltInFramework<
   Commands extends object = object,
@@ -32,9 +30,15 @@ export interface BuiltInFramework<
   readonly outputs?: readonly OutputRoute<Commands>[];
   /** Its part of the cluster's standing problems. Throws ControlError. */
   problems?(commands: Commands): readonly StandingProblem[];
-  /** Called once for each term of the master. */
-  begin(host: FrameworkHost): Framework<Commands>;
 }
+
+/**
+ * Makes the built-in frameworks for one term of the master, by name. The master knows none of
+ * them: this function gives each its adapters, and the other frameworks that it calls.
+ */
+export type BeginFrameworks = (
+  hostOf: (name: string) => FrameworkHost,
+) => ReadonlyMap<string, Framework>;
 
 /** Metrics of the framework, which only the master reports. */
 export interface FrameworkMetrics<Commands> {
@@ -110,42 +114,17 @@ export interface Framework<Commands extends object = object> {
     attributes: Readonly<Record<string, string>> | undefined,
     at: Instant,
   ): SchedulerCall[];
+  /** Called when a task of any framework is launched or has a new status. */
+  task?(task: TaskSpec): void;
   /**
-   * Present if the framework's work can be a step of another one's: a service waits for a job
-   * before it starts its new version.
+   * Present if an older version let external frameworks have this id. Whether one of them launched
+   * the task: then the framework never hears of it, and it runs on until an operator removes it.
    */
-  readonly steps?: StepRunner;
-  /** Present if the framework runs jobs. */
-  readonly jobs?: JobDesk;
-  /** Present if the framework keeps jobs for its own work. */
-  readonly jobOwner?: JobOwner;
-  /** Called when a task with volumes, of any framework, is launched or has a new status. */
-  mounting?(task: TaskSpec): void;
+  disowns?(task: TaskSpec): boolean;
   /** Called at `deadlineMs` or later. */
-  tick(at: Instant): SchedulerCall[];
+  tick?(at: Instant): SchedulerCall[];
   /** When it wants its next tick, monotonic; undefined: not before something happens. */
-  deadlineMs(): number | undefined;
-}
-
-/** Work that must succeed once before something else may begin. */
-export interface Step {
-  /** The job. */
-  readonly name: string;
-  /** The workload that waits for it: `service/shop`. */
-  readonly of: string;
-  /** The job runs once for each version. */
-  readonly version: string;
-}
-
-export type StepState =
-  | { readonly state: "running" }
-  | { readonly state: "succeeded" }
-  /** `run` undefined: there is no such job. */
-  | { readonly state: "failed"; readonly run: string | undefined; readonly message: string };
-
-export interface StepRunner {
-  /** Begins the step unless it has begun, and tells how it is. */
-  ensure(step: Step, at: Instant): { readonly state: StepState; readonly calls: SchedulerCall[] };
+  deadlineMs?(): number | undefined;
 }
 
 /**
@@ -173,7 +152,7 @@ export const recordLimits = { changes: 60, bytes: 300_000 } as const;
 /**
  * The master's services for a framework. They throw ControlError `deposed` once the term is over.
  */
-export interface FrameworkHost extends CertificateWorld {
+export interface FrameworkHost {
   readonly clock: Clock;
   readonly random: Random;
   /** Absent: the framework runs outside the master. */
@@ -195,8 +174,6 @@ export interface FrameworkHost extends CertificateWorld {
    * work runs as an event does, soon, and not at all once the term is over.
    */
   run(work: (at: Instant) => SchedulerCall[]): void;
-  /** As `StepRunner.ensure`, by the framework that has such steps. */
-  step(step: Step, at: Instant): StepState;
   /** Tells the activity log what the framework did by itself. Absent: there is no log. */
   note?(deed: Deed): void;
   /** As `Notifier.post`. */

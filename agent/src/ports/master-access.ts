@@ -1,17 +1,5 @@
-import type { JobView, RunRequest, RunView } from "../contract/index";
-import type { JobSpec } from "../model/job";
 import type { ReservationChange } from "../model/sharing/reservations";
 import type { TaskRecord } from "../model/task/task";
-import type { JobOwner } from "./job-owner";
-import type { OrderVolume } from "./volumes";
-
-/** Jobs that another framework keeps for its own work. Throws ControlError. */
-export interface JobDesk {
-  job(name: string): JobView;
-  putJob(spec: JobSpec): Promise<JobView>;
-  deleteJob(name: string): Promise<void>;
-  startRun(job: string, request: RunRequest): Promise<RunView>;
-}
 
 export interface LiveTask extends TaskRecord {
   readonly node: string;
@@ -28,9 +16,4 @@ export interface MasterAccess {
   isAttached(node: string): boolean;
   /** As an operator does it. Throws ControlError. */
   reserve(node: string, change: ReservationChange): Promise<void>;
-  readonly orderVolume: OrderVolume;
-  jobs(): JobDesk;
-  jobOwner(): JobOwner | undefined;
-  /** As `Catalog.revokeKeys`. */
-  revokeKeys(service: string): Promise<void>;
 }

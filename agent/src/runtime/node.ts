@@ -2,13 +2,13 @@ import { Master } from "../master/master";
 import { Membership } from "../cluster/membership/membership";
 import type { MasterRecord, Member } from "../model/mesh/member";
 import { faultDomainOf } from "../model/sharing/offer-wishes";
-import type { CertificateWorld } from "../ports/authority";
 import type { Catalog } from "../ports/catalog";
 import type { Clock } from "../ports/clock";
 import type { Containers } from "../ports/containers";
 import type { RecoveryView } from "../contract/index";
 import type { AgentControl, Control, RecoveryOrder } from "../ports/control";
 import type { Disk } from "../ports/disk";
+import type { BeginFrameworks } from "../ports/framework";
 import type { Log } from "../ports/log";
 import type { AgentGate, MasterDialer, MasterMessage } from "../ports/master-link";
 import type { MeshTransport } from "../ports/mesh-transport";
@@ -17,8 +17,7 @@ import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
 import type { Resolver } from "../ports/resolver";
 import type { Store } from "../ports/store";
-import type { OrderVolume, TaskVolumes } from "../ports/volumes";
-import { builtInFrameworks } from "../frameworks/built-in";
+import type { TaskVolumes } from "../ports/volumes";
 import { CountedContainers } from "../node/worker/counted-containers";
 import { Worker } from "../node/worker/worker";
 import { Attachment } from "./attachment";
@@ -36,7 +35,7 @@ import { masterRecordOf, nodeInfoOf } from "./views";
 
 const leavingReason = "the node leaves the cluster";
 
-export interface NodeWorld extends CertificateWorld {
+export interface NodeWorld {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
@@ -48,7 +47,7 @@ export interface NodeWorld extends CertificateWorld {
   readonly notifier: Notifier;
   readonly store: Store;
   readonly volumes?: TaskVolumes;
-  readonly orderVolume?: OrderVolume;
+  readonly frameworks: BeginFrameworks;
   readonly gate: AgentGate;
   readonly dialer: MasterDialer;
   readonly resolver: Resolver;
@@ -261,7 +260,6 @@ export class CoveyNode {
         this.voterRole.election.observeTerm(term);
         this.voterRole.election.stepDown(reason);
       },
-      frameworks: builtInFrameworks,
     });
   }
 

@@ -39,7 +39,11 @@ import { loadConfig } from "../config/config";
 import { reservedByNode } from "../config/reserved";
 import type { AgentConfig } from "../contract/index";
 import { defaultElection } from "../cluster/election/election";
-import { builtInFrameworks as frameworks } from "../frameworks/built-in";
+import {
+  builtInFrameworks as frameworks,
+  type FrameworkAdapters,
+  frameworksWith,
+} from "../frameworks/built-in";
 import { jobsFramework } from "../frameworks/jobs/jobs";
 import { membershipPresets } from "../cluster/membership/options";
 import { ConsulStart } from "../runtime/consul-start";
@@ -152,23 +156,28 @@ async function startAgent(
   return { stop: () => node.stop().then(() => close(false)) };
 }
 
+type VolumeParts = Pick<NodeWorld, "volumes"> & Pick<FrameworkAdapters, "orderVolume">;
+
 function worldOf(
   config: PlacedConfig,
   log: Log,
-  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate">,
+  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate"> & VolumeParts,
 ): NodeWorld {
+  const catalog = createConsulCatalog(accessToConsul(config));
+  const resolver = systemResolver;
+  const { orderVolume } = made;
   return {
     ...made,
     clock: systemClock,
     log,
     random: systemRandom,
     prober: { ...createProber(), grpc: probeGrpc },
-    catalog: createConsulCatalog(accessToConsul(config)),
+    catalog,
     notifier,
     store: createConsulStore(accessToStore(config, log)),
     dialer: createMasterDialer({ tls: config.tls, log }),
-    resolver: systemResolver,
-    authority: acmeAuthority,
+    resolver,
+    frameworks: frameworksWith({ catalog, resolver, orderVolume, authority: acmeAuthority }),
   };
 }
 
@@ -237,7 +246,7 @@ function volumesOf(
   config: PlacedConfig,
   log: Log,
   parts: { readonly grpc: GrpcServer; readonly containers: Containers; node(): CoveyNode },
-): Pick<NodeWorld, "volumes" | "orderVolume"> {
+): VolumeParts {
   const client = new VolumeClient({ tls: config.tls, log });
   const endpointOf = (name: string): [string, number] => {
     const { record } =

@@ -52,7 +52,8 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
   const { OutsideFramework } = await import("../api/mesos/client/outside-framework.js");
   const { SchedulerHttp } = await import("../api/mesos/client/scheduler-http.js");
   const { frameworkInfo, SchedulerLink } = await import("../api/mesos/client/scheduler-link.js");
-  const { servicesFramework } = await import("../frameworks/services/services.js");
+  const { ServicesFramework, servicesFramework } =
+    await import("../frameworks/services/services.js");
   const log = createLog({ level: "info", name: options.name });
   const { token } = reach;
   const client = connect(options, processTerminal);
@@ -65,7 +66,7 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
       why: () => client.whyFramework(options.name),
       supply: () => client.supplyOf(options.name),
     },
-    servicesFramework,
+    { ...servicesFramework, begin: (host) => new ServicesFramework(host) },
   );
   const info = frameworkInfo({ ...options, failoverSeconds: Number(options.failover) });
   const link = new SchedulerLink(

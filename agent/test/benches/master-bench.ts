@@ -1,6 +1,6 @@
 import { isIPv4, isIPv6 } from "node:net";
 import { createHash } from "node:crypto";
-import { builtInFrameworks } from "../../src/frameworks/built-in";
+import { frameworksWith } from "../../src/frameworks/built-in";
 import type { ServicesCommands } from "../../src/frameworks/services/commands";
 import { servicesFramework } from "../../src/frameworks/services/services";
 import { Master } from "../../src/master/master";
@@ -14,8 +14,9 @@ import { taskLabels } from "../../src/model/task/task-labels";
 import { termsOf } from "../../src/model/task/task";
 import type { TaskRecord, TaskSpec } from "../../src/model/task/task";
 import type { MasterControl } from "../../src/ports/control";
-import type { BuiltInFramework } from "../../src/ports/framework";
+import type { BuiltInFramework, Framework, FrameworkHost } from "../../src/ports/framework";
 import type { AgentMessage, AgentStream, MasterMessage } from "../../src/ports/master-link";
+import { absentAdapters } from "../fakes/framework-adapters";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryLinks } from "../fakes/memory-gate";
 import { MemoryStore } from "../fakes/memory-store";
@@ -111,6 +112,9 @@ function uuidOf(task: string, status: number): string {
   return createHash("md5").update(`${task} ${status}`).digest("hex");
 }
 
+/** A framework that a test adds to the built-in ones. */
+export type AddedFramework = BuiltInFramework & { begin(host: FrameworkHost): Framework };
+
 /** Masters of a cluster in memory, with its store and agents. */
 export class MasterBench {
   readonly clock = new VirtualClock();
@@ -125,7 +129,7 @@ export class MasterBench {
   mayAct = true;
   readonly electorate: ElectorateDoor;
 
-  readonly frameworks: BuiltInFramework[] = [...builtInFrameworks];
+  readonly added: AddedFramework[] = [];
 
   constructor(...nodes: string[]) {
     this.electorate = {
@@ -152,6 +156,15 @@ export class MasterBench {
 
   master(self: string): Master {
     const { address } = nodeInfo(self);
+    const builtIn = frameworksWith({
+      ...absentAdapters,
+      catalog: this.catalog,
+      authority: this.authority,
+      resolver: {
+        resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
+        resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),
+      },
+    });
     return new Master({
       clock: this.clock,
       random: new SeededRandom(self),
@@ -159,14 +172,13 @@ export class MasterBench {
       store: this.store.door(self),
       catalog: this.catalog,
       notifier: this.notifier,
-      authority: this.authority,
-      resolver: {
-        resolve: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv4) ?? []),
-        resolveIpv6: (name) => Promise.resolve(this.dns.get(name)?.filter(isIPv6) ?? []),
-      },
       gate: this.links.gate(self, address, 7441),
       self,
-      frameworks: this.frameworks,
+      frameworks: (hostOf) =>
+        new Map([
+          ...builtIn(hostOf),
+          ...this.added.map((one) => [one.name, one.begin(hostOf(one.name))] as const),
+        ]),
       region: () => faultDomainOf(this.agent(self).attributes)?.region,
       lastDesired: () => this.copy,
       members: () => [...this.members.values()],

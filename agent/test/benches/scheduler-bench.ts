@@ -5,11 +5,11 @@ import type { MediaType } from "../../src/api/mesos/codec";
 import type { MesosOffer, TaskInfo } from "../../src/api/mesos/messages";
 import type { Master } from "../../src/master/master";
 import type { Control } from "../../src/ports/control";
-import type { BuiltInFramework } from "../../src/ports/framework";
+import { builtInFrameworks } from "../../src/frameworks/built-in";
 import type { LogPart, RootLog } from "../../src/ports/log";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
-import { MasterBench } from "./master-bench";
+import { type AddedFramework, MasterBench } from "./master-bench";
 import { MesosClient, sparkInfo, type MesosServer } from "./mesos-client";
 import type { Resources } from "../../src/model/sharing/resources";
 import { knownPrincipals } from "../fakes/principals";
@@ -50,11 +50,11 @@ export class SchedulerBench {
     has: {
       readonly more: Partial<Resources>;
       readonly attributes: AttributesByNode;
-      readonly frameworks: readonly BuiltInFramework[];
+      readonly frameworks: readonly AddedFramework[];
     },
   ) {
     this.cluster = new MasterBench("n1", "n2");
-    this.cluster.frameworks.push(...has.frameworks);
+    this.cluster.added.push(...has.frameworks);
     for (const agent of this.cluster.agents.values()) {
       agent.resources = resources(has.more);
       agent.attributes = has.attributes[agent.name] ?? {};
@@ -70,7 +70,7 @@ export class SchedulerBench {
     more: Partial<Resources> = {},
     attributes: AttributesByNode = {},
     /** Beside those that are built in. */
-    frameworks: readonly BuiltInFramework[] = [],
+    frameworks: readonly AddedFramework[] = [],
   ): Promise<SchedulerBench> {
     const tls = await (await TestAuthority.make()).issue("n1", address);
     const bench = new SchedulerBench(
@@ -78,7 +78,7 @@ export class SchedulerBench {
       tls,
       (own) =>
         createApi({
-          frameworks: own.cluster.frameworks,
+          frameworks: [...builtInFrameworks, ...frameworks],
           control: () => own.control(),
           token,
           principals: own.principals,

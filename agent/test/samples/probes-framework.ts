@@ -33,7 +33,7 @@ interface ProbesCommands {
 const name = "probes";
 const stored = new StoredCollection(name, (value) => probeSchema.parse(value));
 
-/** A whole built-in framework in one value: it runs one task on every node that matches. */
+/** A whole built-in framework: it runs one task on every node that matches. */
 export const probesFramework: BuiltInFramework<ProbesCommands> = {
   name,
   rules: {
@@ -48,10 +48,9 @@ export const probesFramework: BuiltInFramework<ProbesCommands> = {
       answer: (commands, request) => commands.putProbe(request.named(probeSchema, "probe")),
     },
   ],
-  begin: (host) => new Probes(host),
 };
 
-class Probes implements Framework<ProbesCommands> {
+export class Probes implements Framework<ProbesCommands> {
   readonly commands: ProbesCommands = {
     probes: () =>
       Object.fromEntries([...this.wanted.items.keys()].map((one) => [one, this.on(one)])),
@@ -77,14 +76,6 @@ class Probes implements Framework<ProbesCommands> {
     if (isTerminal(status.state)) this.tasks.delete(spec.id);
     else this.tasks.set(spec.id, task);
     return [{ kind: "acknowledge", taskId: spec.id, uuid: status.uuid }];
-  }
-
-  tick(): SchedulerCall[] {
-    return [];
-  }
-
-  deadlineMs(): undefined {
-    return undefined;
   }
 
   private launch(offers: readonly Offer[], at: Instant): SchedulerCall[] {

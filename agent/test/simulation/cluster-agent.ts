@@ -1,3 +1,4 @@
+import { type FrameworkAdapters, frameworksWith } from "../../src/frameworks/built-in";
 import type { Catalog } from "../../src/ports/catalog";
 import type { Containers } from "../../src/ports/containers";
 import type { Clock } from "../../src/ports/clock";
@@ -6,6 +7,7 @@ import type { Store } from "../../src/ports/store";
 import type { Endpoint } from "../../src/model/mesh/endpoint";
 import type { NodeOptions } from "../../src/runtime/options";
 import { CoveyNode, type NodeWorld } from "../../src/runtime/node";
+import { absentAdapters } from "../fakes/framework-adapters";
 import { RecordedNotices } from "../fakes/recorded-notices";
 import type { SeededRandom } from "../fakes/seeded-random";
 import type { SimulatedNetwork } from "../fakes/simulated-network";
@@ -31,8 +33,10 @@ export interface Surroundings {
   readonly invariants: Pick<ClusterInvariants, "line" | "ran">;
   readonly options: NodeOptions;
   /** Further parts of the node, for this process. */
-  more?(life: Life, clock: Clock): Partial<NodeWorld> | undefined;
+  more?(life: Life, clock: Clock): MoreParts | undefined;
 }
+
+export type MoreParts = Pick<NodeWorld, "volumes"> & Partial<FrameworkAdapters>;
 
 /**
  * One process of a real agent. Its messages and timers end with it, and wait while it is stalled.
@@ -60,9 +64,12 @@ export class ClusterAgent {
       },
       run: (work) => life.run(work),
     };
+    const more = around.more?.(life, this.clock);
+    const catalog = life.guard(around.catalog);
     this.node = new CoveyNode(
       {
-        ...around.more?.(life, this.clock),
+        ...more,
+        frameworks: frameworksWith({ ...absentAdapters, catalog, ...more }),
         clock: this.clock,
         random: around.random,
         log: traceLog((level, message, fields) => invariants.line(name, level, message, fields)),
@@ -76,7 +83,7 @@ export class ClusterAgent {
         },
         containers: life.guard<Containers>(machine.engine),
         prober: life.guard(machine.prober()),
-        catalog: life.guard(around.catalog),
+        catalog,
         notifier: new RecordedNotices(),
         store: life.guard(around.store(this.clock)),
         gate: links.gate(this.end, around.endpoint.address),

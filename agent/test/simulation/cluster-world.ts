@@ -2,7 +2,6 @@ import type { ServicesCommands } from "../../src/frameworks/services/commands";
 import { servicesOf } from "../benches/master-bench";
 import type { Control, MasterControl } from "../../src/ports/control";
 import type { ServiceSpec } from "../../src/model/service";
-import type { NodeWorld } from "../../src/runtime/node";
 import type { Clock } from "../../src/ports/clock";
 import type { NodeOptions } from "../../src/runtime/options";
 import { MemoryCatalog, MemoryCatalogWorld } from "../fakes/memory-catalog";
@@ -10,7 +9,7 @@ import { MemoryStore } from "../fakes/memory-store";
 import { SeededRandom } from "../fakes/seeded-random";
 import { quietNetwork, SimulatedNetwork, type NetworkFaults } from "../fakes/simulated-network";
 import { inOwnTurn, VirtualClock } from "../fakes/virtual-clock";
-import { ClusterAgent } from "./cluster-agent";
+import { ClusterAgent, type MoreParts } from "./cluster-agent";
 import { storeDoor } from "./cluster-doors";
 import { ClusterInvariants } from "./cluster-invariants";
 import { ClusterLinks } from "./cluster-links";
@@ -55,7 +54,7 @@ export class ClusterWorld {
   declared: readonly string[];
   readonly machines = new Map<string, Machine>();
   /** Gives each new agent further parts. */
-  equip: ((name: string, life: Life, clock: Clock) => Partial<NodeWorld>) | undefined;
+  equip: ((name: string, life: Life, clock: Clock) => MoreParts) | undefined;
   readonly left = new Set<string>();
   private readonly agents = new Map<string, ClusterAgent>();
   private readonly catalogs = new Map<string, MemoryCatalog>();

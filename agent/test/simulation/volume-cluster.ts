@@ -16,7 +16,7 @@ import { membershipPresets } from "../../src/cluster/membership/options";
 import { readStored } from "../../src/model/definition/read";
 import type { ServiceSpec } from "../../src/model/service";
 import { volumeFields } from "../../src/model/volume/volume";
-import type { NodeWorld } from "../../src/runtime/node";
+import type { MoreParts } from "./cluster-agent";
 import type { Clock } from "../../src/ports/clock";
 import type { Containers } from "../../src/ports/containers";
 import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
@@ -149,7 +149,7 @@ export class VolumeCluster {
     return this.until("everything to settle", look, withinMs);
   }
 
-  private equip(name: string, life: Life, clock: Clock): Partial<NodeWorld> {
+  private equip(name: string, life: Life, clock: Clock): MoreParts {
     const { world } = this;
     const machine = world.machine(name);
     const { call } = life.guard({ call: this.call.bind(this) });

@@ -2,7 +2,7 @@ import { SeededRandom } from "../../../test/fakes/seeded-random";
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
 import { emptyDesiredState } from "../../model/desired-state";
 import type { FrameworkHost } from "../../ports/framework";
-import { jobsFramework } from "./jobs";
+import { JobsFramework } from "./jobs";
 
 it("a new master reads the jobs when the store answers, and not in its copy before that", () => {
   const clock = new VirtualClock();
@@ -12,7 +12,7 @@ it("a new master reads the jobs when the store answers, and not in its copy befo
     recovering: () => false,
     records: { read: () => new Promise(() => undefined), write: () => Promise.resolve() },
   };
-  const framework = jobsFramework.begin(host as FrameworkHost);
+  const framework = new JobsFramework(host as FrameworkHost, () => undefined);
   let looks = 0;
   const items = {
     get "jobs/nightly"() {

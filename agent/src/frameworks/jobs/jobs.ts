@@ -10,15 +10,13 @@ import type { DesiredState } from "../../model/desired-state";
 import { readStored } from "../../model/definition/read";
 import { jobFields, type JobSpec } from "../../model/job";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
+import type { TaskSpec } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import { ControlError } from "../../ports/control";
-import type {
-  BuiltInFramework,
-  Framework,
-  FrameworkHost,
-  Instant,
-  StepRunner,
-} from "../../ports/framework";
+import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import { parseTime } from "../../calendar/time";
+import type { JobOwner } from "../kit/job-owner";
+import type { Step, StepState } from "../kit/step";
 import { StoredCollection } from "../kit/stored-items";
 import { storedVolumes } from "../kit/volume-places";
 import { type JobsCommands, routes, rules } from "./commands";
@@ -41,14 +39,11 @@ export const jobsFramework: BuiltInFramework<JobsCommands> = {
   metrics: jobMetrics,
   outputs,
   problems: (commands) => commands.jobs().flatMap(jobProblems),
-  begin: (host) => new JobsFramework(host),
 };
 
 /** The jobs framework in the master: the scheduler, its records, and the commands of its users. */
-class JobsFramework implements Framework<JobsCommands> {
+export class JobsFramework implements Framework<JobsCommands> {
   readonly commands: JobsCommands;
-  readonly steps: StepRunner;
-  readonly jobs: JobsCommands;
   private readonly stored = new StoredCollection(frameworkName, (value) =>
     readStored(jobFields, value),
   );
@@ -59,21 +54,18 @@ class JobsFramework implements Framework<JobsCommands> {
   /** Why the records could not be read. */
   private unread: ControlError | undefined;
 
-  constructor(private readonly host: FrameworkHost) {
+  constructor(
+    private readonly host: FrameworkHost,
+    owner: () => JobOwner | undefined,
+  ) {
     this.scheduler = new JobsScheduler(
       host.random,
       () => host.recovering(),
       () => host.refusals(),
-      () => host.master?.jobOwner(),
+      owner,
     );
     this.ledger = new Ledger(host, this.scheduler);
     this.notices = new NoticeSender(host, this.scheduler.outbox, () => this.ledger.flush());
-    this.steps = {
-      ensure: (step, at) => {
-        const state = this.scheduler.step(step, at);
-        return { state, calls: this.passOn(this.scheduler.tick(at)) };
-      },
-    };
     this.commands = {
       jobs: () => this.list(),
       job: (name) => this.view(name),
@@ -93,7 +85,6 @@ class JobsFramework implements Framework<JobsCommands> {
       },
       figures: () => this.scheduler.figures(this.now()),
     };
-    this.jobs = this.commands;
     void this.load();
   }
 
@@ -125,6 +116,18 @@ class JobsFramework implements Framework<JobsCommands> {
 
   deadlineMs(): number | undefined {
     return this.scheduler.deadlineMs();
+  }
+
+  disowns({ labels }: TaskSpec): boolean {
+    return !(taskLabels.job in labels);
+  }
+
+  /** Begins the step unless it has begun, and tells how it is. Call it within the event loop. */
+  step(step: Step, at: Instant): StepState {
+    const state = this.scheduler.step(step, at);
+    const calls = this.passOn(this.scheduler.tick(at));
+    this.host.run(() => calls);
+    return state;
   }
 
   /** After each step of the scheduler: writes its records and sends its notices. */

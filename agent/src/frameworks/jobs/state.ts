@@ -1,8 +1,8 @@
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
 import type { Instant } from "../../ports/framework";
-import type { AttemptPlan, JobOwner } from "../../ports/job-owner";
 import type { Random } from "../../ports/random";
 import { Agenda } from "../kit/agenda";
+import type { AttemptPlan, JobOwner } from "../kit/job-owner";
 import type { KnownTask } from "../kit/known-task";
 import { KnownNodes } from "../kit/nodes";
 import { mergeRefusals } from "../kit/refusals";

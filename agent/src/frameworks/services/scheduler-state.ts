@@ -1,7 +1,8 @@
 import type { Random } from "../../ports/random";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec } from "../../model/task/task";
-import type { Instant, StepState } from "../../ports/framework";
+import type { Instant } from "../../ports/framework";
+import type { StepState } from "../kit/step";
 import { Agenda } from "../kit/agenda";
 import { noBackoff } from "../kit/backoff";
 import { type EverywherePlan, planEverywhere } from "./everywhere";

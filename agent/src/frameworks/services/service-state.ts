@@ -1,7 +1,7 @@
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskReason, TaskStatus } from "../../model/task/task";
-import type { StepState } from "../../ports/framework";
+import type { StepState } from "../kit/step";
 import type { Backoff } from "../kit/backoff";
 import { afterFailure, noBackoff, provenAfterMs } from "../kit/backoff";
 import type { EverywherePlan } from "./everywhere";

@@ -1,13 +1,20 @@
-import type { DryRunView, ServiceVersionView, ServiceView, WhyView } from "../../contract/index";
+import type {
+  CertificateView,
+  DryRunView,
+  ServiceVersionView,
+  ServiceView,
+  WhyView,
+} from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
 import { errorMessage } from "../../model/error-message";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
+import type { Catalog } from "../../ports/catalog";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
+import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
-import { Certificates, withoutOwn } from "./certificates/certificates";
 import { certificateMetrics } from "./certificates/metrics";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
@@ -30,11 +37,33 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   routes,
   metrics: certificateMetrics,
   problems: (commands) => commands.services().flatMap(serviceProblems),
-  begin: (host) => new ServicesFramework(host),
 };
 
+/** What services need besides the master. A scheduler outside of the master has none of it. */
+interface ServicesWorld {
+  readonly catalog?: Pick<Catalog, "revokeKeys">;
+  readonly certificates?: {
+    /** The definition with the secrets of its certificate. Throws ControlError. */
+    equip(spec: ServiceSpec): Promise<ServiceSpec>;
+    equipNow(spec: ServiceSpec): ServiceSpec;
+    /** Without those secrets: what users see. */
+    shown(spec: ServiceView["spec"]): ServiceView["spec"];
+    renew(spec: ServiceSpec): Promise<void>;
+    view(spec: ServiceSpec): CertificateView | undefined;
+    desired(specs: Readonly<Record<string, ServiceSpec>>): void;
+  };
+  /** Begins the step unless it has begun, and tells how it is. */
+  readonly step?: (step: Step, at: Instant) => StepState;
+}
+
+const withoutJobs = (): StepState => ({
+  state: "failed",
+  run: undefined,
+  message: "this works only in the master, not in an outside scheduler",
+});
+
 /** The services framework in the master: the scheduler, and the commands of its users. */
-class ServicesFramework implements Framework<ServicesCommands> {
+export class ServicesFramework implements Framework<ServicesCommands> {
   readonly commands: ServicesCommands;
   private readonly scheduler: ServicesScheduler;
   private readonly versions: GoodVersions;
@@ -45,16 +74,19 @@ class ServicesFramework implements Framework<ServicesCommands> {
   private readonly canaries: CanaryWatch;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
-  private readonly certificates: Certificates;
 
-  constructor(private readonly host: FrameworkHost) {
+  constructor(
+    private readonly host: FrameworkHost,
+    private readonly world: ServicesWorld = {},
+  ) {
+    const { step = withoutJobs } = world;
     this.scheduler = new ServicesScheduler(
       host.random,
       (spec, version, at) =>
         // Instances of this version may still be reported.
         host.recovering()
           ? { state: "running" }
-          : host.step({ name: spec.beforeUpdate ?? "", of: `service/${spec.name}`, version }, at),
+          : step({ name: spec.beforeUpdate ?? "", of: `service/${spec.name}`, version }, at),
       {
         isGood: (spec) => this.versions.isGood(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
@@ -87,12 +119,6 @@ class ServicesFramework implements Framework<ServicesCommands> {
           this.versions.take({ spec, version, verdict: { kind: "bad", why } });
       },
     });
-    this.certificates = new Certificates(
-      host,
-      // If it fails, it is asked again.
-      (name) => void this.equipAgain(name).catch(() => undefined),
-      (name) => this.scheduler.readyOn(name),
-    );
     this.commands = {
       services: () => this.list(),
       putService: (spec, by) => this.put(spec, by),
@@ -109,7 +135,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
-    this.certificates.desired(specs);
+    this.world.certificates?.desired(specs);
     this.scheduler.setVolumes(this.volumes.in(state).items);
     return this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
   }
@@ -138,6 +164,11 @@ class ServicesFramework implements Framework<ServicesCommands> {
     return nextMs === Infinity ? undefined : nextMs;
   }
 
+  /** The nodes with a ready instance of the service. */
+  readyOn(name: string): readonly string[] {
+    return this.scheduler.readyOn(name);
+  }
+
   private passOn(calls: SchedulerCall[]): SchedulerCall[] {
     for (const verdict of this.scheduler.takeVerdicts()) this.versions.take(verdict);
     this.canaries.look();
@@ -157,7 +188,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
     await this.hostVariable.marked();
     this.refuseWrongVolumes(asked);
     await this.versions.endRollback(asked.name);
-    const wanted = await this.withGoodImage(await this.certificates.equip(asked));
+    const wanted = await this.withGoodImage(await this.equip(asked));
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
     const spec = this.scheduler.keepVersion(stored, wanted);
@@ -185,7 +216,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
   }
 
   /** The service needs another certificate, which replaces its instances like any new version. */
-  private async equipAgain(name: string): Promise<void> {
+  async equipAgain(name: string): Promise<void> {
     const stored = this.host.desired().services[name];
     if (!stored || isUnread(this.host.desired(), name)) return;
     const after = await this.equipped(stored);
@@ -199,7 +230,11 @@ class ServicesFramework implements Framework<ServicesCommands> {
 
   /** A stored definition with the present certificate. */
   private async equipped(spec: ServiceSpec): Promise<ServiceSpec> {
-    return inheritVersion(spec, await this.certificates.equip({ ...spec, version: undefined }));
+    return inheritVersion(spec, await this.equip({ ...spec, version: undefined }));
+  }
+
+  private equip(spec: ServiceSpec): Promise<ServiceSpec> {
+    return this.world.certificates?.equip(spec) ?? Promise.resolve(spec);
   }
 
   private async skipCanary(spec: ServiceSpec): Promise<void> {
@@ -227,7 +262,8 @@ class ServicesFramework implements Framework<ServicesCommands> {
   }
 
   private async renew(name: string): Promise<ServiceView> {
-    await this.certificates.renew(await this.stored(name, "given a new certificate"));
+    const stored = await this.stored(name, "given a new certificate");
+    await this.world.certificates?.renew(stored);
     return this.view(name);
   }
 
@@ -289,7 +325,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
     const desired = this.host.desired();
     if (!desired.services[name] && !isUnread(desired, name)) throw unknownService(name);
     if (desired.services[name]?.consulToken)
-      await this.host.master?.revokeKeys(name).catch((error: unknown) => {
+      await this.world.catalog?.revokeKeys(name).catch((error: unknown) => {
         throw new ControlError("store-unavailable", errorMessage(error));
       });
     await this.specs.delete(name);
@@ -309,10 +345,11 @@ class ServicesFramework implements Framework<ServicesCommands> {
     const rolledBack = this.versions.rolledBack(name, view.version);
     const stored = this.host.desired().services[name];
     const fallback = stored && this.versions.fallback(stored, view.version);
-    const certificate = stored && this.certificates.view(stored);
+    const { certificates } = this.world;
+    const certificate = stored && certificates?.view(stored);
     return {
       ...view,
-      spec: withoutOwn(view.spec),
+      spec: certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
       ...(certificate && { certificate }),
@@ -336,7 +373,7 @@ class ServicesFramework implements Framework<ServicesCommands> {
     if (this.host.recovering()) throw stillRecovering();
     this.refuseUnread();
     const stored = this.host.desired().services[spec.name];
-    const equipped = this.certificates.equipNow(spec);
+    const equipped = this.world.certificates?.equipNow(spec) ?? spec;
     return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), this.host.supply());
   }
 

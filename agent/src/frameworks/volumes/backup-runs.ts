@@ -4,7 +4,7 @@ import type { JobSpec } from "../../model/job";
 import type { Member, Volume } from "../../model/volume/record";
 import { runVariables } from "../../model/volume/run-variables";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
-import type { AttemptPlan, ComingAttempt, JobOwner } from "../../ports/job-owner";
+import type { AttemptPlan, ComingAttempt, JobOwner } from "../kit/job-owner";
 import { hasBackedUp, repositoryOf, running } from "./backup-jobs";
 import { findJob } from "./declaration";
 import type { Registry } from "./registry";

@@ -158,7 +158,7 @@ async function keepJobs(
   volume: string,
   wanted: readonly JobSpec[],
 ): Promise<void> {
-  const desk = registry.master.jobs();
+  const desk = registry.world.jobs;
   for (const name of Object.values(jobsOf(volume))) {
     const [spec, present] = [wanted.find((one) => one.name === name), findJob(registry, name)];
     if (spec) await desk.putJob(withRepositorySince(spec, present, registry.host.clock.wallMs()));
@@ -174,9 +174,9 @@ function isNotFound(error: unknown): boolean {
   return error instanceof ControlError && error.fault === "not-found";
 }
 
-export function findJob({ master }: Registry, name: string): JobView | undefined {
+export function findJob({ world }: Registry, name: string): JobView | undefined {
   try {
-    return master.jobs().job(name);
+    return world.jobs.job(name);
   } catch (error) {
     if (isNotFound(error)) return undefined;
     throw error;

@@ -99,7 +99,7 @@ function runOf(
   { job, backup }: NonNullable<Member["restore"]>,
 ): Promise<RunView> {
   const env = { BACKUP: backup };
-  return registry.master.jobs().startRun(job, { key: runKeyOf(member), args: [], env });
+  return registry.world.jobs.startRun(job, { key: runKeyOf(member), args: [], env });
 }
 
 function wayBack({ volume, member }: Pass): string {

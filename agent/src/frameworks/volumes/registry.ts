@@ -1,6 +1,13 @@
-import { newestPart, olderAgents } from "../../contract/index";
+import {
+  type JobView,
+  newestPart,
+  olderAgents,
+  type RunRequest,
+  type RunView,
+} from "../../contract/index";
 import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
+import type { JobSpec } from "../../model/job";
 import { Semaphore } from "../../model/semaphore";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
@@ -10,9 +17,22 @@ import { type Copy, type Member, recordFields, type Volume } from "../../model/v
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
+import type { OrderVolume } from "../../ports/volumes";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
+
+/** What volumes need besides the master. */
+export interface VolumesWorld {
+  readonly orderVolume: OrderVolume;
+  /** Backups and restores are jobs. Throws ControlError. */
+  readonly jobs: {
+    job(name: string): JobView;
+    putJob(spec: JobSpec): Promise<JobView>;
+    deleteJob(name: string): Promise<void>;
+    startRun(job: string, request: RunRequest): Promise<RunView>;
+  };
+}
 
 /** The stored volumes, the tasks that mount them, and the way to their nodes, during one term. */
 export class Registry {
@@ -24,6 +44,7 @@ export class Registry {
   constructor(
     readonly host: FrameworkHost,
     readonly master: MasterAccess,
+    readonly world: VolumesWorld,
   ) {}
 
   get volumes(): Volumes {
@@ -131,7 +152,7 @@ export class Registry {
     order: VolumeOrder,
     unanswered: "conflict" | "recovering" = "conflict",
   ): Promise<Exclude<VolumeAnswer, { kind: "failed" }>> {
-    const answer = await this.master.orderVolume(node, order).catch((error: unknown) => {
+    const answer = await this.world.orderVolume(node, order).catch((error: unknown) => {
       throw new ControlError(unanswered, `node ${node}: ${errorMessage(error)}`);
     });
     if (answer.kind !== "failed") return answer;

@@ -18,7 +18,7 @@ import { Finder } from "./finder";
 import { MemberLoop } from "./member-loop";
 import { volumeMetrics } from "./metrics";
 import { volumeProblems } from "./problems";
-import { Registry } from "./registry";
+import { Registry, type VolumesWorld } from "./registry";
 import { viewVolume } from "./views";
 
 const tidyAfterMs = 200;
@@ -30,16 +30,15 @@ export const volumesFramework: BuiltInFramework<VolumesCommands> = {
   routes,
   metrics: volumeMetrics,
   problems: (commands) => commands.volumes().flatMap(volumeProblems),
-  begin: (host) => new VolumesFramework(host),
 };
 
 /**
  * Keeps the cluster's volumes. It launches nothing: schedulers place their tasks where the volumes
  * are, and each task waits on its node until this framework has stored its claim.
  */
-class VolumesFramework implements Framework<VolumesCommands> {
+export class VolumesFramework implements Framework<VolumesCommands> {
   readonly commands: VolumesCommands;
-  readonly jobOwner: BackupRuns;
+  readonly backups: BackupRuns;
   private readonly registry: Registry;
   private readonly account: DiskAccount;
   private readonly finder: Finder;
@@ -50,11 +49,14 @@ class VolumesFramework implements Framework<VolumesCommands> {
   private tidying: Timer | undefined;
   private searching: Timer | undefined;
 
-  constructor(private readonly host: FrameworkHost) {
+  constructor(
+    private readonly host: FrameworkHost,
+    world: VolumesWorld,
+  ) {
     if (!host.master) throw new Error("only the master keeps volumes");
-    const registry = new Registry(host, host.master);
+    const registry = new Registry(host, host.master, world);
     this.registry = registry;
-    this.jobOwner = new BackupRuns(registry);
+    this.backups = new BackupRuns(registry);
     this.account = new DiskAccount(registry);
     this.finder = new Finder(
       registry,
@@ -91,7 +93,7 @@ class VolumesFramework implements Framework<VolumesCommands> {
     return [];
   }
 
-  mounting(task: TaskSpec): void {
+  task(task: TaskSpec): void {
     this.registry.note(task);
     for (const { volume } of task.volumes ?? [])
       for (const loop of this.loops.get(volume) ?? []) loop.wake();
@@ -115,12 +117,9 @@ class VolumesFramework implements Framework<VolumesCommands> {
     return event.kind === "subscribed" ? [{ kind: "suppress" }] : [];
   }
 
-  tick(): SchedulerCall[] {
-    return [];
-  }
-
-  deadlineMs(): undefined {
-    return undefined;
+  /** It launches nothing. */
+  disowns(): boolean {
+    return true;
   }
 
   private wake({ name, states }: Volume): void {

@@ -1,15 +1,11 @@
 import { agentsOf, type Member } from "../../model/mesh/member";
-import type { CertificateWorld } from "../../ports/authority";
 import { isTerminal } from "../../model/task/task";
-import type { Catalog } from "../../ports/catalog";
-import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { MasterAccess } from "../../ports/master-access";
-import type { OrderVolume } from "../../ports/volumes";
 import type { ReservationRequests } from "./reservation-requests";
 import type { Clock } from "../../ports/clock";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
-import type { Framework, FrameworkHost, Instant, Step, StepState } from "../../ports/framework";
+import type { FrameworkHost, Instant } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Random } from "../../ports/random";
 import type { DesiredWriter } from "./desired-writer";
@@ -20,30 +16,26 @@ interface Term {
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
   readonly reservations: ReservationRequests;
-  readonly frameworks: ReadonlyMap<string, Framework>;
   now(): Instant;
   note(deed: Deed): void;
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void;
-  step(step: Step, at: Instant): StepState;
 }
 
-interface World extends CertificateWorld {
+interface World {
   readonly clock: Clock;
   readonly random: Random;
   readonly notifier: Notifier;
-  readonly catalog: Catalog;
-  readonly orderVolume?: OrderVolume;
   members(): readonly Member[];
 }
 
 /** The master as the built-in framework of this name sees it. */
 export function hostOf(term: Term, world: World, name: string): FrameworkHost {
   const { kernel, writer } = term;
-  const { clock, random, authority, resolver } = world;
+  const { clock, random } = world;
   return {
     clock,
     random,
-    master: accessOf(term, world),
+    master: accessOf(term),
     agents: () => new Map(agentsOf(world.members()).map(({ name, version }) => [name, version])),
     refusals: () => kernel.refusals(name, term.now()),
     supply: () => kernel.supply(name, term.now()),
@@ -54,17 +46,14 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     commit: (changes) => writer.commit(changes),
     records: writer.records(name),
     run: (work) => term.run(name, work),
-    step: (step, at) => term.step(step, at),
     note: (deed) => term.note({ ...deed, role: name }),
     notify: (url, body) => world.notifier.post(url, body),
     readUrl: (url, headers) => world.notifier.read(url, headers),
     addressOf: (node) => agentsOf(world.members()).find((one) => one.name === node)?.mesh.address,
-    authority,
-    resolver,
   };
 }
 
-function accessOf(term: Term, { orderVolume, catalog }: World): MasterAccess {
+function accessOf(term: Term): MasterAccess {
   const { kernel } = term;
   return {
     task: (id) => {
@@ -81,13 +70,6 @@ function accessOf(term: Term, { orderVolume, catalog }: World): MasterAccess {
       term.run(spec.framework, () => [{ kind: "kill", taskId: spec.id, reason, silent: true }]),
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
     reserve: (node, change) => term.reservations.change(node, change),
-    orderVolume: orderVolume ?? (() => Promise.reject(new Error("this master keeps no volumes"))),
-    jobs: () => {
-      for (const { jobs } of term.frameworks.values()) if (jobs) return jobs;
-      throw new ControlError("not-found", "this master runs no jobs");
-    },
-    jobOwner: () => [...term.frameworks.values()].find(({ jobOwner }) => jobOwner)?.jobOwner,
-    revokeKeys: (service) => catalog.revokeKeys(service),
   };
 }
 

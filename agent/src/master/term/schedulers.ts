@@ -12,8 +12,8 @@ import type {
   SubscribeRequest,
   Subscription,
 } from "../../ports/control/frameworks";
+import type { Framework } from "../../ports/framework";
 import type { DesiredWriter } from "./desired-writer";
-import { displacedAdvice, isDisplaced } from "./displaced-tasks";
 import type { KernelEvent } from "../kernel/events";
 import type { Kernel } from "../kernel/kernel";
 
@@ -24,6 +24,7 @@ export interface SchedulersWorld {
   readonly term: number;
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
+  builtIn(id: string): Framework | undefined;
   dispatch(event: KernelEvent): void;
   /** As `Subscription.kill`. */
   kill(framework: string, call: KillCall): Promise<void>;
@@ -88,7 +89,7 @@ export class Schedulers {
   private async removeDisplaced(id: string): Promise<void> {
     const { kernel, writer } = this.world;
     const tasks = [...kernel.tasks()].filter(
-      ({ spec }) => spec.framework === id && isDisplaced(spec),
+      ({ spec }) => spec.framework === id && this.world.builtIn(id)?.disowns?.(spec) === true,
     );
     if (writer.desired.frameworks?.[id]) await writer.commit([{ kind: "delete-framework", id }]);
     else if (tasks.length === 0) throw unknownFramework(kernel, id);
@@ -211,7 +212,7 @@ export class Schedulers {
     if (known?.builtIn === true)
       throw new ControlError(
         "conflict",
-        `framework '${id}' is built in: no other scheduler can subscribe for it${displacedAdvice(id)}`,
+        `framework '${id}' is built in: no other scheduler can subscribe for it${displacedAdvice(id, this.world.builtIn(id))}`,
       );
     const owner = (known?.info ?? writer.desired.frameworks?.[id]?.info)?.principal;
     if (owner !== undefined && owner !== info.principal)
@@ -287,4 +288,10 @@ function comparable(info: FrameworkInfo): unknown {
   const { hostname, webuiUrl, labels } = info;
   const people = [hostname, webuiUrl, Object.entries(labels).sort()];
   return [name, user, principal, roles, [...capabilities].sort(), failoverTimeoutMs, people];
+}
+
+/** The way out for a scheduler whose id a built-in framework has taken. */
+function displacedAdvice(id: string, builtIn: Framework | undefined): string {
+  if (!builtIn?.disowns) return "";
+  return `. Subscribe under another id. Tasks that your scheduler launched on version 0.1.0 run on until 'covey frameworks remove ${id}' ends them`;
 }

@@ -1,18 +1,16 @@
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
-import type { TaskSpec } from "../../model/task/task";
-import type { CertificateWorld } from "../../ports/authority";
+import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
 import { byCluster, type Deed } from "../../ports/control/watch";
-import type { BuiltInFramework, Framework, Instant, Step, StepState } from "../../ports/framework";
+import type { BeginFrameworks, Framework, Instant } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
 import type { Random } from "../../ports/random";
 import type { Store } from "../../ports/store";
-import type { OrderVolume } from "../../ports/volumes";
 import { desiredEvent, goneOf } from "./unread-values";
 import { DesiredWriter } from "./desired-writer";
 import type { KernelEffect, KernelEvent } from "../kernel/events";
@@ -24,20 +22,18 @@ import { builtInInfo } from "../kernel/framework-registry";
 import { ReservationRequests } from "./reservation-requests";
 import { Schedulers } from "./schedulers";
 import { CatalogSweeper } from "./catalog-sweeper";
-import { acknowledgementOf, isDisplaced } from "./displaced-tasks";
 import { EventLoop } from "./event-loop";
 import { ActivityLog } from "./activity-log";
 import { MemberNews } from "./member-news";
 
-export interface TermWorld extends CertificateWorld {
+export interface TermWorld {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
   readonly store: Store;
-  readonly orderVolume?: OrderVolume;
   readonly catalog: Catalog;
   readonly notifier: Notifier;
-  readonly frameworks: readonly BuiltInFramework[];
+  readonly frameworks: BeginFrameworks;
   /** This node's region, if its attributes name one. */
   region(): string | undefined;
   lastDesired(): DesiredState;
@@ -111,15 +107,14 @@ export class Term {
       term,
       kernel: this.kernel,
       writer: this.writer,
+      builtIn: (id) => this.frameworks.get(id),
       dispatch: (event) => this.dispatch(event),
       kill: (framework, call) => this.kills.kill(framework, call),
       wallMs: () => world.clock.wallMs(),
       nowMs: () => world.clock.nowMs(),
     });
     this.reservations = new ReservationRequests(this);
-    this.frameworks = new Map(
-      world.frameworks.map((one) => [one.name, one.begin(hostOf(this, world, one.name))]),
-    );
+    this.frameworks = world.frameworks((name) => hostOf(this, world, name));
   }
 
   start(): void {
@@ -184,17 +179,6 @@ export class Term {
   /** Runs work of a built-in framework as if it answered an event. */
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void {
     if (!this.over) this.loop.run(() => this.applyCalls(framework, work(this.now())));
-  }
-
-  /** As `StepRunner.ensure`, by the built-in framework that has steps. */
-  step(step: Step, at: Instant): StepState {
-    for (const [name, { steps }] of this.frameworks) {
-      if (!steps) continue;
-      const { state, calls } = steps.ensure(step, at);
-      this.loop.add(() => this.applyCalls(name, calls));
-      return state;
-    }
-    return { state: "failed", run: undefined, message: "this master runs no jobs" };
   }
 
   private tellNodes(event: KernelEvent): void {
@@ -324,25 +308,25 @@ export class Term {
 
   private tellAgent({ node, message }: Extract<KernelEffect, { kind: "to-agent" }>): void {
     this.links.send(node, message);
-    if (message.kind === "launch") this.tellOfMounts(message.spec);
+    if (message.kind === "launch") this.tellOfTask(message.spec);
   }
 
-  private tellOfMounts(task: TaskSpec): void {
-    if (task.volumes) for (const framework of this.frameworks.values()) framework.mounting?.(task);
-  }
-
-  /** The kernel's answer about an unknown task has no labels either, and must be delivered. */
-  private isDisplaced({ spec }: { readonly spec: TaskSpec }): boolean {
-    return isDisplaced(spec) && this.kernel.task(spec.id) !== undefined;
+  private tellOfTask(task: TaskSpec): void {
+    for (const framework of this.frameworks.values()) framework.task?.(task);
   }
 
   private tellFramework(id: string, event: SchedulerEvent): void {
-    if (event.kind === "update") this.tellOfMounts(event.spec);
+    if (event.kind === "update") this.tellOfTask(event.spec);
     const framework = this.frameworks.get(id);
     if (!framework) this.schedulers.deliver(id, event);
-    else if (event.kind === "update" && this.isDisplaced(event))
+    else if (event.kind === "update" && this.isDisowned(framework, event.spec))
       this.applyCalls(id, acknowledgementOf(event.status));
     else this.loop.add(() => this.applyCalls(id, framework.event(event, this.now())));
+  }
+
+  /** The kernel's answer about an unknown task has no labels to judge by, and must be delivered. */
+  private isDisowned(framework: Framework, task: TaskSpec): boolean {
+    return framework.disowns?.(task) === true && this.kernel.task(task.id) !== undefined;
   }
 
   /** The node's agent maintains its catalog entries from now on, even if the mesh never lost it. */
@@ -379,7 +363,7 @@ export class Term {
     const offersMs = this.loop.nextOffersMs(this.kernel.offersDueMs());
     let atMs = Math.min(this.kernel.deadlineMs() ?? Infinity, offersMs);
     for (const framework of this.frameworks.values())
-      atMs = Math.min(atMs, framework.deadlineMs() ?? Infinity);
+      atMs = Math.min(atMs, framework.deadlineMs?.() ?? Infinity);
     if (this.over) atMs = Infinity;
     if (atMs === this.timer?.atMs) return;
     this.timer?.timer.cancel();
@@ -393,9 +377,14 @@ export class Term {
     this.timer = undefined;
     this.dispatch({ kind: "tick" });
     for (const [name, framework] of this.frameworks) {
-      const dueMs = framework.deadlineMs();
+      const dueMs = framework.deadlineMs?.();
       if (dueMs !== undefined && dueMs <= this.world.clock.nowMs())
-        this.loop.run(() => this.applyCalls(name, framework.tick(this.now())));
+        this.loop.run(() => this.applyCalls(name, framework.tick?.(this.now()) ?? []));
     }
   }
+}
+
+/** No scheduler acknowledges the status of a disowned task, and its agent would repeat it for ever. */
+function acknowledgementOf({ taskId, uuid }: TaskStatus): SchedulerCall[] {
+  return uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
 }

@@ -5,7 +5,7 @@ import { serviceSpec, taskStatus } from "../../../../test/samples/specs";
 import { silentLog } from "../../../../test/fakes/silent-log";
 import { httpsExchange } from "../../../client/index";
 import { ApiClient, type ServiceView } from "../../../contract/index";
-import { servicesFramework } from "../../../frameworks/services/services";
+import { ServicesFramework, servicesFramework } from "../../../frameworks/services/services";
 import type { ServiceSpec } from "../../../model/service";
 import { OutsideFramework } from "./outside-framework";
 import { SchedulerHttp } from "./scheduler-http";
@@ -54,7 +54,7 @@ class Outside {
         why: () => client.whyFramework("team"),
         supply: () => client.supplyOf("team"),
       },
-      servicesFramework,
+      { ...servicesFramework, begin: (host) => new ServicesFramework(host) },
     );
     const framework = frameworkInfo({ name: "team", role: "eng", failoverSeconds: 3600 });
     this.link = new SchedulerLink(

@@ -7,7 +7,7 @@ import type { ServiceSpec } from "../../../model/service";
 import { isTerminal } from "../../../model/task/task";
 import type { Clock, Timer } from "../../../ports/clock";
 import { ControlError } from "../../../ports/control";
-import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../../ports/framework";
+import type { Framework, FrameworkHost, Instant } from "../../../ports/framework";
 import type { Random } from "../../../ports/random";
 import type { MesosCall, MesosEvent, MesosInverseOffer, MesosTaskStatus } from "../messages";
 import { toMesosCall } from "./call-writer";
@@ -73,7 +73,10 @@ export class OutsideFramework {
 
   constructor(
     private readonly world: OutsideWorld,
-    private readonly builtIn: BuiltInFramework<OutsideCommands>,
+    private readonly builtIn: {
+      readonly name: string;
+      begin(host: FrameworkHost): Framework<OutsideCommands>;
+    },
   ) {
     this.reconciliation = new Reconciliation(world, this.places, () => {
       for (const offerId of this.lapsed.splice(0)) this.mayStay(offerId);
@@ -226,10 +229,12 @@ export class OutsideFramework {
 
   private wind(): void {
     this.due?.cancel();
-    const atMs = this.framework.deadlineMs();
+    const atMs = this.framework.deadlineMs?.();
     if (atMs === undefined) return;
     const delayMs = Math.max(0, atMs - this.world.clock.nowMs());
-    this.due = this.world.clock.after(delayMs, () => this.obey(this.framework.tick(this.now())));
+    this.due = this.world.clock.after(delayMs, () =>
+      this.obey(this.framework.tick?.(this.now()) ?? []),
+    );
   }
 
   private now(): Instant {
@@ -264,16 +269,12 @@ export class OutsideFramework {
 }
 
 /** Ports that only the master's own process has. Services outside of it do without them. */
-const withoutMaster: Pick<
-  FrameworkHost,
-  "records" | "run" | "step" | "notify" | "readUrl" | "addressOf"
-> = {
+const withoutMaster: Pick<FrameworkHost, "records" | "run" | "notify" | "readUrl" | "addressOf"> = {
   records: {
     read: () => Promise.reject(onlyInMaster()),
     write: () => Promise.reject(onlyInMaster()),
   },
   run: () => undefined,
-  step: () => ({ state: "failed", run: undefined, message: onlyInMaster().message }),
   notify: () => Promise.reject(onlyInMaster()),
   readUrl: () => Promise.reject(onlyInMaster()),
   addressOf: () => undefined,

@@ -5,6 +5,7 @@ import { type Authority, AuthorityError } from "../../../ports/authority";
 import type { Timer } from "../../../ports/clock";
 import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
+import type { Resolver } from "../../../ports/resolver";
 import { afterInTerm } from "../../kit/term-timer";
 import type { Account, Accounts } from "./accounts";
 import { type Answerers, checkDomain, type DomainProblem, ipv6Hint } from "./domain-check";
@@ -30,6 +31,7 @@ export interface CertificateParts {
   readonly host: FrameworkHost;
   readonly records: CertificateRecords;
   readonly authority: Authority;
+  readonly resolver: Resolver;
   /** Bounds how many certificates are ordered at once. */
   readonly orders: Semaphore;
   readonly accounts: Accounts;
@@ -202,7 +204,7 @@ export class Certificate {
     const service = services.join("' and '");
     if (places.length === 0) return "nobody answers yet";
     const answerers: Answerers = { service, places, thumbprint };
-    const checks = this.stored.domains.map((domain) => checkDomain(host, domain, answerers));
+    const checks = this.stored.domains.map((domain) => checkDomain(this.parts, domain, answerers));
     const problems = (await Promise.all(checks)).flatMap((one) => one ?? []);
     const [first] = problems;
     return first && { ...first, isDoubtful: problems.every(({ isDoubtful }) => isDoubtful) };
@@ -257,7 +259,7 @@ export class Certificate {
 
   private async noteRefusal(refusal: AuthorityError, wasDoubted: boolean): Promise<void> {
     const [objection] = refusal.objections;
-    const hint = objection && (await ipv6Hint(this.parts.host, objection.domain));
+    const hint = objection && (await ipv6Hint(this.parts.resolver, objection.domain));
     const times = this.stored.refused?.times ?? 0;
     const refused = refusedBy(refusal, { times, wasDoubted, wallMs: this.now() });
     await this.save({

@@ -1,28 +1,33 @@
 import type { CertificateView } from "../../../contract/index";
 import { Semaphore } from "../../../model/semaphore";
 import type { CertificateTerms, ServiceSpec } from "../../../model/service";
-import type { Authority } from "../../../ports/authority";
 import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
 import { afterInTerm } from "../../kit/term-timer";
 import { Accounts } from "./accounts";
-import { Certificate } from "./certificate";
+import { Certificate, type CertificateParts } from "./certificate";
 import { Deliveries } from "./deliveries";
-import { type Equipment, equipmentOf, equipmentText, withOwn } from "./own-secrets";
+import { type Equipment, equipmentOf, equipmentText, withoutOwn, withOwn } from "./own-secrets";
 import { CertificateRecords, type StoredCertificate } from "./records";
 import { certificateKey, directoryOf, wishesOf } from "./wishes";
 
-export { withoutOwn } from "./own-secrets";
-
 const ordersAtOnce = 4;
 const readAgainMs = 2000;
+
+/** The framework whose services get the certificates. */
+interface Services {
+  /** The service needs other secrets: `equip` it again and store the result. */
+  equipAgain(service: string): Promise<void>;
+  /** The nodes with a ready instance of the service. */
+  readyOn(service: string): readonly string[];
+}
 
 /**
  * Gets the certificates of services from authorities and renews them. Keys and certificates are in
  * the records, so they outlive services and masters. Services with the same domains share one.
  */
 export class Certificates {
-  private readonly authority: Authority;
+  readonly shown = withoutOwn;
   private readonly records: CertificateRecords;
   private readonly accounts: Accounts;
   private readonly deliveries: Deliveries;
@@ -32,19 +37,19 @@ export class Certificates {
   private wanted: readonly ServiceSpec[] = [];
   private loading: Promise<void> | undefined;
 
-  /**
-   * `changed`: the service needs other secrets, so `equip` it again and store the result. `nodesOf`:
-   * the nodes with a ready instance of the service.
-   */
   constructor(
     private readonly host: FrameworkHost,
-    changed: (service: string) => void,
-    private readonly nodesOf: (service: string) => readonly string[],
+    private readonly world: Pick<CertificateParts, "authority" | "resolver">,
+    private readonly services: () => Services,
   ) {
-    this.authority = host.authority ?? noAuthority;
     this.records = new CertificateRecords(host);
-    this.accounts = new Accounts(host, this.authority, this.records);
-    this.deliveries = new Deliveries(host, changed);
+    this.accounts = new Accounts(host, world.authority, this.records);
+    this.deliveries = new Deliveries(host, (name) => {
+      // If it fails, it is asked again.
+      services()
+        .equipAgain(name)
+        .catch(() => undefined);
+    });
   }
 
   /**
@@ -165,20 +170,11 @@ export class Certificates {
   }
 
   private add(id: string, stored: StoredCertificate): Certificate {
-    const { host, records, authority, orders, accounts, nodesOf } = this;
-    const parts = { host, records, authority, orders, accounts, nodesOf };
+    const { host, records, orders, accounts } = this;
+    const nodesOf = (service: string): readonly string[] => this.services().readyOn(service);
+    const parts = { ...this.world, host, records, orders, accounts, nodesOf };
     const added = new Certificate({ ...parts, issued: () => this.deliver() }, id, stored);
     this.certificates.set(certificateKey(stored.directory, stored.domains), added);
     return added;
   }
 }
-
-const refuse = (): Promise<never> =>
-  Promise.reject(new ControlError("conflict", "this master gets no certificates"));
-
-const noAuthority: Authority = {
-  newKey: refuse,
-  thumbprint: () => "",
-  order: refuse,
-  renewalWindow: refuse,
-};

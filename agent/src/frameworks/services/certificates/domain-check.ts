@@ -1,5 +1,6 @@
 import { errorMessage } from "../../../model/error-message";
 import type { FrameworkHost } from "../../../ports/framework";
+import type { Resolver } from "../../../ports/resolver";
 
 /** The nodes that should answer for a domain. */
 export interface Answerers {
@@ -20,14 +21,17 @@ export interface DomainProblem {
   readonly isDoubtful: boolean;
 }
 
-type Host = Pick<FrameworkHost, "random" | "readUrl" | "resolver">;
+interface World {
+  readonly host: Pick<FrameworkHost, "random" | "readUrl">;
+  readonly resolver: Resolver;
+}
 
 /**
  * Asks the domain as the authority will (RFC 8555, 8.3). The authority counts failures, and refuses
  * whoever has too many. undefined: an instance of the service answered.
  */
 export async function checkDomain(
-  host: Host,
+  { host, resolver }: World,
   domain: string,
   answerers: Answerers,
 ): Promise<DomainProblem | undefined> {
@@ -39,16 +43,16 @@ export async function checkDomain(
       (text) => (text.trim() === expected ? undefined : `${domain} is answered by another server`),
       errorMessage,
     );
-  return reason === undefined ? undefined : explain(host, domain, answerers, reason);
+  return reason === undefined ? undefined : explain(resolver, domain, answerers, reason);
 }
 
 async function explain(
-  { resolver }: Host,
+  resolver: Resolver,
   domain: string,
   { service, places }: Answerers,
   reason: string,
 ): Promise<DomainProblem> {
-  const found = (await resolver?.resolve(domain).catch(() => [])) ?? [];
+  const found = await resolver.resolve(domain).catch(() => []);
   const nodes = `${places.length > 1 ? "the nodes" : "the node"} of '${service}' (${some(places)})`;
   if (found.length === 0)
     return {
@@ -71,8 +75,8 @@ async function explain(
  * A likely cause of the authority's objection to a domain that has passed the check, which uses
  * IPv4. undefined: the domain has no IPv6 address.
  */
-export async function ipv6Hint({ resolver }: Host, domain: string): Promise<string | undefined> {
-  const found = (await resolver?.resolveIpv6?.(domain).catch(() => [])) ?? [];
+export async function ipv6Hint(resolver: Resolver, domain: string): Promise<string | undefined> {
+  const found = (await resolver.resolveIpv6?.(domain).catch(() => [])) ?? [];
   if (found.length === 0) return undefined;
   return `${domain} also has the IPv6 address ${some(found)}, which authorities try first: remove its AAAA record, unless that leads to the service, too`;
 }

@@ -1,5 +1,5 @@
-import type { RunCause } from "../contract/index";
-import type { JobSpec } from "../model/job";
+import type { RunCause } from "../../contract/index";
+import type { JobSpec } from "../../model/job";
 
 /** The next attempt of a run. */
 export interface ComingAttempt {

@@ -1,0 +1,15 @@
+/** Work that must succeed once before something else may begin. */
+export interface Step {
+  /** The job. */
+  readonly name: string;
+  /** The workload that waits for it: `service/shop`. */
+  readonly of: string;
+  /** The job runs once for each version. */
+  readonly version: string;
+}
+
+export type StepState =
+  | { readonly state: "running" }
+  | { readonly state: "succeeded" }
+  /** `run` undefined: there is no such job. */
+  | { readonly state: "failed"; readonly run: string | undefined; readonly message: string };

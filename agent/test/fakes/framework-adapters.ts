@@ -1,0 +1,10 @@
+import type { FrameworkAdapters } from "../../src/frameworks/built-in";
+
+const absent = (): Promise<never> => Promise.reject(new Error("this test has no such adapter"));
+
+/** For masters that get no certificates and keep no volumes. */
+export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
+  authority: { newKey: absent, thumbprint: () => "", order: absent, renewalWindow: absent },
+  resolver: { resolve: absent },
+  orderVolume: absent,
+};
