@@ -42,11 +42,18 @@ module.exports = {
     "node/volume-keeper": { may: ["model", "ports"] },
     "node/job-logs": { may: ["model", "ports"] },
     "frameworks/built-in.ts": {
-      may: ["ports", "frameworks/services", "frameworks/jobs", "frameworks/volumes"],
+      may: [
+        "ports",
+        "frameworks/services",
+        "frameworks/certificates",
+        "frameworks/jobs",
+        "frameworks/volumes",
+      ],
     },
     "frameworks/volumes": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/kit": { may: ["model", "contract", "ports"] },
     "frameworks/services": { may: ["model", "contract", "ports", "frameworks/kit"] },
+    "frameworks/certificates": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/jobs": { may: ["model", "contract", "ports", "calendar", "frameworks/kit"] },
     runtime: {
       may: [

@@ -54,7 +54,7 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "volumes restores backup-scripts dead-server data-safety-current data-safety-old",
   },
-  { sources: agent("frameworks/services/certificates/ adapters/acme/"), tests: "https" },
+  { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
   { sources: agent("api/chronos/"), tests: "chronos" },
   {

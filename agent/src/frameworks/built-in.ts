@@ -4,13 +4,14 @@ import type { Catalog } from "../ports/catalog";
 import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
 import type { Resolver } from "../ports/resolver";
 import type { OrderVolume } from "../ports/volumes";
+import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
-import { Certificates } from "./services/certificates/certificates";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 
 export const builtInFrameworks: readonly BuiltInFramework[] = [
   servicesFramework,
+  certificatesFramework,
   jobsFramework,
   volumesFramework,
 ];
@@ -26,8 +27,14 @@ export interface FrameworkAdapters {
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
 export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
   return (hostOf) => {
-    const certificates = new Certificates(hostOf(servicesFramework.name), adapters, () => services);
-    const services: ServicesFramework = new ServicesFramework(hostOf(servicesFramework.name), {
+    const servicesHost = hostOf(servicesFramework.name);
+    const certificates = new CertificatesFramework(
+      // Version 0.2.0 stored certificates among the records of services.
+      { ...hostOf(certificatesFramework.name), records: servicesHost.records },
+      adapters,
+      () => services,
+    );
+    const services: ServicesFramework = new ServicesFramework(servicesHost, {
       catalog: adapters.catalog,
       certificates,
       step: (step, at) => jobs.step(step, at),
@@ -44,6 +51,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],
       [volumesFramework.name, volumes],
+      [certificatesFramework.name, certificates],
     ]);
   };
 }

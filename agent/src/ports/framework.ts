@@ -104,7 +104,11 @@ export interface Framework<Commands extends object = object> {
    * may be killed because of it.
    */
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[];
-  event(event: SchedulerEvent, at: Instant): SchedulerCall[];
+  /**
+   * Absent: it is no scheduler. Then it has no role, no list of frameworks shows it, and an external
+   * framework may have its name as id.
+   */
+  event?(event: SchedulerEvent, at: Instant): SchedulerCall[];
   /**
    * Called when a node begins to take new tasks, with its attributes, and with undefined when it
    * takes none until further notice. Absent: offers tell the framework enough.

@@ -1,7 +1,10 @@
 /** For expectations, so that a further built-in framework changes no test. */
 import { builtInFrameworks } from "../../src/frameworks/built-in";
 
-export const builtInNames = builtInFrameworks.map(({ name }) => name);
+/** Of the schedulers, which the lists of frameworks and roles show. */
+export const builtInNames = builtInFrameworks
+  .map(({ name }) => name)
+  .filter((name) => name !== "certificates");
 export const builtInIds = builtInNames.map((id) => ({ id }));
 export const builtInRoles = [...builtInNames].sort().map((name) => ({ name }));
 export const anyBuiltIn = builtInNames.map(() => ({}));

@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { JobView, RunView, ServiceVersionView, VolumeView } from "../../src/contract/index";
 import { jobsFramework } from "../../src/frameworks/jobs/jobs";
-import { CertificateRecords } from "../../src/frameworks/services/certificates/records";
+import { certificatesFramework } from "../../src/frameworks/certificates/certificates";
+import { CertificateRecords } from "../../src/frameworks/certificates/records";
 import { volumesFramework } from "../../src/frameworks/volumes/volumes";
 import type { Master } from "../../src/master/master";
 import { certificateSecrets } from "../../src/model/service";
@@ -108,5 +109,9 @@ describe("a master on what a cluster of 0.2.0 has stored, before its nodes are b
     const before = Object.entries(records).filter(([name]) => name.includes("/certificate/"));
     expect([...certificates.values()]).toEqual(before.map(([, text]): unknown => JSON.parse(text)));
     expect([accounts.length, certificates.size]).toEqual([1, 1]);
+    const { notAfterMs } = [...certificates.values()][0]?.issued ?? { notAfterMs: NaN };
+    expect(master.control.commandsOf(certificatesFramework).certificates()).toMatchObject([
+      { service: "front", notAfterMs, delivered: true },
+    ]);
   });
 });

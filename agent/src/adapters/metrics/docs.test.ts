@@ -2,15 +2,19 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/figures";
 import { FakeControl } from "../../../test/fakes/control";
-import { serviceSpec } from "../../../test/samples/specs";
-import { sampleNode, sampleService } from "../../../test/samples/views";
+import { sampleNode } from "../../../test/samples/views";
 import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
-import { certificateMetrics } from "../../frameworks/services/certificates/metrics";
+import { certificateMetrics } from "../../frameworks/certificates/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
-import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "../../api/metrics/index";
+import {
+  agentSamples,
+  masterSamples,
+  mesosSnapshot,
+  metricDefinitions,
+} from "../../api/metrics/index";
 import { problemMetric, problemSamples } from "../../master/problems/metrics";
 import { createMetrics } from "./metrics";
 
@@ -22,14 +26,13 @@ const volume = {
   members: [{ member: 0, usedMiB: 1 }],
 };
 const certificate = { domains: ["shop.test"], notAfterMs: 1000, problem: "no", delivered: true };
-const front = { ...sampleService(serviceSpec("front")), certificate };
 const control = new FakeControl();
 control.nodeViews = [{ ...sampleNode("n1"), status: "dead" }];
 const samples = [
   ...problemSamples(control.control(), []),
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
-  ...certificateMetrics.samples({ services: () => [front] }),
+  ...certificateMetrics.samples({ certificates: () => [{ service: "front", ...certificate }] }),
   ...jobMetrics.samples(jobs),
   ...volumeMetrics.samples({ volumes: () => [volume] } as never),
 ];

@@ -15,7 +15,6 @@ import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../
 import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
-import { certificateMetrics } from "./certificates/metrics";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
@@ -35,7 +34,6 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   name: frameworkName,
   rules,
   routes,
-  metrics: certificateMetrics,
   problems: (commands) => commands.services().flatMap(serviceProblems),
 };
 
@@ -50,7 +48,6 @@ interface ServicesWorld {
     shown(spec: ServiceView["spec"]): ServiceView["spec"];
     renew(spec: ServiceSpec): Promise<void>;
     view(spec: ServiceSpec): CertificateView | undefined;
-    desired(specs: Readonly<Record<string, ServiceSpec>>): void;
   };
   /** Begins the step unless it has begun, and tells how it is. */
   readonly step?: (step: Step, at: Instant) => StepState;
@@ -135,7 +132,6 @@ export class ServicesFramework implements Framework<ServicesCommands> {
 
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
-    this.world.certificates?.desired(specs);
     this.scheduler.setVolumes(this.volumes.in(state).items);
     return this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
   }
@@ -162,6 +158,10 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   deadlineMs(): number | undefined {
     const nextMs = Math.min(this.scheduler.deadlineMs() ?? Infinity, this.rebalanceMs);
     return nextMs === Infinity ? undefined : nextMs;
+  }
+
+  wanted(state: DesiredState): readonly ServiceSpec[] {
+    return Object.values(wantedServices(state).specs);
   }
 
   /** The nodes with a ready instance of the service. */

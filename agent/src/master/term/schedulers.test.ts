@@ -66,6 +66,14 @@ async function running(info?: Partial<FrameworkInfo>) {
 }
 
 describe("an external framework", () => {
+  it("may have the name of a built-in framework that is no scheduler", async () => {
+    const { bench, master } = await running();
+    const scheduler = new Scheduler(bench, "b");
+    await scheduler.subscribe(master, "certificates");
+    await bench.clock.advanceSettled(100);
+    expect(scheduler.heard).toEqual(["subscribed", "offers", "b TASK_RUNNING"]);
+  });
+
   it("receives an id, is stored, and is served like a built-in one", async () => {
     const { bench, master, scheduler, id } = await running();
     expect(bench.store.state.frameworks).toMatchObject({ [id]: { id, info: { name: "spark" } } });

@@ -125,7 +125,9 @@ export class Term {
       nodes: Object.values(this.writer.desired.nodes),
       gone: goneOf(this.writer.desired),
       members: Object.fromEntries(members),
-      frameworks: [...this.frameworks.keys()].map(builtInInfo),
+      frameworks: [...this.frameworks].flatMap(([name, one]) =>
+        one.event ? builtInInfo(name) : [],
+      ),
     });
     // An empty copy says nothing. No desired state is better than one without services.
     if (this.writer.desired.term > 0) this.tellDesired();
@@ -318,10 +320,10 @@ export class Term {
   private tellFramework(id: string, event: SchedulerEvent): void {
     if (event.kind === "update") this.tellOfTask(event.spec);
     const framework = this.frameworks.get(id);
-    if (!framework) this.schedulers.deliver(id, event);
+    if (!framework?.event) this.schedulers.deliver(id, event);
     else if (event.kind === "update" && this.isDisowned(framework, event.spec))
       this.applyCalls(id, acknowledgementOf(event.status));
-    else this.loop.add(() => this.applyCalls(id, framework.event(event, this.now())));
+    else this.loop.add(() => this.applyCalls(id, framework.event?.(event, this.now()) ?? []));
   }
 
   /** The kernel's answer about an unknown task has no labels to judge by, and must be delivered. */

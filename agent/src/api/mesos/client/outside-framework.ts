@@ -188,7 +188,7 @@ export class OutsideFramework {
   }
 
   private tell(event: SchedulerEvent): void {
-    this.obey(this.framework.event(event, this.now()));
+    this.obey(this.framework.event?.(event, this.now()) ?? []);
   }
 
   private obey(calls: readonly SchedulerCall[]): void {

@@ -1,6 +1,6 @@
-import { errorMessage } from "../../../model/error-message";
-import type { FrameworkHost } from "../../../ports/framework";
-import type { Resolver } from "../../../ports/resolver";
+import { errorMessage } from "../../model/error-message";
+import type { FrameworkHost } from "../../ports/framework";
+import type { Resolver } from "../../ports/resolver";
 
 /** The nodes that should answer for a domain. */
 export interface Answerers {

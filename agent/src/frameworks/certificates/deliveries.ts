@@ -1,6 +1,6 @@
-import type { Timer } from "../../../ports/clock";
-import type { FrameworkHost } from "../../../ports/framework";
-import { afterInTerm } from "../../kit/term-timer";
+import type { Timer } from "../../ports/clock";
+import type { FrameworkHost } from "../../ports/framework";
+import { afterInTerm } from "../kit/term-timer";
 
 /** The store may be away when a service is to get its secrets. */
 const againMs = 10_000;

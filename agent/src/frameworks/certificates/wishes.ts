@@ -1,4 +1,4 @@
-import type { CertificateTerms, ServiceSpec } from "../../../model/service";
+import type { CertificateTerms, ServiceSpec } from "../../model/service";
 
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory";
 

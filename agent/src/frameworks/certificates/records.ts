@@ -6,9 +6,9 @@ import {
   type StoredOf,
   text,
   whole,
-} from "../../../model/definition/field";
-import { readStored } from "../../../model/definition/read";
-import type { FrameworkHost } from "../../../ports/framework";
+} from "../../model/definition/field";
+import { readStored } from "../../model/definition/read";
+import type { FrameworkHost } from "../../ports/framework";
 
 const calendarTime = { min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 const domains = list({ of: text({}), max: 100 });

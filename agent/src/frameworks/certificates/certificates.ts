@@ -1,12 +1,15 @@
-import type { CertificateView } from "../../../contract/index";
-import { Semaphore } from "../../../model/semaphore";
-import type { CertificateTerms, ServiceSpec } from "../../../model/service";
-import { ControlError } from "../../../ports/control";
-import type { FrameworkHost } from "../../../ports/framework";
-import { afterInTerm } from "../../kit/term-timer";
+import type { CertificateView } from "../../contract/index";
+import type { DesiredState } from "../../model/desired-state";
+import { Semaphore } from "../../model/semaphore";
+import type { CertificateTerms, ServiceSpec } from "../../model/service";
+import type { SchedulerCall } from "../../model/sharing/scheduler";
+import { ControlError } from "../../ports/control";
+import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import { afterInTerm } from "../kit/term-timer";
 import { Accounts } from "./accounts";
 import { Certificate, type CertificateParts } from "./certificate";
 import { Deliveries } from "./deliveries";
+import { certificateMetrics, type CertificatesCommands } from "./metrics";
 import { type Equipment, equipmentOf, equipmentText, withoutOwn, withOwn } from "./own-secrets";
 import { CertificateRecords, type StoredCertificate } from "./records";
 import { certificateKey, directoryOf, wishesOf } from "./wishes";
@@ -14,8 +17,17 @@ import { certificateKey, directoryOf, wishesOf } from "./wishes";
 const ordersAtOnce = 4;
 const readAgainMs = 2000;
 
+/** Users see and renew a certificate through its service, with the rights of that service. */
+export const certificatesFramework: BuiltInFramework<CertificatesCommands> = {
+  name: "certificates",
+  rules: { certificates: { right: "read", doing: () => "see certificates" } },
+  routes: [],
+  metrics: certificateMetrics,
+};
+
 /** The framework whose services get the certificates. */
 interface Services {
+  wanted(state: DesiredState): readonly ServiceSpec[];
   /** The service needs other secrets: `equip` it again and store the result. */
   equipAgain(service: string): Promise<void>;
   /** The nodes with a ready instance of the service. */
@@ -26,7 +38,8 @@ interface Services {
  * Gets the certificates of services from authorities and renews them. Keys and certificates are in
  * the records, so they outlive services and masters. Services with the same domains share one.
  */
-export class Certificates {
+export class CertificatesFramework implements Framework<CertificatesCommands> {
+  readonly commands: CertificatesCommands = { certificates: () => this.list() };
   readonly shown = withoutOwn;
   private readonly records: CertificateRecords;
   private readonly accounts: Accounts;
@@ -69,13 +82,15 @@ export class Certificates {
     return equipment ? withOwn(spec, equipment) : spec;
   }
 
-  /** Called whenever the wanted services have changed. */
-  desired(specs: Readonly<Record<string, ServiceSpec>>): void {
-    const wanted = Object.values(specs).filter(({ certificate }) => certificate);
+  desired(state: DesiredState): SchedulerCall[] {
+    const wanted = this.services()
+      .wanted(state)
+      .filter(({ certificate }) => certificate);
     // A cluster without certificates reads nothing.
-    if (wanted.length === 0 && this.wanted.length === 0) return;
+    if (wanted.length === 0 && this.wanted.length === 0) return [];
     this.wanted = wanted;
     void this.arrange();
+    return [];
   }
 
   /** Orders a new certificate for the service now. Throws ControlError. */
@@ -103,6 +118,14 @@ export class Certificates {
       delivered: needs !== undefined && equipmentText(needs) === equipmentOf(spec),
       ...(found?.view() ?? { notAfterMs: undefined, problem: undefined }),
     };
+  }
+
+  private list(): ReturnType<CertificatesCommands["certificates"]> {
+    if (this.host.unread()) return [];
+    return Object.values(this.host.desired().services).flatMap((spec) => {
+      const view = this.view(spec);
+      return view ? { service: spec.name, ...view } : [];
+    });
   }
 
   private async arrange(): Promise<void> {

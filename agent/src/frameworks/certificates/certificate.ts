@@ -1,12 +1,12 @@
-import type { CertificateView } from "../../../contract/index";
-import { errorMessage } from "../../../model/error-message";
-import type { Semaphore } from "../../../model/semaphore";
-import { type Authority, AuthorityError } from "../../../ports/authority";
-import type { Timer } from "../../../ports/clock";
-import { ControlError } from "../../../ports/control";
-import type { FrameworkHost } from "../../../ports/framework";
-import type { Resolver } from "../../../ports/resolver";
-import { afterInTerm } from "../../kit/term-timer";
+import type { CertificateView } from "../../contract/index";
+import { errorMessage } from "../../model/error-message";
+import type { Semaphore } from "../../model/semaphore";
+import { type Authority, AuthorityError } from "../../ports/authority";
+import type { Timer } from "../../ports/clock";
+import { ControlError } from "../../ports/control";
+import type { FrameworkHost } from "../../ports/framework";
+import type { Resolver } from "../../ports/resolver";
+import { afterInTerm } from "../kit/term-timer";
 import type { Account, Accounts } from "./accounts";
 import { type Answerers, checkDomain, type DomainProblem, ipv6Hint } from "./domain-check";
 import {

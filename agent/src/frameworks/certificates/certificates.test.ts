@@ -1,6 +1,7 @@
-import { DeployBench } from "../../../../test/benches/deploy-bench";
-import { AuthorityError } from "../../../ports/authority";
-import { serviceProblems } from "../problems";
+import { DeployBench } from "../../../test/benches/deploy-bench";
+import { AuthorityError } from "../../ports/authority";
+import { serviceProblems } from "../services/problems";
+import { certificatesFramework } from "./certificates";
 import { certificateMetrics } from "./metrics";
 import { checkAgainMs, mayDoubt, renewalMs } from "./pace";
 
@@ -159,7 +160,8 @@ describe("a certificate", () => {
 
   it("that cannot be renewed is in the metrics, and a warning until it expires", async () => {
     authority.lifetimeMs = 6 * minuteMs;
-    const figures = () => [...certificateMetrics.samples(bench.services)].map(({ value }) => value);
+    const commands = bench.cluster.control.commandsOf(certificatesFramework);
+    const figures = () => [...certificateMetrics.samples(commands)].map(({ value }) => value);
     await deploy(web);
     const expirySeconds = Math.round((bench.view().certificate?.notAfterMs ?? NaN) / 1000);
     expect(figures()).toEqual([expirySeconds, 0]);

@@ -1,5 +1,5 @@
-import type { Authority } from "../../../ports/authority";
-import type { FrameworkHost } from "../../../ports/framework";
+import type { Authority } from "../../ports/authority";
+import type { FrameworkHost } from "../../ports/framework";
 import type { CertificateRecords, StoredAccount } from "./records";
 
 export interface Account {

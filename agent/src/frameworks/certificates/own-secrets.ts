@@ -1,5 +1,5 @@
-import { certificateSecrets as names, type ServiceSpec } from "../../../model/service";
-import type { SecretFile } from "../../../model/task/provision";
+import { certificateSecrets as names, type ServiceSpec } from "../../model/service";
+import type { SecretFile } from "../../model/task/provision";
 
 /** A definition, or what users see of it. */
 interface Equipped {
