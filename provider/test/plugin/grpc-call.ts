@@ -47,7 +47,8 @@ export async function grpcCall(
   }
 }
 
-function unary(
+/** One call on a connection that is open. */
+export function unary(
   session: ClientHttp2Session,
   method: string,
   message: Uint8Array,

@@ -3,11 +3,9 @@
  * takes longer than everything else before the handshake, and Terraform starts a provider several
  * times per command.
  */
-import { createServer, type Server, type Socket } from "node:net";
+import { createServer, type ServerHttp2Stream } from "node:http2";
+import type { Server } from "node:net";
 import { createServer as createTlsServer, type TLSSocket } from "node:tls";
-import { ServerConnection, type ArrivedRequest } from "../http2/connection";
-import { encodeHeaders } from "../http2/hpack";
-import type { Answer } from "../http2/outgoing";
 
 /**
  * Handles one call: encoded request in, encoded response out. If it throws, the call fails with
@@ -26,6 +24,17 @@ export interface GrpcTls {
 const MAX_MESSAGE_BYTES = 256 * 1024 * 1024;
 
 const PREFIX_BYTES = 5;
+
+/** Larger than nearly every message, so that Terraform rarely waits before it sends more. */
+const WINDOW_BYTES = 4 * 1024 * 1024;
+
+/**
+ * Node.js refuses new calls while the unsent answers of a connection exceed this. Its default of
+ * 10 MB would let one large state fail the calls beside it.
+ */
+const SESSION_MEMORY_MB = 4096;
+
+const RESPONSE = { ":status": 200, "content-type": "application/grpc" } as const;
 
 const STATUS = { ok: 0, resourceExhausted: 8, unimplemented: 12, internal: 13 } as const;
 type Status = (typeof STATUS)[keyof typeof STATUS];
@@ -46,16 +55,34 @@ class GrpcFailure extends Error {
 export function createGrpcServer(
   methods: ReadonlyMap<string, UnaryMethod>,
   tls: GrpcTls | undefined,
+  maxMessageBytes = MAX_MESSAGE_BYTES,
 ): Server {
-  const options = {
-    answer: (request: ArrivedRequest) => answer(methods.get(request.path), request.body),
-    tooLarge: failure(STATUS.resourceExhausted, `more than ${MAX_MESSAGE_BYTES} bytes`),
-    bodyBytesMax: MAX_MESSAGE_BYTES + PREFIX_BYTES,
-  };
-  const serve = (socket: Socket): void => {
-    new ServerConnection(socket, options);
-  };
-  return tls === undefined ? createServer(serve) : secureServer(tls, serve);
+  const server = createServer({
+    maxSessionMemory: SESSION_MEMORY_MB,
+    settings: { maxConcurrentStreams: 1000, initialWindowSize: WINDOW_BYTES },
+  });
+  server.on("session", (session) => {
+    session.setLocalWindowSize(WINDOW_BYTES);
+  });
+  server.on("stream", (stream, headers) => {
+    const method = methods.get(headers[":path"] ?? "");
+    const chunks: Buffer[] = [];
+    let bytes = -PREFIX_BYTES;
+    stream.on("error", () => {
+      // The client has cancelled the call or is gone, so nobody waits for the answer.
+    });
+    stream.on("data", (chunk: Buffer) => {
+      bytes += chunk.length;
+      if (bytes <= maxMessageBytes) chunks.push(chunk);
+    });
+    stream.on("end", () => {
+      if (bytes <= maxMessageBytes) void answer(stream, method, Buffer.concat(chunks));
+      else fail(stream, STATUS.resourceExhausted, `more than ${maxMessageBytes} bytes`);
+    });
+  });
+  return tls === undefined
+    ? server
+    : secureServer(tls, (socket) => server.emit("connection", socket));
 }
 
 function secureServer(tls: GrpcTls, serve: (socket: TLSSocket) => void): Server {
@@ -83,14 +110,29 @@ function secureServer(tls: GrpcTls, serve: (socket: TLSSocket) => void): Server 
   return server;
 }
 
-async function answer(method: UnaryMethod | undefined, body: Buffer): Promise<Answer> {
+async function answer(
+  stream: ServerHttp2Stream,
+  method: UnaryMethod | undefined,
+  body: Buffer,
+): Promise<void> {
   try {
     if (method === undefined) throw new GrpcFailure(STATUS.unimplemented, "unknown method");
-    return { headers: HEADERS, body: framed(await method(unframe(body))), trailers: TRAILERS };
+    const response = framed(await method(unframe(body)));
+    if (isOver(stream)) return;
+    stream.respond(RESPONSE, { waitForTrailers: true });
+    stream.once("wantTrailers", () => {
+      stream.sendTrailers({ "grpc-status": STATUS.ok });
+    });
+    stream.end(response);
   } catch (error) {
     const status = error instanceof GrpcFailure ? error.status : STATUS.internal;
-    return failure(status, error instanceof Error ? error.message : String(error));
+    fail(stream, status, error instanceof Error ? error.message : String(error));
   }
+}
+
+/** Node.js throws if a stream that the client has reset gets an answer. */
+function isOver(stream: ServerHttp2Stream): boolean {
+  return stream.closed || stream.destroyed;
 }
 
 /**
@@ -114,24 +156,14 @@ function framed(message: Uint8Array): Uint8Array {
   return out;
 }
 
-const RESPONSE = [
-  [":status", "200"],
-  ["content-type", "application/grpc"],
-] as const;
-const HEADERS = encodeHeaders(RESPONSE);
-const TRAILERS = encodeHeaders([["grpc-status", String(STATUS.ok)]]);
-
 /** Long error texts are cut, because clients may refuse large headers. */
 const MAX_REASON_LETTERS = 2000;
 
-function failure(status: Status, reason: string): Answer {
+function fail(stream: ServerHttp2Stream, status: Status, reason: string): void {
+  if (isOver(stream)) return;
   // The conversion to bytes replaces half a surrogate pair at the cut, which would make
   // encodeURIComponent throw.
   const message = encodeURIComponent(Buffer.from(reason.slice(0, MAX_REASON_LETTERS)).toString());
-  const headers = encodeHeaders([
-    ...RESPONSE,
-    ["grpc-status", String(status)],
-    ["grpc-message", message],
-  ]);
-  return { headers, body: new Uint8Array(0), trailers: undefined };
+  const headers = { ...RESPONSE, "grpc-status": status, "grpc-message": message };
+  stream.respond(headers, { endStream: true });
 }
