@@ -12,10 +12,8 @@ import { engine } from "../engine";
 import { seeContainers } from "./containers";
 import type { Figure } from "./figure";
 import { residentMb } from "./process-cost";
-import { runProviderStartBench } from "./provider-start";
 import { timePlainStarts } from "./worker/plain";
 
-const handshakeSamples = 20;
 const plainSamples = 5;
 /** The pause between the last deploy and the reading of memory. */
 const idleMs = 10_000;
@@ -29,7 +27,7 @@ interface Round {
   readonly plainStartMs: readonly number[];
 }
 
-/** The demo's own times over some rounds, an agent's memory, and the provider's start. */
+/** The demo's own times over some rounds, and an agent's memory. */
 export async function runDemoBench(rounds: number): Promise<Figure[]> {
   const release = takeLock();
   const interrupt = new AbortController();
@@ -43,7 +41,7 @@ export async function runDemoBench(rounds: number): Promise<Figure[]> {
       );
     const done: Round[] = [];
     for (let round = 0; round < rounds; round++) done.push(await oneRound(interrupt.signal));
-    return [...figuresOf(done), ...(await runProviderStartBench(handshakeSamples))];
+    return figuresOf(done);
   } finally {
     process.off("SIGINT", stop).off("SIGTERM", stop);
     await removeRemains();

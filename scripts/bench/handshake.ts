@@ -55,10 +55,9 @@ export async function timeHandshake(
 }
 
 /** The lower limit: this machine's `node -e 0`. */
-export async function timeBareNode(more: NodeJS.ProcessEnv = {}): Promise<number> {
+export async function timeBareNode(): Promise<number> {
   const startedMs = performance.now();
-  const env = { ...process.env, ...more };
-  const child = spawn(process.execPath, ["-e", "0"], { env, stdio: "ignore" });
+  const child = spawn(process.execPath, ["-e", "0"], { stdio: "ignore" });
   await once(child, "close");
   return performance.now() - startedMs;
 }

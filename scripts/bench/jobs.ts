@@ -3,7 +3,6 @@ import { buildTestImage } from "../../agent/test/docker/engine";
 import { LocalAgents } from "../lab/local-agents";
 import type { Figure } from "./figure";
 import { JobCluster } from "./jobs/job-cluster";
-import { timeNomad } from "./jobs/nomad";
 import { measureRealContainers, type RealSamples } from "./jobs/real-containers";
 import type { Launch } from "./jobs/short-runs";
 import {
@@ -22,7 +21,6 @@ import { processorMs, residentMb } from "./process-cost";
 import { withScratch } from "./scratch";
 
 const net = "127.79.4";
-const nomadAddress = `${net}.90`;
 /** The pause before an idle process is measured, and how long it is. */
 const [restMs, idleMs] = [8000, 10_000];
 /** From the definition of the jobs until the first are due: a new master, rest and measurement. */
@@ -51,7 +49,7 @@ interface Samples {
 
 /**
  * Three real agents with Consul and 10,000 jobs. Simulated agents run what the master launches, and
- * one of the real agents some containers. Then as many of Nomad's jobs are due at once.
+ * one of the real agents some containers.
  */
 export async function runJobsBench(): Promise<Figure[]> {
   const { coreMs } = await measureInProcess("jobs-measure", (run) => run() as DueSamples);
@@ -59,14 +57,12 @@ export async function runJobsBench(): Promise<Figure[]> {
     buildTestImage();
     const resources = { cpus: 64, memMiB: 16_384, ports: [{ begin: 29_000, end: 29_199 }] };
     const agents = new LocalAgents({ title: "bench-jobs", net, resources, logLevel: "info" });
-    let samples: Samples;
     try {
       await agents.startAll();
-      samples = await measure(agents, signal);
+      return figuresOf(await measure(agents, signal), coreMs);
     } finally {
       await agents.close();
     }
-    return figuresOf(samples, coreMs, await timeNomad(nomadAddress, dueAtOnce, signal));
   });
 }
 
@@ -141,28 +137,13 @@ async function launches(
   };
 }
 
-function figuresOf(
-  samples: Samples,
-  coreMs: number,
-  nomadMs: readonly number[] | undefined,
-): Figure[] {
+function figuresOf(samples: Samples, coreMs: number): Figure[] {
   const { without, with: idle, real } = samples;
   const due = { name: `${dueAtOnce} of ${jobCount} jobs are due at once: launched`, unit: "ms" };
   const rate = `${steady.perSecond} runs a second for ${steady.seconds} s`;
-  const peer = nomadMs && { peer: { name: "Nomad dispatches", samples: nomadMs } };
   return [
-    { ...due, samples: samples.due, ...peer },
+    { ...due, samples: samples.due },
     { ...due, name: `${due.name}, p99`, samples: samples.due, quantile: 0.99, goal: 1000 },
-    ...(nomadMs
-      ? [
-          {
-            name: `${nomadMs.length} of Nomad's: p99`,
-            unit: "ms",
-            samples: nomadMs,
-            quantile: 0.99,
-          },
-        ]
-      : []),
     { name: `the master's processor time for these ${dueAtOnce}`, unit: "ms", samples: [coreMs] },
     { name: `${rate}: launched`, unit: "ms", samples: samples.steady },
     {

@@ -17,14 +17,12 @@ import { runJobsBench } from "./jobs";
 import { runKernelFailoverBench } from "./kernel-failover";
 import { runMasterKillBench } from "./master-kill";
 import { runFalsePositivesBench } from "./mesh/false-positives";
-import { runFuzzBench } from "./mesh/fuzz";
 import { runScaleBench } from "./mesh/scale";
 import { runNodeKillBench } from "./node-kill";
 import { runPlacementsBench } from "./placements";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
 import { runAgentCostBench } from "./worker/agent-cost";
-import { runContainerKillBench } from "./worker/container-kill";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
 import { runHttpsBench } from "./worker/https";
@@ -43,13 +41,13 @@ interface Bench {
 const benches: readonly Bench[] = [
   {
     name: "demo",
-    about: "the demo's own times, an agent's memory, the provider's start",
+    about: "the demo's own times, and an agent's memory",
     defaultRounds: 3,
     run: runDemoBench,
   },
   {
     name: "mesh-false-positives",
-    about: "Lifeguard's experiments in simulated time, its variants beside the published figures",
+    about: "Lifeguard's interval experiment in simulated time: false deaths, beside SWIM's",
     defaultRounds: 1,
     run: runFalsePositivesBench,
   },
@@ -60,13 +58,6 @@ const benches: readonly Bench[] = [
     run: runScaleBench,
   },
   {
-    name: "mesh-fuzz",
-    about:
-      "ten million random and damaged packets through the decoder, five minutes of a core at most",
-    defaultRounds: 1,
-    run: runFuzzBench,
-  },
-  {
     name: "provider-start",
     about: "the provider's start to its handshake, beside bare Node",
     defaultRounds: 25,
@@ -74,7 +65,7 @@ const benches: readonly Bench[] = [
   },
   {
     name: "provider-plan",
-    about: "plans of 1, 100 and 1000 resources, beside Terraform's own",
+    about: "a plan of 1000 services, beside Terraform's own",
     defaultRounds: 3,
     run: runProviderPlanBench,
   },
@@ -99,7 +90,7 @@ const benches: readonly Bench[] = [
   },
   {
     name: "jobs",
-    about: "three real masters and 10,000 jobs: how late runs are launched, beside Nomad",
+    about: "three real masters and 10,000 jobs: how late runs are launched",
     defaultRounds: 1,
     run: runJobsBench,
   },
@@ -144,19 +135,13 @@ const benches: readonly Bench[] = [
   },
   {
     name: "deploy-50",
-    about: "one real agent: 50 tasks to running, beside Docker's API alone and Docker Swarm",
+    about: "one real agent: 50 tasks to running, beside Docker's API alone",
     defaultRounds: 3,
     run: runDeployBench,
   },
   {
-    name: "container-kill",
-    about: "one real agent: a container is killed, until its successor runs, beside a plain start",
-    defaultRounds: 20,
-    run: runContainerKillBench,
-  },
-  {
     name: "rolling-update",
-    about: "one real agent: ten instances replaced under load from wrk, beside Docker Swarm",
+    about: "one real agent: ten instances replaced under load from wrk",
     defaultRounds: 3,
     run: runRollingUpdateBench,
   },

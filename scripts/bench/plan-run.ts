@@ -6,7 +6,6 @@ import { TerraformWorkspace } from "../../provider/src/plugin/testing";
 import type { TerraformOptions } from "../../provider/src/plugin/testing";
 import { run } from "../command";
 import { projectEnvironment } from "../project-environment";
-import { nodeEnvironment } from "./node-environment";
 
 /** A kind of resource of which a plan can have any number. */
 export interface PlannedKind {
@@ -72,7 +71,9 @@ export class PlanRun {
     this.#workspace = new TerraformWorkspace({
       ...served,
       environment: {
-        ...nodeEnvironment,
+        // With this variable each Node.js reads all public CAs before it starts, which can take
+        // longer than everything else.
+        NODE_EXTRA_CA_CERTS: "",
         PATH: projectEnvironment()["PATH"] ?? "",
         // As users run it: only tests check each answer against Terraform's contract.
         [checkVariable(basename(served.address))]: "",

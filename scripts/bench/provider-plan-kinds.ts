@@ -10,24 +10,18 @@ export const terraformData: PlannedKind = {
   body: (index) => `  input = "value ${index}"`,
 };
 
-export function toyThing(bundle: string): PlannedKind {
-  return {
-    name: "toy_thing",
-    type: "toy_thing",
-    provider: { bundle, address: "example.invalid/acme/toy" },
-    body: (index) => `  input = "value ${index}"`,
-  };
-}
-
-/** Nothing listens there, so the plan learns at once that the cluster cannot be asked. */
-const refused = ["https://127.0.0.1:1"];
-/** Addresses reserved for documentation (RFC 5737), from which no answer ever comes. */
-const silent = ["https://192.0.2.1:7440", "https://192.0.2.2:7440", "https://192.0.2.3:7440"];
-
 /** A service of a cluster that is described correctly but does not exist. */
-export const coveyService = serviceOf("covey_service", refused);
-/** The same for a cluster that does not answer, so that the plan has to wait. */
-export const silentService = serviceOf("covey_service of a silent cluster", silent);
+export const coveyService: PlannedKind = {
+  name: "covey_service",
+  type: "covey_service",
+  provider: {
+    bundle: providerBundle,
+    files: [agentBundle, providerLibraries],
+    address: providerSource,
+  },
+  preamble: clusterKey(),
+  body: serviceBody,
+};
 
 /**
  * The same values as in a `covey_service`, but in Terraform alone, without a provider and its
@@ -36,29 +30,16 @@ export const silentService = serviceOf("covey_service of a silent cluster", sile
 export const objectData: PlannedKind = {
   ...terraformData,
   name: "terraform_data with a service's values",
-  preamble: clusterKey(refused),
+  preamble: clusterKey(),
   body: (index) => `  input = {\n${serviceBody(index)}\n  }`,
 };
 
-function serviceOf(name: string, endpoints: readonly string[]): PlannedKind {
-  return {
-    name,
-    type: "covey_service",
-    provider: {
-      bundle: providerBundle,
-      files: [agentBundle, providerLibraries],
-      address: providerSource,
-    },
-    preamble: clusterKey(endpoints),
-    body: serviceBody,
-  };
-}
-
 /** The access key of an existing cluster, to which each service refers. */
-function clusterKey(endpoints: readonly string[]): string {
+function clusterKey(): string {
   const key = encodeAccessKey({
     cluster: "bench",
-    endpoints,
+    // Nothing listens there, so the plan learns at once that the cluster cannot be asked.
+    endpoints: ["https://127.0.0.1:1"],
     ca: createCertificate(new Date()).pem,
     token: "6f9619ff-8b86-4d01-b42d-00cf4fc964ff",
   });

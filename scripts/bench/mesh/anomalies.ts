@@ -1,5 +1,5 @@
+import type { MembershipOptions } from "../../../agent/src/cluster/membership/membership";
 import { MeshField, type Sighting } from "./field";
-import type { Variant } from "./variants";
 
 const members = 128;
 /** The shortest warm-up: a few members meet only in a later exchange of state. */
@@ -45,39 +45,21 @@ export const grid: readonly Cell[] = concurrent.flatMap((count, x) =>
   ),
 );
 
-/**
- * Healthy members that were declared dead. `originated`: by the observer's own timer, which
- * memberlist logs as "suspect timeout reached". `seen`: also by gossip. `atHealthy`: by a healthy
- * observer.
- */
 export interface Tally {
-  originated: number;
-  originatedAtHealthy: number;
-  seen: number;
-  seenAtHealthy: number;
+  /**
+   * Healthy members that an observer's own timer declared dead, which memberlist logs as "suspect
+   * timeout reached".
+   */
+  falseDeaths: number;
+  /** Those of them whose observer was healthy too. */
+  atHealthy: number;
   messages: number;
   bytes: number;
 }
 
-export function emptyTally(): Tally {
-  return {
-    originated: 0,
-    originatedAtHealthy: 0,
-    seen: 0,
-    seenAtHealthy: 0,
-    messages: 0,
-    bytes: 0,
-  };
-}
-
-export function addTally(total: Tally, one: Tally): void {
-  for (const key of Object.keys(total) as (keyof Tally)[]) total[key] += one[key];
-}
-
 /** One run of the interval experiment (Lifeguard, section 5). */
-export function runAnomalies(variant: Variant, cell: Cell, round: number): Tally {
-  const { membership, loops = "held" } = variant;
-  const tally = emptyTally();
+export function runAnomalies(membership: MembershipOptions, cell: Cell, round: number): Tally {
+  const tally = { falseDeaths: 0, atHealthy: 0, messages: 0, bytes: 0 };
   const anomalous = new Set<string>();
   const seed = `anomalies ${cell.concurrent} ${cell.anomalousMs} ${cell.normalMs} ${round}`;
   const watch = (sighting: Sighting): void => count(tally, anomalous, sighting);
@@ -90,21 +72,17 @@ export function runAnomalies(variant: Variant, cell: Cell, round: number): Tally
   }
   while (anomalous.size < cell.concurrent) anomalous.add(field.random.pick(field.names));
   const before = { messages: field.meter.messages, bytes: field.meter.bytes };
-  alternate(field, anomalous, { ...cell, loops });
+  alternate(field, anomalous, cell);
   tally.messages = field.meter.messages - before.messages;
   tally.bytes = field.meter.bytes - before.bytes;
   return tally;
 }
 
-function alternate(
-  field: MeshField,
-  anomalous: ReadonlySet<string>,
-  cell: Cell & Required<Pick<Variant, "loops">>,
-): void {
+function alternate(field: MeshField, anomalous: ReadonlySet<string>, cell: Cell): void {
   const endMs = field.nowMs + runMs;
   const upTo = (ms: number): void => field.advance(Math.min(ms, endMs - field.nowMs));
   while (field.nowMs < endMs) {
-    for (const name of anomalous) field.hold(name, cell.loops);
+    for (const name of anomalous) field.hold(name);
     upTo(cell.anomalousMs);
     for (const name of anomalous) field.release(name);
     upTo(cell.normalMs);
@@ -114,11 +92,7 @@ function alternate(
 
 function count(tally: Tally, anomalous: ReadonlySet<string>, sighting: Sighting): void {
   const { observer, member, by } = sighting;
-  if (member.status !== "dead" || anomalous.has(member.record.name)) return;
-  const healthy = !anomalous.has(observer);
-  tally.seen += 1;
-  if (healthy) tally.seenAtHealthy += 1;
-  if (by !== observer) return;
-  tally.originated += 1;
-  if (healthy) tally.originatedAtHealthy += 1;
+  if (member.status !== "dead" || anomalous.has(member.record.name) || by !== observer) return;
+  tally.falseDeaths += 1;
+  if (!anomalous.has(observer)) tally.atHealthy += 1;
 }

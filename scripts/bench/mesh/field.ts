@@ -72,14 +72,13 @@ export class MeshField {
 
   /**
    * Holds a member's messages in both directions while its timers run, as in Lifeguard's
-   * experiments. `loops`: whether its sending loops block meanwhile, as in memberlist, or run on,
-   * which is harsher.
+   * experiments. Its sending loops block meanwhile, as in memberlist.
    */
-  hold(name: string, loops: "held" | "running"): void {
+  hold(name: string): void {
     this.network.pause(name);
     this.inboxes.get(name)?.stand();
     const node = this.nodes.get(name);
-    if (!node || loops === "running") return;
+    if (!node) return;
     const held = new HeldLoops(node.membership);
     held.hold();
     this.heldLoops.set(name, held);

@@ -1,32 +1,19 @@
-/** A process that `false-positives.ts` gives runs of Lifeguard's experiments, one at a time. */
+/** A process that `false-positives.ts` gives runs of Lifeguard's experiment, one at a time. */
 import { workOff } from "../../jobs/work-off";
 import { runAnomalies, type Cell, type Tally } from "./anomalies";
-import { runCrashes, type Detection } from "./crashes";
 import { variants } from "./variants";
 
-const crashMembers = 128;
-
-/** `variant`: its name. */
-export type LifeguardJob = { readonly variant: string; readonly round: number } & (
-  { readonly cell: Cell } | { readonly crashes: number }
-);
-
-export interface LifeguardOutcome {
-  readonly variant: string;
-  readonly tally?: Tally;
-  readonly detections?: readonly Detection[];
+export interface LifeguardJob {
+  /** The variant's name. */
+  readonly name: string;
+  readonly round: number;
+  readonly cell: Cell;
 }
 
-function run(job: LifeguardJob): LifeguardOutcome {
-  const { variant: name, round } = job;
+export type LifeguardOutcome = Tally & Pick<LifeguardJob, "name">;
+
+workOff(({ name, round, cell }: LifeguardJob): LifeguardOutcome => {
   const variant = variants.find((one) => one.name === name);
   if (!variant) throw new Error(`no variant is named '${name}'`);
-  if ("cell" in job) return { variant: name, tally: runAnomalies(variant, job.cell, round) };
-  const { crashes } = job;
-  const seed = `crashes ${crashes} ${round}`;
-  const { membership } = variant;
-  const detections = runCrashes({ seed, members: crashMembers, crashes, membership });
-  return { variant: name, detections };
-}
-
-workOff(run);
+  return { name, ...runAnomalies(variant.membership, cell, round) };
+});

@@ -3,12 +3,11 @@ import { startedAtMs } from "../containers";
 import { median, type Figure } from "../figure";
 import { benchImage, withOneAgent, type OneAgent } from "./one-agent";
 import { timePlainDeploy } from "./plain";
-import { timeSwarmDeploys } from "./swarm-deploy";
 
 const tasks = 50;
 const networks = ["host", "bridge"] as const;
 const goalOfPlain = 1.1;
-export const sleeper = { command: ["sleep", "100000"], cpus: 0.25, memMiB: 16 };
+const sleeper = { command: ["sleep", "100000"], cpus: 0.25, memMiB: 16 };
 
 type Network = (typeof networks)[number];
 
@@ -23,7 +22,7 @@ interface Deploys {
 /**
  * Fifty tasks on one real agent, on the host's network and on the bridge with a port each: from the
  * request until the last has started. Alternates with Docker's API alone, four containers at a
- * time, and is followed by Docker Swarm on its own engine.
+ * time.
  */
 export async function runDeployBench(rounds: number): Promise<Figure[]> {
   const ours = await withOneAgent("bench-deploy", async (node) => {
@@ -32,11 +31,7 @@ export async function runDeployBench(rounds: number): Promise<Figure[]> {
       for (const network of networks) await deployOnce(node, network, all[network]);
     return all;
   });
-  const swarm = await timeSwarmDeploys({ image: benchImage, tasks, rounds, ...sleeper });
-  return [
-    ...networks.flatMap((network) => figuresOf(network, ours[network])),
-    ...(swarm ? swarmFigures(ours.host, swarm) : []),
-  ];
+  return networks.flatMap((network) => figuresOf(network, ours[network]));
 }
 
 async function deployOnce(node: OneAgent, network: Network, done: Deploys): Promise<void> {
@@ -69,23 +64,6 @@ function figuresOf(network: Network, { startedMs, knownMs, plainMs }: Deploys): 
     },
     { name: `${tasks} known to run, ${network} network`, unit: "ms", samples: knownMs },
   ];
-}
-
-function swarmFigures(host: Deploys, swarm: SwarmDeploys): Figure[] {
-  return [
-    {
-      name: "host network, beside Swarm",
-      unit: "ms",
-      samples: host.startedMs,
-      goal: median(swarm.startedMs),
-      peer: { name: "Docker Swarm", samples: swarm.startedMs },
-    },
-  ];
-}
-
-/** In ms, one value for each deploy. */
-interface SwarmDeploys {
-  readonly startedMs: readonly number[];
 }
 
 function empty(): Deploys {

@@ -62,17 +62,6 @@ export class OneAgent {
     await Promise.all(ended.map(({ Id }) => engine("DELETE", `/containers/${Id}?v=true`)));
   }
 
-  /**
-   * Returns when the agent is done with this ended container, which then has the name under which
-   * it is kept.
-   */
-  async putAway(id: string): Promise<void> {
-    await this.wait("an ended container to be put away", 200, async () => {
-      const found = (await this.containers(true)).find(({ Id }) => Id === id);
-      return found?.Name.startsWith("/ended-") === false ? undefined : true;
-    });
-  }
-
   containers(all = false): Promise<readonly ContainerSeen[]> {
     return seeContainers(engine, { label: `covey.cluster=${this.agents.cluster}`, all });
   }

@@ -1,6 +1,6 @@
 import { atOnce } from "../../../agent/src/adapters/consul/catalog/at-once";
 import { engine } from "../../engine";
-import { startedAtMs, type ContainerSeen } from "../containers";
+import type { ContainerSeen } from "../containers";
 
 /** The number of containers that the agent also handles at once. */
 const sideBySide = 4;
@@ -8,7 +8,7 @@ const sideBySide = 4;
 const firstPort = 29_200;
 
 /** An equal container except for its name, labels and host ports, to measure Docker alone. */
-export function likeness({ Config, HostConfig }: ContainerSeen, index: number): object {
+function likeness({ Config, HostConfig }: ContainerSeen, index: number): object {
   const config = { ...Config, Labels: undefined, Hostname: undefined };
   const bindings = HostConfig["PortBindings"] as Readonly<
     Record<string, readonly { readonly HostIp: string }[]>
@@ -34,32 +34,6 @@ export async function timePlainStarts(model: ContainerSeen, count: number): Prom
     try {
       await createAndStart(likeness(model, index), ids);
       tookMs.push(performance.now() - began);
-    } finally {
-      await removeAll(ids);
-    }
-  }
-  return tookMs;
-}
-
-/**
- * Kills a container, waits for its end, and creates and starts another. Returns the times from the
- * kill to that start by Docker's clock, in ms.
- */
-export async function timePlainReplacements(
-  model: ContainerSeen,
-  count: number,
-): Promise<number[]> {
-  const tookMs: number[] = [];
-  for (let index = 0; index < count; index++) {
-    const ids: string[] = [];
-    try {
-      const victim = await createAndStart(likeness(model, 2 * index), ids);
-      const ended = engine("POST", `/containers/${victim}/wait`);
-      const killedAt = Date.now();
-      await Promise.all([engine("POST", `/containers/${victim}/kill`), ended]);
-      const successor = await createAndStart(likeness(model, 2 * index + 1), ids);
-      const seen = (await engine("GET", `/containers/${successor}/json`)) as ContainerSeen;
-      tookMs.push(startedAtMs(seen) - killedAt);
     } finally {
       await removeAll(ids);
     }

@@ -2,27 +2,25 @@ import type { ServiceInput } from "../../../agent/src/contract/index";
 import { engine } from "../../engine";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { demoImage } from "../../paths";
+import { listContainers } from "../containers";
 import type { Figure } from "../figure";
-import { median } from "../figure";
 import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
-import { Replacement, type Replaced } from "./replacement";
-import { timeSwarmUpdates } from "./swarm-update";
 import { Wrk, type Requests } from "./wrk";
 
 const tasks = 10;
-/** A quarter of the tasks, like the services framework. */
-const atOnce = 3;
 const limits = { cpus: 0.25, memMiB: 16 };
 const connections = 8;
 const frontPort = 8080;
 
-type Update = Replaced & Requests;
+interface Update extends Requests {
+  /** From the request until no old container runs. */
+  readonly tookMs: number;
+}
 
 /**
  * A new version replaces ten instances behind a load balancer, while wrk sends requests without
- * pause. Then Docker Swarm replaces ten instances of its own, new ones first and as many at once,
- * while wrk continues with ours.
+ * pause.
  */
 export async function runRollingUpdateBench(rounds: number): Promise<Figure[]> {
   await ensureHaproxyImage((line) => console.error(line));
@@ -30,23 +28,28 @@ export async function runRollingUpdateBench(rounds: number): Promise<Figure[]> {
     await node.run(web(0));
     await node.run(balancerService(frontPort));
     const url = `http://${node.address}:${frontPort}/`;
-    const found = { label: `covey.cluster=${node.agents.cluster}`, name: "covey-web." };
-    const replacement = new Replacement(engine, { found, tasks, signal: node.signal });
     const ours: Update[] = [];
     for (let round = 1; round <= rounds; round++) {
       const requests = new Wrk(url, connections);
-      const replaced = await replacement
-        .time(() => node.put(web(round)))
-        .finally(() => requests.stop());
-      ours.push({ ...replaced, ...(await requests.stop()) });
+      const tookMs = await timeUpdate(node, round).finally(() => requests.stop());
+      ours.push({ tookMs, ...(await requests.stop()) });
       console.error(`round ${round}: ${JSON.stringify(ours.at(-1))}`);
     }
-    const load = new Wrk(url, connections);
-    const settings = { image: demoImage, tasks, rounds, atOnce, ...limits };
-    const swarm = await timeSwarmUpdates(settings).finally(() => load.stop());
-    return figuresOf(ours, swarm ?? []);
+    return figuresOf(ours);
   };
   return withOneAgent("bench-update", serve, { dnsPort: 53 });
+}
+
+async function timeUpdate(node: OneAgent, version: number): Promise<number> {
+  const found = { label: `covey.cluster=${node.agents.cluster}`, name: "covey-web." };
+  const old = new Set(await listContainers(engine, found));
+  const began = performance.now();
+  await node.put(web(version));
+  await node.wait("all tasks to be replaced", 100, async () => {
+    const ids = await listContainers(engine, found);
+    return ids.length === tasks && !ids.some((id) => old.has(id)) ? true : undefined;
+  });
+  return performance.now() - began;
 }
 
 function web(version: number): ServiceInput {
@@ -63,13 +66,7 @@ function web(version: number): ServiceInput {
   };
 }
 
-function figuresOf(ours: readonly Update[], swarm: readonly Replaced[]): Figure[] {
-  /** No later than Swarm, if Swarm was measured. */
-  const beside = (name: string, pick: (one: Replaced) => number): Figure => {
-    const samples = swarm.map(pick);
-    const peer = { peer: { name: "Swarm, start-first", samples }, goal: median(samples) };
-    return { name, unit: "ms", samples: ours.map(pick), ...(swarm.length > 0 && peer) };
-  };
+function figuresOf(ours: readonly Update[]): Figure[] {
   return [
     {
       name: "failed requests in an update: most",
@@ -79,7 +76,10 @@ function figuresOf(ours: readonly Update[], swarm: readonly Replaced[]): Figure[
       goal: 1,
     },
     { name: "answered requests", unit: "", samples: ours.map(({ answered }) => answered) },
-    beside("last new one started", ({ startedMs }) => startedMs),
-    beside(`${tasks} replaced, no old one left`, ({ aloneMs }) => aloneMs),
+    {
+      name: `${tasks} replaced, no old one left`,
+      unit: "ms",
+      samples: ours.map(({ tookMs }) => tookMs),
+    },
   ];
 }

@@ -177,6 +177,12 @@ describe("replay guard", () => {
     ]);
   });
 
+  it("remembers 8192 senders, so that invented ones cannot fill the memory", () => {
+    const guard = new ReplayGuard();
+    for (let sender = 0; sender <= 8192; sender++) guard.take(`n${sender}`, stamp(1), 0);
+    expect([guard.take("n1", stamp(1), 0), guard.take("n0", stamp(1), 0)]).toEqual([false, true]);
+  });
+
   it("accepts a restarted sender, and then no packet from before the restart", () => {
     const guard = new ReplayGuard();
     expect(guard.take("a", stamp(50), 0)).toBe(true);

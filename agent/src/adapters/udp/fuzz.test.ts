@@ -1,10 +1,15 @@
-import { decodePacket, encodePacket } from "../../../agent/src/adapters/udp/packet-codec";
-import { type Electorate, maxVoters } from "../../../agent/src/model/mesh/electorate";
-import { digestBuckets } from "../../../agent/src/model/mesh/mesh-message";
-import type { MemberUpdate, MeshPacket } from "../../../agent/src/model/mesh/mesh-message";
-import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
-import { coreMs } from "./core-time";
-import { SealedInputs } from "./sealed-inputs";
+import { randomBytes } from "node:crypto";
+import { SeededRandom } from "../../../test/fakes/seeded-random";
+import { someOf } from "../../../test/share";
+import { type Electorate, maxVoters } from "../../model/mesh/electorate";
+import { digestBuckets, type MemberUpdate, type MeshPacket } from "../../model/mesh/mesh-message";
+import { Envelope } from "./envelope";
+import { decodePacket, encodePacket } from "./packet-codec";
+import { Seal } from "./seal";
+import { writeStamp } from "./session";
+
+const cluster = "fuzz";
+const inputs = someOf(50_000);
 
 /** The longest datagram that a socket may return. */
 const maxBytes = 2048;
@@ -12,59 +17,68 @@ const maxBytes = 2048;
 /** First bytes of long MessagePack values: texts, lists, maps, extensions and numbers. */
 const heads = [0xc1, 0xc6, 0xc9, 0xcf, 0xd3, 0xd9, 0xdb, 0xdc, 0xdd, 0xde, 0xdf, 0x9f, 0x8f, 0xbf];
 
-export interface Outcome {
-  inputs: number;
-  taken: number;
-  /**
-   * Inputs that threw, changed when encoded again, or were accepted though damaged after
-   * encryption.
-   */
-  broken: number;
-  /** Processor time for one input in the slowest batch. */
-  slowestUs: number;
+/** Broken: the input changed when it was encoded again, or was accepted though damaged. */
+type Verdict = "dropped" | "taken" | "broken";
+
+// The same seed gives the same inputs, except for the nonces of encrypted ones.
+test("no packet breaks the decoder or the seal, however damaged", () => {
+  const random = new SeededRandom("unit");
+  const corpus = Array.from({ length: 64 }, () => encodePacket(anyPacket(random)));
+  const sealed = new SealedInputs(random);
+  const room = new Uint8Array(maxBytes);
+  const verdicts = { dropped: 0, taken: 0, broken: 0 };
+  for (let count = 0; count < inputs; count++) {
+    const bytes = nextInput(random, corpus, room);
+    // Encrypting takes much longer than decoding.
+    verdicts[random.integer(0, 7) === 0 ? sealed.open(bytes) : openBare(bytes)] += 1;
+  }
+  expect(verdicts.broken).toBe(0);
+  expect(verdicts.taken).toBeGreaterThan(inputs / 50);
+});
+
+/**
+ * Inputs as from a socket: nonsense that was encrypted with the key, and damaged or invented
+ * packets.
+ */
+class SealedInputs {
+  private readonly key = randomBytes(32);
+  private readonly envelope = new Envelope(cluster, "datagram", [this.key]);
+  private readonly seal = new Seal(cluster, "datagram", [randomBytes(32), this.key]);
+  private count = 0;
+
+  constructor(private readonly random: SeededRandom) {}
+
+  /** Throws if `Seal` does. */
+  open(content: Uint8Array): Verdict {
+    const { random } = this;
+    const way = random.integer(0, 3);
+    if (way === 0) return this.refused(content);
+    const sealed = this.envelope.seal(Buffer.concat([this.stamp(), content]));
+    if (way > 1) return "packet" in this.seal.open(sealed) ? "taken" : "dropped";
+    const at = random.integer(0, sealed.length - 1);
+    if (random.chance(0.5)) return this.refused(sealed.subarray(0, at));
+    sealed[at] = (sealed[at] ?? 0) ^ random.integer(1, 255);
+    return this.refused(sealed);
+  }
+
+  private refused(bytes: Uint8Array): Verdict {
+    return "packet" in this.seal.open(bytes) ? "broken" : "dropped";
+  }
+
+  /** Usually the stamp of a new packet, sometimes random numbers or too few bytes. */
+  private stamp(): Uint8Array {
+    const { random } = this;
+    this.count += 1;
+    const odd = random.chance(0.2);
+    const stamp = writeStamp({
+      startedAtMs: odd ? random.integer(0, 2 ** 48 - 1) : 1,
+      nonce: odd ? random.integer(0, 2 ** 32 - 1) : 1,
+      count: odd ? random.integer(0, 2 ** 48 - 1) : this.count,
+      sender: { address: "10.0.0.1", port: odd ? random.integer(0, 65_535) : 7442 },
+    });
+    return random.chance(0.05) ? stamp.subarray(0, random.integer(0, stamp.length - 1)) : stamp;
+  }
 }
-
-/** The same seed gives the same inputs, except for the nonces of encrypted ones. */
-export class Fuzz {
-  readonly outcome: Outcome = { inputs: 0, taken: 0, broken: 0, slowestUs: 0 };
-  private readonly random: SeededRandom;
-  private readonly corpus: readonly Uint8Array[];
-  private readonly sealed: SealedInputs;
-  private readonly room = new Uint8Array(maxBytes);
-
-  constructor(seed: string) {
-    this.random = new SeededRandom(seed);
-    this.corpus = Array.from({ length: 64 }, () => encodePacket(anyPacket(this.random)));
-    this.sealed = new SealedInputs(this.random);
-  }
-
-  run(inputs: number): void {
-    const { outcome } = this;
-    const { stackTraceLimit } = Error;
-    // Most inputs end in an error, and most of an error's cost is its stack, which nobody reads
-    // here.
-    Error.stackTraceLimit = 0;
-    const beganMs = coreMs();
-    for (let count = 0; count < inputs; count++) this.one();
-    outcome.slowestUs = Math.max(outcome.slowestUs, ((coreMs() - beganMs) * 1000) / inputs);
-    Error.stackTraceLimit = stackTraceLimit;
-  }
-
-  private one(): void {
-    const { outcome, random } = this;
-    outcome.inputs += 1;
-    try {
-      const bytes = nextInput(random, this.corpus, this.room);
-      // Encrypting takes much longer than decoding.
-      const verdict = random.integer(0, 7) === 0 ? this.sealed.open(bytes) : openBare(bytes);
-      if (verdict !== "dropped") outcome[verdict] += 1;
-    } catch {
-      outcome.broken += 1;
-    }
-  }
-}
-
-export type Verdict = "dropped" | "taken" | "broken";
 
 function openBare(bytes: Uint8Array): Verdict {
   const packet = decodePacket(bytes);
