@@ -29,7 +29,7 @@ import type { AgentBundle, ProviderData } from "./resources";
 
 const machines = new Machines();
 const hashes = new ProgramHashes();
-const consul = consulSupply(setting("COVEY_CONSUL_MIRROR"));
+const consul = consulSupply(setting);
 const plannedJobs = new Map<string, readonly string[]>();
 const voterTurns = new VoterTurns();
 const warnedClusters = new Set<string>();

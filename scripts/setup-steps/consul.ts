@@ -12,7 +12,7 @@ export async function ensureConsul(): Promise<string> {
   const platform = await here.platform();
   const found = await consulHere(here, platform);
   if (found !== undefined) return found;
-  const supply = consulSupply(process.env["COVEY_CONSUL_MIRROR"]);
+  const supply = consulSupply((name) => process.env[name]);
   try {
     const target = await cachedConsul(here, platform);
     return (await supply.fetch(platform, target, { info: say })).path;

@@ -1,6 +1,6 @@
 /** Consul from apt, with a Debian archive on loopback. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import type { AddressInfo, Socket } from "node:net";
 import { tmpdir } from "node:os";
@@ -8,7 +8,11 @@ import { join } from "node:path";
 import { describeWith } from "../../../agent/test/needs";
 import type { ToolProbe } from "../../../agent/test/needs";
 import { ConsulSupply } from "../../src/connection";
-import { debianPackage } from "../../src/connection/supply/debian-package";
+import {
+  debianArchive,
+  debianPackage,
+  ownMirrors,
+} from "../../src/connection/supply/debian-package";
 import { DebianArchive } from "./debian-archive";
 
 jest.setTimeout(120_000);
@@ -40,7 +44,7 @@ describeWith("apt", probe, "Debian's Consul", () => {
 
   const fetch = (mirrors: readonly string[], keyring = archive.keyring, signal?: AbortSignal) => {
     const supply = new ConsulSupply([
-      debianPackage({ own: () => [], mirrors, keyring, silentSeconds: 1 }),
+      debianPackage({ mirrors: () => Promise.resolve(mirrors), keyring, silentSeconds: 1 }),
     ]);
     const operation = { info: () => undefined, ...(signal && { signal }) };
     return supply.fetch({ os: "linux", arch }, target, operation);
@@ -53,6 +57,39 @@ describeWith("apt", probe, "Debian's Consul", () => {
     expect(archive.asked[0]).toBe("/gone/dists/bullseye/InRelease");
     expect(readdirSync(join(cache, "covey"))).toEqual(["bin"]);
   });
+
+  test("is looked for at the machine's own mirrors, also before apt has their lists", async () => {
+    const sources = join(cache, "sources.list");
+    const lines = ["debian", "other"].map((path) => `deb ${archive.at(path)} bookworm main\n`);
+    writeFileSync(sources, lines.join(""));
+    const options = [
+      `Dir::Etc::sourcelist=${sources}`,
+      "Dir::Etc::sourceparts=/dev/null",
+      `Dir::State::lists=${cache}`,
+      "Dir::Cache::pkgcache=",
+      "Dir::Cache::srcpkgcache=",
+    ].flatMap((option) => ["-o", option]);
+    expect(new Set(await ownMirrors(options))).toEqual(new Set([archive.at("debian")]));
+  });
+
+  test("comes from the mirror that is set, whose password no message shows", async () => {
+    const mirror = archive.at("debian").replace("//", "//me:secret@");
+    const mirrors = await debianArchive(mirror).mirrors();
+    expect(mirrors).toEqual([mirror, expect.stringContaining("//archive.")]);
+    expect((await fetch([mirror])).news).toContain(`downloaded from ${archive.at("debian")} (`);
+    const refused = fetch([mirror.replace("/debian", "/gone")]);
+    await expect(refused).rejects.toThrow(/\/gone: .*Release/);
+    await expect(refused).rejects.not.toThrow(/secret/);
+  });
+
+  test.each(["mirror.example/debian", "http://mirror.example/debian\nTrusted: yes"])(
+    "refuses the setting %j",
+    async (mirror) => {
+      await expect(debianArchive(mirror).mirrors()).rejects.toThrow(
+        "COVEY_DEBIAN_MIRROR is not an http or https URL",
+      );
+    },
+  );
 
   test("is refused if it has a foreign signature", async () => {
     const other = new DebianArchive();

@@ -3,7 +3,7 @@ import { chmod, mkdir, rename } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Operation, Platform } from "../connection";
 import { reasonOf } from "../install-error";
-import { debianPackage } from "./debian-package";
+import { debianArchive, debianPackage } from "./debian-package";
 import { hashicorpRelease } from "./hashicorp-release";
 import { inScratch } from "./scratch";
 import type { Fetched, Source } from "./source";
@@ -95,8 +95,11 @@ function newsOf(
 
 /**
  * The sources of the provider and of setup.
- * @param mirror COVEY_CONSUL_MIRROR
+ * @param setting reads a variable of the environment
  */
-export function consulSupply(mirror: string | undefined): ConsulSupply {
-  return new ConsulSupply([hashicorpRelease(mirror), debianPackage()]);
+export function consulSupply(setting: (name: string) => string | undefined): ConsulSupply {
+  return new ConsulSupply([
+    hashicorpRelease(setting("COVEY_CONSUL_MIRROR")),
+    debianPackage(debianArchive(setting("COVEY_DEBIAN_MIRROR"))),
+  ]);
 }

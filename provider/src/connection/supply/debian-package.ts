@@ -5,10 +5,8 @@ import { Apt, askedMs, isOwnKind } from "./apt";
 import type { Fetched, Source } from "./source";
 
 export interface DebianArchive {
-  /** Mirrors that this machine gets its packages from. */
-  readonly own: () => readonly string[] | Promise<readonly string[]>;
-  /** Tried after the machine's own. */
-  readonly mirrors: readonly string[];
+  /** Asked in order until one has the package. */
+  readonly mirrors: () => Promise<readonly string[]>;
   /** The keys by which apt verifies Debian's suites. */
   readonly keyring: string;
   /** A server that is silent for this long is asked once more, then given up. */
@@ -17,12 +15,30 @@ export interface DebianArchive {
 
 /** The last Debian with a Consul package is 11, which moves from the mirrors to the archive. */
 const suite = "bullseye";
-const debian: DebianArchive = {
-  own: ownMirrors,
-  mirrors: ["http://deb.debian.org/debian", "http://archive.debian.org/debian"],
-  keyring: "/usr/share/keyrings/debian-archive-keyring.gpg",
-  silentSeconds: 5,
-};
+
+/**
+ * Where this machine looks for Debian 11: at the mirror that the user has set, else at those of its
+ * own sources, and then in Debian's archive.
+ * @param mirror COVEY_DEBIAN_MIRROR
+ */
+export function debianArchive(mirror: string | undefined): DebianArchive {
+  return {
+    mirrors: async () => [
+      ...(mirror === undefined || mirror === "" ? await ownMirrors() : [checked(mirror)]),
+      "http://archive.debian.org/debian",
+    ],
+    keyring: "/usr/share/keyrings/debian-archive-keyring.gpg",
+    silentSeconds: 5,
+  };
+}
+
+/** White space would begin another address, or another field, in apt's sources. */
+function checked(mirror: string): string {
+  if (/^https?:\/\/\S+$/i.test(mirror) && URL.canParse(mirror)) return mirror;
+  throw new Error(
+    "COVEY_DEBIAN_MIRROR is not an http or https URL: set it to the address of a Debian mirror, as in apt's sources",
+  );
+}
 
 /**
  * Debian's Consul package, unpacked but not installed: from this system's own sources if they have
@@ -30,8 +46,7 @@ const debian: DebianArchive = {
  * folders of its own, so the system's sources, lists and packages stay unchanged, and needs no
  * root.
  */
-export function debianPackage(archive: DebianArchive = debian): Source {
-  const { own, mirrors, keyring, silentSeconds } = archive;
+export function debianPackage({ mirrors, keyring, silentSeconds }: DebianArchive): Source {
   return {
     name: "Debian's Consul",
     async fetch(request) {
@@ -59,9 +74,9 @@ export function debianPackage(archive: DebianArchive = debian): Source {
         );
         throw new Error(failures.join("; "));
       }
-      for (const mirror of new Set([...(await own()), ...mirrors])) {
+      for (const mirror of new Set(await mirrors())) {
         const fetched = await attempt(
-          mirror,
+          withoutLogin(mirror),
           `Types: deb\nURIs: ${mirror}\nSuites: ${suite}\nComponents: main\nSigned-By: ${keyring}\n`,
         );
         if (fetched !== undefined) return fetched;
@@ -71,15 +86,23 @@ export function debianPackage(archive: DebianArchive = debian): Source {
   };
 }
 
+function withoutLogin(mirror: string): string {
+  return mirror.replace(/\/\/[^/]*@/, "//");
+}
+
 /**
  * The Debian mirrors among this system's sources. apt knows a source's label only once it has its
- * lists.
+ * lists, and without `--no-release-info` it leaves out the sources that have none, as in a new
+ * container.
+ * @param options more options for apt-get
  */
-async function ownMirrors(): Promise<readonly string[]> {
+export async function ownMirrors(options: readonly string[] = []): Promise<readonly string[]> {
   const format = "$(LABEL)\t$(COMPONENT)\t$(REPO_URI)";
-  const targets = ["indextargets", "--format", format, "Created-By: Packages"];
-  const { stdout } = await runProgram("apt-get", targets, askedMs);
-  return stdout.split("\n").flatMap((line) => {
+  const targets = [...options, "indextargets", "--format", format, "Created-By: Packages"];
+  const lines: string[] = [];
+  for (const args of [targets, ["--no-release-info", ...targets]])
+    lines.push(...(await runProgram("apt-get", args, askedMs)).stdout.split("\n"));
+  return lines.flatMap((line) => {
     const [label, component, uri = ""] = line.split("\t");
     const mirror = uri.replace(/\/+$/, "");
     return component === "main" && (label === "Debian" || mirror.endsWith("/debian"))
