@@ -154,8 +154,18 @@ module.exports = {
       node: true,
     },
     "certified-host.ts": { may: [], node: true },
+    "project-files.ts": { may: [], node: true },
     systems: { may: ["*"], node: true },
-    "*": { may: ["engine.ts", "generated", "bring-provider.ts", "certified-host.ts", "systems"] },
+    "*": {
+      may: [
+        "engine.ts",
+        "generated",
+        "bring-provider.ts",
+        "certified-host.ts",
+        "project-files.ts",
+        "systems",
+      ],
+    },
   },
   // It runs in a browser, and knows the agent by its contract alone.
   console: {

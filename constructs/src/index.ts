@@ -9,6 +9,8 @@ export type { CoveyProviderConfig } from "./generated/provider";
 export { Constraint } from "./constraint";
 export type { ContainerOptions, Volume } from "./container";
 export { Duration } from "./duration";
+export { File } from "./file";
+export type { FileOptions } from "./file";
 export { Framework } from "./framework";
 export type { FrameworkProps } from "./framework";
 export { Health } from "./health";

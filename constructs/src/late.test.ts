@@ -269,6 +269,7 @@ describe("whatever Terraform knows only later", () => {
       secretAccess: { owner: "o", mode: "440" },
       volumes: [{ volume: "data", target: "/v", readOnly: true, snapshot: true }],
       artifacts: [{ url: "http://a/b", sha256: "0", path: "/p", extract: true, mode: "600" }],
+      files: { "/f": "text" },
     };
   };
 

@@ -3,6 +3,8 @@ import type { Constraint } from "./constraint";
 import { containerConfig } from "./container";
 import type { ContainerOptions } from "./container";
 import { Construct } from "./engine";
+import { filesConfig } from "./file";
+import type { File } from "./file";
 import type { ServiceConfig as ServiceResourceConfig } from "./generated/service";
 import { checked, holdsAny, itemsOf, listOf, mapOf, whenKnown } from "./late";
 import type { Late } from "./late";
@@ -88,6 +90,12 @@ export interface WorkloadProps {
   readonly secretAccess?: { readonly owner?: string; readonly mode?: string };
   /** @default none */
   readonly artifacts?: readonly Artifact[];
+  /**
+   * Read-only text files by their path in the container: a string, which needs no `literal`, or
+   * `File.from("./shop.toml")`. A changed file replaces the instances. They are not kept secret.
+   * @default none
+   */
+  readonly files?: Readonly<Record<string, string | File>>;
 }
 
 /** The name, and access to the cluster's API. */
@@ -119,6 +127,7 @@ type Common = Pick<
   | "secrets"
   | "secretAccess"
   | "artifacts"
+  | "files"
 >;
 
 /** A program that runs in containers of the cluster: a service or a job. */
@@ -141,6 +150,7 @@ export abstract class Workload extends Construct {
   readonly secrets: Readonly<Record<string, string>>;
   readonly secretAccess: WorkloadProps["secretAccess"];
   readonly artifacts: readonly Artifact[];
+  readonly files: Readonly<Record<string, string | File>>;
   readonly volumes: readonly VolumeMount[];
   /** In messages: `service 'web'`. */
   protected readonly title: string;
@@ -171,6 +181,7 @@ export abstract class Workload extends Construct {
     this.secrets = mapOf(config.secrets);
     this.secretAccess = config.secretAccess;
     this.artifacts = listOf(config.artifacts);
+    this.files = mapOf(config.files);
     this.volumes = listOf(config.volumes);
   }
 
@@ -202,7 +213,7 @@ export abstract class Workload extends Construct {
   /** Things that a container needs on its node before it starts. */
   private provision(): Pick<
     Common,
-    "pull" | "registryAuth" | "secrets" | "secretAccess" | "artifacts"
+    "pull" | "registryAuth" | "secrets" | "secretAccess" | "artifacts" | "files"
   > {
     return {
       ...(this.pull !== "missing" && { pull: this.pull }),
@@ -210,6 +221,7 @@ export abstract class Workload extends Construct {
       ...(holdsAny(this.secrets) && { secrets: this.secrets }),
       ...(this.secretAccess && { secretAccess: mapOf(this.secretAccess) }),
       ...(holdsAny(this.artifacts) && { artifacts: itemsOf(this.artifacts) }),
+      ...(holdsAny(this.files) && { files: filesConfig(this.title, this.files) }),
     };
   }
 }

@@ -12,9 +12,9 @@ import { containerProblems } from "./container";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
 import { schemaOf } from "./from-definition";
-import { mountedTwice } from "./mounts";
+import { fileClashes, mountedTwice } from "./mounts";
 import { networkProblems, portProblems } from "./ports";
-import { secretsProblems, toProvision } from "./provision";
+import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import type { DigestOf } from "./secret-digest";
@@ -34,8 +34,9 @@ export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
     ? [{ path: ["parallel"], message: "contradicts everywhere: leave out one of the two" }]
     : []),
   ...within("container", containerProblems(job.container ?? {})),
-  ...within("provision", secretsProblems(job.provision)),
+  ...within("provision", provisionProblems(job.provision)),
   ...mountedTwice(job),
+  ...fileClashes(job),
   ...mountProblems(job),
 ]);
 

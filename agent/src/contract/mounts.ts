@@ -13,6 +13,7 @@ interface Mounting {
     | {
         readonly secrets?: Readonly<Record<string, string>> | undefined;
         readonly artifacts?: readonly { readonly path: string }[] | undefined;
+        readonly files?: readonly { readonly path: string }[] | undefined;
       }
     | undefined;
 }
@@ -42,6 +43,37 @@ export function mountedTwice({ container = {}, provision = {}, ...task }: Mounti
   if (twice === undefined) return [];
   const message = `something else has the path '${twice}' already: choose another`;
   return [{ path: targets.includes(twice) ? ["volumes"] : ["provision", "artifacts"], message }];
+}
+
+/**
+ * Reports a file at, above or within something else. Docker mounts a file on an empty one, which it
+ * cannot make in a read-only mount, and which would stay behind in a volume. Only a tmpfs may
+ * contain a file.
+ */
+export function fileClashes({ container = {}, provision = {}, ...task }: Mounting): RuleProblem[] {
+  const { files = [], artifacts = [] } = provision;
+  const volumes = [...targetsOf(task), ...targetsOf(container)];
+  const mounts = [
+    { what: "the secrets", at: secretsDirectory },
+    ...volumes.map((at) => ({ what: "the volume", at })),
+    ...artifacts.map(({ path }) => ({ what: "the artifact", at: bare(path) })),
+    ...(container.tmpfs ?? []).map(({ path }) => ({ what: tmpfsName, at: bare(path) })),
+  ];
+  return files.flatMap(({ path }, index) => {
+    const earlier = files.slice(0, index).map((one) => ({ what: "the file", at: one.path }));
+    const other = [...mounts, ...earlier].find(
+      ({ what, at }) => isWithin(at, path) || (what !== tmpfsName && isWithin(path, at)),
+    );
+    if (!other) return [];
+    const message = `clashes with ${other.what} at '${other.at}': choose a path outside of it`;
+    return [{ path: ["provision", "files", index, "path"], message }];
+  });
+}
+
+const tmpfsName = "the tmpfs";
+
+function isWithin(path: string, directory: string): boolean {
+  return `${path}/`.startsWith(`${directory}/`);
 }
 
 function targetsOf({ volumes = [] }: Mounting): string[] {

@@ -17,7 +17,7 @@ function refusal(provision: unknown, more: object = {}): string {
 const tool = { url: "https://files.example/tool", sha256: "a".repeat(64), path: "/opt/tool" };
 
 describe("what a service's instances are provided with", () => {
-  it.each([undefined, {}, { pull: "missing" as const }, { secrets: {} }])(
+  it.each([undefined, {}, { pull: "missing" as const }, { secrets: {} }, { files: [] }])(
     "is nothing where nothing is asked for, so that services of before keep their version: %j",
     (provision) => expect(stored(provision)).toBeUndefined(),
   );
@@ -66,6 +66,45 @@ describe("what a service's instances are provided with", () => {
     ["a user without a password", { registryAuth: { username: "u" } }, "registryAuth.password"],
   ])("is refused with %s", (_what, provision, message) => {
     expect(refusal(provision)).toContain(message);
+  });
+
+  it("may be text files, as large as the limit also in Base64", () => {
+    const large = { path: "/b", text: btoa("x".repeat(131_070)), base64: true, mode: "755" };
+    const small = { path: "/a", text: "ä" };
+    expect(stored({ files: [small, large] })).toEqual({
+      files: [{ ...small, mode: "644" }, large],
+    });
+    expect(refusal({ files: [small, large], secrets: { a: "1" } })).toMatch(
+      /^provision.files: must be at most 131072 bytes together with the secrets, but they have 131073/,
+    );
+  });
+
+  it.each<[object, string]>([
+    [{ path: "etc/a" }, "path: must be the absolute path of a file"],
+    [{ path: "/etc/../a" }, "path: must be the absolute path of a file"],
+    [{ path: "/etc//a" }, "path: must be the absolute path of a file"],
+    [{ path: "/etc/" }, "path: must be the absolute path of a file"],
+    [{ text: "a\0" }, "text: must be text without NUL"],
+    [{ text: "a=b=", base64: true }, "text: must be Base64"],
+    [{ path: "/first" }, "path: clashes with the file at '/first'"],
+    [{ path: "/first/a" }, "path: clashes with the file at '/first'"],
+    [{ path: "/run/secrets/a" }, "path: clashes with the secrets"],
+    [{ path: "/opt" }, "path: clashes with the artifact at '/opt/tool'"],
+    [{ path: "/data/a" }, "path: clashes with the volume at '/data'"],
+    [{ path: "/cache/a" }, "path: clashes with the volume at '/cache'"],
+    [{ path: "/tmp" }, "path: clashes with the tmpfs at '/tmp'"],
+  ])("is refused with the file %j", (wrong, message) => {
+    const files = ["/first", "/tmp/a", "/database", "/.hidden"].map((path) => ({ path, text: "" }));
+    const mounts = {
+      volumes: [{ volume: "data", target: "/data/" }],
+      container: {
+        tmpfs: [{ path: "/tmp", sizeMiB: 1 }],
+        volumes: [{ source: "cache", target: "/cache" }],
+      },
+    };
+    expect(refusal({ artifacts: [tool], files }, mounts)).toBe("");
+    files.push({ path: "/a", text: "", ...wrong });
+    expect(refusal({ artifacts: [tool], files }, mounts)).toContain(`provision.files.4.${message}`);
   });
 
   it("is refused where something else is mounted over the secrets", () => {

@@ -10,15 +10,25 @@ type Input = ParsedOf<typeof provisionInputFields>;
 
 const encoder = new TextEncoder();
 
-/** All secrets must fit into one request. */
-export function secretsProblems(provision: Input | undefined): RuleProblem[] {
-  const sizes = Object.values(provision?.secrets ?? {}).map(
-    (value) => encoder.encode(value).length,
+const base64Text = /^[A-Za-z0-9+/]*={0,2}$/;
+
+export function provisionProblems(provision: Input | undefined): RuleProblem[] {
+  const { secrets = {}, files = [] } = provision ?? {};
+  const wrong = files.findIndex(
+    ({ text, base64 }) => base64 && (text.length % 4 !== 0 || !base64Text.test(text)),
   );
-  const sum = sizes.reduce((all, size) => all + size, 0);
-  if (sum <= provisionLimits.allSecretsBytes) return [];
-  const message = `must be at most ${provisionLimits.allSecretsBytes} bytes together: put what is larger into the image or a volume`;
-  return [{ path: ["secrets"], message }];
+  if (wrong !== -1) {
+    const message = "must be Base64 without line breaks, because base64 is set";
+    return [{ path: ["files", wrong, "text"], message }];
+  }
+  const sum = [
+    ...Object.values(secrets).map((value) => encoder.encode(value)),
+    ...files.map(({ text, base64 }) => (base64 ? atob(text) : encoder.encode(text))),
+  ].reduce((all, { length }) => all + length, 0);
+  if (sum <= provisionLimits.secretsAndFilesBytes) return [];
+  const [name, others] = files.length > 0 ? ["files", "secrets"] : ["secrets", "files"];
+  const message = `must be at most ${provisionLimits.secretsAndFilesBytes} bytes together with the ${others}, but they have ${sum}: put what is larger into the image, an artifact or a volume`;
+  return [{ path: [name], message }];
 }
 
 /**
@@ -26,7 +36,7 @@ export function secretsProblems(provision: Input | undefined): RuleProblem[] {
  * versions keep their version.
  */
 export function toProvision(input: Input | undefined, digestOf: DigestOf): Provision | undefined {
-  const { pull, registryAuth, secrets = {}, secretAccess, artifacts = [] } = input ?? {};
+  const { pull, registryAuth, secrets = {}, secretAccess, artifacts = [], files } = input ?? {};
   const withDigest = (what: string, value: string): { value: string; digest: string } => ({
     value,
     digest: digestOf(what, value),
@@ -42,5 +52,6 @@ export function toProvision(input: Input | undefined, digestOf: DigestOf): Provi
       .map(([name, value]) => ({ name, ...withDigest(secretPurpose.secret(name), value) })),
     secretAccess,
     artifacts,
+    files,
   });
 }

@@ -8,9 +8,9 @@ import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
 import { schemaOf } from "./from-definition";
 import { checkProblems, toHealthCheck } from "./health";
-import { mountedTwice } from "./mounts";
+import { fileClashes, mountedTwice } from "./mounts";
 import { networkProblems, portProblems } from "./ports";
-import { secretsProblems, toProvision } from "./provision";
+import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import type { DigestOf } from "./secret-digest";
@@ -43,8 +43,9 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...within("health", checkProblems(service.health, service.ports)),
   ...within("readiness", checkProblems(service.readiness, service.ports)),
   ...within("container", containerProblems(service.container ?? {})),
-  ...within("provision", secretsProblems(service.provision)),
+  ...within("provision", provisionProblems(service.provision)),
   ...mountedTwice(service),
+  ...fileClashes(service),
   ...mountProblems(service),
   ...within("dnsNames", dnsNameProblems(service)),
 ]);

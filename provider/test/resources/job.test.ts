@@ -90,6 +90,15 @@ test.each<[string, Model]>([
   ["a smaller memory", { keep: { runs: 3 } }],
   ["notices", { notify: { url: "https://u:p@hooks.example:443/T0?k=1", late_after_ms: 60_000 } }],
   ["secrets", { secrets: { key: "x" }, registry_auth: { username: "u", password: "p" } }],
+  [
+    "files",
+    {
+      files: [
+        { path: "/a", text: "" },
+        { path: "/b", text: "YQ==", base64: true, mode: "755" },
+      ],
+    },
+  ],
   ["a container on each node", { everywhere: true, parallel: 1 }],
 ])("a job with %s is read back as it was written", async (_what, more) => {
   const wanted = { ...config, ...more };

@@ -11,13 +11,14 @@ export function shownProvision(
   provision: Provision | undefined,
 ): Readonly<Record<string, unknown>> | undefined {
   if (!provision) return undefined;
-  const { pull, registryAuth, secrets } = provision;
+  const { pull, registryAuth, secrets, files } = provision;
   const digest = (what: string, value: string): string =>
     createHmac("sha256", token)
       .update(digestedText(owner, what, value))
       .digest("hex");
   return {
     pull,
+    files,
     registryAuth: registryAuth && {
       username: registryAuth.username,
       passwordDigest: digest(secretPurpose.registryPassword, registryAuth.password),

@@ -1,7 +1,7 @@
 import type { ContainerCreateOptions, HostConfig } from "dockerode";
 import { containerDefaults } from "../../model/task/container";
 import type { ContainerOptions } from "../../model/task/container";
-import { sandboxDirectory, secretsDirectory } from "../../model/task/provision";
+import { sandboxDirectory } from "../../model/task/provision";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { isVolumeName } from "./volumes/named-volumes";
@@ -25,8 +25,8 @@ export interface NodePlace {
 export interface Given {
   /** The name of the build that the task runs. undefined: the task's own image. */
   readonly image?: string;
-  /** The directory with the task's secrets. undefined: it has none. */
-  readonly secrets?: string | undefined;
+  /** The task's secrets and files. */
+  readonly files?: readonly Mount[];
   readonly volumes?: readonly Mount[];
   readonly artifacts?: readonly Mount[];
   /**
@@ -243,17 +243,10 @@ function isDevicePath(gpu: string): boolean {
 
 function mountsOf(
   { volumes = [], tmpfs, shmMiB }: ContainerOptions,
-  { secrets, volumes: persistent = [], artifacts = [] }: Given,
+  { files = [], volumes: persistent = [], artifacts = [] }: Given,
   sandboxed: boolean,
 ): HostConfig {
-  const mounts = [
-    ...volumes,
-    ...persistent,
-    ...artifacts,
-    ...(secrets === undefined
-      ? []
-      : [{ source: secrets, target: secretsDirectory, readOnly: true }]),
-  ];
+  const mounts = [...volumes, ...persistent, ...artifacts, ...files];
   const taken = [...mounts.map(({ target }) => target), ...(tmpfs ?? []).map(({ path }) => path)];
   const sandbox = sandboxed && !taken.includes(sandboxDirectory);
   return {

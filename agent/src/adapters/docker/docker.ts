@@ -36,7 +36,7 @@ import { ensureNamedVolumes } from "./volumes/named-volumes";
 import { Ooms } from "./ooms";
 import { Sandboxes } from "./volumes/sandboxes";
 import { label } from "./spec-label";
-import { TaskSecrets } from "./secrets/task-secrets";
+import { TaskFiles } from "./files/task-files";
 import { VolumeDirectories } from "./volumes/volume-directories";
 
 export interface DockerOptions extends NodePlace {
@@ -46,7 +46,7 @@ export interface DockerOptions extends NodePlace {
   readonly volumes: string;
   /** UUIDs of the GPUs that tasks may use; see `Given`. */
   readonly gpus: readonly string[];
-  /** Directory that keeps fetched artifacts; absolute. */
+  /** Directory that keeps fetched artifacts and the files of tasks; absolute. */
   readonly artifactsDir: string;
   readonly log: Log;
   /** Reports the end of a container before Docker does; undefined: wait for Docker's event. */
@@ -76,7 +76,7 @@ class DockerContainers implements Containers {
   private readonly execs: ExecRunner;
   private readonly engine: EngineCalls;
   private readonly images: Images;
-  private readonly secrets: TaskSecrets;
+  private readonly files: TaskFiles;
   private readonly sandboxes: Sandboxes;
   private readonly kept: EngineStock;
   private readonly artifacts: ArtifactFiles;
@@ -93,7 +93,7 @@ class DockerContainers implements Containers {
     const client = connectEngine(options);
     ({ docker: this.docker, engine: this.engine } = client);
     this.images = new Images(this.docker, this.engine, options);
-    this.secrets = new TaskSecrets(this.docker, this.engine, options);
+    this.files = new TaskFiles(this.docker, this.engine, options);
     this.sandboxes = new Sandboxes(this.engine);
     this.volumes = new VolumeDirectories(options.volumes);
     this.execs = new ExecRunner(this.docker);
@@ -103,7 +103,7 @@ class DockerContainers implements Containers {
   }
 
   async list(): Promise<FoundContainer[]> {
-    const sweep = await this.secrets.sweeping();
+    const sweep = await this.files.sweeping();
     const labelled = await this.engine.call("listing containers", (abortSignal) =>
       this.docker.listContainers({
         all: true,
@@ -155,10 +155,10 @@ class DockerContainers implements Containers {
     const chosen = await this.images.choose(spec);
     const given = { volumes, artifacts, home, ...chosen };
     const created = await this.gpus.with(spec.gpus, (gpus) =>
-      this.secrets.with(spec, (secrets) =>
+      this.files.with(spec, (files) =>
         this.engine.call(
           `creating container ${containerName(spec.id)}`,
-          (signal) => this.dialCreate(spec, { ...given, secrets, gpus }, signal),
+          (signal) => this.dialCreate(spec, { ...given, files, gpus }, signal),
           { image: spec.image },
         ),
       ),
@@ -172,7 +172,7 @@ class DockerContainers implements Containers {
   }
 
   async start(id: string): Promise<void> {
-    await this.secrets.beforeStart(id);
+    await this.files.beforeStart(id);
     await this.sandboxes.beforeStart(id);
     await this.engine.call(`starting container ${short(id)}`, (abortSignal) =>
       this.docker.getContainer(id).start({ abortSignal }).catch(fine(304)),
@@ -208,12 +208,12 @@ class DockerContainers implements Containers {
       this.docker.getContainer(id).remove({ force: true, v: true, abortSignal }).catch(fine(404)),
     );
     this.sandboxes.removed(id);
-    await this.secrets.removed(id);
+    await this.files.removed(id);
   }
 
   async retire(id: string): Promise<void> {
     await this.kept.retire(id);
-    await this.secrets.removed(id);
+    await this.files.removed(id);
   }
 
   stock(pulled: readonly PulledImage[], wanted: readonly string[]): Promise<Stock> {
@@ -274,7 +274,7 @@ class DockerContainers implements Containers {
         }),
     );
     if (!info || !this.isOwn(info)) return undefined;
-    this.secrets.saw(info);
+    this.files.saw(info);
     this.sandboxes.saw(info);
     const found = this.read(info);
     return found && { ...found, spec: await this.images.labelled(found.spec, info.Image) };

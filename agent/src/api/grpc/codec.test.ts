@@ -199,6 +199,10 @@ test("what a task is provided with goes to its agent, and never comes back", () 
       },
     ],
     secrets: [{ name: "N", value: "", digest: "e" }],
+    files: [
+      { path: "/a", text: "\uFEFFü\r\n", mode: "644" },
+      { path: "/b", text: "", base64: true, mode: "755" },
+    ],
     sandbox: "home",
     secretAccess: { owner: "web", mode: "440" },
   };

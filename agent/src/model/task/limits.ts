@@ -28,11 +28,12 @@ export const containerLimits = {
   searchDomains: 5,
 } as const;
 
-/** All secrets of a service fit into one request. */
+/** All secrets and files of a service fit into one request, and into one value of the store. */
 export const provisionLimits = {
   credentialCharacters: 4096,
   secrets: 32,
   secretBytes: 64 * 1024,
-  allSecretsBytes: 128 * 1024,
+  files: 64,
+  secretsAndFilesBytes: 128 * 1024,
   artifacts: 16,
 } as const;

@@ -78,6 +78,35 @@ const artifactFields = {
   beside: flag({ internal: true, optional: true, unless: false, wire: 7 }),
 } as const;
 
+const fileFields = {
+  path: text({
+    wire: 1,
+    max: 1024,
+    pattern: {
+      regex: /^(\/(?!\.\.?(\/|$))[^/\0]{1,255})+$/,
+      rule: "the absolute path of a file, such as /etc/shop.toml, without '.', '..', '//' or a '/' at its end",
+    },
+    says: "The path in the container, read-only. Missing directories are made.",
+  }),
+  text: text({
+    wire: 2,
+    pattern: { regex: /^[^\0]*$/, rule: "text without NUL: a binary file belongs into artifacts" },
+    says: "The content. Whoever may read the service or job can read it.",
+  }),
+  base64: flag({
+    wire: 3,
+    optional: true,
+    unless: false,
+    says: "`text` is in Base64, as `filebase64` returns it. This keeps text that Terraform would normalize, such as a letter with a separate accent.",
+  }),
+  mode: text({
+    wire: 4,
+    default: artifactDefaults.mode,
+    pattern: artifactPatterns.mode,
+    says: "Permissions, octal. The file belongs to the container's user.",
+  }),
+} as const;
+
 const accessFields = {
   owner: text({
     optional: true,
@@ -119,6 +148,14 @@ const common = {
     of: object({ fields: artifactFields }),
     max: limits.artifacts,
     says: "Files that a node fetches before an instance starts.",
+  }),
+  files: list({
+    optional: true,
+    wire: 7,
+    since: "0.3.0",
+    of: object({ fields: fileFields }),
+    max: limits.files,
+    says: "Text files in the container, such as its configuration or a script. A changed file replaces the instances.",
   }),
 } as const;
 
@@ -183,6 +220,7 @@ export const provisionFields = {
 
 export type Provision = StoredOf<typeof provisionFields>;
 export type SecretFile = NonNullable<Provision["secrets"]>[number];
+export type TextFile = NonNullable<Provision["files"]>[number];
 export type Artifact = NonNullable<Provision["artifacts"]>[number];
 
 /** Identifies a stored artifact by its content and by its form on the node. */

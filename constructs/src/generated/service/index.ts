@@ -61,6 +61,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly exclusive?: boolean | cdktf.IResolvable;
   /**
+  * Text files in the container, such as its configuration or a script. A changed file replaces the instances.
+  */
+  readonly files?: ServiceFiles[] | cdktf.IResolvable;
+  /**
   * Whole GPUs for one instance, which it does not share.
   */
   readonly gpus?: number;
@@ -2780,6 +2784,215 @@ export class ServiceDnsNamesList extends cdktf.ComplexList {
     return new ServiceDnsNamesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
   }
 }
+export interface ServiceFiles {
+  /**
+  * `text` is in Base64, as `filebase64` returns it. This keeps text that Terraform would normalize, such as a letter with a separate accent.
+  */
+  readonly base64?: boolean | cdktf.IResolvable;
+  /**
+  * Permissions, octal. The file belongs to the container's user.
+  */
+  readonly mode?: string;
+  /**
+  * The path in the container, read-only. Missing directories are made.
+  */
+  readonly path: string;
+  /**
+  * The content. Whoever may read the service or job can read it.
+  */
+  readonly text: string;
+}
+
+export function serviceFilesToTerraform(struct?: ServiceFiles | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    base64: cdktf.booleanToTerraform(struct!.base64),
+    mode: cdktf.stringToTerraform(struct!.mode),
+    path: cdktf.stringToTerraform(struct!.path),
+    text: cdktf.stringToTerraform(struct!.text),
+  }
+}
+
+
+export function serviceFilesToHclTerraform(struct?: ServiceFiles | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    base64: {
+      value: cdktf.booleanToHclTerraform(struct!.base64),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    mode: {
+      value: cdktf.stringToHclTerraform(struct!.mode),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    path: {
+      value: cdktf.stringToHclTerraform(struct!.path),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    text: {
+      value: cdktf.stringToHclTerraform(struct!.text),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceFilesOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): ServiceFiles | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._base64 !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.base64 = this._base64;
+    }
+    if (this._mode !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.mode = this._mode;
+    }
+    if (this._path !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.path = this._path;
+    }
+    if (this._text !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.text = this._text;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceFiles | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._base64 = undefined;
+      this._mode = undefined;
+      this._path = undefined;
+      this._text = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._base64 = value.base64;
+      this._mode = value.mode;
+      this._path = value.path;
+      this._text = value.text;
+    }
+  }
+
+  // base64 - computed: false, optional: true, required: false
+  private _base64?: boolean | cdktf.IResolvable;
+  public get base64() {
+    return this.getBooleanAttribute('base64');
+  }
+  public set base64(value: boolean | cdktf.IResolvable) {
+    this._base64 = value;
+  }
+  public resetBase64() {
+    this._base64 = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get base64Input() {
+    return this._base64;
+  }
+
+  // mode - computed: true, optional: true, required: false
+  private _mode?: string;
+  public get mode() {
+    return this.getStringAttribute('mode');
+  }
+  public set mode(value: string) {
+    this._mode = value;
+  }
+  public resetMode() {
+    this._mode = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get modeInput() {
+    return this._mode;
+  }
+
+  // path - computed: false, optional: false, required: true
+  private _path?: string;
+  public get path() {
+    return this.getStringAttribute('path');
+  }
+  public set path(value: string) {
+    this._path = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pathInput() {
+    return this._path;
+  }
+
+  // text - computed: false, optional: false, required: true
+  private _text?: string;
+  public get text() {
+    return this.getStringAttribute('text');
+  }
+  public set text(value: string) {
+    this._text = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get textInput() {
+    return this._text;
+  }
+}
+
+export class ServiceFilesList extends cdktf.ComplexList {
+  public internalValue? : ServiceFiles[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): ServiceFilesOutputReference {
+    return new ServiceFilesOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
 export interface ServiceHealth {
   /**
   * This command runs in the container, as a list of words, and must exit with 0.
@@ -4745,6 +4958,7 @@ export class Service extends cdktf.TerraformResource {
     this._env = config.env;
     this._everywhere = config.everywhere;
     this._exclusive = config.exclusive;
+    this._files.internalValue = config.files;
     this._gpus = config.gpus;
     this._health.internalValue = config.health;
     this._image = config.image;
@@ -4982,6 +5196,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get exclusiveInput() {
     return this._exclusive;
+  }
+
+  // files - computed: false, optional: true, required: false
+  private _files = new ServiceFilesList(this, "files", false);
+  public get files() {
+    return this._files;
+  }
+  public putFiles(value: ServiceFiles[] | cdktf.IResolvable) {
+    this._files.internalValue = value;
+  }
+  public resetFiles() {
+    this._files.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get filesInput() {
+    return this._files.internalValue;
   }
 
   // gpus - computed: true, optional: true, required: false
@@ -5380,6 +5610,7 @@ export class Service extends cdktf.TerraformResource {
       env: cdktf.hashMapper(cdktf.stringToTerraform)(this._env),
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       exclusive: cdktf.booleanToTerraform(this._exclusive),
+      files: cdktf.listMapper(serviceFilesToTerraform, false)(this._files.internalValue),
       gpus: cdktf.numberToTerraform(this._gpus),
       health: serviceHealthToTerraform(this._health.internalValue),
       image: cdktf.stringToTerraform(this._image),
@@ -5485,6 +5716,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      files: {
+        value: cdktf.listMapperHcl(serviceFilesToHclTerraform, false)(this._files.internalValue),
+        isBlock: true,
+        type: "list",
+        storageClassType: "ServiceFilesList",
       },
       gpus: {
         value: cdktf.numberToHclTerraform(this._gpus),

@@ -2,7 +2,7 @@ import { jobInputFields, provisionInputFields } from "@covey/agent/contract";
 import { attributes, requiresReplace, types } from "../../plugin";
 import type { Model, PlanModel } from "../../plugin";
 import { attributesOf, withMore } from "../defined/attributes";
-import { constraintValues, distinctNames, secretsTogether } from "../service/rules";
+import { constraintValues, distinctNames, secretsAndFilesFit } from "../service/rules";
 import { jobTimeouts } from "../timeouts";
 import { containersOfRun, timesOfJob } from "./rules";
 
@@ -18,7 +18,7 @@ const provided = attributesOf(provisionInputFields);
 export const jobSchema = {
   description:
     "A job: work that starts, does something and ends. It runs by a schedule, after other jobs, or on request (`covey run NAME`). A change applies from the next run. Destroying it stops its runs. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
-  validators: [timesOfJob, containersOfRun],
+  validators: [timesOfJob, containersOfRun, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: withMore(attributesOf({ name }).name, { planModifiers: [requiresReplace()] }),
@@ -31,7 +31,6 @@ export const jobSchema = {
     ...provided,
     ports: withMore(defined.ports, { validators: [distinctNames] }),
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
-    secrets: withMore(provided.secrets, { validators: [secretsTogether] }),
     timeouts: jobTimeouts,
     schedule_in_words: string({
       computed: true,

@@ -10,13 +10,13 @@ import { accessOf } from "../cluster-client";
 import { inputOf, modelOf } from "../defined/convert";
 import type { ServiceModel } from "./schema";
 
-const { pull, secretAccess, artifacts } = provisionInputFields;
-const sameFields = { pull, secretAccess, artifacts };
+const { pull, secretAccess, artifacts, files } = provisionInputFields;
+const sameFields = { pull, secretAccess, artifacts, files };
 
 type Input = NonNullable<ServiceInput["provision"]>;
 type Provided = Pick<
   ServiceModel,
-  "pull" | "registry_auth" | "secrets" | "secret_access" | "artifacts"
+  "pull" | "registry_auth" | "secrets" | "secret_access" | "artifacts" | "files"
 >;
 
 type Owner = Provided & Pick<ServiceModel, "name" | "cluster">;
@@ -44,7 +44,7 @@ export function provisionModel(
     prior !== undefined && digestOf(state.cluster, digestedText(owner, what, prior)) === digest
       ? prior
       : `(another value, with the digest ${digest})`;
-  const files = secrets.map(({ name, digest }) => {
+  const values = secrets.map(({ name, digest }) => {
     const prior = state.secrets?.[name];
     return [name, value(secretPurpose.secret(name), digest, prior)] as const;
   });
@@ -60,7 +60,7 @@ export function provisionModel(
           ),
         }
       : null,
-    secrets: files.length === 0 && state.secrets === null ? null : Object.fromEntries(files),
+    secrets: values.length === 0 && state.secrets === null ? null : Object.fromEntries(values),
   };
 }
 

@@ -1,6 +1,6 @@
 import { UNKNOWN } from "../../plugin";
 import type { Validator } from "../../plugin";
-import { asksItsOwnPorts, constraintValues } from "./rules";
+import { asksItsOwnPorts, constraintValues, secretsAndFilesFit } from "./rules";
 
 function found<T>(rule: Validator<T>, value: T): unknown {
   return rule.check(value, { type: { kind: "dynamic" }, writeOnlyAllowed: true });
@@ -34,6 +34,15 @@ describe("a constraint's value", () => {
     const rack = { attribute: "rack", operator, value };
     expect(found(constraintValues, [rack, UNKNOWN as never])).toEqual([]);
   });
+});
+
+it("secrets and files share one limit, in which only known texts count", () => {
+  const files = [{ text: btoa("x".repeat(131_070)), base64: true }, { text: UNKNOWN }, UNKNOWN];
+  expect(found(secretsAndFilesFit, { files, secrets: { a: "ä", b: UNKNOWN } })).toBeUndefined();
+  expect(found(secretsAndFilesFit, { files: UNKNOWN, secrets: UNKNOWN })).toBeUndefined();
+  expect(found(secretsAndFilesFit, { files, secrets: { a: "äa" } })).toMatchObject([
+    { path: ["files"], problem: expect.stringContaining("131073 bytes") as string },
+  ]);
 });
 
 describe("the port that a check asks", () => {

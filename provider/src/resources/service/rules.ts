@@ -29,15 +29,31 @@ export const distinctNames: Validator<readonly { readonly name: unknown }[]> = c
   },
 );
 
-/** All secrets must fit into one request. */
-export const secretsTogether: Validator<Fields> = custom(
-  `at most ${provisionLimits.allSecretsBytes} bytes together`,
-  (secrets) => {
-    const texts = Object.values(secrets).filter((value) => typeof value === "string");
-    const sum = texts.reduce((all, value) => all + Buffer.byteLength(value), 0);
-    return sum > provisionLimits.allSecretsBytes ? `they have ${sum} bytes together` : undefined;
+const { secretsAndFilesBytes } = provisionLimits;
+
+/** All secrets and files must fit into one request. */
+export const secretsAndFilesFit: Validator<Fields> = custom(
+  `\`secrets\` and \`files\` have at most ${secretsAndFilesBytes} bytes together`,
+  ({ secrets, files }) => {
+    const listed: readonly Fields[] = Array.isArray(files) ? files : [];
+    const sum = [
+      ...Object.values(isUnknown(secrets) ? {} : (secrets ?? {})).map((one) => knownBytes(one)),
+      ...listed.map(({ text, base64 }) => knownBytes(text, base64 ? "base64" : "utf8")),
+    ].reduce((all, bytes) => all + bytes, 0);
+    if (sum <= secretsAndFilesBytes) return undefined;
+    return [
+      {
+        path: [listed.length > 0 ? "files" : "secrets"],
+        rule: `Secrets and files must be at most ${secretsAndFilesBytes} bytes together`,
+        problem: `they have ${sum} bytes together: put what is larger into the image, an artifact or a volume`,
+      },
+    ];
   },
 );
+
+function knownBytes(text: unknown, encoding?: BufferEncoding): number {
+  return typeof text === "string" ? Buffer.byteLength(text, encoding) : 0;
+}
 
 function valueProblem({ operator, value }: Fields): string | undefined {
   const isRight = rules[String(operator)];

@@ -9,7 +9,7 @@ import {
   constraintValues,
   distinctNames,
   everywhereAlone,
-  secretsTogether,
+  secretsAndFilesFit,
 } from "./rules";
 
 const { number, string } = attributes;
@@ -24,7 +24,7 @@ const provided = attributesOf(provisionInputFields);
 export const serviceSchema = {
   description:
     "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
-  validators: [asksItsOwnPorts, everywhereAlone],
+  validators: [asksItsOwnPorts, everywhereAlone, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: withMore(attributesOf({ name }).name, {
@@ -39,7 +39,6 @@ export const serviceSchema = {
     ...provided,
     ports: withMore(defined.ports, { validators: [distinctNames] }),
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
-    secrets: withMore(provided.secrets, { validators: [secretsTogether] }),
     health: healthAttribute,
     readiness: readinessAttribute,
     timeouts: serviceTimeouts,

@@ -24,7 +24,7 @@ export async function uidOf(
   if (uid !== undefined) return uid;
   throw new ContainerError(
     "refused",
-    `user '${name}' is not in the image's /etc/passwd, so the secrets have no owner: give the user's number in container.user`,
+    `user '${name}' is not in the image's /etc/passwd, so the secrets and files have no owner: give the user's number in container.user`,
   );
 }
 
