@@ -4,7 +4,7 @@ import { readStored } from "../model/definition/read";
 import type { JobSpec } from "../model/job";
 import { jobFields, jobInputFields } from "../model/job";
 import type { Refusal } from "../model/sharing/scheduler";
-import type { TaskState } from "../model/task/task";
+import type { TaskReason, TaskState } from "../model/task/task";
 import type { ShownProvision } from "../model/task/provision";
 import { scheduleProblem } from "../calendar/schedule";
 import { parseTime } from "../calendar/time";
@@ -145,6 +145,8 @@ export interface RunView {
   readonly state: RunState;
   /** One sentence: why it waits, failed or was skipped. '' if there is nothing to say. */
   readonly message: string;
+  /** Of a failed run, for programs: why its last failed container ended. */
+  readonly reason?: TaskReason | undefined;
   readonly startedMs: number | undefined;
   readonly endedMs: number | undefined;
   /** A skipped run may stand for several times: the last of them. */
@@ -179,6 +181,8 @@ export interface JobView {
   readonly failures: number;
   /** One sentence: what is wrong with the job now. undefined: nothing. */
   readonly problem: string | undefined;
+  /** `problem` as a headline, without ids and commands. undefined: it has no shorter form. */
+  readonly brief?: string | undefined;
   /** How many runs were ever left out. A master of 0.2.0 does not say. */
   readonly skipped?: number | undefined;
   /** Notices that `notify` has refused since it last took one, and its last answer. */
@@ -191,6 +195,8 @@ export interface JobWhyView {
   readonly run: string | undefined;
   /** One sentence, with the way out. */
   readonly summary: string;
+  /** `summary` as a headline. undefined: it has no shorter form. */
+  readonly brief?: string | undefined;
   /** Why each node refused the run's container; empty if it does not wait for room. */
   readonly refusals: readonly Refusal[];
 }

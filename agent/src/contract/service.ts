@@ -158,6 +158,8 @@ export interface ServiceVersionView {
   readonly by: string | undefined;
   /** The fields that differ from the version before, such as `image`, or `env.LEVEL`. */
   readonly changed: readonly string[];
+  /** Those of `changed` that need new containers. A master of 0.2.0 does not say. */
+  readonly replacing?: readonly string[] | undefined;
   readonly state: "current" | "good" | "bad" | "replaced";
   /** Why it was taken back, or that it is a way back to an earlier one. */
   readonly note?: string | undefined;
@@ -173,6 +175,8 @@ export interface ServiceView {
    * not know all instances yet, so that the counts are too low.
    */
   readonly problem: string | undefined;
+  /** `problem` as a headline, without ids, lists and commands. undefined: it has no shorter form. */
+  readonly brief?: string | undefined;
   /** The last good version, which comes back if the present one does not become healthy. */
   readonly fallback?: string | undefined;
   /** The newer version that was taken back, so that this one runs again. undefined: none was. */

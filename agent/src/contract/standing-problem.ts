@@ -10,6 +10,8 @@ export interface StandingProblem {
   readonly severity: "error" | "warning";
   /** One sentence for people, with the way out where there is one. */
   readonly message: string;
+  /** `message` as a headline, without ids, lists and commands. undefined: it has no shorter form. */
+  readonly brief?: string | undefined;
   /** Reading the entry needs `read` in this role. undefined: everybody may read it. */
   readonly role?: string | undefined;
 }

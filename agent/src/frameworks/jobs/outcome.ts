@@ -75,8 +75,10 @@ export function endAttempt(
   if (outcome !== "failed" && spec?.mayRepeat) return 0;
   part.failures++;
   const pauseMs = pauseBefore(part.failures, spec);
-  if (pauseMs === undefined) part.state = outcome === "failed" ? "failed" : "lost";
-  return pauseMs;
+  if (pauseMs !== undefined) return pauseMs;
+  if (outcome === "failed") run.reason = status.reason;
+  part.state = outcome === "failed" ? "failed" : "lost";
+  return undefined;
 }
 
 /** The pause before the next attempt. undefined: the job allows none. */

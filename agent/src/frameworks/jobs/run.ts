@@ -1,6 +1,6 @@
 import type { AttemptView, RunCause, RunState, RunView } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
-import type { TaskState } from "../../model/task/task";
+import type { TaskReason, TaskState } from "../../model/task/task";
 
 /** One container of a run, as it is stored. */
 export interface Attempt {
@@ -69,6 +69,8 @@ export interface Run {
   blocked?: number;
   /** Somebody was told that it is late. */
   late?: true;
+  /** Why the last container of a failed part ended. Not kept by attempt: a run may have thousands. */
+  reason?: TaskReason | undefined;
   message: string;
   startedMs?: number;
   endedMs?: number;
@@ -150,6 +152,8 @@ export function viewRun(job: string, run: Run): RunView {
     message,
     startedMs,
     endedMs,
+    // A run that is tried again keeps the reason of its earlier failure.
+    ...(run.state === "failed" && !run.expired && { reason: run.reason }),
     ...(untilMs !== undefined && { untilMs }),
     ...(round && { round: { job: round.job, run: round.run } }),
     attempts: parts.flatMap((part) => part.attempts.map((one) => viewAttempt(one, part, parts))),

@@ -31,7 +31,7 @@ export function viewJob(state: JobsState, job: JobState, at: Instant): JobView {
     lastSuccessMs: success?.atMs,
     failures,
     skipped,
-    problem: problemOf(state, job) ?? undeliveredSentence(undelivered),
+    ...(troubleOf(state, job) ?? { problem: undeliveredSentence(undelivered) }),
     undelivered,
   };
 }
@@ -59,28 +59,42 @@ function comingTimes(job: JobState, { wallMs }: Instant): readonly number[] {
   return job.coming;
 }
 
-function problemOf(state: JobsState, job: JobState): string | undefined {
-  const { spec, unread, damaged, record } = job;
-  if (damaged !== undefined) return damagedSentence(job.name, damaged);
-  if (unread !== undefined) return `its stored definition cannot be read: ${unread}`;
-  const missing = spec?.after?.find((parent) => !state.jobs.get(parent)?.spec);
-  if (missing !== undefined) return `it follows job '${missing}', which does not exist`;
-  const [oldest] = record.open;
-  return (oldest && problemOfRun(state, job, oldest)) ?? lastFailure(job);
+type Trouble = Pick<JobView, "problem" | "brief">;
+
+function troubleOf(state: JobsState, job: JobState): Trouble | undefined {
+  const problem = storedProblem(state, job);
+  if (problem !== undefined) return { problem };
+  const [oldest] = job.record.open;
+  return (oldest && troubleOfRun(state, job, oldest)) ?? lastFailure(job);
 }
 
-function problemOfRun(
+function storedProblem(
+  state: JobsState,
+  { name, spec, unread, damaged }: JobState,
+): string | undefined {
+  if (damaged !== undefined) return damagedSentence(name, damaged);
+  if (unread !== undefined) return `its stored definition cannot be read: ${unread}`;
+  const missing = spec?.after?.find((parent) => !state.jobs.get(parent)?.spec);
+  return missing === undefined ? undefined : `it follows job '${missing}', which does not exist`;
+}
+
+function troubleOfRun(
   state: JobsState,
   { name, refusals }: JobState,
   run: Run,
-): string | undefined {
+): Trouble | undefined {
   const { id, blocked } = run;
-  if (isAway(run)) return awaySentence(run);
+  if (isAway(run)) return { problem: awaySentence(run) };
   if (refusals.length > 0 && stateOf(run) === "waiting")
-    return `run ${id} finds no node: 'covey why ${name}' says why`;
-  if (blocked === undefined) return isOutdated(run) ? outdatedSentence(name, run) : undefined;
+    return {
+      problem: `run ${id} finds no node: 'covey why ${name}' says why`,
+      brief: "its run waits, because no node takes its container",
+    };
+  if (blocked === undefined)
+    return isOutdated(run) ? { problem: outdatedSentence(name, run) } : undefined;
   const cause = volumeWaitOf(state, run);
-  return `run ${id} has not ended, so ${blocked} later ${blocked === 1 ? "time was" : "times were"} skipped${cause ? `: ${cause}` : ""}`;
+  const problem = `run ${id} has not ended, so ${blocked} later ${blocked === 1 ? "time was" : "times were"} skipped${cause ? `: ${cause}` : ""}`;
+  return { problem };
 }
 
 /** Whether the run has failed by a definition that has changed since. */
@@ -93,8 +107,12 @@ function outdatedSentence(job: string, { id }: Run): string {
 }
 
 /** A record of 0.2.0 has only the last run. */
-function lastFailure({ record: { last, failures, failure } }: JobState): string | undefined {
-  return failures === 0 ? undefined : (failure ?? (last && describeEnd(last)));
+function lastFailure({ record: { last, failures, failure } }: JobState): Trouble | undefined {
+  if (failures === 0 || !last) return undefined;
+  return {
+    problem: failure ?? describeEnd(last),
+    brief: last.state === "failed" ? `its last run failed: ${last.message}` : undefined,
+  };
 }
 
 /** Why the job's oldest open run does not go on, or why none begins. */
@@ -104,8 +122,15 @@ export function explainJob(state: JobsState, job: JobState, at: Instant): JobWhy
   const refusals = seeks ? state.refusalsOf(job) : [];
   const summary = run ? summaryOf(state, job, run, { at, refusals }) : idleSentence(state, job, at);
   const outdated = run && isOutdated(run) && outdatedSentence(job.name, run);
-  const sentences = [summary, outdated, undeliveredSentence(undeliveredOf(job))];
-  return { job: job.name, run: run?.id, summary: sentences.filter(Boolean).join("; "), refusals };
+  const remarks = [outdated, undeliveredSentence(undeliveredOf(job))].filter(Boolean);
+  const brief = run || job.record.paused ? undefined : troubleOf(state, job)?.brief;
+  return {
+    job: job.name,
+    run: run?.id,
+    summary: [summary, ...remarks].join("; "),
+    brief: brief && [brief, ...remarks].join("; "),
+    refusals,
+  };
 }
 
 function summaryOf(
@@ -132,7 +157,7 @@ function summaryOf(
 
 function idleSentence(state: JobsState, job: JobState, at: Instant): string {
   const { name, record, spec } = job;
-  const problem = problemOf(state, job);
+  const problem = troubleOf(state, job)?.problem;
   if (record.paused) return `job '${name}' is paused: 'covey jobs resume ${name}' lets it go on`;
   if (problem !== undefined) return problem;
   const [next] = comingTimes(job, at);

@@ -1,7 +1,7 @@
 import type { Refusal } from "../../model/sharing/scheduler";
 
 /** The tasks without a place, in the terms of their framework. */
-interface Unplaced {
+export interface Unplaced {
   readonly name: string;
   readonly cpus: number;
   readonly memMiB: number;
@@ -22,6 +22,12 @@ export function explainRefusals(what: Unplaced, refusals: readonly Refusal[]): s
     return `no node is there to take ${oneOf(what)}: add a node, or wait for one to come back`;
   const [lack, wayOut] = lackOf(what, refusals);
   return `${lack}: ${listRefusals(refusals)}. ${wayOut}`;
+}
+
+/** The cause with one node as an example. undefined: there is no node. */
+export function briefRefusals(what: Unplaced, refusals: readonly Refusal[]): string | undefined {
+  const [first] = refusals;
+  return first && `${lackOf(what, refusals)[0]}. On ${first.node}: ${first.message}`;
 }
 
 export function listRefusals(refusals: readonly Refusal[]): string {

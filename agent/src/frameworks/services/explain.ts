@@ -10,7 +10,13 @@ import type { Refusal } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
 import type { Instance } from "./instance";
 import { isLostSight, isReady } from "../kit/known-task";
-import { explainRefusals, listRefusals, mergeRefusals } from "../kit/refusals";
+import {
+  briefRefusals,
+  explainRefusals,
+  listRefusals,
+  mergeRefusals,
+  type Unplaced,
+} from "../kit/refusals";
 import type { EverywherePlan } from "./everywhere";
 import type { Failure, ServiceState } from "./service-state";
 import { watchMsOf } from "../../model/rollout";
@@ -53,7 +59,7 @@ export function viewService(input: ViewInput): ServiceView {
     },
     version: service.version,
     phase,
-    problem: problemOf(input, phase),
+    ...troubleOf(input, phase),
     ...(service.step && { step: { ...service.step, job: service.spec.beforeUpdate ?? "" } }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
     nodes: input.everywhere?.nodes.length,
@@ -141,24 +147,30 @@ function canarySentence({ spec }: ServiceState, { ready, wanted, state }: Canary
 const notYetKnown =
   "the master has just changed and agents are still coming back: what runs is not yet known";
 
-function problemOf(input: ViewInput, phase: ServicePhase): string | undefined {
-  const { service } = input;
-  if (input.recovering) return notYetKnown;
-  if (service.unread) return unreadSentence(service.spec.name, service.unread, input.agents);
-  if (service.step) return stepSentence(service, service.step);
-  const last = service.failures.find((failure) => failure.version === service.version);
-  if (phase === "failing") return failingSentence(service, last);
+type Trouble = Pick<ServiceView, "problem" | "brief">;
+
+function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
+  const { service, volumeProblem } = input;
+  if (input.recovering) return { problem: notYetKnown };
+  if (service.unread)
+    return { problem: unreadSentence(service.spec.name, service.unread, input.agents) };
+  if (service.step) return { problem: stepSentence(service, service.step) };
+  if (phase === "failing") return explainFailing(service);
   const lost = lostOnlyOne(input);
-  if (lost) return lostSentence(lost);
-  if (phase === "unplaceable") return input.volumeProblem ?? noPlaceSentence(input);
-  return service.stays ?? unreadySentence(input.counts, input.nowMs);
+  if (lost) return { problem: lostSentence(lost) };
+  if (phase === "unplaceable")
+    return volumeProblem === undefined ? explainNoPlace(input) : { problem: volumeProblem };
+  return { problem: service.stays ?? unreadySentence(input.counts, input.nowMs) };
 }
 
-function noPlaceSentence({ service, everywhere, refusals: ofMaster }: ViewInput): string {
+function explainNoPlace({ service, everywhere, refusals: ofMaster }: ViewInput): Trouble {
   const refusals = mergeRefusals(service.refusals, ofMaster);
-  return everywhere
-    ? missingSentence(service.spec.name, refusalsOn(everywhere.launchOn, refusals))
-    : unplaceableSentence(service.spec, refusals);
+  if (everywhere)
+    return {
+      problem: missingSentence(service.spec.name, refusalsOn(everywhere.launchOn, refusals)),
+    };
+  const what = asUnplaced(service.spec);
+  return { problem: explainRefusals(what, refusals), brief: briefRefusals(what, refusals) };
 }
 
 /** The old version stays until the job has succeeded. */
@@ -188,29 +200,36 @@ function lostSentence({ service, taskId, node }: Instance): string {
   );
 }
 
-function failingSentence(service: ServiceState, last: Failure | undefined): string {
-  const { name } = service.spec;
+function explainFailing({ spec: { name }, version, failures, ended }: ServiceState): Trouble {
+  const last = failures.find((failure) => failure.version === version);
   // The agent's message has the registry's answer and the way out.
   if (last?.reason === "image-not-found")
-    return `no instance of '${name}' can be started: ${last.message}`;
+    return { problem: `no instance of '${name}' can be started: ${last.message}` };
   // The instance was never launched, so it has no log.
   if (last?.reason === "task-invalid")
-    return `the master refuses an instance of '${name}': ${last.message}`;
+    return { problem: `the master refuses an instance of '${name}': ${last.message}` };
   const what = last
     ? `${last.message} (task ${last.taskId} on ${last.node})`
     : "the cause is not known";
-  return `instances of '${name}' end again and again, ${service.ended} so far; the last: ${what}; see its log, then change the service`;
+  return {
+    problem: `instances of '${name}' end again and again, ${ended} so far; the last: ${what}; see its log, then change the service`,
+    brief:
+      last &&
+      `instances end again and again, ${ended} so far. The last, on ${last.node}: ${last.message}`,
+  };
 }
 
 /** Why none of these nodes takes an instance, and the way out. */
 export function unplaceableSentence(spec: ServiceSpec, refusals: readonly Refusal[]): string {
-  const { name, cpus, memMiB, sharedPorts } = spec;
+  return explainRefusals(asUnplaced(spec), refusals);
+}
+
+function asUnplaced({ name, cpus, memMiB, sharedPorts }: ServiceSpec): Unplaced {
   const portsWayOut =
     sharedPorts === undefined
       ? "Leave 'hostPort' out, choose one that is free, or add it to 'resources.ports' of a node"
       : "Choose other 'sharedPorts', or add a node where they are free";
-  const what = { name, cpus, memMiB, unit: "instance", portsWayOut, countedBy: "instances" };
-  return explainRefusals(what, refusals);
+  return { name, cpus, memMiB, unit: "instance", portsWayOut, countedBy: "instances" };
 }
 
 /** One refusal for each of these nodes. A node that is being offered has no reason yet. */

@@ -26,6 +26,14 @@ describe("the history of a service", () => {
     expect(JSON.stringify(entries)).not.toContain("debug");
   });
 
+  it("tells by the definition which changes need new containers", async () => {
+    await bench.deploy();
+    await bench.deploy({ env: { tags: "a" }, killGraceMs: 1234, tags: ["a"], instances: 1 });
+    const [newest] = await history();
+    expect(newest?.changed).toEqual(expect.arrayContaining(["env.tags", "killGraceMs", "tags"]));
+    expect(newest?.replacing).toEqual(["env.tags"]);
+  });
+
   it("has a change whose record is still being written", async () => {
     let write = (): void => undefined;
     bench.cluster.store.recordsWaitFor = new Promise((resolve) => (write = resolve));

@@ -1,4 +1,5 @@
 import type { ServiceVersionView } from "../../contract/index";
+import { needsNewContainers } from "../../model/definition/field";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { ImageBuild } from "../../model/task/task";
@@ -15,7 +16,7 @@ const pruneEvery = 5;
 type Host = Pick<FrameworkHost, "records" | "clock">;
 
 /** One change of a service, as it is stored under `history/SERVICE/TIME`. */
-interface Entry extends Omit<ServiceVersionView, "state"> {
+interface Entry extends Omit<ServiceVersionView, "state" | "replacing"> {
   /** Whole, so that it can come back. */
   readonly spec: ServiceSpec;
   /** The version that this change took back. */
@@ -75,6 +76,9 @@ export class History {
     return entries.map(
       ({ spec: _spec, tookBack: _tookBack, replaced: _replaced, ...entry }, index) => ({
         ...entry,
+        replacing: entry.changed.filter((path) =>
+          needsNewContainers(serviceFields, path.split(".")),
+        ),
         state:
           index === 0
             ? "current"

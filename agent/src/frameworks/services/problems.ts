@@ -16,10 +16,10 @@ const causeByPhase: Partial<Record<ServicePhase, string>> = {
 
 /** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
 export function serviceProblems(service: ServiceView): StandingProblem[] {
-  const { spec, phase, problem = phase, step, rolledBack, certificate } = service;
+  const { spec, phase, problem = phase, brief, step, rolledBack, certificate } = service;
   const found: Problem[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
-  if (cause !== undefined) found.push({ cause, severity: "error", message: problem });
+  if (cause !== undefined) found.push({ cause, severity: "error", message: problem, brief });
   found.push(...unreadyProblem(service));
   if (rolledBack)
     found.push({

@@ -228,3 +228,15 @@ export function containerParts(fields: Fields, value: object): Record<string, un
   });
   return Object.fromEntries(parts);
 }
+
+/** Whether a change at this path, such as `["health", "path"]`, may be one of `containerParts`. */
+export function needsNewContainers(
+  fields: Fields,
+  [name = "", ...inner]: readonly string[],
+): boolean {
+  const field = fields[name];
+  if (field?.inPlace) return false;
+  return field?.kind === "object" && inner.length > 0
+    ? needsNewContainers(field.fields, inner)
+    : true;
+}

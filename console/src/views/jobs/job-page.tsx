@@ -16,7 +16,6 @@ import { Callout, Empty, Page, Pending, Section } from "../../ui/page";
 import { type Column, Table } from "../../ui/table";
 import { Elapsed } from "../../ui/time";
 import { editsForFailure, editsForRefusals } from "../why/advice";
-import { inBrief } from "../why/brief";
 import { LastLines } from "../why/failures";
 import { Refusals } from "../why/refusals";
 import { StepGraph } from "./graph";
@@ -69,10 +68,10 @@ function JobBody({ job }: { readonly job: LiveJob }): VNode {
   const why = useAnswer<JobWhyView>(v1`/jobs/${spec.name}/why`, [job]).value;
   const refusals = why?.refusals ?? [];
   const volume = volumeOfJob(job);
-  const edits = editsForRefusals(refusals) ?? editsForFailure(last?.message ?? "", spec.memMiB);
+  const edits = editsForRefusals(refusals) ?? editsForFailure(last?.reason, spec.memMiB);
   return (
     <>
-      <Verdict job={job} summary={why?.summary} />
+      <Verdict job={job} summary={why?.brief ?? why?.summary} />
       <Refusals refusals={refusals} />
       <StepGraph job={spec.name} run={last} />
       <Runs job={job} />
@@ -106,7 +105,7 @@ function Verdict({ job, summary }: VerdictProps): VNode | null {
   const task = failed?.attempts.findLast(({ state }) => state !== "TASK_FINISHED")?.task;
   const retry = failed && <Retry job={spec.name} run={failed} label="Retry" />;
   return (
-    <Callout tone={tone} title={sentence(inBrief(summary))} actions={retry}>
+    <Callout tone={tone} title={sentence(summary)} actions={retry}>
       {task !== undefined && <LastLines task={task} />}
     </Callout>
   );

@@ -1,7 +1,6 @@
 import type { LiveJob, RunResult, RunState } from "../../contract";
 import { formatDuration, formatRelative } from "../../contract";
 import type { Standing } from "../../ui/tone";
-import { inBrief } from "../why/brief";
 
 export const runStandings: Readonly<Record<RunState, Standing>> = {
   waiting: { tone: "busy", label: "Waiting" },
@@ -47,7 +46,7 @@ export function jobStanding(job: LiveJob, nowMs: number): Standing {
 export function jobSummary(job: LiveJob, nowMs: number): string {
   const { problem, last } = job;
   const waitedMs = overdueMs(job, nowMs);
-  if (problem !== undefined) return inBrief(problem);
+  if (problem !== undefined) return job.brief ?? problem;
   if (waitedMs !== undefined) return `its run has waited for ${formatDuration(waitedMs)}`;
   if (!last) return "it has not run yet";
   const note = last.message === "" ? "" : `: ${last.message}`;

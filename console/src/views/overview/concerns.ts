@@ -5,7 +5,6 @@ import { jobStanding, jobSummary } from "../jobs/standing";
 import { nodeStanding } from "../nodes/standing";
 import { serviceStanding, serviceSummary } from "../services/standing";
 import { volumeStanding } from "../volumes/standing";
-import { inBrief } from "../why/brief";
 
 /** Something that is broken, waits for a person, or is under way. */
 export interface Concern extends Standing {
@@ -70,13 +69,14 @@ export function underWay(cluster: Cluster, nowMs: number): Concern[] {
     .sort(byUrgency);
 }
 
-function ofProblem({ kind, name, member, cause, severity, message }: StandingProblem): Concern {
+function ofProblem(problem: StandingProblem): Concern {
+  const { kind, name, member, cause, severity, message, brief = message } = problem;
   return {
     kind,
     name,
     tone: severity === "error" ? "bad" : "warn",
     label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
-    summary: `${member === undefined ? "" : `member ${member}: `}${inBrief(message)}`,
+    summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
     href: kind === "store" ? links.nodes : links[kind](name),
   };
 }

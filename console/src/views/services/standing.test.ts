@@ -27,7 +27,10 @@ it("suspects what a failing version changed in its containers, not a later scali
   const service = { spec: { memMiB: 64 }, version: "b", phase: "failing" } as never;
   const history = [
     entry("b", "current", ["instances"]),
-    entry("b", "replaced", ["memMiB", "env.URL", "update.canary"]),
+    {
+      ...entry("b", "replaced", ["memMiB", "env.URL", "update.canary"]),
+      replacing: ["memMiB", "env.URL"],
+    },
   ];
   expect(suggestEdits(service, { refusals: [], failures: [] }, history)).toEqual({
     review: ["memory", "env.URL"],

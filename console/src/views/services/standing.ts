@@ -2,7 +2,6 @@ import type { LiveTask, ServiceVersionView, ServiceView } from "../../contract";
 import { groupBy } from "../../live/collections";
 import { shortVersion } from "../../text/words";
 import type { Standing } from "../../ui/tone";
-import { inBrief } from "../why/brief";
 
 export function wantedInstances({ nodes, spec }: ServiceView): number {
   return nodes ?? spec.instances;
@@ -36,10 +35,10 @@ export function serviceStanding(service: ServiceView): Standing {
 export function serviceSummary(service: ServiceView): string {
   const { problem, canary, rolledBack, phase, certificate, updated, healthy } = service;
   const wanted = wantedInstances(service);
-  if (problem !== undefined) return inBrief(problem);
+  if (problem !== undefined) return service.brief ?? problem;
   if (canary) return canarySummary(canary);
   if (rolledBack)
-    return `version ${shortVersion(rolledBack.from)} was taken back: ${inBrief(rolledBack.why)}`;
+    return `version ${shortVersion(rolledBack.from)} was taken back: ${rolledBack.why}`;
   if (phase === "deploying")
     return healthy > updated
       ? `${updated} of ${wanted} new instances are ready; old ones serve until the others pass their checks`

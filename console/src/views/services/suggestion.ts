@@ -5,9 +5,6 @@ import { editsForFailure, editsForRefusals } from "../why/advice";
 /** The API's names that differ in the constructs. */
 const propertyNames: Readonly<Record<string, string>> = { memMiB: "memory" };
 
-/** Fields that no container depends on. */
-const harmless = /^(instances|tags|rollback|rebalance|update)\b/;
-
 /**
  * The lines of the program that would end the service's trouble. If the evidence names no cause,
  * these are the lines that the failing version changed.
@@ -19,9 +16,9 @@ export function suggestEdits(
 ): Edits | undefined {
   if (phase === "unplaceable") return editsForRefusals(refusals);
   if (phase !== "failing") return undefined;
-  const known = editsForFailure(failures[0]?.message ?? "", spec.memMiB);
-  const changed =
-    firstEntryOf(version, history)?.changed.filter((field) => !harmless.test(field)) ?? [];
+  const known = editsForFailure(failures[0]?.reason, spec.memMiB);
+  const entry = firstEntryOf(version, history);
+  const changed = entry?.replacing ?? entry?.changed ?? [];
   const review = changed.length > 0 ? changed : ["image"];
   return known ?? { review: review.map((field) => propertyNames[field] ?? field) };
 }

@@ -37,8 +37,6 @@ it("suggests no amount if an older master gives only a sentence", () => {
 });
 
 it("suggests twice the memory for a task that the kernel killed", () => {
-  const killed =
-    "the kernel killed one of its processes, because it used more than its 512 MiB of memory: give it more";
-  expect(editsForFailure(killed, 512)).toEqual({ set: { memory: "Size.gibibytes(1)" } });
-  expect(editsForFailure("ended with exit code 1", 512)).toBeUndefined();
+  expect(editsForFailure("container-oom", 512)).toEqual({ set: { memory: "Size.gibibytes(1)" } });
+  expect(editsForFailure("container-exited", 512)).toBeUndefined();
 });

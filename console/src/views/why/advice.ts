@@ -61,9 +61,10 @@ function mostFree(refusals: readonly Refusal[], kind: NonNullable<Refusal["lacks
   );
 }
 
-/** The change that would keep a task from ending like this. undefined: the message names none. */
-export function editsForFailure(message: string, memMiB: number): Edits | undefined {
-  if (/used more than its \d+ MiB of memory/.test(message))
-    return { set: { memory: sizeCode(memMiB * 2) } };
-  return message.startsWith("image ") ? { review: ["image"] } : undefined;
+type Reason = WhyView["failures"][number]["reason"];
+
+/** The change that would keep a task from ending for this reason. undefined: there is none. */
+export function editsForFailure(reason: Reason, memMiB: number): Edits | undefined {
+  if (reason === "container-oom") return { set: { memory: sizeCode(memMiB * 2) } };
+  return reason === "image-not-found" ? { review: ["image"] } : undefined;
 }

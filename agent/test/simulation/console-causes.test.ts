@@ -1,8 +1,8 @@
-/** The console shortens the master's sentences and reads numbers in them, so both must agree. */
+/** The console takes its headlines and its advice from the data beside the master's sentences. */
 import { editsForFailure, editsForRefusals } from "../../../console/src/views/why/advice";
-import { inBrief } from "../../../console/src/views/why/brief";
 import { jobSchema, toJobSpec } from "../../src/contract/index";
 import { jobsFramework } from "../../src/frameworks/jobs/jobs";
+import { jobProblems } from "../../src/frameworks/jobs/problems";
 import { emptyScene } from "../benches/simulated/plain-scenes";
 import { deploy } from "../benches/simulated/scene";
 
@@ -14,7 +14,7 @@ const why = (service: string) => world.services().why(service);
 
 function briefOf(service: string): string {
   const services = world.services().services();
-  return inBrief(services.find(({ spec }) => spec.name === service)?.problem ?? "");
+  return services.find(({ spec }) => spec.name === service)?.brief ?? "";
 }
 
 function killAllForMemory(): void {
@@ -53,7 +53,7 @@ it("suggests the processors that are free", () => {
 
 it("names the last end of a failing service, and suggests twice its memory", () => {
   expect(briefOf("greedy")).toMatch(/^instances end again and again, \d+ so far\. The last, on n/);
-  expect(editsForFailure(why("greedy").failures[0]?.message ?? "", 64)).toEqual({
+  expect(editsForFailure(why("greedy").failures[0]?.reason, 64)).toEqual({
     set: { memory: "Size.mebibytes(128)" },
   });
 });
@@ -62,5 +62,12 @@ it.each([
   ["huge", /^its run waits, because no node/],
   ["hungry", /^its last run failed: .*memory/],
 ])("leaves the run's id out of the problem of job '%s'", (job, brief) => {
-  expect(inBrief(jobs().job(job).problem ?? "")).toMatch(brief);
+  expect(jobs().job(job).brief).toMatch(brief);
+  expect(jobProblems(jobs().job(job))[0]?.brief).toMatch(brief);
+});
+
+it("suggests twice the memory for a job whose last run the kernel killed", () => {
+  expect(editsForFailure(jobs().job("hungry").last?.reason, 64)).toEqual({
+    set: { memory: "Size.mebibytes(128)" },
+  });
 });
