@@ -15,10 +15,16 @@ import { Size } from "./size";
 
 /** An entry of `volumes` in a service or job. Made by `DataVolume.at`. */
 export interface VolumeMount {
+  /** The volume's name. */
   readonly volume: string;
+  /** An absolute path in the container. */
   readonly target: string;
+  /** Mounts it read-only. @default false */
   readonly readOnly?: boolean | Late;
-  /** Reads a snapshot that is taken for the task, while another task may use the volume. */
+  /**
+   * Reads a snapshot that is taken for the task, while another task may use the volume.
+   * @default false
+   */
   readonly snapshot?: boolean | Late;
 }
 
@@ -54,7 +60,7 @@ export interface WorkloadProps {
   readonly ports?: readonly ServicePort[];
   /** `host`: the containers use the node's own network and addresses. @default "bridge" */
   readonly network?: "bridge" | "host";
-  /** @default none */
+  /** Environment variables of the containers. @default none */
   readonly env?: Readonly<Record<string, string>>;
   /**
    * Docker labels of the containers, for log shippers and other tools on the nodes.
@@ -65,7 +71,7 @@ export interface WorkloadProps {
   readonly command?: readonly string[];
   /** Time from the signal TERM, which asks a container to end, to KILL. @default 3000 */
   readonly killGraceMs?: number;
-  /** @default none: spread over the nodes */
+  /** Rules for the nodes on which containers may run. @default none: spread over the nodes */
   readonly constraints?: readonly Constraint[];
   /** User, rights, mounts, limits and names of the containers. @default Docker's and Covey's own */
   readonly container?: ContainerOptions;
@@ -88,7 +94,7 @@ export interface WorkloadProps {
    * another user, otherwise `400`
    */
   readonly secretAccess?: { readonly owner?: string; readonly mode?: string };
-  /** @default none */
+  /** Files that the node downloads before a container starts. @default none */
   readonly artifacts?: readonly Artifact[];
   /**
    * Read-only text files by their path in the container: a string, which needs no `literal`, or
