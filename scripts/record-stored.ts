@@ -81,8 +81,8 @@ async function planMaintenance(cluster: LocalAgents): Promise<void> {
 }
 
 /**
- * Also makes the framework kill a task on a node that is away; the kill is stored until the node
- * returns.
+ * Also makes the framework kill a task on a node that is unavailable; the kill is stored until the
+ * node returns.
  */
 async function register(cluster: LocalAgents): Promise<MesosClient> {
   const { ca, token } = cluster;

@@ -111,7 +111,7 @@ function toBuffer(part: Buffer | ArrayBuffer): Buffer {
 async function follow(start: URL, reach: Reach): Promise<WebSocket> {
   const found = await followRedirects(start, (url) => dial(url, reach));
   if (!(found instanceof URL)) return found;
-  throw new Error("the agents redirect in a circle: try again in a few seconds");
+  throw new Error("the agents redirect in a cycle: try again in a few seconds");
 }
 
 /** Returns the open connection, or the URL to which the agent redirects. */

@@ -140,7 +140,7 @@ export class MasterProxy {
       return redirectTarget(answer.headers.location, url);
     });
     if (!(found instanceof URL)) return found;
-    throw new Error("the agents redirect in a circle: a master is just being elected");
+    throw new Error("the agents redirect in a cycle: a master is just being elected");
   }
 
   #send(url: URL, call: ForwardedCall, timeoutMs: number): Promise<IncomingMessage> {

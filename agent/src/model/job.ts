@@ -126,18 +126,18 @@ export const jobFields = {
   overlap: choice({
     words: ["skip", "queue", "replace", "allow"],
     default: "skip",
-    says: 'What happens when a run is due while the previous one still runs. `"skip"`: the new run is left out. `"queue"`: it waits. `"replace"`: the previous run is stopped first. `"allow"`: both run.',
+    says: 'What happens when a run is due while the previous one still runs. `"skip"`: the new run is skipped. `"queue"`: it waits. `"replace"`: the previous run is stopped first. `"allow"`: both run.',
   }),
   missed: choice({
     words: ["latest", "all", "none"],
     default: "latest",
-    says: 'What happens to times that passed while no master could start the job. `"latest"`: it runs once, for the last of them. `"all"`: it runs for each, one after the other, 100 at most. `"none"`: a time that is more than a minute past is left out.',
+    says: 'What happens to times that passed while no master could start the job. `"latest"`: it runs once, for the last of them. `"all"`: it runs for each, one after the other, 100 at most. `"none"`: a time that is more than a minute past is skipped.',
   }),
   missedWithinMs: whole({
     optional: true,
     min: 1000,
     max: longest,
-    says: "Times that passed longer ago are left out. Default: no limit.",
+    says: "Times that passed longer ago are skipped. Default: no limit.",
   }),
   mayRepeat: flag({
     optional: true,

@@ -163,7 +163,7 @@ export const serviceFields = {
     optional: true,
     unless: false,
     since: "0.2.0",
-    says: "In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are away, drained or deactivated do not count.",
+    says: "In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.",
   }),
   ...templateFields,
   ports: list({

@@ -1,4 +1,4 @@
-/** The ways of a task's output to the nodes that keep a copy of it, and back to its readers. */
+/** The paths of a task's output to the nodes that keep a copy of it, and back to its readers. */
 import type { OutputLine, OutputQuery } from "./task-output";
 
 /** Calendar time in the form of `OutputLine.time`. */
@@ -59,7 +59,7 @@ export interface CopyKeeper {
   find(task: string): Promise<CopyState | undefined>;
 }
 
-/** The API's way to copies, for tasks whose container is gone. */
+/** The API's path to copies, for tasks whose container is gone. */
 export interface OutputArchive {
   /** The node with the best copy. undefined: no node that answers has one. */
   holderOf(taskId: string): Promise<string | undefined>;

@@ -26,8 +26,9 @@ export interface KeyHolderOptions {
 
 /**
  * The mesh's keys on this node. Keys from the master replace those of the configuration. A node
- * that was away during a rotation, or was installed later with the founding keys, can talk to no
- * member. It then asks the other nodes for the keys over gRPC, which needs only its certificate.
+ * that was unavailable during a rotation, or was installed later with the founding keys, can talk
+ * to no member. It then asks the other nodes for the keys over gRPC, which needs only its
+ * certificate.
  */
 export class KeyHolder {
   /** The keys of the configuration. */

@@ -9,7 +9,8 @@ import { waitForNames } from "./names";
 export async function scaleUp(scene: Scene): Promise<{ scaleMs: number }> {
   const { stage, signal, deployed, server } = scene;
   stage.act("One instance more");
-  // On a busy machine the killed agent may have been away for so long that its tasks were replaced.
+  // On a busy machine the killed agent may have been unavailable for so long that its tasks were
+  // replaced.
   const what = `${firstInstances} containers, and none in excess`;
   const before = await waitFor({ what, deadlineMs: 60_000, signal }, async () => {
     const running = await runningContainers(deployed.cluster);

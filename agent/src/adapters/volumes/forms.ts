@@ -1,4 +1,4 @@
-/** The ways in which a copy lies in its folder on the node. */
+/** The forms in which a node stores a copy in its folder. */
 import { chmod, chown, lstat, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { VolumeForm } from "../../model/volume/volume";

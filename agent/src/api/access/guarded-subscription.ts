@@ -62,8 +62,8 @@ function refuseForeign(
 }
 
 /**
- * A new master must first have read who owns each framework. If the store is away, its copy says
- * so.
+ * A new master must first have read who owns each framework. If the store is unavailable, its copy
+ * says so.
  */
 function refuseUnread(master: Pick<MasterControl, "principals">): void {
   try {

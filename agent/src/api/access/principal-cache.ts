@@ -8,7 +8,7 @@ const bookFile = "principals";
 
 /**
  * The principals as last read from the store. A copy on disk serves an agent that starts while the
- * store is away.
+ * store is unavailable.
  */
 export class PrincipalCache implements KnownPrincipals {
   private byName: ReadonlyMap<string, Principal> = new Map();

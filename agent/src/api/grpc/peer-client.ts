@@ -46,7 +46,7 @@ export class PeerClient {
 
   private clientOf(address: string, port: number): Client {
     const name = `${address}:${port}`;
-    // gRPC would wait for up to two minutes before it tries a node that was away again.
+    // gRPC would wait for up to two minutes before it retries a node that was unavailable.
     const state = this.lines.get(name)?.client.getChannel().getConnectivityState(false);
     if (state === connectivityState.TRANSIENT_FAILURE) this.end(name);
     const known = this.lines.get(name);

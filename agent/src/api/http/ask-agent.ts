@@ -42,7 +42,7 @@ export class AgentAsker {
         throw unanswered(`the agent at ${url.host} does not answer (${explainFault(error)})`);
       }),
     );
-    if (found instanceof URL) throw unanswered("the agents redirect in a circle");
+    if (found instanceof URL) throw unanswered("the agents redirect in a cycle");
     return found;
   }
 

@@ -119,7 +119,7 @@ describe("an agent that is not the master", () => {
     expect(await post(port, {})).toMatchObject({ status: 400, json: { message: "no name" } });
   });
 
-  it("never lets a request travel in a circle", async () => {
+  it("never lets a request travel in a cycle", async () => {
     const lost = await agent("127.77.5.34", `https://127.77.5.34:1`);
     const port = await agent(other, `https://127.77.5.34:${lost}`);
     expect(await post(port, {})).toMatchObject({

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import { errorMessage } from "../../model/error-message";
 import { refuse } from "./problems";
 
-/** Tells an agent that the request has been forwarded, so that it never travels in a circle. */
+/** Tells an agent that the request has been forwarded, so that it never travels in a cycle. */
 export const forwarded = "covey-forwarded";
 
 interface Master {

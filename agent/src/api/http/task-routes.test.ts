@@ -51,7 +51,7 @@ describe("what a task says", () => {
     expect(words).toBeDefined();
   });
 
-  it("is not there where the node has no container of it: said once, and no circle", async () => {
+  it("is not there where the node has no container of it: said once, and no cycle", async () => {
     agents.at("n2").output.said.clear();
     expect(await refusal(agents.client("n3").logs("web.1", {}))).toMatchObject({
       code: "not-found",

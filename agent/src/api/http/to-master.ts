@@ -14,7 +14,7 @@ export function findMaster(control: Control): ToMaster {
   if (control.master) return { kind: "here", master: control.master };
   const known = control.agent.master();
   if (known === undefined) throw noMaster(control.agent);
-  // Elected, but not ready yet: a redirect to ourselves would be a circle.
+  // Elected, but not ready yet: a redirect to ourselves would be a cycle.
   if (known.self)
     throw refuse(
       503,

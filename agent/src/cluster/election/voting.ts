@@ -23,7 +23,8 @@ export function startPreVote(state: ElectionState, nowMs: number): void {
   const { nextTerm } = state.persistent;
   const request = { kind: "pre-vote", term: nextTerm, ...state.electorateField } as const;
   state.sendToOthers(request);
-  // All voters known here may have been replaced while this one was away. The master tells it so.
+  // All voters known here may have been replaced while this one was unavailable. The master tells
+  // it so.
   const { gossipedMaster, others, self } = state;
   if (gossipedMaster !== undefined && gossipedMaster !== self && !others.includes(gossipedMaster))
     state.send(gossipedMaster, request);

@@ -2,7 +2,7 @@
 const blockedAfterProbes = 3;
 
 /**
- * Where datagrams are blocked. `to`: on the way to the member, whose own arrive here. `from`: none
+ * Where datagrams are blocked. `to`: on the path to the member, whose own arrive here. `from`: none
  * of the member's arrive; only the member can tell whether this node's do.
  */
 export type BlockedWay = "to" | "from";

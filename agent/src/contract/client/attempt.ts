@@ -84,7 +84,7 @@ async function follow(
   });
   if (!(found instanceof URL)) return found;
   const { origin } = found;
-  return { kind: "problem", problem: circle(origin), origin, retryAfterMs: 0 };
+  return { kind: "problem", problem: cycle(origin), origin, retryAfterMs: 0 };
 }
 
 function headersOf(token: string, body: string | undefined): Record<string, string> {
@@ -153,12 +153,12 @@ function foreignProblem(status: number, origin: string): Problem {
   };
 }
 
-function circle(origin: string): Problem {
+function cycle(origin: string): Problem {
   return {
     type: "about:blank#no-master",
     title: "No settled master",
     status: 503,
-    detail: `the agents redirect in a circle, last to ${origin}: a master is just being elected; try again in a few seconds`,
+    detail: `the agents redirect in a cycle, last to ${origin}: a master is just being elected; try again in a few seconds`,
     code: "no-master",
   };
 }

@@ -37,7 +37,7 @@ export class Endpoints {
 /**
  * Asks an agent and follows its redirects to the agent that has to answer.
  * @param ask returns the answer, or the URL to which the agent redirects
- * @returns a URL where the agents redirect in a circle: the last one
+ * @returns a URL where the agents redirect in a cycle: the last one
  */
 export async function followRedirects<Answer extends object>(
   start: URL,

@@ -120,7 +120,10 @@ function isNodeClosed(state: JobsState, { job, run, part }: Place, at: Instant):
   return !state.nodes.fit.has(part.key) || state.nodes.draining.has(part.key);
 }
 
-/** Nobody has reported the task to this master, or its node is away. The master may know more. */
+/**
+ * Nobody has reported the task to this master, or its node is unavailable. The master may know
+ * more.
+ */
 function ask(state: JobsState, { task, node }: Attempt, at: Instant, progress: Progress): void {
   const { nowMs } = at;
   let asked = state.asked.get(task) ?? { firstMs: nowMs, nextMs: nowMs };

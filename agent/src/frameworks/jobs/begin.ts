@@ -34,7 +34,9 @@ export function isOverdue({ spec, record }: JobState, { wallMs }: Instant): bool
   return dueMs !== undefined && dueMs <= wallMs;
 }
 
-/** If that time is in the future, a clock was ahead. The job goes on from now. */
+/**
+ * If `decidedMs` is in the future, an earlier master's clock was ahead. The job goes on from now.
+ */
 function settleClock(state: JobsState, job: JobState, spec: JobSpec, { wallMs }: Instant): void {
   const { record } = job;
   if (decidedOf(record, spec) <= wallMs) return;
@@ -72,7 +74,7 @@ function beginByTime(state: JobsState, job: JobState, spec: JobSpec, at: Instant
   state.changed(job);
 }
 
-/** Begins a run that somebody wants now. It waits for earlier runs rather than being left out. */
+/** Begins a run that somebody wants now. It waits for earlier runs rather than being skipped. */
 export function beginWanted(
   state: JobsState,
   job: JobState,

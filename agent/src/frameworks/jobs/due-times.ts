@@ -7,7 +7,7 @@ const freshMs = 60_000;
 export interface DueTimes {
   /** The times to run the job for, oldest first. */
   readonly run: readonly number[];
-  /** Earlier or other times that are left out, as one range. */
+  /** Earlier or other times that are skipped, as one range. */
   readonly leftOut: { readonly fromMs: number; readonly untilMs: number } | undefined;
   /** The next time of the schedule. undefined: there is none. */
   readonly nextMs: number | undefined;

@@ -11,7 +11,7 @@ type Host = Pick<FrameworkHost, "records" | "clock" | "run">;
 
 /**
  * Writes the scheduler's records, many jobs at a time. Each job is in one write at a time, so its
- * records are stored in their order. While the store is away, it tries again and again.
+ * records are stored in their order. While the store is unavailable, it tries again and again.
  */
 export class Ledger {
   private readonly busy = new Set<string>();

@@ -19,7 +19,7 @@ it("a job whose parents have different roots is the root of its followers", () =
   expect([lineage.reaches("c", "b"), lineage.reaches("d", "b")]).toEqual([true, false]);
 });
 
-it("finds the root of a long chain, and ends in a circle", () => {
+it("finds the root of a long chain, and ends in a cycle", () => {
   const chain = Array.from({ length: 50_000 }, (_, n) => [`j${n + 1}`, [`j${n}`]] as const);
   expect(lineageOf(Object.fromEntries(chain)).rootOf("j50000")).toBe("j0");
   expect(["a", "b"]).toContain(lineageOf({ a: ["b"], b: ["a"] }).rootOf("a"));

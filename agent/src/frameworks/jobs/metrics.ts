@@ -68,7 +68,7 @@ const metrics: readonly {
   { name: "covey_job_runs_open", help: "Runs that have not ended.", read: ({ open }) => open },
   {
     name: "covey_job_runs_skipped_total",
-    help: "Runs that were left out. Times that pass while there is no master count as one.",
+    help: "Runs that were skipped. Times that pass while there is no master count as one.",
     kind: "counter",
     read: ({ skipped }) => skipped,
   },

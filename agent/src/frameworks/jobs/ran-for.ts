@@ -2,11 +2,11 @@ import { next, type Schedule } from "../../calendar/schedule";
 
 /**
  * The times of its schedule that a job ran for, as ranges of the calendar, in the order of the
- * decisions. They tell which times to leave out when a clock that was ahead is set right.
+ * decisions. They tell which times to skip when a clock that was ahead is set right.
  */
 export type RanFor = readonly (readonly [fromMs: number, untilMs: number])[];
 
-/** A range begins after each outage and each wrong clock, so these reach far back. */
+/** Only an outage or a clock error starts a range, so 16 cover a long time. */
 const kept = 16;
 
 export function hasRunFor(ranges: RanFor, time: number): boolean {

@@ -57,12 +57,12 @@ export function isReady(task: Pick<KnownTask, "state" | "healthy" | "spec">): bo
   return (health === undefined && readiness === undefined) || task.healthy === true;
 }
 
-/** Whether the task's node is away, so that the task is not counted. */
+/** Whether the task's node is unavailable, so that the task is not counted. */
 export function isLostSight(task: Pick<KnownTask, "state">): boolean {
   return task.state === "TASK_UNREACHABLE";
 }
 
-/** The node that the task counts for. undefined: its node is away. */
+/** The node that the task counts for. undefined: its node is unavailable. */
 export function seenOn(task: KnownTask): string | undefined {
   return isLostSight(task) ? undefined : task.node;
 }
@@ -75,7 +75,7 @@ export function isDying(task: Pick<KnownTask, "state" | "killAskedMs">): boolean
 /** A kill without effect is requested again this long after the task's grace period. */
 const killPatienceMs = 30_000;
 
-/** undefined: no kill was requested, or its agent is away and cannot hear one. */
+/** undefined: no kill was requested, or its agent is unavailable and cannot hear one. */
 export function killAgainMs(task: KnownTask): number | undefined {
   if (task.killAskedMs === undefined || isLostSight(task)) return undefined;
   return task.killAskedMs + task.spec.killGraceMs + killPatienceMs;

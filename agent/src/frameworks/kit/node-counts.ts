@@ -6,7 +6,7 @@ export class NodeCounts {
     return this.counts.get(node) ?? 0;
   }
 
-  /** A task moves, comes or goes. undefined: it is on no node, or its node is away. */
+  /** A task moves, comes or goes. undefined: it is on no node, or its node is unavailable. */
   move(from: string | undefined, to: string | undefined): void {
     if (from === to) return;
     if (from !== undefined) this.add(from, -1);

@@ -221,7 +221,7 @@ function comesBefore(a: Room, b: Room): boolean {
   return memory === 0 ? a.node < b.node : memory > 0;
 }
 
-/** Tasks on nodes that are away do not count for constraints. */
+/** Tasks on nodes that are unavailable do not count for constraints. */
 function spreadOf({ rooms, tasks }: PlacingTerms<Room>, attribute: string): Spread {
   const attributes = new Map(rooms.map((one) => [one.node, one.attributes]));
   const known = rooms.flatMap((one) =>

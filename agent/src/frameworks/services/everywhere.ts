@@ -43,8 +43,9 @@ interface Present {
 
 /**
  * Looks at each node by itself. A node without an instance gets one at once. An old instance is
- * replaced beside itself, on some nodes at a time (see `atOnceOf`). Nodes that are away, drained or
- * closed to new tasks do not count, and what runs on them is left alone unless they are drained.
+ * replaced beside itself, on some nodes at a time (see `atOnceOf`). Nodes that are unavailable,
+ * drained or closed to new tasks do not count, and what runs on them is left alone unless they are
+ * drained.
  */
 export function planEverywhere(input: EverywhereInput): EverywherePlan {
   const { spec, version, nodes, nowMs, canary = Infinity } = input;

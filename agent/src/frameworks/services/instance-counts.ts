@@ -6,7 +6,7 @@ import type { Instance } from "./instance";
 /**
  * The instances of one service, and how many there are of each kind. The counts are updated with
  * each change, so a decision about a thousand instances takes no longer than one about a single
- * instance. Instances on nodes that are away are in none of the counts.
+ * instance. Instances on nodes that are unavailable are in none of the counts.
  */
 export class InstanceCounts {
   readonly instances = new Map<string, Instance>();

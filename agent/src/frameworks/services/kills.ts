@@ -61,7 +61,7 @@ interface Spare {
 
 /**
  * Old instances on one node whose services want each other's fixed ports. Each would wait for the
- * next for ever, so they end together. Empty: none of `own` is in such a circle.
+ * next for ever, so they end together. Empty: none of `own` is in such a cycle.
  */
 function portCircle(state: SchedulerState, own: readonly Spare[], at: Instant): Spare[] {
   if (own.length === 0) return [];
@@ -80,17 +80,17 @@ function portCircle(state: SchedulerState, own: readonly Spare[], at: Instant): 
   for (const first of own) {
     const reached = new Set(holders(first));
     for (const one of reached) for (const next of holders(one)) reached.add(next);
-    const circle = [...reached];
-    const isClosed = circle.some(({ instance }) => instance === first.instance);
-    if (isClosed && circle.length > 1 && fitTogether(state, circle, at)) return circle;
+    const cycle = [...reached];
+    const isClosed = cycle.some(({ instance }) => instance === first.instance);
+    if (isClosed && cycle.length > 1 && fitTogether(state, cycle, at)) return cycle;
   }
   return [];
 }
 
 /** Whether each new instance fits with its predecessor's resources and the others' ports. */
-function fitTogether(state: SchedulerState, circle: readonly Spare[], at: Instant): boolean {
-  const ports = circle.flatMap(({ instance }) => taskResources(instance.spec).ports);
-  return circle.every((one) => wouldMakeRoom(state, one, ports, at));
+function fitTogether(state: SchedulerState, cycle: readonly Spare[], at: Instant): boolean {
+  const ports = cycle.flatMap(({ instance }) => taskResources(instance.spec).ports);
+  return cycle.every((one) => wouldMakeRoom(state, one, ports, at));
 }
 
 /** Does the same for a service with an instance on each node. */

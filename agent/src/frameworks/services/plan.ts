@@ -37,11 +37,12 @@ export interface PlannedKill {
 
 /**
  * Compares the counts with what is wanted. An instance is *good* (current version, on a node that
- * stays), *stale* (an old version, or on a draining node), *dying*, or on a node that is away (then
- * it is not counted, and replaced at once). While stale instances are replaced, some more than
- * `instances` may run (see `atOnceOf`). All instances of a draining node move at once. A stale
- * instance is killed when a good one is ready and settled in its place. The next launch does not wait for
- * its end, unless as many are dying as are wanted. It does wait for the end of a good one.
+ * stays), *stale* (an old version, or on a draining node), *dying*, or on a node that is
+ * unavailable (then it is not counted, and replaced at once). While stale instances are replaced,
+ * some more than `instances` may run (see `atOnceOf`). All instances of a draining node move at
+ * once. A stale instance is killed when a good one is ready and settled in its place. The next
+ * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
+ * end of a good one.
  */
 export function planService({ spec, counts, nowMs, canary }: PlanInput): Plan {
   const wanted = spec.instances;

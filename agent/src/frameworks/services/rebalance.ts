@@ -38,7 +38,10 @@ export class Rebalancer {
   private move: Move | undefined;
   private readonly arrivals = new Map<string, Arrival>();
   private readonly awaySinceMs = new Map<string, number>();
-  /** When the first node was reported. A node that was never reported has been away since then. */
+  /**
+   * When the first node was reported. A node that was never reported has been unavailable since
+   * then.
+   */
   private begunMs: number | undefined;
 
   constructor(private readonly state: SchedulerState) {}

@@ -55,7 +55,7 @@ export class MemberLoop {
       if (this.state !== "waiting") return;
       this.state = "running";
       void this.pass()
-        // The store is away.
+        // The store is unavailable.
         .catch(() => backOffMs(failedPause, this.passes))
         .then((nextMs) => this.passed(nextMs));
     });

@@ -22,7 +22,7 @@ const metrics: readonly {
   },
   {
     name: "covey_volume_trouble",
-    help: "1 if its node is away or a step fails.",
+    help: "1 if its node is unavailable or a step fails.",
     read: (_, { state, problem }) =>
       Number(state === "lost" || state === "unreachable" || problem !== undefined),
   },

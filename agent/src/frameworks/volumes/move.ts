@@ -15,7 +15,7 @@ import type { Pass, Step } from "./pass";
 import { isInstance } from "./registry";
 import { insist } from "./rules";
 
-/** How long a node may be away, or a step may fail, before the move goes back. */
+/** How long a node may be unavailable, or a step may fail, before the move goes back. */
 const patienceMs = 30_000;
 /** How long the service may find no place on the target. */
 const startWithinMs = 60_000;

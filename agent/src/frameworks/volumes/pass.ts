@@ -18,7 +18,7 @@ export interface Memory {
 /** One concern of a member. It returns the record to store next; undefined: it has nothing to store. */
 export type Step = (pass: Pass) => Promise<Member | undefined> | Member | undefined;
 
-/** One look at one member, as it is stored. Steps give only such orders as follow from that record. */
+/** Reconciles one member. Steps act only on its stored record. */
 export class Pass {
   readonly volume: Volume;
   readonly number: number;

@@ -72,8 +72,8 @@ export function reconcileKnown(
   authoritative: boolean,
 ): void {
   for (const { id, info } of frameworks) {
-    // The framework was removed while the store was away. Its stored value is outdated and must be
-    // deleted.
+    // The framework was removed while the store was unavailable. Its stored value is outdated and
+    // must be deleted.
     if (state.removed.has(id)) {
       state.emit({ kind: "framework-removed", id });
       continue;

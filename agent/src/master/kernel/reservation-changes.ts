@@ -116,8 +116,8 @@ function adoptReserved(state: KernelState, node: KernelNode, reserved: NodeReser
 }
 
 /**
- * Stores the node's reservations as the kernel knows them. If the store is away, this is repeated
- * when it returns.
+ * Stores the node's reservations as the kernel knows them. If the store is unavailable, this is
+ * repeated when it returns.
  */
 function storeReserved(state: KernelState, name: string): void {
   queueUpdate(state, name, { conversions: [], done: [], held: [], settle: () => undefined });

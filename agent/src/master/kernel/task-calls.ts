@@ -32,7 +32,7 @@ export function killTask(
   } else sendKill(state, task, { reason, graceMs });
 }
 
-/** If the agent is away, it returns with the old terms, and the framework asks again. */
+/** If the agent is unavailable, it returns with the old terms, and the framework asks again. */
 function amend(
   state: KernelState,
   framework: string,

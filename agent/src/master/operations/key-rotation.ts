@@ -35,7 +35,7 @@ export interface KeyRotationWorld {
    * The desired state as read from the store in this term. undefined: the store has not been read.
    */
   desired(): DesiredState | undefined;
-  /** Resolves when the desired state is known. Throws ControlError if the store is away. */
+  /** Resolves when the desired state is known. Throws ControlError if the store is unavailable. */
   settled(): Promise<void>;
   commit(changes: readonly DesiredChange[]): Promise<void>;
   give(node: string, ring: KeyRing): void;

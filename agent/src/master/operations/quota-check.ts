@@ -68,7 +68,9 @@ function depth(path: string): number {
   return path.split("/").length;
 }
 
-/** Nodes that are away count too: a quota does not become invalid because an agent restarts. */
+/**
+ * Nodes that are unavailable count too: a quota does not become invalid because an agent restarts.
+ */
 function total(kernel: Kernel, kind: Kind): number {
   const all = [...kernel.nodes().values()].map(({ info }) => info?.resources[kind] ?? 0);
   return thousandths(all.reduce((sum, one) => sum + one, 0));

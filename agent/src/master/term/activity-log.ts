@@ -13,7 +13,7 @@ const textLengthMax = 500;
 interface World {
   readonly clock: Clock;
   readonly records: Records;
-  /** Whether the store answers. While it is away, entries wait in memory. */
+  /** Whether the store answers. While it is unavailable, entries wait in memory. */
   hasStore(): boolean;
 }
 

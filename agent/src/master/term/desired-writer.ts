@@ -36,8 +36,8 @@ export interface WriterEvents {
 
 /**
  * One term's access to the store. It claims the store, again after every outage, and writes one
- * change after the other under the term's fence. While the store is away, all writes are refused
- * with the reason.
+ * change after the other under the term's fence. While the store is unavailable, all writes are
+ * refused with the reason.
  */
 export class DesiredWriter {
   private read = false;

@@ -62,8 +62,8 @@ export function nameDockerApi(client: { readonly modem: unknown }): void {
   };
   const call = (request: DockerRequest, done: Answered): void => {
     dial({ ...request, path: `${before ?? ""}${request.path}` }, (error, answer) => {
-      // The engine was away or answered 400, as it does for an unknown version. It may have been
-      // replaced.
+      // The engine was unavailable or answered 400, as it does for an unknown version. It may have
+      // been replaced.
       if (error && [undefined, 400].includes(statusOf(error))) before = undefined;
       done(error, answer);
     });

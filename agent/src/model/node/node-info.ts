@@ -23,7 +23,7 @@ export interface NodeInfo {
   readonly startedAtMs?: number | undefined;
 }
 
-/** Durable: an admitted node is missed when it is away, until an operator forgets it. */
+/** Durable: an admitted node is missed when it is unavailable, until an operator forgets it. */
 export interface AdmittedNode {
   readonly name: string;
   readonly address: string;

@@ -131,7 +131,7 @@ export const volumeFields = {
     default: 600_000,
     min: 1000,
     max: longest,
-    says: "A member whose node is away for this long gets a new volume elsewhere, if most members are healthy.",
+    says: "A member whose node is unavailable for this long gets a new volume elsewhere, if most members are healthy.",
   }),
   constraints: list({
     ...serviceFields.constraints,

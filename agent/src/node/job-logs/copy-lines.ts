@@ -52,7 +52,7 @@ export function endAt(time: string, exitCode: number): CopyLine {
 }
 
 /**
- * Reads a copy, also from its middle. A line that a crash or a damaged disk has spoilt is left out,
+ * Reads a copy, also from its middle. A line that a crash or a damaged disk has spoilt is skipped,
  * and so is one without its end.
  */
 export async function* decodeLines(

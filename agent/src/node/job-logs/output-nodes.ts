@@ -17,7 +17,7 @@ const firstVersion = "0.2.0";
 /** How many nodes are asked for a copy at a time. */
 const askedAtOnce = 8;
 
-/** The nodes that can keep copies, and the way to each. */
+/** The nodes that can keep copies, and the connection to each. */
 export class OutputNodes implements OutputArchive {
   private readonly own: CopyKeeper;
 

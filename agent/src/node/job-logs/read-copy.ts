@@ -38,7 +38,7 @@ class CopyText {
 
   constructor(
     private readonly isWanted: (line: CopyLine) => boolean,
-    /** The lines to leave out first. */
+    /** The lines to skip first. */
     private skipped: number,
   ) {}
 

@@ -21,7 +21,7 @@ export function segmentName({
   return `${String(offset).padStart(offsetDigits, "0")}.${node}.${container}`;
 }
 
-/** In the order of the output. Other files are left out. */
+/** In the order of the output. Other files are skipped. */
 export function segmentsIn(files: readonly ShelfEntry[]): readonly Segment[] {
   return files
     .flatMap(({ name, bytes }) => {

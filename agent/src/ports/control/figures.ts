@@ -96,7 +96,10 @@ export interface StoreFigures {
   /** Writes that are queued or in progress. */
   readonly waiting: number;
   readonly written: number;
-  /** Writes that were refused or unanswered, because the store was away or has another master. */
+  /**
+   * Writes that were refused or unanswered, because the store was unavailable or has another
+   * master.
+   */
   readonly failed: number;
 }
 

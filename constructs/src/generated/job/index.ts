@@ -77,11 +77,11 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly memoryMib?: number;
   /**
-  * What happens to times that passed while no master could start the job. `"latest"`: it runs once, for the last of them. `"all"`: it runs for each, one after the other, 100 at most. `"none"`: a time that is more than a minute past is left out.
+  * What happens to times that passed while no master could start the job. `"latest"`: it runs once, for the last of them. `"all"`: it runs for each, one after the other, 100 at most. `"none"`: a time that is more than a minute past is skipped.
   */
   readonly missed?: string;
   /**
-  * Times that passed longer ago are left out. Default: no limit.
+  * Times that passed longer ago are skipped. Default: no limit.
   */
   readonly missedWithinMs?: number;
   /**
@@ -97,7 +97,7 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly notify?: JobNotify;
   /**
-  * What happens when a run is due while the previous one still runs. `"skip"`: the new run is left out. `"queue"`: it waits. `"replace"`: the previous run is stopped first. `"allow"`: both run.
+  * What happens when a run is due while the previous one still runs. `"skip"`: the new run is skipped. `"queue"`: it waits. `"replace"`: the previous run is stopped first. `"allow"`: both run.
   */
   readonly overlap?: string;
   /**

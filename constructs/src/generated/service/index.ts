@@ -53,7 +53,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly env?: { [key: string]: string };
   /**
-  * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are away, drained or deactivated do not count.
+  * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.
   */
   readonly everywhere?: boolean | cdktf.IResolvable;
   /**

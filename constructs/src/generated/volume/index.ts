@@ -61,7 +61,7 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly renamedFrom?: string;
   /**
-  * A member whose node is away for this long gets a new volume elsewhere, if most members are healthy.
+  * A member whose node is unavailable for this long gets a new volume elsewhere, if most members are healthy.
   */
   readonly replaceAfterMs?: number;
   /**

@@ -8,7 +8,7 @@ export interface Waiting {
 /** Consul waits for a new leader for some seconds. Most programs ask again after 5 s. */
 export const consulDeadlineMs = 5000;
 const againMs = 50;
-/** A Consul that is away for longer is not restarting. Held questions would only pile up. */
+/** A Consul that is unavailable for longer is not restarting. Held questions would only pile up. */
 const restartMs = 15_000;
 /** A server that has just started answers from its store while it still replays its log. */
 const replayMs = 1000;

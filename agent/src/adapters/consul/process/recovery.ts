@@ -60,7 +60,7 @@ export async function takeOverAlone(options: RecoveryOptions, call: ConsulCall):
 
 /**
  * Addresses of the servers that elect the leader, as the server here knows them; a server that was
- * away may run without a vote. undefined if the server here does not answer.
+ * unavailable may run without a vote. undefined if the server here does not answer.
  */
 async function votersBy(call: ConsulCall): Promise<string[] | undefined> {
   try {

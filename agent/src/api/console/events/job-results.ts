@@ -59,7 +59,7 @@ export class JobResults {
     this.reading += 1;
     const runs = await commands.runs(job.spec.name).catch(() => undefined);
     this.reading -= 1;
-    // The store is away. The results stay as they are until it is asked again.
+    // The store is unavailable. The results stay as they are until it is asked again.
     if (!runs) return;
     own.results = runs.filter(hasEnded).slice(0, resultsShown).map(resultOf);
     own.readAt = markOf(job.lastEnded);
