@@ -161,7 +161,7 @@ export interface ServiceVersionView {
   /** Those of `changed` that need new containers. A master of 0.2.0 does not say. */
   readonly replacing?: readonly string[] | undefined;
   readonly state: "current" | "good" | "bad" | "replaced";
-  /** Why it was taken back, or that it is a way back to an earlier one. */
+  /** Why it was taken back, or that it is a rollback to an earlier one. */
   readonly note?: string | undefined;
 }
 

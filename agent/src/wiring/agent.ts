@@ -241,7 +241,7 @@ function outputCopies(
   return { archive, copier, close };
 }
 
-/** The volumes on this node, and the way to those on others. */
+/** The volumes on this node, and the path to those on others. */
 function volumesOf(
   config: PlacedConfig,
   log: Log,

@@ -36,7 +36,7 @@ export function registerScheduler(program: Command): void {
     .option("--role <role>", "the role whose share of the cluster it uses", "*")
     .option(
       "--failover <seconds>",
-      "how long its tasks keep running while the framework is away",
+      "how long its tasks keep running while the framework is disconnected",
       "604800",
     );
   addConnectionOptions(command).action((file: string, options: SchedulerOptions) =>

@@ -2,7 +2,7 @@ import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import { afterInTerm } from "../kit/term-timer";
 
-/** The store may be away when a service is to get its secrets. */
+/** The store may be unavailable when a service is to get its secrets. */
 const againMs = 10_000;
 /**
  * A version with these secrets was taken back, probably for another reason. Trying it again at once

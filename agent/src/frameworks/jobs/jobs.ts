@@ -29,7 +29,7 @@ import { type Run, viewRun } from "./run";
 import { JobsScheduler, unknownJob } from "./scheduler";
 import { frameworkName } from "./task";
 
-/** The store answers again within this time, or later: then it is asked again. */
+/** The delay before a failed read is retried. */
 const readAgainMs = 1000;
 
 export const jobsFramework: BuiltInFramework<JobsCommands> = {

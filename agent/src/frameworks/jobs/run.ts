@@ -106,7 +106,7 @@ export function isOpen(part: Part): boolean {
   return part.state === "waiting" || part.state === "started";
 }
 
-/** Whether all that the run still waits for is on nodes that are away. */
+/** Whether all that the run still waits for is on nodes that are unavailable. */
 export function isAway(run: Run): boolean {
   const open = run.parts.filter(isOpen);
   return open.length > 0 && open.every((part) => liveAttempt(part)?.state === "TASK_UNREACHABLE");

@@ -364,7 +364,7 @@ export class JobsScheduler {
     const { record, spec } = job;
     let step = record.steps[of];
     if (step?.version !== version) {
-      // The step would be left out, and then never end. It begins when it is asked for again.
+      // The step would be skipped, and then never end. It begins when it is asked for again.
       if (noRoomFor(job) !== undefined) return { state: "running" };
       const wanted = { spec, cause: "update", nominalMs: at.wallMs } as const;
       step = { version, run: beginWanted(this.state, job, wanted, at).id };

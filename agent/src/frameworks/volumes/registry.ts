@@ -34,7 +34,10 @@ export interface VolumesWorld {
   };
 }
 
-/** The stored volumes, the tasks that mount them, and the way to their nodes, during one term. */
+/**
+ * The stored volumes, the tasks that mount them, and the connections to their nodes, during one
+ * term.
+ */
 export class Registry {
   private readonly stored = storedVolumes();
   private readonly writing = new Semaphore(1);

@@ -143,7 +143,7 @@ export class Schedulers {
 
   /**
    * Throws while the frameworks are unknown. A new master knows them when the store has answered,
-   * or from its copy if the store is away.
+   * or from its copy if the store is unavailable.
    */
   refuseUnread(): void {
     const { writer } = this.world;
@@ -170,7 +170,7 @@ export class Schedulers {
     }));
   }
 
-  /** A scheduler that returns unchanged does not need the store, which may be away. */
+  /** A scheduler that returns unchanged does not need the store, which may be unavailable. */
   private async store(framework: KnownFramework): Promise<void> {
     const { writer, kernel } = this.world;
     const { id } = framework;

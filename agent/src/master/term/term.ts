@@ -339,7 +339,9 @@ export class Term {
       this.dispatch({ kind: "readmitted", node: node.name });
   }
 
-  /** Returns false if the store is away. The kernel asks again after it has been read anew. */
+  /**
+   * Returns false if the store is unavailable. The kernel asks again after it has been read anew.
+   */
   private async storeAdmission({ kind, node: asked }: Admission): Promise<boolean> {
     const { log } = this.world;
     const { name, address } = asked;
