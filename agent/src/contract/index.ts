@@ -3,7 +3,7 @@ export type { ZodType as Schema } from "zod";
 export { agentConfigSchema } from "./agent-config";
 export type { AgentConfig, RawAgentConfig } from "./agent-config";
 export { ApiClient } from "./client/api-client";
-export type { ApiClientOptions, CallOptions } from "./client/api-client";
+export type { ApiClientOptions, CallOptions } from "./client/route-calls";
 export { Endpoints, followRedirects, redirectTarget } from "./client/endpoints";
 export { findCycle } from "../model/cycle";
 export { errorMessage } from "../model/error-message";

@@ -1,37 +1,30 @@
 /** The activity log: reading it, and telling the master of commands that run on other nodes. */
 import { setTimeout as sleep } from "node:timers/promises";
-import * as z from "zod";
+import type * as z from "zod";
+import { execReportSchema } from "../../contract/requests";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import { errorMessage } from "../../model/error-message";
 import type { Control, MasterControl } from "../../ports/control";
 import { doerOf } from "../../ports/control/watch";
 import type { Log } from "../../ports/log";
 import { refusalIn, type AgentAsker } from "./ask-agent";
 import { parseBody } from "./input";
-import { get, type MasterRoute } from "./master-routes";
+import type { MasterRoute } from "./master-routes";
 import { findMaster } from "./to-master";
 
-const execPath = "/v1/activity/exec";
 /** Enough to outlast an election. */
 const attempts = 5;
 const retryMs = 2000;
-
-const execReportSchema = z.strictObject({
-  task: z.string().max(200),
-  role: z.string().max(255),
-  by: z.string().max(128).optional(),
-});
 
 /** Somebody has begun a command in a task. The command itself may hold secrets, and is left out. */
 export type ExecReport = z.output<typeof execReportSchema>;
 
 export const activityRoutes: readonly MasterRoute[] = [
-  get("/v1/activity", (master) => master.activity()),
-  {
-    method: "POST",
-    url: execPath,
-    answer: (master, request) =>
-      noteExec(master, parseBody(execReportSchema, request, "the report")),
-  },
+  serve(api.activity, (master) => master.activity()),
+  serve(api.reportExec, (master, request) =>
+    noteExec(master, parseBody(execReportSchema, request, "the report")),
+  ),
 ];
 
 function noteExec(master: MasterControl, { task, role, by }: ExecReport): void {
@@ -74,7 +67,7 @@ async function tellMaster(
     noteExec(where.master, report);
     return;
   }
-  const { message } = await asker.ask(new URL(execPath, where.api), {
+  const { message } = await asker.ask(new URL(api.reportExec.url, where.api), {
     method: "POST",
     headers: { authorization: `Bearer ${token}` },
     body: report,

@@ -1,74 +1,47 @@
 import type { FastifyRequest } from "fastify";
-import * as z from "zod";
 import { recoverSchema } from "../../contract/index";
+import { leaveSchema } from "../../contract/requests";
+import { type Route, serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import type { AgentControl } from "../../ports/control";
 import { parseBody } from "./input";
 
 /** A route that every agent answers itself, without a redirect. */
-export interface AgentRoute {
-  readonly method: "GET" | "POST";
-  readonly url: string;
-  /** Needs no token, and therefore reveals nothing. */
-  readonly open: boolean;
+export interface AgentRoute extends Route {
   /** Only for operators of the cluster; the text completes "may not ...". */
   readonly operates?: string;
-  answer(agent: AgentControl, request: FastifyRequest): AgentAnswer | Promise<AgentAnswer>;
-}
-
-interface AgentAnswer {
-  readonly status: number;
-  readonly body: unknown;
+  answer(agent: AgentControl, request: FastifyRequest): unknown;
   /** Runs when the answer has been sent, because it may end this process. */
-  after?(): Promise<void>;
+  after?(agent: AgentControl, request: FastifyRequest): Promise<void>;
 }
-
-const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false) });
 
 export const agentRoutes: readonly AgentRoute[] = [
-  {
-    method: "GET",
-    url: "/v1/health",
-    open: true,
-    answer: (agent) => ok({ ok: true, node: agent.status().node }),
-  },
+  serve(api.health, (agent) => ({ ok: true, node: agent.status().node })),
   // Polled by load balancers; only the fact of an answer counts.
-  { method: "GET", url: "/health", open: true, answer: () => ok(undefined) },
-  { method: "GET", url: "/v1/status", open: false, answer: (agent) => ok(agent.status()) },
-  { method: "GET", url: "/v1/agent", open: false, answer: (agent) => ok(agent.agent()) },
-  { method: "GET", url: "/v1/members", open: false, answer: (agent) => ok(agent.members()) },
+  { method: "GET", url: "/health", open: true, answer: () => undefined },
+  serve(api.status, (agent) => agent.status()),
+  serve(api.agent, (agent) => agent.agent()),
+  serve(api.members, (agent) => agent.members()),
   {
-    method: "POST",
-    url: "/v1/agent/recover",
-    open: false,
+    ...serve(api.recover, (agent, request) =>
+      agent.recover(parseBody(recoverSchema, request, "the recovery")),
+    ),
     operates: "name the voters",
-    answer: async (agent, request) =>
-      ok(await agent.recover(parseBody(recoverSchema, request, "the recovery"))),
   },
   {
-    method: "POST",
-    url: "/v1/agent/recover-consul",
-    open: false,
+    ...serve(api.recoverConsul, async (agent) => ({ consul: await agent.recoverConsul() })),
     operates: "recover Consul",
-    answer: async (agent) => ok({ consul: await agent.recoverConsul() }),
   },
   {
-    method: "POST",
-    url: "/v1/agent/leave",
-    open: false,
+    ...serve(api.leave, (agent, request) => ({
+      leaving: agent.agent().node,
+      ...leaveOptions(request),
+    })),
     operates: "end an agent",
-    answer: leave,
+    after: (agent, request) => agent.leave(leaveOptions(request)),
   },
 ];
 
-function ok(body: unknown): AgentAnswer {
-  return { status: 200, body };
-}
-
-function leave(agent: AgentControl, request: FastifyRequest): AgentAnswer {
-  const options = parseBody(leaveSchema, request, "the leave request");
-  return {
-    status: 202,
-    body: { leaving: agent.agent().node, ...options },
-    after: () => agent.leave(options),
-  };
+function leaveOptions(request: FastifyRequest): { readonly stopTasks: boolean } {
+  return parseBody(leaveSchema, request, "the leave request");
 }

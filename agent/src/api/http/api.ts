@@ -31,7 +31,7 @@ import { ExecDoor } from "./exec-door";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
-import { masterRoutes } from "./master-routes";
+import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
 import { type MesosApis, mesosPaths, SchedulerRoute } from "./scheduler-route";
@@ -113,12 +113,15 @@ export function createApi(options: ApiOptions): Api {
   const { control, output = noOutput, archive = noArchive, log } = options;
   const { principals = nobody } = options;
   const guard = new Guard(options.token, principals, log);
-  const ofMaster = [
+  const own = [
     ...masterRoutes,
     ...builtInRoutes(options.frameworks),
     problemsRoute(options.frameworks),
     ...frameworkRoutes,
     ...activityRoutes,
+  ];
+  const ofMaster = [
+    ...own.map(refusingQuery),
     ...mesosRoutes,
     ...(options.chronos ? chronosRoutes({ guard, load: options.chronos }) : []),
   ];
@@ -226,13 +229,14 @@ function addAgentRoute(app: App, route: AgentRoute, { control, guard, log }: Gua
     handler: async (request, reply) => {
       if (route.operates !== undefined)
         guard.accessOf(request.raw).demand("operate", everyRole, route.operates);
-      const answer = await route.answer(control().agent, request);
+      const { agent } = control();
+      const body = await route.answer(agent, request);
       reply.raw.once("close", () => {
-        answer.after?.().catch((error: unknown) => {
+        route.after?.(agent, request).catch((error: unknown) => {
           log.error("api action failed", { path: route.url, error: String(error) });
         });
       });
-      return reply.code(answer.status).send(answer.body);
+      return reply.code(route.status ?? 200).send(body);
     },
   });
 }

@@ -1,31 +1,29 @@
 import { createHmac } from "node:crypto";
 import type { FastifyRequest } from "fastify";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import type { BuiltInFramework, FrameworkRequest } from "../../ports/framework";
 import { standingProblems } from "../../master/problems/standing-problems";
 import { credentialsOf } from "./credentials";
 import { namedBody, parseBody, parseName, partOf } from "./input";
-import { get, type MasterRoute } from "./master-routes";
+import type { MasterRoute } from "./master-routes";
 import { refuse } from "./problems";
 
 /** A caller sees the problems of the frameworks whose lists it may read. */
 export function problemsRoute(frameworks: readonly BuiltInFramework[]): MasterRoute {
-  return {
-    method: "GET",
-    url: "/v1/problems",
-    answer: (master, _request, agent) =>
-      standingProblems({ master, frameworks, consul: agent.status().consul }),
-  };
+  return serve(api.problems, (master, _request, agent) =>
+    standingProblems({ master, frameworks, consul: agent.status().consul }),
+  );
 }
 
 /** The routes that built-in frameworks bring along. */
 export function builtInRoutes(frameworks: readonly BuiltInFramework[]): readonly MasterRoute[] {
   return frameworks.flatMap((framework) =>
-    framework.routes.map((route): MasterRoute => {
-      const { method, url } = route;
-      const answer: MasterRoute["answer"] = (master, request, _agent, caller) =>
-        route.answer(master.commandsOf(framework), frameworkRequest(request, caller));
-      return method === "GET" ? get(url, answer) : { method, url, answer };
-    }),
+    framework.routes.map((route): MasterRoute => ({
+      ...route,
+      answer: (master, request, _agent, caller) =>
+        route.answer(master.commandsOf(framework), frameworkRequest(request, caller)),
+    })),
   );
 }
 

@@ -4,6 +4,7 @@ import type { Server } from "node:https";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { consolePaths } from "../../contract/console";
+import { api } from "../../contract/routes";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { Log } from "../../ports/log";
 import type { AgentAsker } from "./ask-agent";
@@ -23,11 +24,11 @@ export const consoleRoutes = [
   { method: "PUT", url: relayed, answer: "relay" },
   { method: "POST", url: relayed, answer: "relay" },
   { method: "DELETE", url: relayed, answer: "relay" },
-  { method: "POST", url: "/v1/console/tickets", answer: "ticket" },
-  { method: "GET", url: "/v1/identity", answer: "identity" },
-  { method: "GET", url: "/v1/events", answer: "events" },
-  { method: "GET", url: "/v1/services/:name/lines", answer: "serviceLines" },
-  { method: "GET", url: "/v1/tasks/:id/lines", answer: "taskLines" },
+  { ...api.consoleTicket, answer: "ticket" },
+  { ...api.identity, answer: "identity" },
+  { ...api.events, answer: "events" },
+  { ...api.serviceLines, answer: "serviceLines" },
+  { ...api.taskLines, answer: "taskLines" },
 ] as const;
 
 type Handler = (request: FastifyRequest, reply: FastifyReply) => unknown;

@@ -1,8 +1,10 @@
 import type { FastifyRequest } from "fastify";
 import * as z from "zod";
-import { drainSchema, nameSchema } from "../../contract/index";
-import { transferSchema, votersSchema } from "../../contract/index";
+import { drainSchema, transferSchema, votersSchema } from "../../contract/index";
 import type { MasterTerm, Problem, TaskView, VotersView } from "../../contract/index";
+import { serviceFilterSchema } from "../../contract/requests";
+import { type Route, serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import type { AgentControl, MasterControl } from "../../ports/control";
 import { refuse } from "./problems";
 import { parseBody, parseName, parseQuery } from "./input";
@@ -11,9 +13,7 @@ import { parseBody, parseName, parseQuery } from "./input";
  * A route that only the master answers. `answer` returns the body; undefined becomes status 204.
  * `caller`: the principal; undefined: it used the cluster's token without a name.
  */
-export interface MasterRoute {
-  readonly method: "GET" | "PUT" | "POST" | "DELETE";
-  readonly url: string;
+export interface MasterRoute extends Route {
   answer(
     master: MasterControl,
     request: FastifyRequest,
@@ -31,26 +31,23 @@ export interface Refusal {
   readonly body: object;
 }
 
-const noQuery = z.strictObject({});
-const tasksQuery = z.strictObject({ service: nameSchema.optional() });
-
 export const masterRoutes: readonly MasterRoute[] = [
-  get("/v1/nodes", (master) => master.nodes()),
-  get("/v1/nodes/:name", (master, request) => {
+  serve(api.nodes, (master) => master.nodes()),
+  serve(api.node, (master, request) => {
     const name = parseName(request);
     const node = master.nodes().find((one) => one.name === name);
-    if (!node) throw missing("node", name, "GET /v1/nodes lists them");
-    return node;
+    if (node) return node;
+    throw refuse(404, "not-found", `there is no node '${name}'; GET /v1/nodes lists them`);
   }),
-  { method: "POST", url: "/v1/nodes/:name/drain", answer: drain },
-  remove("/v1/nodes/:name/drain", (master, request) => master.undrain(parseName(request))),
-  remove("/v1/nodes/:name", (master, request) => master.forget(parseName(request))),
-  { method: "POST", url: "/v1/master/transfer", answer: transfer },
-  get("/v1/voters", (master) => master.voters()),
-  { method: "PUT", url: "/v1/voters", answer: setVoters },
-  get("/v1/keys", (master) => master.keys()),
-  { method: "POST", url: "/v1/keys/rotate", answer: (master) => master.rotateKeys() },
-  { method: "GET", url: "/v1/tasks", answer: listTasks },
+  serve(api.drainNode, drain),
+  serve(api.undrain, (master, request) => master.undrain(parseName(request))),
+  serve(api.forget, (master, request) => master.forget(parseName(request))),
+  serve(api.transferMaster, transfer),
+  serve(api.voters, (master) => master.voters()),
+  serve(api.putVoters, setVoters),
+  serve(api.keys, (master) => master.keys()),
+  serve(api.rotateKeys, (master) => master.rotateKeys()),
+  serve(api.listTasks, listTasks),
 ];
 
 function drain(master: MasterControl, request: FastifyRequest): Promise<void> {
@@ -68,26 +65,21 @@ function setVoters(master: MasterControl, request: FastifyRequest): Promise<Vote
 }
 
 function listTasks(master: MasterControl, request: FastifyRequest): TaskView[] {
-  const { service } = parseQuery(tasksQuery, request);
+  const { service } = parseQuery(serviceFilterSchema, request);
   const tasks = master.tasks();
   return service === undefined ? tasks : tasks.filter((task) => task.service === service);
 }
 
-export function get(url: string, answer: MasterRoute["answer"]): MasterRoute {
+const noQuery = z.strictObject({});
+
+/** Lets a GET that takes no query refuse one. */
+export function refusingQuery(route: MasterRoute): MasterRoute {
+  if (route.method !== "GET" || route.query) return route;
   return {
-    method: "GET",
-    url,
-    answer: (master, request, agent) => {
+    ...route,
+    answer: (master, request, ...others) => {
       parseQuery(noQuery, request);
-      return answer(master, request, agent);
+      return route.answer(master, request, ...others);
     },
   };
-}
-
-export function remove(url: string, answer: MasterRoute["answer"]): MasterRoute {
-  return { method: "DELETE", url, answer };
-}
-
-function missing(kind: string, name: string, wayOut: string): Error {
-  return refuse(404, "not-found", `there is no ${kind} '${name}'; ${wayOut}`);
 }

@@ -3,7 +3,7 @@ import type { RoleAmounts } from "../../model/sharing/role";
 import { mesosTaskId, mesosTaskState } from "../../model/task/task-names";
 import type { Inventory, ListedTask } from "../../ports/control/figures";
 import { taskOf, type MesosState } from "./mesos-state";
-import type { Page } from "./page";
+import type { Page } from "../../contract/page";
 
 interface TasksAsked {
   readonly page: Page;

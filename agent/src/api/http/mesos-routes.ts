@@ -7,7 +7,7 @@ import { parseQuery } from "./input";
 import type { MasterRoute } from "./master-routes";
 import { mesosRoles, mesosSummary, mesosTasks } from "./mesos-lists";
 import { mesosState, type MesosState } from "./mesos-state";
-import { pageQuery, widePage } from "./page";
+import { pageQuery, widePage } from "../../contract/page";
 
 /** A duration in Mesos' form. It is only validated, because answers never take that long. */
 const duration = z

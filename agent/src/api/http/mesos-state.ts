@@ -13,7 +13,7 @@ import { isTerminal, taskResources, type TaskSpec } from "../../model/task/task"
 import { mesosTaskNames, mesosTaskState } from "../../model/task/task-names";
 import type { Inventory, ListedTask } from "../../ports/control/figures";
 import type { ReservedOnNode } from "../../ports/control/operators";
-import { turnTo, type Page } from "./page";
+import { turnTo, type Page } from "../../contract/page";
 
 interface StateFacts {
   readonly status: StatusView;

@@ -2,6 +2,8 @@
 import type { FastifyReply, FastifyRequest } from "fastify";
 import { logsSchema, runOutputSchema, statsSchema } from "../../contract/index";
 import type { TaskStatsView } from "../../contract/index";
+import type { Route } from "../../contract/route";
+import { api } from "../../contract/routes";
 import { guardedMaster } from "../access/guarded-master";
 import type { BuiltInFramework } from "../../ports/framework";
 import { frameworkRequest } from "./built-in-routes";
@@ -10,15 +12,13 @@ import { mayBeRead, sendOutput, type TaskWorld } from "./send-output";
 import { asked, otherPlace, taskId } from "./task-place";
 import { findMaster } from "./to-master";
 
-export interface TaskRoute {
-  readonly method: "GET";
-  readonly url: string;
+export interface TaskRoute extends Route {
   answer(world: TaskWorld, request: FastifyRequest, reply: FastifyReply): Promise<unknown>;
 }
 
 export const taskRoutes: readonly TaskRoute[] = [
-  { method: "GET", url: "/v1/tasks/:id/logs", answer: sendLogs },
-  { method: "GET", url: "/v1/tasks/:id/stats", answer: sendStats },
+  { ...api.logs, answer: sendLogs },
+  { ...api.readStats, answer: sendStats },
 ];
 
 /** Output that is asked for by another name than that of its task, which only the master knows. */

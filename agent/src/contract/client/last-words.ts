@@ -1,5 +1,6 @@
 import type { WhyView } from "../views";
-import type { ApiClient, CallOptions } from "./api-client";
+import type { ApiClient } from "./api-client";
+import type { CallOptions } from "./route-calls";
 
 export interface LastWords {
   readonly taskId: string;

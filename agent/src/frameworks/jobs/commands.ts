@@ -11,6 +11,8 @@ import {
   type RunView,
   toJobSpec,
 } from "../../contract/index";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import type { JobSpec } from "../../model/job";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
@@ -71,33 +73,26 @@ export const rules: BuiltInFramework<JobsCommands>["rules"] = {
   figures: { right: "read", doing: () => "see jobs" },
 };
 
-type Route = FrameworkRoute<JobsCommands>;
-
-const at = (method: Route["method"], url: string, answer: Route["answer"]): Route => ({
-  method,
-  url: `/v1/jobs${url}`,
-  answer,
-});
 const run = (request: FrameworkRequest): [string, string] => [request.name(), request.part("run")];
 
-export const routes: readonly Route[] = [
-  at("GET", "", (jobs) => jobs.jobs()),
-  at("GET", "/:name", (jobs, request) => jobs.job(request.name())),
-  at("PUT", "/:name", (jobs, request) => jobs.putJob(jobIn(request))),
-  at("DELETE", "/:name", (jobs, request) => jobs.deleteJob(request.name())),
-  at("GET", "/:name/why", (jobs, request) => jobs.whyJob(request.name())),
-  at("POST", "/:name/pause", (jobs, request) => jobs.pauseJob(request.name())),
-  at("POST", "/:name/resume", (jobs, request) => jobs.resumeJob(request.name())),
-  at("POST", "/:name/backfill", (jobs, request) =>
+export const routes: readonly FrameworkRoute<JobsCommands>[] = [
+  serve(api.jobs, (jobs) => jobs.jobs()),
+  serve(api.job, (jobs, request) => jobs.job(request.name())),
+  serve(api.putJob, (jobs, request) => jobs.putJob(jobIn(request))),
+  serve(api.deleteJob, (jobs, request) => jobs.deleteJob(request.name())),
+  serve(api.whyJob, (jobs, request) => jobs.whyJob(request.name())),
+  serve(api.pauseJob, (jobs, request) => jobs.pauseJob(request.name())),
+  serve(api.resumeJob, (jobs, request) => jobs.resumeJob(request.name())),
+  serve(api.backfill, (jobs, request) =>
     jobs.backfill(request.name(), request.body(backfillSchema, "the range")),
   ),
-  at("GET", "/:name/runs", (jobs, request) => jobs.runs(request.name())),
-  at("POST", "/:name/runs", (jobs, request) =>
+  serve(api.runs, (jobs, request) => jobs.runs(request.name())),
+  serve(api.requestRun, (jobs, request) =>
     jobs.startRun(request.name(), request.body(runRequestSchema, "the run")),
   ),
-  at("GET", "/:name/runs/:run", (jobs, request) => jobs.run(...run(request))),
-  at("POST", "/:name/runs/:run/stop", (jobs, request) => jobs.stopRun(...run(request))),
-  at("POST", "/:name/runs/:run/retry", (jobs, request) => jobs.retryRun(...run(request))),
+  serve(api.run, (jobs, request) => jobs.run(...run(request))),
+  serve(api.stopRun, (jobs, request) => jobs.stopRun(...run(request))),
+  serve(api.retryRun, (jobs, request) => jobs.retryRun(...run(request))),
 ];
 
 function jobIn(request: FrameworkRequest): JobSpec {

@@ -1,4 +1,5 @@
 import type { AttemptView, RunOutputQuery, RunView } from "../../contract/index";
+import { api } from "../../contract/routes";
 import { ControlError } from "../../ports/control";
 import type { FrameworkRequest, OutputRoute } from "../../ports/framework";
 import type { JobsCommands } from "./commands";
@@ -6,10 +7,7 @@ import type { JobsCommands } from "./commands";
 type Which = Pick<RunOutputQuery, "attempt" | "part">;
 
 export const outputs: readonly OutputRoute<JobsCommands>[] = [
-  {
-    url: "/v1/jobs/:name/runs/:run/output",
-    taskOf: newestTask,
-  },
+  { url: api.runOutput.url, taskOf: newestTask },
 ];
 
 async function newestTask(

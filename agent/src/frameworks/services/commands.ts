@@ -8,6 +8,8 @@ import {
   toServiceSpec,
   type WhyView,
 } from "../../contract/index";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import type { ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
@@ -80,58 +82,23 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
 };
 
 export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
-  { method: "GET", url: "/v1/services", answer: (services) => services.services() },
-  {
-    method: "GET",
-    url: "/v1/services/:name",
-    answer: (services, request) => found(services, request.name()),
-  },
-  {
-    method: "PUT",
-    url: "/v1/services/:name",
-    answer: (services, request) => services.putService(serviceIn(request), request.caller),
-  },
-  {
-    method: "DELETE",
-    url: "/v1/services/:name",
-    answer: (services, request) => services.deleteService(request.name()),
-  },
-  {
-    method: "POST",
-    url: "/v1/services/:name/restart",
-    answer: (services, request) => services.restartService(request.name(), request.caller),
-  },
-  {
-    method: "POST",
-    url: "/v1/services/:name/promote",
-    answer: (services, request) => services.promoteService(request.name()),
-  },
-  {
-    method: "POST",
-    url: "/v1/services/:name/rollback",
-    answer: (services, request) =>
-      services.rollbackService(request.name(), versionIn(request), request.caller),
-  },
-  {
-    method: "POST",
-    url: "/v1/services/:name/renew",
-    answer: (services, request) => services.renewCertificate(request.name()),
-  },
-  {
-    method: "GET",
-    url: "/v1/services/:name/history",
-    answer: (services, request) => services.serviceHistory(request.name()),
-  },
-  {
-    method: "POST",
-    url: "/v1/services/:name/dry-run",
-    answer: (services, request) => services.dryRun(serviceIn(request)),
-  },
-  {
-    method: "GET",
-    url: "/v1/services/:name/why",
-    answer: (services, request) => services.why(request.name()),
-  },
+  serve(api.services, (services) => services.services()),
+  serve(api.service, (services, request) => found(services, request.name())),
+  serve(api.putService, (services, request) =>
+    services.putService(serviceIn(request), request.caller),
+  ),
+  serve(api.deleteService, (services, request) => services.deleteService(request.name())),
+  serve(api.restartService, (services, request) =>
+    services.restartService(request.name(), request.caller),
+  ),
+  serve(api.promoteService, (services, request) => services.promoteService(request.name())),
+  serve(api.rollBack, (services, request) =>
+    services.rollbackService(request.name(), versionIn(request), request.caller),
+  ),
+  serve(api.renewCertificate, (services, request) => services.renewCertificate(request.name())),
+  serve(api.serviceHistory, (services, request) => services.serviceHistory(request.name())),
+  serve(api.dryRun, (services, request) => services.dryRun(serviceIn(request))),
+  serve(api.why, (services, request) => services.why(request.name())),
 ];
 
 function versionIn(request: FrameworkRequest): string | undefined {

@@ -4,6 +4,8 @@ import {
   volumeSchema,
   type VolumeView,
 } from "../../contract/index";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
 import { readStored } from "../../model/definition/read";
 import type { JobSpec } from "../../model/job";
 import { volumeFields, type VolumeSpec } from "../../model/volume/volume";
@@ -57,19 +59,14 @@ export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
   },
 };
 
-const url = "/v1/volumes/:name";
-
 export const routes: readonly FrameworkRoute<VolumesCommands>[] = [
-  { method: "GET", url: "/v1/volumes", answer: (volumes) => volumes.volumes() },
-  { method: "GET", url, answer: (volumes, request) => volumes.volume(request.name()) },
-  { method: "PUT", url, answer: put },
-  { method: "DELETE", url, answer: (volumes, request) => volumes.deleteVolume(request.name()) },
-  {
-    method: "POST",
-    url: `${url}/actions`,
-    answer: (volumes, request) =>
-      volumes.actOnVolume(request.name(), request.body(volumeActionSchema, "the action")),
-  },
+  serve(api.volumes, (volumes) => volumes.volumes()),
+  serve(api.volume, (volumes, request) => volumes.volume(request.name())),
+  serve(api.putVolume, put),
+  serve(api.deleteVolume, (volumes, request) => volumes.deleteVolume(request.name())),
+  serve(api.actOnVolume, (volumes, request) =>
+    volumes.actOnVolume(request.name(), request.body(volumeActionSchema, "the action")),
+  ),
 ];
 
 function put(volumes: VolumesCommands, request: FrameworkRequest): Promise<VolumeView> {

@@ -1,9 +1,8 @@
 /** `GET /v1/events`. Any agent answers, so that the stream goes on when the master changes. */
 import type { FastifyReply, FastifyRequest } from "fastify";
-import * as z from "zod";
 import { identityOf } from "../../access/identity";
 import type { ClusterEvents } from "../../../contract/console";
-import { nameSchema } from "../../../contract/index";
+import { serviceFilterSchema } from "../../../contract/requests";
 import { every } from "../../../ports/clock";
 import { forwarded } from "../../http/forward";
 import { parseQuery } from "../../http/input";
@@ -12,15 +11,13 @@ import { findMaster } from "../../http/to-master";
 import type { EventStream, StreamLimit } from "../event-stream";
 import { followMaster, followMs, type StreamWorld } from "./follow-master";
 
-const querySchema = z.strictObject({ service: nameSchema.optional() });
-
 export async function sendEvents(
   world: StreamWorld,
   limit: StreamLimit,
   request: FastifyRequest,
   reply: FastifyReply,
 ): Promise<FastifyReply> {
-  const { service } = parseQuery(querySchema, request);
+  const { service } = parseQuery(serviceFilterSchema, request);
   const isForwarded = request.headers[forwarded] !== undefined;
   // A certificate cannot be passed on, and a request that was passed on must not go in a circle.
   const authorization = isForwarded ? undefined : request.headers.authorization;

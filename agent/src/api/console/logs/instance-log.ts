@@ -6,7 +6,7 @@ import { ProblemError, refuse } from "../../http/problems";
 import { readEvents } from "../event-stream";
 import type { StreamWorld } from "../events/follow-master";
 import { pause } from "../signals";
-import type { LinesQuery } from "./query";
+import type { LinesQuery } from "../../../contract/requests";
 
 const retries = { firstMs: 1000, maxMs: 15_000 } as const;
 /** After a break, lines are chosen by their time. This only bounds how many. */

@@ -2,7 +2,7 @@ import type { Changes, CollectionChange, LiveTask, LogEvents } from "../../../co
 import type { EventStream } from "../event-stream";
 import type { StreamWorld } from "../events/follow-master";
 import { InstanceLog } from "./instance-log";
-import type { LinesQuery } from "./query";
+import type { LinesQuery } from "../../../contract/requests";
 
 export const mergeLimits = {
   /** Each is a connection to a node. */

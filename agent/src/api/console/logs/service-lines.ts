@@ -7,7 +7,7 @@ import { refuse } from "../../http/problems";
 import type { StreamLimit } from "../event-stream";
 import { followMaster, type StreamWorld } from "../events/follow-master";
 import { MergedLogs } from "./merged-logs";
-import { serviceLinesSchema } from "./query";
+import { serviceLinesSchema } from "../../../contract/requests";
 
 export async function sendServiceLines(
   world: StreamWorld,

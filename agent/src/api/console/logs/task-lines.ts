@@ -6,7 +6,7 @@ import { parseQuery, partOf } from "../../http/input";
 import { mayBeRead, type TaskWorld } from "../../http/send-output";
 import { asked, otherPlace, taskId } from "../../http/task-place";
 import type { StreamLimit } from "../event-stream";
-import { taskLinesSchema } from "./query";
+import { taskLinesSchema } from "../../../contract/requests";
 
 export async function sendTaskLines(
   world: TaskWorld,

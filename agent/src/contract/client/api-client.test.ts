@@ -1,0 +1,30 @@
+import { ApiClient } from "./api-client";
+import { Rounds } from "./rounds";
+
+const unused = (): Promise<never> => Promise.reject(new Error("nothing is sent"));
+const exchange = { send: unused, pause: unused, close: () => undefined };
+const endpoints = ["https://10.0.0.1:7440"];
+const client = new ApiClient({ endpoints, token: "t", exchange, timeoutMs: 1 });
+const call = { signal: new AbortController().signal };
+const role = { name: "eng/web" };
+
+afterEach(() => jest.restoreAllMocks());
+
+it.each<[string, () => Promise<unknown>, object]>([
+  ["GET /v1/status", () => client.status(call), { of: "agent", body: undefined }],
+  ["GET /v1/tasks", () => client.tasks(undefined, call), { of: "master", once: false }],
+  ["DELETE /v1/roles/eng%2Fweb", () => client.deleteRole(role.name, call), { body: undefined }],
+  ["PUT /v1/roles/eng%2Fweb", () => client.putRole(role, call), { body: role }],
+  ["POST /v1/keys/rotate", () => client.rotateKeys(call), { body: {}, once: true }],
+  ["POST /v1/nodes/n1/drain", () => client.drain("n1", 5, call), { body: { deadlineMs: 5 } }],
+  [
+    "GET /v1/jobs/etl/runs/r%3A1/output?tail=3",
+    () => client.runOutput("etl", "r:1", { tail: 3, since: undefined }, call),
+    { of: "task", stream: true },
+  ],
+])("sends %s with the caller's deadline", async (line, send, traits) => {
+  const sent = jest.spyOn(Rounds.prototype, "call").mockResolvedValue("answer");
+  expect(await send()).toBe("answer");
+  const [method, path] = line.split(" ");
+  expect(sent.mock.calls).toMatchObject([[{ method, path, ...traits }, call.signal]]);
+});

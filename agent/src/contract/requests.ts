@@ -1,0 +1,39 @@
+/** The schemas of all bodies and queries. `routes.ts` refers to them by name. */
+import * as z from "zod";
+import { pageQuery } from "./page";
+import { nameSchema } from "./service";
+import { logsSchema } from "./task";
+
+export { roleSchema } from "./frameworks";
+export { backfillSchema, jobSchema, runRequestSchema } from "./job";
+export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
+export { principalSchema } from "./principal";
+export { rollbackSchema, serviceSchema } from "./service";
+export { logsSchema, runOutputSchema, statsSchema } from "./task";
+export { volumeActionSchema, volumeSchema } from "./volume";
+
+export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false) });
+
+export const serviceFilterSchema = z.strictObject({ service: nameSchema.optional() });
+
+export const supplySchema = z.strictObject({ role: z.string().optional() });
+
+export const offersSchema = z.strictObject({
+  framework: z.string().optional(),
+  node: z.string().optional(),
+  ...pageQuery,
+});
+
+export const execReportSchema = z.strictObject({
+  task: z.string().max(200),
+  role: z.string().max(255),
+  by: z.string().max(128).optional(),
+});
+
+/** Less than for plain logs, because a service's stream has this many lines of each instance. */
+const tail = z.coerce.number().int().min(0).max(10_000).default(100);
+
+export const serviceLinesSchema = logsSchema.pick({ since: true }).extend({ tail });
+export const taskLinesSchema = logsSchema.pick({ since: true, at: true }).extend({ tail });
+
+export type LinesQuery = z.output<typeof serviceLinesSchema>;

@@ -1,0 +1,186 @@
+/**
+ * The routes of Covey's own API. The server answers them, `ApiClient` has a method for each, and
+ * `scripts/generate-openapi.ts` writes them and their comments to `docs/openapi.json`.
+ */
+import type { Principal } from "../model/principal";
+import type { ActivityView, IdentityView, TicketView } from "./console";
+import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
+import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
+import type { OffersView } from "./offers";
+import { get, post, put, remove } from "./route";
+import type { ServiceVersionView, ServiceView } from "./service";
+import type { StandingProblem } from "./standing-problem";
+import type { TaskStatsView } from "./task";
+import type * as views from "./views";
+import type { VolumeView } from "./volume";
+
+const agent = { of: "agent" } as const;
+const once = { once: true } as const;
+const events = { of: "agent", stream: "events" } as const;
+const text = { of: "task", stream: "text" } as const;
+const service = { body: "serviceSchema", named: true } as const;
+
+export const api = {
+  /** Whether the agent answers. */
+  health: get("/v1/health", { ...agent, open: true }).answers<{ ok: boolean; node: string }>(),
+  /** The cluster as this agent sees it. */
+  status: get("/v1/status", agent).answers<views.StatusView>(),
+  /** The agent that answers. */
+  agent: get("/v1/agent", agent).answers<views.AgentView>(),
+  /** The mesh as this agent sees it. */
+  members: get("/v1/members", agent).answers<views.MemberView[]>(),
+  /** The caller and its rights. */
+  identity: get("/v1/identity", agent).answers<IdentityView>(),
+  /** Makes a ticket that signs a browser in at this agent. */
+  consoleTicket: post("/v1/console/tickets", agent).answers<TicketView>(),
+  /** Names new voters after a majority is lost. This agent must be one of them. */
+  recover: post("/v1/agent/recover", {
+    ...agent,
+    ...once,
+    body: "recoverSchema",
+  }).answers<views.RecoveryView>(),
+  /** Recovers Consul alone: its other servers are lost or damaged, but their agents are alive. */
+  recoverConsul: post("/v1/agent/recover-consul", {
+    ...agent,
+    ...once,
+  }).answers<views.ConsulRecoveryView>(),
+  /** Makes this agent leave the mesh and exit. */
+  leave: post("/v1/agent/leave", { ...agent, ...once, body: "leaveSchema", status: 202 }).answers<{
+    leaving: string;
+    stopTasks: boolean;
+  }>(),
+
+  /** The standing problems that the caller may see. */
+  problems: get("/v1/problems").answers<StandingProblem[]>(),
+  /** What changed and by whom, the newest first. */
+  activity: get("/v1/activity").answers<ActivityView[]>(),
+  /** Agents report a command in a task with it. */
+  reportExec: post("/v1/activity/exec", { body: "execReportSchema" }).answers(),
+  /** The state of the cluster, and then its changes. */
+  events: get("/v1/events", { ...events, query: "serviceFilterSchema" }).answers(),
+
+  nodes: get("/v1/nodes").answers<views.NodeView[]>(),
+  node: get("/v1/nodes/:name").answers<views.NodeView>(),
+  /** Moves the node's tasks away. Those that remain after `deadlineMs` are killed. */
+  drainNode: post("/v1/nodes/:name/drain", { body: "drainSchema" }).answers(),
+  /** Lets the node take tasks again. */
+  undrain: remove("/v1/nodes/:name/drain").answers(),
+  /** Forgets a node that is gone for good. */
+  forget: remove("/v1/nodes/:name").answers(),
+  /** Moves leadership to the named voter, or to any suitable one. Answers when that is master. */
+  transferMaster: post("/v1/master/transfer", {
+    ...once,
+    body: "transferSchema",
+  }).answers<views.MasterTerm>(),
+  voters: get("/v1/voters").answers<views.VotersView>(),
+  /** Stores the wish for 1, 3, 5 or 7 voters. They change afterwards, one at a time. */
+  putVoters: put("/v1/voters", { body: "votersSchema" }).answers<views.VotersView>(),
+  /** Which node has which key of the mesh, without the keys. */
+  keys: get("/v1/keys").answers<views.KeysView>(),
+  /** Gives the mesh a new key. Answers when the key is stored. */
+  rotateKeys: post("/v1/keys/rotate", once).answers<views.KeysView>(),
+
+  listTasks: get("/v1/tasks", { query: "serviceFilterSchema" }).answers<views.TaskView[]>(),
+  /** The output of a task as it arrives. A followed output ends with the task. */
+  logs: get("/v1/tasks/:id/logs", { ...text, query: "logsSchema" }).answers<
+    AsyncIterable<Uint8Array>
+  >(),
+  /** The lines of a task, each with its stream and time. */
+  taskLines: get("/v1/tasks/:id/lines", {
+    ...events,
+    of: "task",
+    query: "taskLinesSchema",
+  }).answers(),
+  /** Takes two seconds, because the engine measures twice. */
+  readStats: get("/v1/tasks/:id/stats", {
+    of: "task",
+    query: "statsSchema",
+  }).answers<TaskStatsView>(),
+
+  services: get("/v1/services").answers<ServiceView[]>(),
+  service: get("/v1/services/:name").answers<ServiceView>(),
+  /** Answers when the service is stored. Its instances follow. */
+  putService: put("/v1/services/:name", service).answers<ServiceView>(),
+  /** Its tasks end afterwards. */
+  deleteService: remove("/v1/services/:name").answers(),
+  /** Replaces all instances, one after the other. */
+  restartService: post("/v1/services/:name/restart", once).answers<ServiceView>(),
+  /** Ends the trial of a canary: the other instances follow it. Refused if there is none. */
+  promoteService: post("/v1/services/:name/promote", once).answers<ServiceView>(),
+  /** Brings an earlier version back: `to`, or the good one before the present one. */
+  rollBack: post("/v1/services/:name/rollback", {
+    ...once,
+    body: "rollbackSchema",
+  }).answers<ServiceView>(),
+  /** Lets the master order a new certificate now. */
+  renewCertificate: post("/v1/services/:name/renew", once).answers<ServiceView>(),
+  /** The last versions, the newest first. */
+  serviceHistory: get("/v1/services/:name/history").answers<ServiceVersionView[]>(),
+  /** Where the service would run. Nothing is changed. */
+  dryRun: post("/v1/services/:name/dry-run", service).answers<views.DryRunView>(),
+  /** Why not all instances run. */
+  why: get("/v1/services/:name/why").answers<views.WhyView>(),
+  /** The merged lines of the service's instances. */
+  serviceLines: get("/v1/services/:name/lines", {
+    ...events,
+    query: "serviceLinesSchema",
+  }).answers(),
+
+  volumes: get("/v1/volumes").answers<VolumeView[]>(),
+  volume: get("/v1/volumes/:name").answers<VolumeView>(),
+  putVolume: put("/v1/volumes/:name", { body: "volumeSchema", named: true }).answers<VolumeView>(),
+  /** Its `onDestroy` decides about the data. */
+  deleteVolume: remove("/v1/volumes/:name").answers(),
+  /** Answers when the wish is stored. */
+  actOnVolume: post("/v1/volumes/:name/actions", {
+    ...once,
+    body: "volumeActionSchema",
+  }).answers<VolumeView>(),
+
+  jobs: get("/v1/jobs").answers<JobView[]>(),
+  job: get("/v1/jobs/:name").answers<JobView>(),
+  /** A change applies from the next run. */
+  putJob: put("/v1/jobs/:name", { body: "jobSchema", named: true }).answers<JobView>(),
+  /** Stops its runs, too. */
+  deleteJob: remove("/v1/jobs/:name").answers(),
+  /** Why the job does not run. */
+  whyJob: get("/v1/jobs/:name/why").answers<JobWhyView>(),
+  pauseJob: post("/v1/jobs/:name/pause").answers<JobView>(),
+  resumeJob: post("/v1/jobs/:name/resume").answers<JobView>(),
+  /** Runs the job for each time of its schedule in the range that has not succeeded yet. */
+  backfill: post("/v1/jobs/:name/backfill", { body: "backfillSchema" }).answers<BackfillView>(),
+  /** The newest first. */
+  runs: get("/v1/jobs/:name/runs").answers<RunView[]>(),
+  /** Runs the job now. The same `key` always names the same run. */
+  requestRun: post("/v1/jobs/:name/runs", { body: "runRequestSchema" }).answers<RunView>(),
+  run: get("/v1/jobs/:name/runs/:run").answers<RunView>(),
+  stopRun: post("/v1/jobs/:name/runs/:run/stop").answers<RunView>(),
+  /** Repeats what has failed of the run. */
+  retryRun: post("/v1/jobs/:name/runs/:run/retry").answers<RunView>(),
+  /** The output of the run's newest attempt, or of the one that the query names. */
+  runOutput: get("/v1/jobs/:name/runs/:run/output", { ...text, query: "runOutputSchema" }).answers<
+    AsyncIterable<Uint8Array>
+  >(),
+
+  frameworks: get("/v1/frameworks").answers<FrameworkView[]>(),
+  /** Why the framework gets no more offers. */
+  whyFramework: get("/v1/frameworks/:name/why").answers<FrameworkWhyView>(),
+  /** The resources that the framework could get in one of its roles, by default the first. */
+  supply: get("/v1/frameworks/:name/supply", { query: "supplySchema" }).answers<Supply>(),
+  /** Kills the framework's tasks and forgets the framework. */
+  teardown: remove("/v1/frameworks/:name").answers(),
+  /** The open offers, the oldest first; 1000 of them without a `limit`. */
+  listOffers: get("/v1/offers", { query: "offersSchema" }).answers<OffersView>(),
+  roles: get("/v1/roles").answers<RoleView[]>(),
+  /** Replaces all settings of the role. */
+  putRole: put("/v1/roles/:name", { body: "roleSchema", named: true }).answers<RoleView>(),
+  /** Resets the role to weight 1 and no quota. */
+  deleteRole: remove("/v1/roles/:name").answers(),
+  principals: get("/v1/principals").answers<Principal[]>(),
+  /** Replaces all settings of the principal. */
+  putPrincipal: put("/v1/principals/:name", {
+    body: "principalSchema",
+    named: true,
+  }).answers<Principal>(),
+  deletePrincipal: remove("/v1/principals/:name").answers(),
+};
