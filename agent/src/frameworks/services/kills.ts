@@ -46,7 +46,7 @@ export function killSurplus(
   if (!service.unplaced) return [];
   const spares = spareInstances(input, plan).map((instance) => ({ service, instance }));
   const enough = spares.find((one) => wouldMakeRoom(state, one, [], at));
-  const ending = enough ? [enough] : portCircle(state, spares, at);
+  const ending = enough ? [enough] : portCycle(state, spares, at);
   return ending.map(({ service: { spec, version }, instance }) => {
     state.change(spec.name, { unplaced: false });
     return kill(state, instance, `makes room for version ${version}`, at);
@@ -63,7 +63,7 @@ interface Spare {
  * Old instances on one node whose services want each other's fixed ports. Each would wait for the
  * next for ever, so they end together. Empty: none of `own` is in such a cycle.
  */
-function portCircle(state: SchedulerState, own: readonly Spare[], at: Instant): Spare[] {
+function portCycle(state: SchedulerState, own: readonly Spare[], at: Instant): Spare[] {
   if (own.length === 0) return [];
   const all = [...state.seeking].flatMap((name) => {
     const service = state.services.get(name);

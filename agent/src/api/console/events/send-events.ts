@@ -19,7 +19,7 @@ export async function sendEvents(
 ): Promise<FastifyReply> {
   const { service } = parseQuery(serviceFilterSchema, request);
   const isForwarded = request.headers[forwarded] !== undefined;
-  // A certificate cannot be passed on, and a request that was passed on must not go in a circle.
+  // A certificate cannot be passed on, and a request that was passed on must not go in a cycle.
   const authorization = isForwarded ? undefined : request.headers.authorization;
   if (authorization === undefined) {
     const where = findMaster(world.control());
