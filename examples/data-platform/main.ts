@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Duration, File, Health, Host, Schedule, Size } from "@covey/constructs";
+import { Cluster, Duration, Health, Host, literal, Schedule, Size } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 /** `npm run lab -- up` writes down its hosts, their key, and the registry that they pull from. */
@@ -53,9 +53,9 @@ const front = cluster.addLoadBalancer("front", {
 cluster.addJob(
   "report",
   spark.submit({
-    application: "/opt/report.py",
+    application: "/run/secrets/report.py",
     args: [`${front.url()}/orders`],
-    files: { "/opt/report.py": File.from(join(__dirname, "report.py")) },
+    secrets: { "report.py": literal(readFileSync(join(__dirname, "report.py"), "utf8")) },
     schedule: Schedule.cron("0 3 * * *", "Asia/Shanghai"),
     retries: 2,
   }),
