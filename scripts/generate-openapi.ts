@@ -5,7 +5,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
-import * as z from "zod";
 import * as requests from "../agent/src/contract/requests";
 import type { Route } from "../agent/src/contract/route";
 import { api } from "../agent/src/contract/routes";
@@ -38,8 +37,8 @@ function exported(name: string): ts.Symbol {
   throw new Error(`none of ${sources.join(", ")} exports '${name}'`);
 }
 
-function requestSchema(name: keyof typeof requests): z.core.JSONSchema.BaseSchema {
-  const schema = { ...z.toJSONSchema(requests[name], { io: "input" }) };
+function requestSchema(name: keyof typeof requests) {
+  const schema = { ...requests[name].toJSONSchema({ io: "input" }) };
   delete schema.$schema;
   return schema;
 }

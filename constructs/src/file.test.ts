@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { provisionLimits } from "@covey/agent/contract";
+import { provisionLimits } from "../../agent/src/contract/index";
 import { App, TerraformStack, TerraformVariable, Testing, Token } from "cdktf";
 import { Cluster, File, Host } from "./index";
 import type { WorkloadProps } from "./index";

@@ -1,4 +1,8 @@
-import { type PersistedVote, Election, type ElectionEffect } from "../../src/cluster/election/election";
+import {
+  type PersistedVote,
+  Election,
+  type ElectionEffect,
+} from "../../src/cluster/election/election";
 
 export const timing = { heartbeatMs: 100, timeoutMinMs: 700, timeoutMaxMs: 1400, leaseMs: 600 };
 export const fresh: PersistedVote = { term: 0, votedFor: undefined };

@@ -1,4 +1,8 @@
-import type { PersistedVote, ElectionEffect, ElectionOptions } from "../../src/cluster/election/election";
+import type {
+  PersistedVote,
+  ElectionEffect,
+  ElectionOptions,
+} from "../../src/cluster/election/election";
 import { Election, parsePersistedVote } from "../../src/cluster/election/election";
 import type { MembershipEffect, MembershipOptions } from "../../src/cluster/membership/membership";
 import { Membership } from "../../src/cluster/membership/membership";

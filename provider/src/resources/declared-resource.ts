@@ -21,9 +21,7 @@ import { type Deadline, deadlineIn } from "./waiting";
 type Identified = Place & { readonly id: string };
 
 /** Repeats the request until the cluster has answered it. Throws PluginError. */
-export type Send = <T>(
-  request: (client: CoveyClient, call: CallOptions) => Promise<T>,
-) => Promise<T>;
+type Send = <T>(request: (client: CoveyClient, call: CallOptions) => Promise<T>) => Promise<T>;
 
 export interface DeclaredResource<View, Model> extends Declared<View> {
   /** Stores the plan, which has its `id`, and returns the state. */

@@ -43,7 +43,12 @@
  * effects that the driver, `runtime/election-driver.ts`, carries out in order. `voting.ts` has the
  * pre-votes and votes, `heartbeats.ts` the lease and the electorate.
  */
-import { type Electorate, type ElectorateId, declaredId, isNewer } from "../../model/mesh/electorate";
+import {
+  type Electorate,
+  type ElectorateId,
+  declaredId,
+  isNewer,
+} from "../../model/mesh/electorate";
 import { nextEraAfter } from "../../model/mesh/electorate";
 import type { ElectionMessage } from "../../model/mesh/mesh-message";
 import type { ElectionEffect, Role } from "./effects";

@@ -1,4 +1,11 @@
-import { abc, fresh, others, Room, roomWithMaster, timing } from "../../../test/benches/voters-room";
+import {
+  abc,
+  fresh,
+  others,
+  Room,
+  roomWithMaster,
+  timing,
+} from "../../../test/benches/voters-room";
 import type { ElectionMessage } from "../../model/mesh/mesh-message";
 import type { PersistedVote, ElectionEffect } from "./election";
 import { Election } from "./election";
