@@ -105,6 +105,11 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
   test("is downgraded again, and keeps the services", async () => {
     await project.use("0.1.0");
     expectDone(await project.apply());
+    // If a restart by 0.1.0 is slow, the master starts a spare instance, and ends it again.
+    await waitFor({ what: "only the former containers", deadlineMs: 60_000 }, async () => {
+      expect(await containers()).toBe(before);
+      return true;
+    });
     await expectSettledOn("0.1.0");
   });
 
