@@ -177,8 +177,11 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     await eventually("an answer", async () => (await resolve("swept")).length === 1);
     expect((await own.listNodes()).sort()).toEqual(["n1", "n2"]);
     expect(await own.removeNode("n2")).toBeGreaterThanOrEqual(1);
-    expect(await resolve("swept")).toEqual([]);
-    expect(await own.listNodes()).toEqual(["n1"]);
+    // The living Consul of n2 may put its entries back at any moment, so the sweep is repeated.
+    await eventually("a sweep that leaves only n1", async () => {
+      await own.removeNode("n2");
+      return (await resolve("swept")).length === 0 && (await own.listNodes()).join() === "n1";
+    });
     for (const id of await other.listOwn()) await other.deregister(id);
   });
 
