@@ -145,7 +145,7 @@ export interface RunView {
   readonly state: RunState;
   /** One sentence: why it waits, failed or was skipped. '' if there is nothing to say. */
   readonly message: string;
-  /** Of a failed run, for programs: why its last failed container ended. */
+  /** Tells programs why the last failed container of a failed run ended. */
   readonly reason?: TaskReason | undefined;
   readonly startedMs: number | undefined;
   readonly endedMs: number | undefined;

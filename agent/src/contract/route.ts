@@ -4,7 +4,7 @@ export type RequestSchemas = typeof requests;
 
 /** Schemas are named, not imported, so that a client can do without zod and starts faster. */
 interface Traits {
-  /** Who answers: any agent, or the agent that has the task. Default: the master. */
+  /** Any agent answers the route, or the agent that has the task. By default the master answers. */
   readonly of?: "agent" | "task";
   /** Needs no token, and therefore reveals nothing. */
   readonly open?: true;

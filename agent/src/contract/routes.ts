@@ -52,7 +52,7 @@ export const api = {
 
   /** The standing problems that the caller may see. */
   problems: get("/v1/problems").answers<StandingProblem[]>(),
-  /** What changed and by whom, the newest first. */
+  /** Lists the cluster's changes with their authors, the newest first. */
   activity: get("/v1/activity").answers<ActivityView[]>(),
   /** Agents report a command in a task with it. */
   reportExec: post("/v1/activity/exec", { body: "execReportSchema" }).answers(),

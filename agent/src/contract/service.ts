@@ -158,7 +158,7 @@ export interface ServiceVersionView {
   readonly by: string | undefined;
   /** The fields that differ from the version before, such as `image`, or `env.LEVEL`. */
   readonly changed: readonly string[];
-  /** Those of `changed` that need new containers. A master of 0.2.0 does not say. */
+  /** The fields in `changed` that need new containers. A master of 0.2.0 omits the list. */
   readonly replacing?: readonly string[] | undefined;
   readonly state: "current" | "good" | "bad" | "replaced";
   /** Why it was taken back, or that it is a rollback to an earlier one. */

@@ -16,7 +16,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   volumesFramework,
 ];
 
-/** What frameworks need from the world, and the master does not. */
+/** The adapters that the frameworks use. The master does not know them. */
 export interface FrameworkAdapters {
   readonly catalog: Catalog;
   readonly authority: Authority;

@@ -18,7 +18,7 @@ export interface Instant {
 }
 
 /**
- * What the API, the console and the metrics know of a framework that is built into the master.
+ * Describes a built-in framework to the API, the console and the metrics.
  * `frameworks/built-in.ts` lists them.
  */
 export interface BuiltInFramework<

@@ -1,7 +1,7 @@
 /** For expectations, so that a further built-in framework changes no test. */
 import { builtInFrameworks } from "../../src/frameworks/built-in";
 
-/** Of the schedulers, which the lists of frameworks and roles show. */
+/** The names of the built-in frameworks that appear in the lists of frameworks and roles. */
 export const builtInNames = builtInFrameworks
   .map(({ name }) => name)
   .filter((name) => name !== "certificates");

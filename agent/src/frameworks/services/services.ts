@@ -37,7 +37,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   problems: (commands) => commands.services().flatMap(serviceProblems),
 };
 
-/** What services need besides the master. A scheduler outside of the master has none of it. */
+/** The adapters and frameworks that services call. A scheduler outside the master has none. */
 interface ServicesWorld {
   readonly catalog?: Pick<Catalog, "revokeKeys">;
   readonly certificates?: {

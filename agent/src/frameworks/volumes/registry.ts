@@ -22,7 +22,7 @@ import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
 
-/** What volumes need besides the master. */
+/** The adapter and the framework that volumes call. */
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
   /** Backups and restores are jobs. Throws ControlError. */

@@ -163,9 +163,9 @@ export interface Refusal {
   readonly rule: string;
   /** One sentence. */
   readonly message: string;
-  /** What the task needs. If the node was not even offered: the least that the framework takes. */
+  /** The resources that the task needs, or the framework's minimum if the node was not offered. */
   readonly needed?: RoleAmounts | undefined;
-  /** What the node has free for it, or what the quota's limit leaves. */
+  /** The resources that the node has free for the task, or that the quota's limit leaves. */
   readonly free?: RoleAmounts | undefined;
   /** The first resource that is too scarce for the task. undefined: no task was tried there. */
   readonly lacks?: keyof RoleAmounts | undefined;

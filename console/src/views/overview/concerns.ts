@@ -50,7 +50,7 @@ export function needingAttention(problems: readonly StandingProblem[]): Concern[
   return problems.map(ofProblem).sort(byUrgency);
 }
 
-/** What has no problem but is not at rest, such as a deploy, a drain or a run that waits. */
+/** Lists work in progress that has no problem, such as a deploy, a drain or a run that waits. */
 export function underWay(cluster: Cluster, nowMs: number): Concern[] {
   const { problems, nodes, services, jobs, volumes } = cluster;
   const listed = new Set(problems.map(({ kind, name }) => `${kind} ${name}`));
