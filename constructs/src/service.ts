@@ -1,7 +1,7 @@
 import { dependOn } from "./depend-on";
 import type { Construct } from "./engine";
 import { Service as ServiceResource } from "./generated/service";
-import type { ServiceHealth, ServiceReadiness } from "./generated/service";
+import type { ServiceHealth, ServiceMayStop, ServiceReadiness } from "./generated/service";
 import { given } from "./given";
 import type { Health } from "./health";
 import type { Job } from "./job";
@@ -32,6 +32,14 @@ export interface Update {
   readonly watchMs?: number;
   /** `manual`: the update waits for `covey promote`. @default "auto" */
   readonly promote?: "auto" | "manual";
+}
+
+/** A command that runs in a member's container before the member is stopped. */
+export interface StopCommand {
+  /** It finds `update`, `drain`, `move` or `shrink` in the variable `COVEY_STOP_REASON`. */
+  readonly command: readonly string[];
+  /** A command that has not ended in this time has failed. @default 30000 */
+  readonly timeoutMs?: number;
 }
 
 export interface ServiceProps extends WorkloadProps {
@@ -93,6 +101,24 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly dnsNames?: Readonly<Record<string, Health>>;
+  /**
+   * With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this
+   * command exits with 0. Otherwise it runs again after a second, and `covey why` shows its output.
+   * @default an instance may stop while all others are ready
+   */
+  readonly mayStop?: StopCommand;
+  /**
+   * With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The
+   * instance stops when this command exits with 0. It must be safe to repeat.
+   * @default none
+   */
+  readonly beforeStop?: StopCommand;
+  /**
+   * With `volumes`: one of `dnsNames`, such as `primary`. An update stops the instance that has this
+   * name after all others.
+   * @default instances stop by age
+   */
+  readonly last?: string;
   /** Gives instances the secrets `consul-token`, `consul-prefix` and `consul-url`. @default false */
   readonly consulToken?: boolean | Late;
   /**
@@ -141,7 +167,9 @@ export class Service extends Workload {
     const service = {
       ...this.commonConfig(config.accessKey),
       ...(isCounted && { instances: this.instances }),
-      ...given(config, "rollback", "update", "rebalance", "consulToken", "sharedPorts"),
+      ...given(config, "rollback", "update", "rebalance", "consulToken", "sharedPorts", "last"),
+      ...(config.mayStop && { mayStop: stopConfig(config.mayStop) }),
+      ...(config.beforeStop && { beforeStop: stopConfig(config.beforeStop) }),
       ...this.namesOf(config),
       ...this.optional(),
     };
@@ -185,6 +213,10 @@ export class Service extends Workload {
 }
 
 type ServiceResourceConfig = ConstructorParameters<typeof ServiceResource>[2];
+
+function stopConfig(stop: StopCommand): ServiceMayStop {
+  return { ...stop, command: listOf(stop.command) };
+}
 
 function refuseNumberOfEach(service: string, { everywhere, instances }: ServiceProps): void {
   if (everywhere === true && instances !== undefined)

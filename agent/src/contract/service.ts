@@ -3,6 +3,7 @@ import { readStored } from "../model/definition/read";
 import type { ServiceSpec } from "../model/service";
 import { serviceFields, serviceInputFields, servicePattern } from "../model/service";
 import type { ShownProvision } from "../model/task/provision";
+import { stopCommands } from "../model/task/stop";
 import { containerProblems } from "./container";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
@@ -48,6 +49,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...fileClashes(service),
   ...mountProblems(service),
   ...within("dnsNames", dnsNameProblems(service)),
+  ...stopProblems(service),
 ]);
 
 const takenNames: Readonly<Record<string, string>> = {
@@ -73,6 +75,24 @@ function dnsNameProblems({ name: service, dnsNames = [], ports }: Parsed): RuleP
       path: [index, "check", ...one.path],
     }));
   });
+}
+
+/** Only instances with volumes stop one by one, before their successors start. */
+function stopProblems(service: Parsed): RuleProblem[] {
+  const { last, volumes = [], dnsNames = [] } = service;
+  const set = [...stopCommands, "last" as const].filter((name) => service[name] !== undefined);
+  if (volumes.length === 0)
+    return set.map((name) => ({
+      path: [name],
+      message: "works only for a service with volumes: mount one, or leave this out",
+    }));
+  const problems: RuleProblem[] = stopCommands
+    .filter((name) => service[name]?.command.length === 0)
+    .map((name) => ({ path: [name, "command"], message: "is empty: name the program to run" }));
+  const names = dnsNames.map(({ name }) => name);
+  if (last === undefined || names.includes(last)) return problems;
+  const message = `'${last}' is none of the service's further names in DNS (${names.join(", ") || "it has none"}): add a name whose check passes on the member that leads`;
+  return [...problems, { path: ["last"], message }];
 }
 
 /** Contradictions to the rule that one instance runs at a time. */

@@ -59,6 +59,8 @@ const {
   member: _member,
   imageBuild: _build,
   dnsNames: _names,
+  mayStop: _mayStop,
+  beforeStop: _beforeStop,
   consulToken: _token,
   ...container
 } = templateFields;

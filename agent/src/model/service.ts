@@ -215,6 +215,13 @@ export const serviceFields = {
     pattern: servicePattern,
     says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.",
   }),
+  last: text({
+    inPlace: true,
+    optional: true,
+    since: "0.3.0",
+    max: 15,
+    says: "With `volumes`: one of the further names in DNS, such as `primary`. An update stops the instance that has this name after all others.",
+  }),
   rollback: flag({
     inPlace: true,
     optional: true,

@@ -45,6 +45,8 @@ export function taskBuilder(
       volumes: spec.volumes,
       member: spec.member,
       dnsNames: spec.dnsNames,
+      mayStop: spec.mayStop,
+      beforeStop: spec.beforeStop,
       consulToken: spec.consulToken,
       provision: spec.provision,
     } satisfies TaskSpec & Record<keyof typeof templateFields, unknown>;

@@ -21,6 +21,7 @@ import { containerFields, containerPatterns } from "./container";
 import { askedFields, checkFields } from "./health";
 import { taskLimits } from "./limits";
 import { provisionFields } from "./provision";
+import { stopCommandFields } from "./stop";
 
 /**
  * States in which a task has its container, or may get it back: an UNREACHABLE task may return with
@@ -221,6 +222,20 @@ export const templateFields = {
     of: object({ fields: dnsNameFields }),
     max: taskLimits.dnsNames,
     says: "Further names in DNS, each for the instances that pass its check, such as a database's primary. These checks replace nothing and hold up no update.",
+  }),
+  mayStop: object({
+    optional: true,
+    wire: 48,
+    since: "0.3.0",
+    fields: stopCommandFields,
+    says: "With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this command exits with 0 in its container. Otherwise it runs again after a second.",
+  }),
+  beforeStop: object({
+    optional: true,
+    wire: 49,
+    since: "0.3.0",
+    fields: stopCommandFields,
+    says: "With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The instance stops when this command exits with 0. It must be safe to repeat.",
   }),
   consulToken: flag({
     optional: true,

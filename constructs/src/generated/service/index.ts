@@ -13,6 +13,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly artifacts?: ServiceArtifacts[] | cdktf.IResolvable;
   /**
+  * With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The instance stops when this command exits with 0. It must be safe to repeat.
+  */
+  readonly beforeStop?: ServiceBeforeStop;
+  /**
   * The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.
   */
   readonly beforeUpdate?: string;
@@ -88,6 +92,14 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * Docker labels of the containers, for log shippers and other tools on the nodes.
   */
   readonly labels?: { [key: string]: string };
+  /**
+  * With `volumes`: one of the further names in DNS, such as `primary`. An update stops the instance that has this name after all others.
+  */
+  readonly last?: string;
+  /**
+  * With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this command exits with 0 in its container. Otherwise it runs again after a second.
+  */
+  readonly mayStop?: ServiceMayStop;
   /**
   * Memory for one instance. A process that takes more is killed.
   */
@@ -394,6 +406,130 @@ export class ServiceArtifactsList extends cdktf.ComplexList {
   */
   public get(index: number): ServiceArtifactsOutputReference {
     return new ServiceArtifactsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
+export interface ServiceBeforeStop {
+  /**
+  * The program and its arguments. It runs in the member's container, and finds `update`, `drain`, `move` or `shrink` in `COVEY_STOP_REASON`.
+  */
+  readonly command: string[];
+  /**
+  * A command that has not ended in this time has failed.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function serviceBeforeStopToTerraform(struct?: ServiceBeforeStop | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function serviceBeforeStopToHclTerraform(struct?: ServiceBeforeStop | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceBeforeStopOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceBeforeStop | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceBeforeStop | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: false, required: true
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
   }
 }
 export interface ServiceCertificate {
@@ -3450,6 +3586,130 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
     return this._timeoutMs;
   }
 }
+export interface ServiceMayStop {
+  /**
+  * The program and its arguments. It runs in the member's container, and finds `update`, `drain`, `move` or `shrink` in `COVEY_STOP_REASON`.
+  */
+  readonly command: string[];
+  /**
+  * A command that has not ended in this time has failed.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function serviceMayStopToTerraform(struct?: ServiceMayStop | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function serviceMayStopToHclTerraform(struct?: ServiceMayStop | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceMayStopOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceMayStop | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceMayStop | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: false, required: true
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
+  }
+}
 export interface ServicePorts {
   /**
   * Where the process listens. 0, with `network = "host"`: one of the node's range, which the process finds in `PORT_NAME`.
@@ -4946,6 +5206,7 @@ export class Service extends cdktf.TerraformResource {
       forEach: config.forEach
     });
     this._artifacts.internalValue = config.artifacts;
+    this._beforeStop.internalValue = config.beforeStop;
     this._beforeUpdate = config.beforeUpdate;
     this._certificate.internalValue = config.certificate;
     this._cluster = config.cluster;
@@ -4965,6 +5226,8 @@ export class Service extends cdktf.TerraformResource {
     this._instances = config.instances;
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
+    this._last = config.last;
+    this._mayStop.internalValue = config.mayStop;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
     this._network = config.network;
@@ -5002,6 +5265,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get artifactsInput() {
     return this._artifacts.internalValue;
+  }
+
+  // before_stop - computed: false, optional: true, required: false
+  private _beforeStop = new ServiceBeforeStopOutputReference(this, "before_stop");
+  public get beforeStop() {
+    return this._beforeStop;
+  }
+  public putBeforeStop(value: ServiceBeforeStop) {
+    this._beforeStop.internalValue = value;
+  }
+  public resetBeforeStop() {
+    this._beforeStop.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get beforeStopInput() {
+    return this._beforeStop.internalValue;
   }
 
   // before_update - computed: false, optional: true, required: false
@@ -5317,6 +5596,38 @@ export class Service extends cdktf.TerraformResource {
     return this._labels;
   }
 
+  // last - computed: false, optional: true, required: false
+  private _last?: string;
+  public get last() {
+    return this.getStringAttribute('last');
+  }
+  public set last(value: string) {
+    this._last = value;
+  }
+  public resetLast() {
+    this._last = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get lastInput() {
+    return this._last;
+  }
+
+  // may_stop - computed: false, optional: true, required: false
+  private _mayStop = new ServiceMayStopOutputReference(this, "may_stop");
+  public get mayStop() {
+    return this._mayStop;
+  }
+  public putMayStop(value: ServiceMayStop) {
+    this._mayStop.internalValue = value;
+  }
+  public resetMayStop() {
+    this._mayStop.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get mayStopInput() {
+    return this._mayStop.internalValue;
+  }
+
   // memory_mib - computed: true, optional: true, required: false
   private _memoryMib?: number;
   public get memoryMib() {
@@ -5598,6 +5909,7 @@ export class Service extends cdktf.TerraformResource {
   protected synthesizeAttributes(): { [name: string]: any } {
     return {
       artifacts: cdktf.listMapper(serviceArtifactsToTerraform, false)(this._artifacts.internalValue),
+      before_stop: serviceBeforeStopToTerraform(this._beforeStop.internalValue),
       before_update: cdktf.stringToTerraform(this._beforeUpdate),
       certificate: serviceCertificateToTerraform(this._certificate.internalValue),
       cluster: cdktf.stringToTerraform(this._cluster),
@@ -5617,6 +5929,8 @@ export class Service extends cdktf.TerraformResource {
       instances: cdktf.numberToTerraform(this._instances),
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
+      last: cdktf.stringToTerraform(this._last),
+      may_stop: serviceMayStopToTerraform(this._mayStop.internalValue),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
       network: cdktf.stringToTerraform(this._network),
@@ -5644,6 +5958,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceArtifactsList",
+      },
+      before_stop: {
+        value: serviceBeforeStopToHclTerraform(this._beforeStop.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceBeforeStop",
       },
       before_update: {
         value: cdktf.stringToHclTerraform(this._beforeUpdate),
@@ -5758,6 +6078,18 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "map",
         storageClassType: "stringMap",
+      },
+      last: {
+        value: cdktf.stringToHclTerraform(this._last),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
+      may_stop: {
+        value: serviceMayStopToHclTerraform(this._mayStop.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceMayStop",
       },
       memory_mib: {
         value: cdktf.numberToHclTerraform(this._memoryMib),
