@@ -2,13 +2,15 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   renameSync,
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { errorMessage } from "../agent/src/model/error-message";
+import { isPartOfProgram } from "../constructs/src/program-text";
 import { bundleAgent, bundleProvider } from "./bundle";
 import { run } from "./command";
 import { hashOf } from "./hash";
@@ -76,12 +78,19 @@ async function compile(): Promise<void> {
     cwd: repository,
     deadlineMs: 300_000,
   });
-  const program = (root: string) => join(repository, root, "systems/postgres/program");
-  rmSync(program("constructs/dist"), { recursive: true, force: true });
-  cpSync(program("constructs/src"), program("constructs/dist"), {
-    recursive: true,
-    filter: (path) => !path.endsWith("_test.py"),
-  });
+  copyPrograms(join(repository, "constructs/src"), join(repository, "constructs/dist"));
+}
+
+/** The constructs read the programs of their containers from the folders `program` beside them. */
+function copyPrograms(source: string, target: string): void {
+  const folders = readdirSync(source, { recursive: true, encoding: "utf8" });
+  for (const folder of folders.filter((path) => basename(path) === "program")) {
+    rmSync(join(target, folder), { recursive: true, force: true });
+    cpSync(join(source, folder), join(target, folder), {
+      recursive: true,
+      filter: (path) => isPartOfProgram(basename(path)),
+    });
+  }
 }
 
 if (require.main === module)

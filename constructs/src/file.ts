@@ -2,7 +2,8 @@ import { Token } from "./engine";
 import type { ServiceFiles } from "./generated/service";
 import { checked, lateNumbers } from "./late";
 import { literal } from "./literal";
-import { readProjectFiles } from "./project-files";
+import { isPartOfProgram, withoutComments } from "./program-text";
+import { type ProjectFile, readProjectFiles } from "./project-files";
 
 export interface FileOptions {
   /**
@@ -27,14 +28,24 @@ export class File {
    * begins in the folder where the program runs.
    * @throws Error if a file is missing, binary or too large
    */
-  static from(path: string, { mode }: FileOptions = {}): File {
+  static from(path: string, options: FileOptions = {}): File {
+    const call = `File.from("${path}")`;
+    return new File(readProjectFiles(call, path).map((file) => partOf(call, file, options)));
+  }
+
+  /**
+   * As `from`, but without the lines that are empty or hold only a comment, so that editing a comment
+   * replaces no instance. It goes by lines, also within a string. It knows the comments of shell,
+   * Python, Perl, awk, Erlang and Java, and skips Python's tests and caches.
+   * @throws Error if a file is missing, binary or too large
+   */
+  static program(path: string, options: FileOptions = {}): File {
+    const call = `File.program("${path}")`;
     return new File(
-      readProjectFiles(path).map(({ below, text, isExecutable }) => ({
-        below,
-        // A file has no late values, even if its text looks like the engine's code for one.
-        ...(hasLateValues(text) ? encoded(text) : exactly(text)),
-        ...modeOf(`File.from("${path}")`, mode ?? (isExecutable ? "755" : undefined)),
-      })),
+      readProjectFiles(call, path, isPartOfProgram).map((file) => {
+        const text = withoutComments(path + file.below, file.text);
+        return partOf(call, { ...file, text }, options);
+      }),
     );
   }
 
@@ -42,6 +53,16 @@ export class File {
   static text(text: string, { mode }: FileOptions = {}): File {
     return new File([{ below: "", ...exactly(text), ...modeOf("File.text", mode) }]);
   }
+}
+
+function partOf(call: string, file: ProjectFile, { mode }: FileOptions): Part {
+  const { below, text, isExecutable } = file;
+  return {
+    below,
+    // A file has no late values, even if its text looks like the engine's code for one.
+    ...(hasLateValues(text) ? encoded(text) : exactly(text)),
+    ...modeOf(call, mode ?? (isExecutable ? "755" : undefined)),
+  };
 }
 
 /** Terraform's `files`, ordered by path, so that another order in the program replaces nothing. */

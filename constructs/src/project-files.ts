@@ -16,10 +16,14 @@ const elsewhere = "put it into the image or into artifacts";
 
 /**
  * Reads a text file, or all files in a folder and its subfolders. Links are followed.
- * @throws Error that names the file, if one is missing or binary, or if they exceed `fileLimits`
+ * @throws Error that begins with `call` and names the file, if one is missing or binary, or if they exceed `fileLimits`
  */
-export function readProjectFiles(path: string): readonly ProjectFile[] {
-  const refusal = (why: string): Error => new Error(`File.from("${path}"): ${why}`);
+export function readProjectFiles(
+  call: string,
+  path: string,
+  isWanted: (name: string) => boolean = () => true,
+): readonly ProjectFile[] {
+  const refusal = (why: string): Error => new Error(`${call}: ${why}`);
   const found: ProjectFile[] = [];
   let bytes = 0;
   const read = (below: string): void => {
@@ -30,7 +34,7 @@ export function readProjectFiles(path: string): readonly ProjectFile[] {
         `${file} does not exist; a relative path begins in the folder where the program runs`,
       );
     if (stats.isDirectory()) {
-      for (const name of readdirSync(file).sort()) read(`${below}/${name}`);
+      for (const name of readdirSync(file).filter(isWanted).sort()) read(`${below}/${name}`);
       return;
     }
     if (!stats.isFile()) throw refusal(`${file} is neither a file nor a folder`);
