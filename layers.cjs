@@ -155,6 +155,7 @@ module.exports = {
     },
     "certified-host.ts": { may: [], node: true },
     "project-files.ts": { may: [], node: true },
+    members: { may: ["*"], node: true },
     systems: { may: ["*"], node: true },
     "*": {
       may: [
@@ -163,6 +164,7 @@ module.exports = {
         "bring-provider.ts",
         "certified-host.ts",
         "project-files.ts",
+        "members",
         "systems",
       ],
     },

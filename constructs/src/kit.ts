@@ -1,0 +1,28 @@
+/**
+ * The parts of the package that systems are built from. Covey's own systems import nothing else, and
+ * the package exports all of it, so users can build what Covey can.
+ */
+export { Constraint } from "./constraint";
+export { dependOn } from "./depend-on";
+export { Duration } from "./duration";
+export { File } from "./file";
+export type { FileOptions } from "./file";
+export { given } from "./given";
+export { Health } from "./health";
+export type { CommandHealthOptions, HealthOptions, HttpHealthOptions } from "./health";
+export { Job } from "./job";
+export type { JobProps } from "./job";
+export { checked, isLate, product } from "./late";
+export { literal } from "./literal";
+export { nameForClients } from "./members/ground";
+export type { Ground } from "./members/ground";
+export type { MemberProps } from "./members/member-props";
+export { MemberSet } from "./members/member-set";
+export type { MemberCount, MemberDefinition } from "./members/member-set";
+export { Service } from "./service";
+export type { ServiceProps, StopCommand, Update } from "./service";
+export { Size } from "./size";
+export { DataVolume } from "./volume";
+export type { Backup, DataVolumeProps, Interval, Repository } from "./volume";
+export { atLeast } from "./workload";
+export type { Artifact, VolumeMount, WorkloadProps } from "./workload";

@@ -1,0 +1,20 @@
+import type { Job, JobProps } from "../job";
+import type { Service, ServiceProps } from "../service";
+import type { DataVolume, DataVolumeProps } from "../volume";
+
+/** The cluster's methods that a system is built with. A user's own system can use them, too. */
+export interface Ground {
+  addVolume(name: string, props: DataVolumeProps): DataVolume;
+  addService(name: string, props: ServiceProps): Service;
+  addJob(name: string, props: JobProps): Job;
+  /** A secret that is the same in every deploy of this cluster. */
+  secretFor(purpose: string): string;
+}
+
+/**
+ * The service's name as a reference, for the variables of its clients. Terraform then deploys a
+ * client when the service is ready, and destroys it first.
+ */
+export function nameForClients(service: Service): string {
+  return service.resource.name;
+}

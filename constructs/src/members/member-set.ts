@@ -1,0 +1,160 @@
+import { join } from "node:path";
+import { dependOn } from "../depend-on";
+import { File } from "../file";
+import { given } from "../given";
+import { checked, holdsAny } from "../late";
+import type { Service, ServiceProps } from "../service";
+import type { Size } from "../size";
+import type { DataVolume, DataVolumeProps } from "../volume";
+import { type Ground, nameForClients } from "./ground";
+import { type MemberProps, volumeProps } from "./member-props";
+
+const programPath = "/program";
+
+/** The numbers of members with which a system works. */
+export interface MemberCount {
+  readonly default: number;
+  readonly most: number;
+  /** Refuses even numbers, for systems that decide by a majority. @default false */
+  readonly odd?: boolean;
+}
+
+/** Describes the members of one system. The user's `MemberProps` override its defaults. */
+export interface MemberDefinition extends Omit<
+  ServiceProps,
+  "instances" | "volumes" | "network" | "everywhere" | "exclusive"
+> {
+  /** The system's name in lower case. Generated passwords depend on it, so it must never change. */
+  readonly kind: string;
+  /** The system's name in messages. @default `kind` */
+  readonly title?: string;
+  readonly members: MemberCount;
+  /** The path at which each member finds its own volume. */
+  readonly dataAt: string;
+  /** The volume's default size, and further props of it. */
+  readonly volume: Omit<DataVolumeProps, "members">;
+  /** A folder of the project, which `File.program` brings to `/program`. @default none */
+  readonly program?: string;
+  /** The command that starts a member, in place of the image's entrypoint. @default the image's */
+  readonly start?: readonly string[];
+  /**
+   * Files in `/run/secrets`. A value that is undefined is generated from the cluster's token.
+   * @default none
+   */
+  readonly passwords?: Readonly<Record<string, string | undefined>>;
+  /** Directories in memory, path to size, for what members write outside the volume. @default none */
+  readonly scratch?: Readonly<Record<string, Size>>;
+  /** These are deployed before the members, and destroyed after them. @default none */
+  readonly after?: readonly (MemberSet | Service)[];
+}
+
+/**
+ * The numbered members of a system such as a database. Each runs on a node of its own, on that node's
+ * network, and always returns to its own volume. Each has `/program/supervise`, which runs a side
+ * process in the background and starts it again when it fails.
+ */
+export class MemberSet {
+  /** In messages: `PostgreSQL 'db'`. */
+  readonly title: string;
+  readonly members: number;
+  readonly volume: DataVolume;
+  readonly service: Service;
+  readonly #passwords: Readonly<Record<string, string>>;
+
+  /** @throws RangeError if the system does not work with this number of members */
+  constructor(cluster: Ground, name: string, props: MemberProps, definition: MemberDefinition) {
+    const { kind, title = kind, members, volume, after = [] } = definition;
+    this.title = `${title} '${name}'`;
+    this.members = checkedMembers(this.title, props.members ?? members.default, members);
+    this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
+    this.volume = cluster.addVolume(name, {
+      ...volume,
+      ...given(props, "size", ...volumeProps),
+      members: this.members,
+    });
+    this.service = cluster.addService(name, this.#serviceProps(props, definition));
+    // Members pull their image one after the other, and each may have to copy the data. An apply
+    // that makes no progress fails much sooner.
+    this.service.resource.putTimeouts({ create: "30m", update: "2h" });
+    for (const one of after)
+      dependOn(this.service.resource, one instanceof MemberSet ? one.service : one);
+  }
+
+  /**
+   * The name in DNS of a member by its number, of those with one of `dnsNames` or of a port, or else
+   * of all members that are ready.
+   */
+  hostOf(member?: number | string): string {
+    return hostName(this.service.name, member);
+  }
+
+  /** As `hostOf`, for a client's `env`: Terraform then deploys the client when the members are ready. */
+  hostForClients(member?: number | string): string {
+    return hostName(nameForClients(this.service), member);
+  }
+
+  /** @throws Error if `passwords` has no such entry */
+  password(name = "password"): string {
+    const value = this.#passwords[name];
+    if (value !== undefined) return value;
+    throw new Error(`${this.title}: there is no password '${name}'; add it to passwords`);
+  }
+
+  #serviceProps(props: MemberProps, definition: MemberDefinition): ServiceProps {
+    const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
+    const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
+    const { passwords: _passwords, after: _after, ...service } = more;
+    return {
+      killGraceMs: 60_000,
+      ...service,
+      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
+      instances: this.members,
+      volumes: [this.volume.at(dataAt)],
+      network: "host",
+      secrets: { ...service.secrets, ...this.#passwords },
+      files: {
+        ...(program !== undefined && { [programPath]: File.program(program) }),
+        // npm does not keep the mode of a package's files.
+        [`${programPath}/supervise`]: File.program(join(__dirname, "program/supervise"), {
+          mode: "755",
+        }),
+        ...service.files,
+      },
+      container: {
+        ...container,
+        ...(start && { entrypoint: start }),
+        ...(holdsAny(scratch) && { tmpfs: { ...container?.tmpfs, ...scratch } }),
+        ...given(props, "readOnlyRoot"),
+      },
+    };
+  }
+}
+
+function hostName(service: string, member: number | string | undefined): string {
+  return `${service}${member === undefined ? "" : `--${member}`}.service.consul`;
+}
+
+function passwordsOf(
+  cluster: Ground,
+  purpose: string,
+  passwords: MemberDefinition["passwords"] = {},
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(passwords).map(([name, value]) => [
+      name,
+      value ?? cluster.secretFor(name === "password" ? purpose : `${purpose}/${name}`),
+    ]),
+  );
+}
+
+function checkedMembers(title: string, members: number, { most, odd }: MemberCount): number {
+  const rule = odd
+    ? `an odd number from 1 to ${most}; an even number survives no more failures than the odd one below it`
+    : `a whole number from 1 to ${most}`;
+  return checked(
+    members,
+    () =>
+      Number.isInteger(members) && members >= 1 && members <= most && (!odd || members % 2 === 1),
+    () => new RangeError(`${title}: members is ${members}, must be ${rule}`),
+  );
+}
