@@ -50,6 +50,7 @@ module.exports = {
       "provider/test/{plugin,release}/**/*.test.ts",
       "provider/test/*.test.ts",
       "constructs/test/**/*.test.ts",
+      "test/*.test.ts",
     ]),
     realProject("integration", [
       "agent/test/docker/**/*.test.ts",

@@ -2,8 +2,10 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } fr
 import { dirname, join } from "node:path";
 import { attempt, run } from "../command";
 import { cacheDir } from "../paths";
+import { findProgram } from "../programs";
 
 const downloadWithinMs = 180_000;
+const installWithinMs = 300_000;
 
 /**
  * Creates a folder in the cache for `work` and removes it afterwards, even if the process is ended.
@@ -24,6 +26,21 @@ export async function inScratch(
     leave();
     process.removeListener("exit", leave);
   }
+}
+
+/** Whether this process may install Debian's packages. */
+export function mayInstall(): boolean {
+  return process.getuid?.() === 0 && findProgram("apt-get") !== undefined;
+}
+
+/** Installs a Debian package from the system's sources. */
+export async function installPackage(name: string): Promise<void> {
+  const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
+  const options = { env, deadlineMs: installWithinMs };
+  const install = ["install", "-y", "--no-install-recommends", "-o", "DPkg::Lock::Timeout=300"];
+  if ((await attempt("apt-get", [...install, name], options)).code === 0) return;
+  await run("apt-get", ["update"], options);
+  await run("apt-get", [...install, name], options);
 }
 
 /** Downloads a Debian package from the system's sources into `folder`. */

@@ -22,6 +22,7 @@ export const sourceChecks: readonly Check[] = [
     name: "layers",
     command: ["depcruise", "agent/src", "provider/src", "constructs/src", "console/src"],
   },
+  { name: "programs", command: ["tsx", "scripts/check-programs.ts"] },
   { name: "generated pages", command: ["tsx", "scripts/generate-docs.ts", "--check"] },
   { name: "Mesos' tables", command: ["tsx", "scripts/generate-conformance.ts", "--check"] },
   { name: "OpenAPI", command: ["tsx", "scripts/generate-openapi.ts", "--check"] },

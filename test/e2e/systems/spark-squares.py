@@ -3,6 +3,7 @@
 With a URL as its second argument, the tasks of each stage and the driver between its two actions
 wait at a gate of the test (spark-gates.ts). So the test knows where the application stands.
 """
+
 import json
 import os
 import sys
