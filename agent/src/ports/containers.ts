@@ -64,6 +64,9 @@ interface HeldImage extends PulledImage {
   readonly isElsewhere?: boolean;
 }
 
+/** Variables of one command, beside those of its container. */
+export type ExecEnv = Readonly<Record<string, string>>;
+
 export interface ExecOutcome {
   /** undefined: the command did not end in time and still runs. */
   readonly exitCode: number | undefined;
@@ -178,7 +181,12 @@ export interface Containers {
    * Runs a command in a running container. A command that exceeded its time is not started again
    * before it has ended.
    */
-  exec(id: string, command: readonly string[], timeoutMs: number): Promise<ExecOutcome>;
+  exec(
+    id: string,
+    command: readonly string[],
+    timeoutMs: number,
+    env?: ExecEnv,
+  ): Promise<ExecOutcome>;
   /**
    * Follows the engine's events until the signal aborts. Reconnects by itself and then reports
    * `resync`.

@@ -1,3 +1,4 @@
+import type { MemberAnswer, MemberQuestion } from "../model/task/stop";
 import type { TaskSpec } from "../model/task/task";
 import type {
   DataSource,
@@ -12,6 +13,9 @@ import type { Mount } from "./containers";
 
 /** Sends an order to a node. Rejects if there is no answer within some seconds. */
 export type OrderVolume = (node: string, order: VolumeOrder) => Promise<VolumeAnswer>;
+
+/** Asks a task on this node. Rejects if the node does not answer, or cannot ask the task. */
+export type AskMember = (node: string, question: MemberQuestion) => Promise<MemberAnswer>;
 
 /**
  * Makes, mounts and copies the data of volumes on one node. Every call may be repeated, has a

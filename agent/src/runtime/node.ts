@@ -18,6 +18,7 @@ import type { Random } from "../ports/random";
 import type { Resolver } from "../ports/resolver";
 import type { Store } from "../ports/store";
 import type { TaskVolumes } from "../ports/volumes";
+import type { MemberAnswer, MemberQuestion } from "../model/task/stop";
 import { CountedContainers } from "../node/worker/counted-containers";
 import { Worker } from "../node/worker/worker";
 import { Attachment } from "./attachment";
@@ -177,6 +178,11 @@ export class CoveyNode {
   /** Takes no tasks while something is missing on this node. Undefined: nothing is. */
   lacks(reason: string | undefined): void {
     this.worker.lacks(reason);
+  }
+
+  /** Answers the master's question to one of this node's tasks. */
+  answer(question: MemberQuestion): Promise<MemberAnswer> {
+    return this.worker.answer(question);
   }
 
   members(): readonly Member[] {

@@ -156,7 +156,8 @@ async function startAgent(
   return { stop: () => node.stop().then(() => close(false)) };
 }
 
-type VolumeParts = Pick<NodeWorld, "volumes"> & Pick<FrameworkAdapters, "orderVolume">;
+type VolumeParts = Pick<NodeWorld, "volumes"> &
+  Pick<FrameworkAdapters, "orderVolume" | "askMember">;
 
 function worldOf(
   config: PlacedConfig,
@@ -165,7 +166,7 @@ function worldOf(
 ): NodeWorld {
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;
-  const { orderVolume } = made;
+  const { orderVolume, askMember } = made;
   return {
     ...made,
     clock: systemClock,
@@ -177,7 +178,13 @@ function worldOf(
     store: createConsulStore(accessToStore(config, log)),
     dialer: createMasterDialer({ tls: config.tls, log }),
     resolver,
-    frameworks: frameworksWith({ catalog, resolver, orderVolume, authority: acmeAuthority }),
+    frameworks: frameworksWith({
+      catalog,
+      resolver,
+      orderVolume,
+      askMember,
+      authority: acmeAuthority,
+    }),
   };
 }
 
@@ -266,16 +273,19 @@ function volumesOf(
   const { containers } = parts;
   const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
   keeper.start();
+  const forMaster = async <T>(from: string, work: () => Promise<T>): Promise<T> => {
+    if (from === parts.node().control().agent.master()?.view.name) return work();
+    throw new Error(`it does not know '${from}' as the master`);
+  };
   parts.grpc.volumes.serve({
-    obey: async (from, order) => {
-      if (from === parts.node().control().agent.master()?.view.name) return keeper.obey(order);
-      throw new Error(`it does not know '${from}' as the master`);
-    },
+    obey: (from, order) => forMaster(from, () => keeper.obey(order)),
+    answer: (from, question) => forMaster(from, () => parts.node().answer(question)),
     send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
   });
   return {
     volumes: keeper.tasks,
     orderVolume: async (node, order) => client.order(...endpointOf(node), order),
+    askMember: async (node, question) => client.ask(...endpointOf(node), question),
   };
 }
 

@@ -4,6 +4,7 @@ import type {
   ContainerEnd,
   ContainerEvent,
   Containers,
+  ExecEnv,
   ExecOutcome,
   FoundContainer,
   ImageWant,
@@ -45,8 +46,9 @@ export class MemoryContainers implements Containers {
   readonly hangingCalls = new Set<Call>();
   /** Ids of tasks whose process ignores TERM. */
   readonly stubborn = new Set<string>();
-  /** The outcome of commands by `TASK COMMAND`. All others exit with 0. */
+  /** The outcome of commands by `TASK COMMAND`. All others go to `program`, or exit with 0. */
   readonly execs = new Map<string, ExecOutcome>();
+  program?: (spec: TaskSpec, command: readonly string[], env: ExecEnv) => Promise<ExecOutcome>;
   /** Every change in order: `create t1`, `start t1`, ... */
   readonly journal: string[] = [];
   /** Called after each requested change, before the caller hears of it. */
@@ -194,12 +196,13 @@ export class MemoryContainers implements Containers {
     return Promise.resolve();
   }
 
-  exec(id: string, command: readonly string[]): Promise<ExecOutcome> {
-    return this.call("exec", () => {
+  async exec(id: string, command: readonly string[], _timeoutMs?: number, env: ExecEnv = {}) {
+    const [spec, outcome] = await this.call("exec", () => {
       const { spec, state } = this.get(id);
       if (state !== "running") throw new ContainerError("refused", `container ${id} does not run`);
-      return this.execs.get(`${spec.id} ${command.join(" ")}`) ?? { exitCode: 0, output: "" };
+      return [spec, this.execs.get(`${spec.id} ${command.join(" ")}`)] as const;
     });
+    return outcome ?? this.program?.(spec, command, env) ?? { exitCode: 0, output: "" };
   }
 
   watch(listener: (event: ContainerEvent) => void, signal: AbortSignal): void {

@@ -46,6 +46,7 @@ beforeAll(async () => {
   client = new VolumeClient({ tls, log });
   server.volumes.serve({
     obey: () => Promise.reject(new Error("no orders")),
+    answer: () => Promise.reject(new Error("no tasks")),
     async send(request, peer) {
       const heard = isSourceOld ? { ...request, question: undefined } : request;
       for (const { copy } of made)

@@ -1,6 +1,6 @@
 import type Docker from "dockerode";
 import { ContainerError } from "../../ports/containers";
-import type { ExecOutcome } from "../../ports/containers";
+import type { ExecEnv, ExecOutcome } from "../../ports/containers";
 import { DeadlineExceeded, withDeadline } from "./engine/deadline";
 import { fine } from "./engine/docker-fault";
 import { readFrames } from "./engine/frames";
@@ -30,12 +30,18 @@ export class ExecRunner {
 
   constructor(private readonly docker: Docker) {}
 
-  async run(id: string, command: readonly string[], timeoutMs: number): Promise<ExecOutcome> {
+  async run(
+    id: string,
+    command: readonly string[],
+    timeoutMs: number,
+    env: ExecEnv = {},
+  ): Promise<ExecOutcome> {
     const key = JSON.stringify([id, command]);
     if (await this.stillRuns(key)) return { exitCode: undefined, output: "" };
     const exec = await withDeadline(startMs, (abortSignal) =>
       this.docker.getContainer(id).exec({
         Cmd: [...command],
+        Env: Object.entries(env).map(([name, value]) => `${name}=${value}`),
         AttachStdout: true,
         AttachStderr: true,
         abortSignal,

@@ -11,6 +11,7 @@ import { ContainerError } from "../../ports/containers";
 import type {
   ContainerEvent,
   Containers,
+  ExecEnv,
   ExecOutcome,
   FollowExits,
   FoundContainer,
@@ -228,10 +229,15 @@ class DockerContainers implements Containers {
     return this.volumes.discard(directories);
   }
 
-  async exec(id: string, command: readonly string[], timeoutMs: number): Promise<ExecOutcome> {
+  async exec(
+    id: string,
+    command: readonly string[],
+    timeoutMs: number,
+    env?: ExecEnv,
+  ): Promise<ExecOutcome> {
     return await this.engine.call(
       `running a command in container ${short(id)}`,
-      () => this.execs.run(id, command, timeoutMs),
+      () => this.execs.run(id, command, timeoutMs, env),
       { deadlineMs: timeoutMs + this.deadlineMs },
     );
   }

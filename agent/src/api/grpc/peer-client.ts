@@ -21,21 +21,22 @@ export class PeerClient {
     for (const name of this.lines.keys()) this.end(name);
   }
 
+  /** `workMs`: the time that the other agent may take beyond the usual deadline. */
   protected call<Request, Response>(
     address: string,
     port: number,
-    method: MethodDefinition<Request, Response>,
+    method: MethodDefinition<Request, Response> & { readonly workMs?: number },
     request: Request,
   ): Promise<Response> {
     const client = this.clientOf(address, port);
-    const { path, requestSerialize, responseDeserialize } = method;
+    const { path, requestSerialize, responseDeserialize, workMs = 0 } = method;
     return new Promise((resolve, reject) => {
       client.makeUnaryRequest(
         path,
         requestSerialize,
         responseDeserialize,
         request,
-        { deadline: Date.now() + deadlineMs },
+        { deadline: Date.now() + deadlineMs + workMs },
         (error, answer) => {
           if (answer === undefined) reject(error ?? new Error("an empty answer"));
           else resolve(answer);

@@ -1,17 +1,17 @@
 /**
- * Orders for volumes, as JSON, and their data, as bytes. Both ends have shown a certificate of the
- * cluster's CA.
+ * Orders for volumes and questions to their members, as JSON, and the volumes' data, as bytes. Both
+ * ends have shown a certificate of the cluster's CA.
  */
 import { Duplex } from "node:stream";
 import {
+  type handleUnaryCall,
   Metadata,
   type MethodDefinition,
-  type sendUnaryData,
   type ServerDuplexStream,
-  type ServerUnaryCall,
   status,
 } from "@grpc/grpc-js";
 import { errorMessage } from "../../model/error-message";
+import type { MemberAnswer, MemberQuestion } from "../../model/task/stop";
 import type { DataSource, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
 import { certifiedName } from "./arrived-stream";
 import { connect } from "./dialer";
@@ -21,15 +21,22 @@ const toJson = (value: object): Buffer => Buffer.from(JSON.stringify(value));
 const fromJson = (bytes: Buffer | string): never => JSON.parse(bytes.toString()) as never;
 const same = (bytes: Buffer): Buffer => bytes;
 
-const orderMethod: MethodDefinition<VolumeOrder, VolumeAnswer> = {
-  path: "/covey.volumes.v1.Volumes/Order",
-  requestStream: false,
-  responseStream: false,
-  requestSerialize: toJson,
-  requestDeserialize: fromJson,
-  responseSerialize: toJson,
-  responseDeserialize: fromJson,
-};
+function jsonMethod<Request extends object, Response extends object>(
+  name: string,
+): MethodDefinition<Request, Response> {
+  return {
+    path: `/covey.volumes.v1.Volumes/${name}`,
+    requestStream: false,
+    responseStream: false,
+    requestSerialize: toJson,
+    requestDeserialize: fromJson,
+    responseSerialize: toJson,
+    responseDeserialize: fromJson,
+  };
+}
+
+const orderMethod = jsonMethod<VolumeOrder, VolumeAnswer>("Order");
+const askMethod = jsonMethod<MemberQuestion, MemberAnswer>("Ask");
 
 const readMethod: MethodDefinition<Buffer, Buffer> = {
   path: "/covey.volumes.v1.Volumes/Read",
@@ -44,11 +51,23 @@ const readMethod: MethodDefinition<Buffer, Buffer> = {
 interface OwnVolumes {
   /** `from`: the node that calls. */
   obey(from: string, order: VolumeOrder): Promise<VolumeAnswer>;
+  answer(from: string, question: MemberQuestion): Promise<MemberAnswer>;
   send(source: DataSource, peer: Duplex): Promise<void>;
 }
 
 const starting = (): Promise<never> => Promise.reject(new Error("this agent is still starting"));
 const refusal = (error: unknown) => ({ code: status.UNAVAILABLE, details: errorMessage(error) });
+
+function unary<Request, Response>(
+  work: (from: string, request: Request) => Promise<Response>,
+): handleUnaryCall<Request, Response> {
+  return (call, answer) => {
+    work(certifiedName(call), call.request).then(
+      (result) => answer(null, result),
+      (error: unknown) => answer(refusal(error)),
+    );
+  };
+}
 
 /** The library's streams are Node's, but their types do not say so. */
 function duplexOf(stream: object): Duplex {
@@ -57,19 +76,12 @@ function duplexOf(stream: object): Duplex {
 }
 
 export class VolumeDoor {
-  #volumes: OwnVolumes = { obey: starting, send: starting };
+  #volumes: OwnVolumes = { obey: starting, answer: starting, send: starting };
 
-  readonly service = { Order: orderMethod, Read: readMethod };
+  readonly service = { Order: orderMethod, Ask: askMethod, Read: readMethod };
   readonly handlers = {
-    Order: (
-      call: ServerUnaryCall<VolumeOrder, VolumeAnswer>,
-      answer: sendUnaryData<VolumeAnswer>,
-    ): void => {
-      this.#volumes.obey(certifiedName(call), call.request).then(
-        (result) => answer(null, result),
-        (error: unknown) => answer(refusal(error)),
-      );
-    },
+    Order: unary((from, order: VolumeOrder) => this.#volumes.obey(from, order)),
+    Ask: unary((from, question: MemberQuestion) => this.#volumes.answer(from, question)),
     Read: (call: ServerDuplexStream<Buffer, Buffer>): void => {
       const send = async (): Promise<void> =>
         this.#volumes.send(fromJson(call.metadata.get("source")[0] ?? ""), duplexOf(call));
@@ -85,6 +97,10 @@ export class VolumeDoor {
 export class VolumeClient extends PeerClient {
   order(address: string, port: number, order: VolumeOrder): Promise<VolumeAnswer> {
     return this.call(address, port, orderMethod, order);
+  }
+
+  ask(address: string, port: number, question: MemberQuestion): Promise<MemberAnswer> {
+    return this.call(address, port, { ...askMethod, workMs: question.timeoutMs }, question);
   }
 
   /** On a connection of its own, so that no order waits behind the data. */

@@ -30,7 +30,8 @@ export function isAsked(spec: { readonly [K in StopCommand]?: object | undefined
   return stopCommands.some((name) => spec[name] !== undefined);
 }
 
-export type MemberQuestion = { readonly taskId: string } & (
+/** `timeoutMs`: the limit of the check or command that gives the answer. */
+export type MemberQuestion = { readonly taskId: string; readonly timeoutMs: number } & (
   | { readonly kind: "has-name"; readonly name: string }
   | { readonly kind: StopCommand; readonly reason: StopReason }
 );

@@ -133,6 +133,14 @@ export function isStopped({ move }: Member): boolean {
   return move?.phase === "stopping" || move?.phase === "finishing";
 }
 
+/**
+ * Whether a move has copied the data, and the member's task may be asked to stop. The tasks of a shared
+ * volume must stop together, and a restore from a snapshot may be the cure for a broken member.
+ */
+export function awaitsStop({ access }: Volume, { move }: Member): boolean {
+  return move?.phase === "copied" && move.snapshot === undefined && access === "single";
+}
+
 export function isSwitched({ phase }: Move): boolean {
   return phase === "switched" || phase === "started";
 }

@@ -77,8 +77,8 @@ export class CountedContainers implements Containers {
     return this.engine.discard(directories);
   }
 
-  exec(id: string, command: readonly string[], timeoutMs: number): Promise<ExecOutcome> {
-    return this.counted("exec", this.engine.exec(id, command, timeoutMs));
+  exec(...command: Parameters<Containers["exec"]>): Promise<ExecOutcome> {
+    return this.counted("exec", this.engine.exec(...command));
   }
 
   watch(listener: (event: ContainerEvent) => void, signal: AbortSignal): void {

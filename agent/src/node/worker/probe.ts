@@ -1,7 +1,7 @@
 import type { HealthCheck } from "../../model/task/health";
 import type { TaskSpec } from "../../model/task/task";
 import { ContainerError } from "../../ports/containers";
-import type { Containers } from "../../ports/containers";
+import type { Containers, ExecEnv } from "../../ports/containers";
 import type { ProbeFault, Prober } from "../../ports/prober";
 import { tooLate } from "../../ports/prober";
 import type { Semaphore } from "../../model/semaphore";
@@ -12,7 +12,7 @@ import type { Semaphore } from "../../model/semaphore";
  */
 export type Probe = () => Promise<ProbeFault | undefined>;
 
-interface ProbeWorld {
+export interface ProbeWorld {
   readonly prober: Prober;
   readonly containers: Containers;
   /**
@@ -62,7 +62,7 @@ function asking(
   if (kind === "command")
     return containerId === undefined
       ? undefined
-      : () => world.commands.run(() => runs(world.containers, containerId, command, timeoutMs));
+      : () => world.commands.run(() => runs(world.containers, containerId, { command, timeoutMs }));
   const { prober, address } = world;
   const { path, headers } = check;
   const question = headers ? { path, headers } : path;
@@ -117,13 +117,14 @@ export function describeCheck(check: HealthCheck): string {
   }
 }
 
-async function runs(
+/** Runs a command in a container. undefined: it has exited with 0. */
+export async function runs(
   containers: Containers,
   containerId: string,
-  command: readonly string[],
-  timeoutMs: number,
+  { command, timeoutMs }: { readonly command: readonly string[]; readonly timeoutMs: number },
+  env?: ExecEnv,
 ): Promise<ProbeFault | undefined> {
-  const { exitCode, output } = await containers.exec(containerId, command, timeoutMs);
+  const { exitCode, output } = await containers.exec(containerId, command, timeoutMs, env);
   if (exitCode === 0) return undefined;
   if (exitCode === undefined) return tooLate("has not ended", timeoutMs);
   return output === ""

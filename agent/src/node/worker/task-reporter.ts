@@ -12,7 +12,7 @@ import type { CatalogSync } from "./catalog-sync";
 import { type HealthListener, HealthWatch } from "./health-watch";
 import { Semaphore } from "../../model/semaphore";
 import type { CompiledWorkerOptions } from "./options";
-import { probeOf, unlessPaused } from "./probe";
+import { probeOf, type ProbeWorld, unlessPaused } from "./probe";
 import type { StatusOutbox } from "./status-outbox";
 import type { CheckName, Task } from "./task";
 
@@ -32,14 +32,16 @@ interface ReporterDependencies {
  * health for everybody else.
  */
 export class TaskReporter {
-  private readonly commands: Semaphore;
+  readonly probing: ProbeWorld;
 
   constructor(
     private readonly deps: ReporterDependencies,
     private readonly options: CompiledWorkerOptions,
     private readonly kick: (task: Task) => void,
   ) {
-    this.commands = new Semaphore(options.commandsAtOnce);
+    const { prober, containers } = deps;
+    const commands = new Semaphore(options.commandsAtOnce);
+    this.probing = { prober, containers, commands, address: options.address };
   }
 
   report(task: Task, report: TaskReport): void {
@@ -154,9 +156,8 @@ export class TaskReporter {
     check: HealthCheck | undefined,
     listener: HealthListener,
   ): HealthWatch | undefined {
-    const { prober, containers, clock, volumes } = this.deps;
-    const world = { prober, containers, commands: this.commands, address: this.options.address };
-    const probe = check && probeOf(spec, check, containerId, world);
+    const { prober, clock, volumes } = this.deps;
+    const probe = check && probeOf(spec, check, containerId, this.probing);
     if (!probe) return undefined;
     const isPaused = (): boolean => volumes?.isPaused(containerId ?? "") === true;
     const ask = spec.volumes ? unlessPaused(probe, isPaused) : probe;

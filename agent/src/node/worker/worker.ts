@@ -2,6 +2,7 @@
  * The worker runs the tasks that the master launches, watches them, and reports what becomes of
  * them.
  */
+import type { MemberAnswer, MemberQuestion } from "../../model/task/stop";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock } from "../../ports/clock";
@@ -18,6 +19,7 @@ import { CatalogSync } from "./catalog-sync";
 import { EngineWatch } from "./engine-watch";
 import { withinMs } from "../../ports/clock";
 import { Housekeeping } from "./housekeeping";
+import { answerFor } from "./member-answer";
 import { Semaphore } from "../../model/semaphore";
 import { compileWorkerOptions, type CompiledWorkerOptions, type WorkerOptions } from "./options";
 import { StatusOutbox } from "./status-outbox";
@@ -179,6 +181,11 @@ export class Worker {
 
   records(): TaskRecord[] {
     return [...this.tasks.values()].map(({ spec, status }) => ({ spec, status }));
+  }
+
+  /** Rejects if the question could not be put to the task. */
+  answer(question: MemberQuestion): Promise<MemberAnswer> {
+    return answerFor(this.tasks.get(question.taskId), question, this.reporter.probing);
   }
 
   onMessage(listener: (message: AgentMessage) => void): void {

@@ -1,0 +1,39 @@
+import { type MemberAnswer, type MemberQuestion, stopReasonVariable } from "../../model/task/stop";
+import type { ProbeFault } from "../../ports/prober";
+import { probeOf, type ProbeWorld, runs } from "./probe";
+import type { Task } from "./task";
+
+/**
+ * Answers from the task's own definition, so the master can run nothing else in a container. Rejects
+ * if the task does not run here, or if the engine does not answer.
+ */
+export async function answerFor(
+  task: Task | undefined,
+  question: MemberQuestion,
+  world: ProbeWorld,
+): Promise<MemberAnswer> {
+  if (task?.reported !== "TASK_RUNNING" || task.containerId === undefined)
+    throw new Error("the task does not run there");
+  const fault = await faultOf(task, task.containerId, question, world);
+  return { refusal: typeof fault === "object" ? fault.late : fault };
+}
+
+async function faultOf(
+  { spec }: Task,
+  containerId: string,
+  question: MemberQuestion,
+  world: ProbeWorld,
+): Promise<ProbeFault | undefined> {
+  if (question.kind === "has-name") {
+    const check = spec.dnsNames?.find(({ name }) => name === question.name)?.check;
+    const probe = check && probeOf(spec, { ...check, ...unwatched }, containerId, world);
+    return probe ? probe() : "the task has no such name";
+  }
+  const command = spec[question.kind];
+  // A hand-over may take long, so it does not wait in line with the checks.
+  const env = { [stopReasonVariable]: question.reason };
+  return command && runs(world.containers, containerId, command, env);
+}
+
+/** One probe needs no rules for failures. */
+const unwatched = { graceMs: 0, maxFailures: Infinity } as const;
