@@ -115,3 +115,33 @@ describe("File.from", () => {
     expect(fileLimits).toEqual({ files, bytes });
   });
 });
+
+describe("a program", () => {
+  const program = (name: string, text: string) =>
+    synthesized(() => ({ "/p": File.program(dirname(written(`${name}/${name}`, text))) }));
+
+  it.each([
+    [
+      "a.sh",
+      "#!/bin/sh\n# Why.\n\n  # Why not.\necho '#' # stays\n",
+      "#!/bin/sh\necho '#' # stays\n",
+    ],
+    ["start", "#!/usr/bin/env bash\r\n# Why.\r\nrun\r\n", "#!/usr/bin/env bash\nrun\n"],
+    ["a.py", "# Why.\nif a:\n    # Why.\n    b()", "if a:\n    b()\n"],
+    [
+      "a.erl",
+      "#!/usr/bin/env escript\n%%! +S 1\n%% Why.\n#{a => 1}.\n",
+      "#!/usr/bin/env escript\n%%! +S 1\n#{a => 1}.\n",
+    ],
+    ["A.java", "// Why.\nclass A {}\n", "class A {}\n"],
+    ["a.conf", "# Another language.\n\n", "# Another language.\n\n"],
+  ])("loses the lines of %s that say nothing to a machine", (name, text, kept) => {
+    expect(program(name, text)).toEqual([{ path: `/p/${name}`, text: kept }]);
+  });
+
+  it("leaves out Python's tests and caches", () => {
+    written("b.py/b_test.py", "test()");
+    written("b.py/__pycache__/b.pyc", Buffer.from([0]));
+    expect(program("b.py", "run()")).toEqual([{ path: "/p/b.py", text: "run()\n" }]);
+  });
+});

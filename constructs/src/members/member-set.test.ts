@@ -1,0 +1,84 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { synthesized } from "../../test/synthesized";
+import { type MemberDefinition, type MemberProps, MemberSet, Size } from "../index";
+
+const definition: MemberDefinition = {
+  kind: "store",
+  title: "Store",
+  image: "store:1",
+  cpus: 2,
+  members: { default: 3, most: 5, odd: true },
+  dataAt: "/data",
+  volume: { size: Size.gibibytes(1), onDestroy: "delete" },
+  start: ["sh", "/program/start.sh"],
+  passwords: { password: undefined, peers: undefined, admin: "given" },
+  scratch: { "/tmp": Size.mebibytes(8) },
+};
+
+function built(props: MemberProps, more: Partial<MemberDefinition> = {}) {
+  const made: { set?: MemberSet } = {};
+  const find = synthesized((cluster) => {
+    const first = new MemberSet(cluster, "first", {}, definition);
+    made.set = new MemberSet(cluster, "kv", props, { ...definition, after: [first], ...more });
+  });
+  return { ...made, service: find("service", "kv"), volume: find("volume", "kv") };
+}
+
+it("gives each member a volume, the node's network, its scratch space and the supervisor", () => {
+  const { service, volume } = built({});
+  expect(volume).toMatchObject({ members: 3, size_mib: 1024, on_destroy: "delete" });
+  expect(service).toMatchObject({
+    instances: 3,
+    network: "host",
+    volumes: [{ target: "/data" }],
+    container: { entrypoint: definition.start, tmpfs: [{ path: "/tmp", size_mib: 8 }] },
+    files: [{ path: "/program/supervise", mode: "755" }],
+    depends_on: expect.arrayContaining([expect.stringContaining("service-first")]),
+  });
+});
+
+it("lets the user's props override the system's", () => {
+  const own = { members: 5, image: "mine", size: Size.gibibytes(2), onDestroy: "keep" } as const;
+  const { service, volume } = built({ ...own, readOnlyRoot: true });
+  expect(volume).toMatchObject({ members: 5, size_mib: 2048, on_destroy: "keep" });
+  expect(service).toMatchObject({ image: "mine", cpus: 2, container: { read_only_root: true } });
+});
+
+it("generates another password for each name, unless one is given", () => {
+  const { service } = built({});
+  expect(service.secrets).toEqual({
+    password: expect.stringContaining("store/kv:"),
+    peers: expect.stringContaining("store/kv/peers:"),
+    admin: "given",
+  });
+});
+
+it("names its members and roles in DNS, and knows only its own passwords", () => {
+  const { set } = built({});
+  expect([set?.hostOf(), set?.hostOf(0), set?.hostOf("primary")]).toEqual(
+    ["kv", "kv--0", "kv--primary"].map((name) => `${name}.service.consul`),
+  );
+  expect(() => set?.password("root")).toThrow("Store 'kv': there is no password 'root'");
+});
+
+it.each([0, 2, 7, 1.5])("refuses %d members", (members) => {
+  expect(() => built({ members })).toThrow(
+    `Store 'kv': members is ${members}, must be an odd number from 1 to 5`,
+  );
+});
+
+it("supervises a side process until it succeeds", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "covey-supervise-"));
+  const failsOnce = "test -e tried && echo done || { : >tried; exit 3; }";
+  const supervise = join(__dirname, "program/supervise");
+  // It returns when the process in the background has closed its output.
+  const ran = spawnSync("sh", [supervise, "sh", "-c", failsOnce], { cwd, encoding: "utf8" });
+  rmSync(cwd, { recursive: true });
+  expect([ran.stdout, ran.stderr]).toEqual([
+    "done\n",
+    "supervise: sh ended with exit code 3, and starts again in 1 s\n",
+  ]);
+});
