@@ -17,6 +17,7 @@ async function run(...words: string[]): Promise<{ asked: unknown[]; out: string 
     };
   const client = {
     promoteService: answering("promote", view),
+    killInstance: answering("kill", undefined),
     renewCertificate: answering("renew", view),
     rollbackService: answering("rollback", view),
     serviceHistory: answering("history", versions),
@@ -55,6 +56,11 @@ const versions: ServiceVersionView[] = [
     state: "current",
   },
 ];
+
+it("kills an instance of the service that its id names", async () => {
+  const { asked } = await run("kill", "web.v1.a1");
+  expect(asked).toEqual([["kill", "web", "web.v1.a1", {}]]);
+});
 
 it("promotes a canary", async () => {
   const { asked, out } = await run("promote", "web");

@@ -25,6 +25,17 @@ export function registerRollout(add: Add, inquire: Inquire): void {
     }),
   );
   inquire(
+    add("kill <task>", "stop one instance of a service without asking it; another takes its place"),
+    ([task = ""]) => ({
+      ask: async (client, call) => {
+        // The id of an instance begins with the name of its service.
+        await client.killInstance(task.replace(/\..*/, ""), task, call);
+        return { task, killed: true };
+      },
+      show: () => `${task} is being stopped; its service starts another instance\n`,
+    }),
+  );
+  inquire(
     add("promote <service>", "let the other instances follow a canary, without further trial"),
     ([name = ""]) => ({
       ask: (client, call) => client.promoteService(name, call),

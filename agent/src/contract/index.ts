@@ -60,6 +60,7 @@ export type {
   ServicePhase,
   ServiceVersionView,
   ServiceView,
+  StopRefusal,
 } from "./service";
 export {
   backfillSchema,

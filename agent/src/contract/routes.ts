@@ -105,6 +105,8 @@ export const api = {
   deleteService: remove("/v1/services/:name").answers(),
   /** Replaces all instances, one after the other. */
   restartService: post("/v1/services/:name/restart", once).answers<ServiceView>(),
+  /** Stops one instance at once, without `mayStop` and `beforeStop`. Another takes its place. */
+  killInstance: post("/v1/services/:name/tasks/:task/kill", once).answers(),
   /** Ends the trial of a canary: the other instances follow it. Refused if there is none. */
   promoteService: post("/v1/services/:name/promote", once).answers<ServiceView>(),
   /** Brings an earlier version back: `to`, or the good one before the present one. */

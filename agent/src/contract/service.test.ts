@@ -20,6 +20,20 @@ describe("a service as the API takes it", () => {
     expect(refusals({ name })).toEqual([expect.stringMatching(/^name: .*is taken/)]);
   });
 
+  it("asks its instances before a stop only if it has volumes, a command and the name", () => {
+    const volumes = [{ volume: "data", target: "/data" }];
+    const mayStop = { command: ["ask"] };
+    const dnsNames = [{ name: "primary", check: { kind: "command", ...mayStop } }] as const;
+    expect(refusals({ volumes, mayStop, dnsNames, last: "primary" })).toEqual([]);
+    expect(refusals({ mayStop })).toEqual([expect.stringMatching(/^mayStop: .*with volumes/)]);
+    expect(refusals({ volumes, beforeStop: { command: [] } })).toEqual([
+      expect.stringMatching(/^beforeStop.command: /),
+    ]);
+    expect(refusals({ volumes, dnsNames, last: "leader" })).toEqual([
+      expect.stringMatching(/^last: 'leader' is none of .* \(primary\)/),
+    ]);
+  });
+
   it("checks its health at a port of its own", () => {
     const health = { kind: "http", port: "admin" } as const;
     const ports = [{ name: "http", containerPort: 80 }];

@@ -3,7 +3,7 @@ import { readStored } from "../model/definition/read";
 import type { ServiceSpec } from "../model/service";
 import { serviceFields, serviceInputFields, servicePattern } from "../model/service";
 import type { ShownProvision } from "../model/task/provision";
-import { stopCommands } from "../model/task/stop";
+import { stopCommands, type StopReason } from "../model/task/stop";
 import { containerProblems } from "./container";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
@@ -86,13 +86,10 @@ function stopProblems(service: Parsed): RuleProblem[] {
       path: [name],
       message: "works only for a service with volumes: mount one, or leave this out",
     }));
-  const problems: RuleProblem[] = stopCommands
-    .filter((name) => service[name]?.command.length === 0)
-    .map((name) => ({ path: [name, "command"], message: "is empty: name the program to run" }));
   const names = dnsNames.map(({ name }) => name);
-  if (last === undefined || names.includes(last)) return problems;
+  if (last === undefined || names.includes(last)) return [];
   const message = `'${last}' is none of the service's further names in DNS (${names.join(", ") || "it has none"}): add a name whose check passes on the member that leads`;
-  return [...problems, { path: ["last"], message }];
+  return [{ path: ["last"], message }];
 }
 
 /** Contradictions to the rule that one instance runs at a time. */
@@ -154,6 +151,17 @@ export interface CanaryView {
   readonly state: "starting" | "watched" | "waits";
 }
 
+/** A member that must stop, but has not agreed. */
+export interface StopRefusal {
+  readonly taskId: string;
+  readonly node: string;
+  readonly reason: StopReason;
+  /** The question that failed, and its answer: `mayStop ended with exit code 1: ...`. */
+  readonly message: string;
+  /** It has refused for longer than a member usually needs to catch up. */
+  readonly isLasting: boolean;
+}
+
 export interface CertificateView {
   readonly domains: readonly string[];
   /** undefined: there is none yet. */
@@ -203,6 +211,8 @@ export interface ServiceView {
   readonly rolledBack?: RolledBack | undefined;
   /** undefined: no new version is being tried out. */
   readonly canary?: CanaryView | undefined;
+  /** undefined: no member refuses to stop. */
+  readonly stopRefused?: StopRefusal | undefined;
   readonly certificate?: CertificateView | undefined;
   /**
    * The job that must succeed before this version starts (`beforeUpdate`). undefined: none is

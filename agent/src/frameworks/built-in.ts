@@ -3,7 +3,7 @@ import type { Authority } from "../ports/authority";
 import type { Catalog } from "../ports/catalog";
 import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
 import type { Resolver } from "../ports/resolver";
-import type { OrderVolume } from "../ports/volumes";
+import type { AskMember, OrderVolume } from "../ports/volumes";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { ServicesFramework, servicesFramework } from "./services/services";
@@ -22,6 +22,7 @@ export interface FrameworkAdapters {
   readonly authority: Authority;
   readonly resolver: Resolver;
   readonly orderVolume: OrderVolume;
+  readonly askMember: AskMember;
 }
 
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
@@ -36,6 +37,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     );
     const services: ServicesFramework = new ServicesFramework(servicesHost, {
       catalog: adapters.catalog,
+      askMember: adapters.askMember,
       certificates,
       step: (step, at) => jobs.step(step, at),
     });

@@ -431,6 +431,10 @@ export class FakeControl
     return this.changeService(name, `restart ${name}`);
   }
 
+  killInstance(name: string, taskId: string): void {
+    void this.changeService(name, `kill ${taskId}`);
+  }
+
   promoteService(name: string): Promise<ServiceView> {
     return this.changeService(name, `promote ${name}`);
   }

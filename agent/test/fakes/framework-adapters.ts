@@ -7,4 +7,5 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   authority: { newKey: absent, thumbprint: () => "", order: absent, renewalWindow: absent },
   resolver: { resolve: absent },
   orderVolume: absent,
+  askMember: absent,
 };

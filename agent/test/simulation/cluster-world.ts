@@ -263,6 +263,11 @@ export class ClusterWorld {
     return (this.runningNames ??= [...this.agents.keys()].sort());
   }
 
+  /** Only for calls from within that agent's process. */
+  node(name: string): ClusterAgent["node"] | undefined {
+    return this.agents.get(name)?.node;
+  }
+
   control(name: string): Control | undefined {
     return this.agents.get(name)?.node.control();
   }

@@ -177,6 +177,11 @@ export class VolumeCluster {
     keeper.start();
     return {
       volumes: keeper.tasks,
+      askMember: (node, question) =>
+        call(name, node, {
+          ask: () => world.node(node)?.answer(question) ?? Promise.reject(new Error("no agent")),
+          workMs: question.timeoutMs,
+        }),
       orderVolume: (node, order) => {
         this.rules.ordered(order);
         const send = () =>
@@ -197,7 +202,7 @@ export class VolumeCluster {
   private call<T>(
     from: string,
     to: string,
-    { ask }: { ask: (keeper: VolumeKeeper) => Promise<T> },
+    { ask, workMs = 0 }: { ask: (keeper: VolumeKeeper) => Promise<T>; workMs?: number },
   ): Promise<T> {
     const { clock, roads } = this.world;
     const travel = (arrive: () => void) =>
@@ -205,7 +210,7 @@ export class VolumeCluster {
         if (roads.reach(from, to) === "open") arrive();
       });
     return new Promise((resolve, reject) => {
-      const deadline = clock.after(answerWithinMs, () => reject(new Error("no answer")));
+      const deadline = clock.after(answerWithinMs + workMs, () => reject(new Error("no answer")));
       const answer = (result: T): void => {
         deadline.cancel();
         resolve(result);

@@ -384,7 +384,7 @@ export class JobsScheduler {
       case "update":
         return takeStatus(state, event.status, event.spec, at);
       case "inverse-offers":
-        state.nodes.takeInverseOffers(event.offers);
+        state.nodes.takeInverseOffers(event.offers, at);
         return [];
       case "rescind-inverse":
         state.nodes.rescindInverse(event.offerId, at);

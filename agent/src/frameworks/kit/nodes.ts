@@ -38,6 +38,8 @@ export class KnownNodes {
   readonly lastSeen = new Map<string, Candidate>();
   /** Inverse offers, by node. */
   private readonly asked = new Map<string, string>();
+  /** When the deadline of each draining node passes, monotonic. */
+  private readonly deadlinesMs = new Map<string, number>();
   /** When each reprieved node is known to stay. */
   private readonly staysAtMs = new Map<string, number>();
 
@@ -49,10 +51,11 @@ export class KnownNodes {
     private readonly recount: (node: string, change: () => void) => void = (_, change) => change(),
   ) {}
 
-  takeInverseOffers(offers: readonly InverseOffer[]): void {
+  takeInverseOffers(offers: readonly InverseOffer[], at: Instant): void {
     for (const { id, node, unavailability } of offers) {
       if (!isForGood(unavailability)) continue;
       this.asked.set(node, id);
+      this.deadlinesMs.set(node, at.nowMs + unavailability.startMs - at.wallMs);
       this.staysAtMs.delete(node);
       this.setDraining(node, true);
       this.lastSeen.delete(node);
@@ -63,6 +66,7 @@ export class KnownNodes {
     for (const [node, id] of this.asked)
       if (id === offerId) {
         this.asked.delete(node);
+        this.deadlinesMs.delete(node);
         this.staysAtMs.set(node, nowMs + reprieveMs);
         this.recount(node, () => this.reprieved.add(node));
       }
@@ -76,6 +80,11 @@ export class KnownNodes {
     }
     this.fit.set(node, attributes);
     this.setDraining(node, false);
+  }
+
+  /** When the master kills the node's remaining tasks, monotonic. Infinity: the node stays. */
+  deadlineMsOf(node: string): number {
+    return (this.draining.has(node) ? this.deadlinesMs.get(node) : undefined) ?? Infinity;
   }
 
   /** A draining node is never offered. */

@@ -2,6 +2,7 @@
 import { readStored } from "../../model/definition/read";
 import type { VolumeMount } from "../../model/volume/mount";
 import {
+  awaitsStop,
   follows,
   isStopped,
   type Member,
@@ -98,6 +99,13 @@ export class VolumeNeed {
     return this.uses.some(
       ({ volume, number, member }) => isStopped(member) || follows(volume, number),
     );
+  }
+
+  /** Whether a move waits only for the task to stop: no volume is being copied or saved. */
+  get awaitsStop(): boolean {
+    const isBusy = ({ member }: Use): boolean =>
+      member.move?.phase === "copying" || member.claims.some(({ snapshot }) => snapshot);
+    return this.uses.some((use) => awaitsStop(use.volume, use.member)) && !this.uses.some(isBusy);
   }
 
   /** Why an instance of a service could never start. Runs of a job take turns instead. */

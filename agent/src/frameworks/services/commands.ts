@@ -22,6 +22,8 @@ export interface ServicesCommands {
   putService(spec: ServiceSpec, by?: string): Promise<ServiceView>;
   /** Replaces all instances as an update does, though nothing of the service changes. */
   restartService(name: string, by?: string): Promise<ServiceView>;
+  /** Stops one instance without asking it. Another takes its place. */
+  killInstance(name: string, taskId: string): void;
   /** Lets a version that is tried out take the place of the old one. */
   promoteService(name: string): Promise<ServiceView>;
   /** Brings an earlier version back. `to` undefined: the last that worked. */
@@ -55,6 +57,11 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     right: "launch",
     doing: (name) => `restart service '${name}'`,
     done: (name) => deed("restarted", name),
+  },
+  killInstance: {
+    right: "launch",
+    doing: (name) => `kill an instance of service '${name}'`,
+    done: (name) => deed("killed an instance of", name),
   },
   promoteService: {
     right: "launch",
@@ -90,6 +97,9 @@ export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
   serve(api.deleteService, (services, request) => services.deleteService(request.name())),
   serve(api.restartService, (services, request) =>
     services.restartService(request.name(), request.caller),
+  ),
+  serve(api.killInstance, (services, request) =>
+    services.killInstance(request.name(), request.part("task")),
   ),
   serve(api.promoteService, (services, request) => services.promoteService(request.name())),
   serve(api.rollBack, (services, request) =>

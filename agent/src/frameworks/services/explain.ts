@@ -22,6 +22,7 @@ import type { Failure, ServiceState } from "./service-state";
 import { watchMsOf } from "../../model/rollout";
 import { isWhole } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
+import { refusalView, stopSentence, type Stops } from "./leaving";
 import { unreadSentence } from "./unread";
 import { unreadySentence } from "./unready";
 import { asWritten } from "./version";
@@ -35,6 +36,8 @@ export interface ViewInput {
   readonly canary?: number | undefined;
   /** Why an instance does not get its volumes. */
   readonly volumeProblem?: string | undefined;
+  /** undefined: no member is asked to stop. */
+  readonly stops?: Stops | undefined;
   /** Why the master offers no more of each node. */
   readonly refusals: readonly Refusal[];
   /** The master has just changed, and not all instances are known yet. */
@@ -62,6 +65,7 @@ export function viewService(input: ViewInput): ServiceView {
     ...troubleOf(input, phase),
     ...(service.step && { step: { ...service.step, job: service.spec.beforeUpdate ?? "" } }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
+    ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     nodes: input.everywhere?.nodes.length,
     running: instances.filter((one) => one.state === "TASK_RUNNING").length,
     healthy: ready.length,
@@ -128,7 +132,8 @@ function phaseOf(input: ViewInput): ServicePhase {
   if (recovering) return "deploying";
   if (service.unread) return "unreadable";
   const struggles = service.backoff.rounds >= 2;
-  if (isWhole(service, counts, input.everywhere) && !struggles) return "running";
+  const shrinks = input.stops !== undefined && counts.alive > service.spec.instances;
+  if (isWhole(service, counts, input.everywhere) && !struggles && !shrinks) return "running";
   if (struggles) return "failing";
   if (lostOnlyOne(input) ?? input.volumeProblem) return "unplaceable";
   // Instances that are starting or ending may still leave room for the next.
@@ -160,6 +165,8 @@ function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
   if (lost) return { problem: lostSentence(lost) };
   if (phase === "unplaceable")
     return volumeProblem === undefined ? explainNoPlace(input) : { problem: volumeProblem };
+  const refused = input.stops?.refused && refusalView(input.stops.refused, input.nowMs);
+  if (refused?.isLasting) return { problem: stopSentence(refused) };
   return { problem: service.stays ?? unreadySentence(input.counts, input.nowMs) };
 }
 
@@ -265,6 +272,7 @@ function summaryOf(input: ViewInput, view: ServiceView): string {
   const { service, recovering } = input;
   const wanted = service.spec.instances;
   if (recovering) return notYetKnown;
+  if (view.stopRefused && view.problem === undefined) return stopSentence(view.stopRefused);
   if (view.canary && view.problem === undefined) return canarySentence(service, view.canary);
   if (input.everywhere) return summaryEverywhere(input, input.everywhere, view);
   if (view.phase === "running" && view.problem === undefined)

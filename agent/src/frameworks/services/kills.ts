@@ -163,7 +163,7 @@ function wouldMakeRoom(
   return new Placing({ ...terms, tasks }).next().kind === "placed";
 }
 
-function kill(
+export function kill(
   state: SchedulerState,
   instance: Instance,
   reason: string,

@@ -1,18 +1,34 @@
 /** Services with volumes. Their instances have numbers, and each returns to its own data. */
+import { isAsked } from "../../model/task/stop";
 import { isDying, isLostSight, isReady } from "../kit/known-task";
+import type { KnownNodes } from "../kit/nodes";
 import { VolumeNeed, type Volumes } from "../kit/volume-places";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
+import { dueOf, type Leaving, type LeavingPlan, mustBeAsked } from "./leaving";
 import { isSettled } from "./pace";
 import { firstToGo, type PlannedKill } from "./plan";
 import type { ServiceState } from "./service-state";
+
+/** A member that stops for a drain stays down, so it does not stop days before a planned deadline. */
+const drainsWithinMs = 3_600_000;
 
 export interface MembersPlan {
   /** By number: the instances to launch now. */
   readonly launch: ReadonlyMap<number, VolumeNeed>;
   readonly kills: readonly PlannedKill[];
+  /** undefined: the service has neither `mayStop`, `beforeStop` nor `last`. */
+  readonly leaving?: LeavingPlan;
   /** Why an instance does not get its volumes. */
   readonly problem: string | undefined;
+}
+
+interface Surroundings {
+  readonly volumes: Volumes;
+  readonly nodes: Pick<KnownNodes, "deadlineMsOf">;
+  readonly nowMs: number;
+  /** As in `Stops`. */
+  readonly handsOver: Instance | undefined;
 }
 
 /**
@@ -22,11 +38,12 @@ export interface MembersPlan {
  * last, when all that stay are ready in the present version, because one of them may still lead.
  */
 export function planMembers(
-  { spec, version }: ServiceState,
+  service: ServiceState,
   counts: InstanceCounts,
-  volumes: Volumes,
-  nowMs: number,
+  around: Surroundings,
 ): MembersPlan {
+  const { spec, version } = service;
+  const { volumes, nowMs, handsOver } = around;
   const seen = [...counts.instances.values()].filter((one) => spec.exclusive ?? !isLostSight(one));
   const byNumber = new Map(seen.sort(firstToGo).map((one) => [one.spec.member ?? 0, one]));
   const needs = Array.from(
@@ -34,43 +51,71 @@ export function planMembers(
     (_, number) => new VolumeNeed(volumes, spec.volumes ?? [], number),
   );
   const mistake = needs.map((need) => need.mistake).find(Boolean);
-  // A wrong definition must not cost a running instance.
   const staying = needs.map((_, number) => byNumber.get(number));
-  const stale = [...byNumber.values()].filter(
-    (one) => !mistake && one.version !== version && staying.includes(one),
-  );
   const isSteady = (one: Instance | undefined): boolean =>
     one !== undefined &&
     !isDying(one) &&
     (one.version === version ? isSettled(spec, one, nowMs) : isReady(one));
+  const asks = isAsked(spec);
+  const waiting = needs.filter((_, number) => byNumber.get(number)?.state === "TASK_STAGING");
+  const mayLaunch = ([number, need]: [number, VolumeNeed]): boolean =>
+    !byNumber.has(number) && !need.isStopped && !need.mistake && !(asks && need.awaitsStop);
+  const plan = {
+    launch: new Map([...needs.entries()].filter(mayLaunch)),
+    problem: mistake ?? waiting.map((need) => need.problem).find(Boolean),
+  };
+  const all = leavingOf(service, { seen, staying, needs, isWrong: mistake !== undefined }, around);
+  const alive = all.filter(({ instance }) => counts.isAlive(instance));
+  if (asks || spec.last !== undefined || seen.some((one) => isAsked(one.spec))) {
+    const wanted = alive.filter((one) => mustBeAsked(one, handsOver));
+    const due = counts.dying > 0 ? [] : dueOf(wanted, { staying, isSteady, handsOver, asks });
+    const kills = alive.filter((one) => !wanted.includes(one));
+    return { ...plan, kills, leaving: { wanted, due } };
+  }
   const isCalm = staying.every(isSteady) && counts.dying === 0;
-  const replaced = isCalm ? stale.slice(-1) : stale.filter((one) => !isReady(one));
+  const oldest = isCalm ? alive.findLast(({ why }) => why === "update") : undefined;
+  const goesNow = (one: Leaving): boolean =>
+    one.why !== "update" || one === oldest || !isReady(one.instance);
+  return { ...plan, kills: alive.filter(goesNow) };
+}
+
+interface Members {
+  /** The first to go comes first. */
+  readonly seen: readonly Instance[];
+  /** By number. */
+  readonly staying: readonly (Instance | undefined)[];
+  readonly needs: readonly VolumeNeed[];
+  /** The definition cannot work. That must not cost a running instance. */
+  readonly isWrong: boolean;
+}
+
+/** The instances that must stop, sooner or later. */
+function leavingOf(
+  { spec, version }: ServiceState,
+  { seen, staying, needs, isWrong }: Members,
+  { nodes, nowMs, handsOver }: Surroundings,
+): Leaving[] {
   const canShrink = staying.every(
     (one) => one?.version === version && isReady(one) && !isDying(one),
   );
-  // If two instances have one number, the volume's claim ends the wrong one.
-  const surplus = seen.filter(({ state, spec: { member } }) =>
-    member === undefined
-      ? !mistake
-      : member >= spec.instances && (canShrink || state !== "TASK_RUNNING"),
-  );
-  const kills = new Map([
-    ...surplus.map(
-      (one) =>
-        [one, `service '${spec.name}' wants ${spec.instances} instances with volumes`] as const,
-    ),
-    ...replaced.map((one) => [one, `replaced by version ${version}`] as const),
-  ]);
-  const waiting = needs.filter((_, number) => byNumber.get(number)?.state === "TASK_STAGING");
-  return {
-    launch: new Map(
-      [...needs.entries()].filter(
-        ([number, need]) => !byNumber.has(number) && !need.isStopped && !need.mistake,
-      ),
-    ),
-    kills: [...kills].flatMap(([instance, reason]) =>
-      counts.isAlive(instance) ? { instance, reason } : [],
-    ),
-    problem: mistake ?? waiting.map((need) => need.problem).find(Boolean),
-  };
+  const shrink = `service '${spec.name}' wants ${spec.instances} instances with volumes`;
+  return seen.flatMap((instance): Leaving | [] => {
+    const { node, state, spec: task } = instance;
+    const { member } = task;
+    const isSurplus =
+      member === undefined
+        ? !isWrong
+        : member >= spec.instances &&
+          (canShrink || state !== "TASK_RUNNING" || instance === handsOver);
+    if (isSurplus) return { instance, why: "shrink", reason: shrink };
+    // If two instances have one number, the volume's claim ends the wrong one.
+    if (!staying.includes(instance)) return [];
+    // The master stops the others at the drain's deadline, and for a move at once.
+    if (isAsked(task) && nodes.deadlineMsOf(node) - drainsWithinMs < nowMs)
+      return { instance, why: "drain", reason: `node '${node}' is being drained` };
+    if (isAsked(task) && needs[member ?? 0]?.awaitsStop)
+      return { instance, why: "move", reason: "its volume is moving" };
+    if (isWrong || instance.version === version) return [];
+    return { instance, why: "update", reason: `replaced by version ${version}` };
+  });
 }

@@ -5,6 +5,7 @@ import type {
   ServiceView,
   StandingProblem,
 } from "../../contract/index";
+import { stopSentence } from "./leaving";
 
 type Problem = Omit<StandingProblem, "kind" | "name">;
 
@@ -20,7 +21,10 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
   const found: Problem[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem, brief });
-  found.push(...unreadyProblem(service));
+  if (service.stopRefused?.isLasting) {
+    const message = stopSentence(service.stopRefused);
+    found.push({ cause: "stop-refused", severity: "warning", message });
+  } else found.push(...unreadyProblem(service));
   if (rolledBack)
     found.push({
       cause: "rolled-back",

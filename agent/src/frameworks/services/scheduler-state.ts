@@ -11,6 +11,7 @@ import { serviceOf } from "./instance";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
 import type { Volumes } from "../kit/volume-places";
+import type { Stops } from "./leaving";
 import { type MembersPlan, planMembers } from "./members";
 import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
@@ -27,6 +28,8 @@ const avoidedMs = 300_000;
 const stepCheckMs = 250;
 /** How often a service looks for room for an instance that stays on a draining node. */
 const roomCheckMs = 1000;
+/** How often members look whether the deadline of a drain has come near. */
+const drainCheckMs = 60_000;
 
 /** Whether a version may replace all instances, after it was tried out or because somebody said so. */
 export type IsPromoted = (service: string, version: string) => boolean;
@@ -48,6 +51,8 @@ export class SchedulerState {
   readonly everywhere = new Set<string>();
   /** Wanted services that try out a new version first. */
   readonly careful = new Set<string>();
+  /** By service: the members that are being asked to stop. */
+  readonly stops = new Map<string, Stops>();
   private volumes: Volumes = new Map();
   /** For each service that is wanted or has instances. */
   private readonly countsByService = new Map<string, InstanceCounts>();
@@ -105,6 +110,7 @@ export class SchedulerState {
     this.everywhere.delete(name);
     this.careful.delete(name);
     this.seeking.delete(name);
+    this.stops.delete(name);
     this.counts(name).setVersion(undefined);
     this.forgetIfNothing(name);
     this.agenda.touch(name);
@@ -174,10 +180,27 @@ export class SchedulerState {
 
   /** undefined: the service has no volumes. */
   membersPlan(service: ServiceState, nowMs: number): MembersPlan | undefined {
-    return (
-      service.spec.volumes &&
-      planMembers(service, this.counts(service.spec.name), this.volumes, nowMs)
-    );
+    const { name, volumes } = service.spec;
+    if (!volumes) return undefined;
+    const around = { volumes: this.volumes, nodes: this.nodes, nowMs };
+    const handsOver = this.stops.get(name)?.handsOver;
+    return planMembers(service, this.counts(name), { ...around, handsOver });
+  }
+
+  /** Notes which members must stop. `mayStop` false: none is asked for the moment. */
+  noteStops(service: ServiceState, mayStop: boolean, { nowMs }: Instant): void {
+    const { name, last } = service.spec;
+    const { wanted = [], due = [] } = this.membersPlan(service, nowMs)?.leaving ?? {};
+    const before = this.stops.get(name);
+    const isWanted = (one?: Instance): boolean => wanted.some(({ instance }) => instance === one);
+    if (wanted.length === 0) this.stops.delete(name);
+    else
+      this.stops.set(name, {
+        last,
+        due: mayStop ? due : [],
+        handsOver: isWanted(before?.handsOver) ? before?.handsOver : undefined,
+        refused: isWanted(before?.refused?.instance) ? before?.refused : undefined,
+      });
   }
 
   setVolumes(volumes: Volumes): void {
@@ -263,8 +286,9 @@ export class SchedulerState {
     if (!service) return;
     const { progress } = service;
     const ready = this.counts(name).currentReady;
-    // A canary that is ready waits on purpose, so that time does not count.
-    const waits = ready >= (this.canaryOf(service) ?? Infinity);
+    // A canary that is ready waits on purpose, and so do members that are asked to stop.
+    const isAsking = (this.stops.get(name)?.due.length ?? 0) > 0;
+    const waits = isAsking || ready >= (this.canaryOf(service) ?? Infinity);
     if (!progress || ready > progress.ready || progress.waits || waits)
       service.progress = { ready, waits, atMs: nowMs };
   }
@@ -296,6 +320,8 @@ export class SchedulerState {
       dueMs = Math.min(dueMs, nextSettledMs(service.spec, counts, at.nowMs));
       if (this.awaitsStep(service)) dueMs = Math.min(dueMs, at.nowMs + stepCheckMs);
       if (service.stays !== undefined) dueMs = Math.min(dueMs, at.nowMs + roomCheckMs);
+      if (service.spec.volumes && this.nodes.draining.size > 0)
+        dueMs = Math.min(dueMs, at.nowMs + drainCheckMs);
     }
     this.agenda.schedule(name, Math.min(dueMs, judgeMs));
   }

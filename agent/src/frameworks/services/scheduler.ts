@@ -16,7 +16,8 @@ import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./image-build";
 import type { Instance } from "./instance";
 import { launched, noteReport } from "./instance";
-import { killAgain, killOrphans, killSurplus } from "./kills";
+import type { Stops } from "./leaving";
+import { kill, killAgain, killOrphans, killSurplus } from "./kills";
 import { useOffers } from "./launch";
 import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
 import type { Balancer, Canary } from "./canary-watch";
@@ -186,6 +187,28 @@ export class ServicesScheduler {
     });
   }
 
+  /** By service: the members that are being asked to stop. */
+  get stops(): ReadonlyMap<string, Stops> {
+    return this.state.stops;
+  }
+
+  /** Stops a member that has agreed, unless it has to wait for the others again. */
+  stopMember(instance: Instance, at: Instant): SchedulerCall[] {
+    const { state } = this;
+    const calls = this.decide(at);
+    const due = state.stops.get(instance.service)?.due.find((one) => one.instance === instance);
+    return due ? [...calls, kill(state, instance, due.reason, at), ...this.decide(at)] : calls;
+  }
+
+  instance(name: string, taskId: string): Instance | undefined {
+    return this.state.knows(name) ? this.state.counts(name).instances.get(taskId) : undefined;
+  }
+
+  killInstance(name: string, taskId: string, at: Instant): SchedulerCall[] {
+    const one = this.instance(name, taskId);
+    return one ? [kill(this.state, one, "a person killed it", at), ...this.decide(at)] : [];
+  }
+
   /** Instances of load balancers, which know how many requests to each server fail. */
   balancers(): Balancer[] {
     const { state } = this;
@@ -247,6 +270,7 @@ export class ServicesScheduler {
       everywhere,
       canary,
       volumeProblem,
+      stops: state.stops.get(service.spec.name),
       ...kernel,
     };
   }
@@ -264,7 +288,7 @@ export class ServicesScheduler {
       case "update":
         return this.takeStatus(event.status, event.spec, at);
       case "inverse-offers":
-        state.nodes.takeInverseOffers(event.offers);
+        state.nodes.takeInverseOffers(event.offers, at);
         return [];
       case "rescind-inverse":
         state.nodes.rescindInverse(event.offerId, at);
@@ -383,6 +407,8 @@ export class ServicesScheduler {
     const stays = this.supply && whyStays(state, service, this.supply);
     if (stays !== service.stays) state.change(name, { stays });
     if (mayKill && !isHeld && stays === undefined) calls.push(...killSurplus(state, service, at));
+    if (service.spec.volumes ?? state.stops.has(name))
+      state.noteStops(service, mayKill && !isHeld, at);
     state.seek(name, at);
   }
 

@@ -12,12 +12,14 @@ import type { ServiceSpec } from "../../model/service";
 import type { Catalog } from "../../ports/catalog";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
+import type { AskMember } from "../../ports/volumes";
 import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
+import { MemberStops } from "./member-stops";
 import { serviceProblems } from "./problems";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { ServicesScheduler } from "./scheduler";
@@ -40,6 +42,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
 /** The adapters and frameworks that services call. A scheduler outside the master has none. */
 interface ServicesWorld {
   readonly catalog?: Pick<Catalog, "revokeKeys">;
+  readonly askMember?: AskMember;
   readonly certificates?: {
     /** The definition with the secrets of its certificate. Throws ControlError. */
     equip(spec: ServiceSpec): Promise<ServiceSpec>;
@@ -53,11 +56,8 @@ interface ServicesWorld {
   readonly step?: (step: Step, at: Instant) => StepState;
 }
 
-const withoutJobs = (): StepState => ({
-  state: "failed",
-  run: undefined,
-  message: "this works only in the master, not in an outside scheduler",
-});
+const onlyInMaster = "this works only in the master, not in an outside scheduler";
+const withoutJobs = (): StepState => ({ state: "failed", run: undefined, message: onlyInMaster });
 
 /** The services framework in the master: the scheduler, and the commands of its users. */
 export class ServicesFramework implements Framework<ServicesCommands> {
@@ -69,6 +69,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
   private readonly canaries: CanaryWatch;
+  private readonly members: MemberStops;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
 
@@ -116,10 +117,16 @@ export class ServicesFramework implements Framework<ServicesCommands> {
           this.versions.take({ spec, version, verdict: { kind: "bad", why } });
       },
     });
+    this.members = new MemberStops(host, {
+      stops: this.scheduler.stops,
+      ask: world.askMember ?? (() => Promise.reject(new Error(onlyInMaster))),
+      stop: (member) => host.run((at) => this.passOn(this.scheduler.stopMember(member, at))),
+    });
     this.commands = {
       services: () => this.list(),
       putService: (spec, by) => this.put(spec, by),
       restartService: (name, by) => this.restart(name, by),
+      killInstance: (name, taskId) => this.kill(name, taskId),
       promoteService: (name) => this.promote(name),
       rollbackService: (name, to, by) => this.rollback(name, to, by),
       renewCertificate: (name) => this.renew(name),
@@ -172,6 +179,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   private passOn(calls: SchedulerCall[]): SchedulerCall[] {
     for (const verdict of this.scheduler.takeVerdicts()) this.versions.take(verdict);
     this.canaries.look();
+    this.members.look();
     return calls;
   }
 
@@ -247,6 +255,15 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     const before = await this.stored(name, "restarted");
     const after = { ...before, version: this.host.random.hex(6), imageBuild: undefined };
     return this.commit({ before, after, by, note: "restarted" });
+  }
+
+  private kill(name: string, taskId: string): void {
+    if (!this.scheduler.instance(name, taskId)) {
+      if (this.host.recovering()) throw stillRecovering();
+      const message = `service '${name}' has no task '${taskId}': 'covey tasks ${name}' lists them`;
+      throw new ControlError("not-found", message);
+    }
+    this.host.run((at) => this.passOn(this.scheduler.killInstance(name, taskId, at)));
   }
 
   private async promote(name: string): Promise<ServiceView> {

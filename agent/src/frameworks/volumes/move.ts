@@ -1,7 +1,9 @@
 /** Moves a member to another copy. Until the switch the source is the truth, so a move can go back. */
 import { errorMessage } from "../../model/error-message";
+import { isAsked } from "../../model/task/stop";
 import {
   advanced,
+  awaitsStop,
   type Copy,
   isSwitched,
   type Member,
@@ -9,6 +11,7 @@ import {
   retired,
   withoutMove,
 } from "../../model/volume/record";
+import type { LiveTask } from "../../ports/master-access";
 import { provenAfterMs } from "../kit/backoff";
 import { explainUncompared } from "./move-request";
 import type { Pass, Step } from "./pass";
@@ -131,11 +134,16 @@ export function hasService({ registry, volume, number }: Pass): boolean {
   );
 }
 
-/** Jobs run to their end first, and volumes that move together stop together. */
+/**
+ * Jobs run to their end first, and volumes that move together stop together. An instance that must be
+ * asked is stopped by its own scheduler, which sees this phase.
+ */
 function mayStop(pass: Pass): boolean {
   const { tasks, member } = pass;
   const holders = tasks.filter(({ spec }) => member.claims.some(({ task }) => task === spec.id));
-  return holders.every(isInstance) && !isAnyIn(pass, "copying");
+  const mustAgree = ({ spec, isBeingKilled }: LiveTask): boolean =>
+    awaitsStop(pass.volume, member) && isAsked(spec) && !isBeingKilled;
+  return holders.every(isInstance) && !holders.some(mustAgree) && !isAnyIn(pass, "copying");
 }
 
 /** Whether a volume that moves along with this one is in one of these phases. */
