@@ -196,7 +196,12 @@ export class MemoryContainers implements Containers {
     return Promise.resolve();
   }
 
-  async exec(id: string, command: readonly string[], _timeoutMs?: number, env: ExecEnv = {}) {
+  async exec(
+    id: string,
+    command: readonly string[],
+    _timeoutMs?: number,
+    env: ExecEnv = {},
+  ): Promise<ExecOutcome> {
     const [spec, outcome] = await this.call("exec", () => {
       const { spec, state } = this.get(id);
       if (state !== "running") throw new ContainerError("refused", `container ${id} does not run`);

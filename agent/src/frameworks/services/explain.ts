@@ -165,9 +165,14 @@ function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
   if (lost) return { problem: lostSentence(lost) };
   if (phase === "unplaceable")
     return volumeProblem === undefined ? explainNoPlace(input) : { problem: volumeProblem };
-  const refused = input.stops?.refused && refusalView(input.stops.refused, input.nowMs);
-  if (refused?.isLasting) return { problem: stopSentence(refused) };
-  return { problem: service.stays ?? unreadySentence(input.counts, input.nowMs) };
+  return { problem: waitSentence(input) };
+}
+
+/** undefined: the service has not waited for any of its instances for long. */
+function waitSentence({ service, counts, stops, nowMs }: ViewInput): string | undefined {
+  const refused = stops?.refused && refusalView(stops.refused, nowMs);
+  if (refused?.isLasting) return stopSentence(refused);
+  return service.stays ?? unreadySentence(counts, nowMs);
 }
 
 function explainNoPlace({ service, everywhere, refusals: ofMaster }: ViewInput): Trouble {

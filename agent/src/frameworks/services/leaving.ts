@@ -78,6 +78,19 @@ export function dueOf(wanted: readonly Leaving[], members: Members): Due[] {
     });
 }
 
+/** A hand-over and a refusal count for as long as their member must stop. */
+export function stillValid(
+  before: Stops | undefined,
+  wanted: readonly Leaving[],
+): Pick<Stops, "handsOver" | "refused"> {
+  const { handsOver, refused } = before ?? {};
+  const isWanted = (one?: Instance): boolean => wanted.some(({ instance }) => instance === one);
+  return {
+    handsOver: isWanted(handsOver) ? handsOver : undefined,
+    refused: isWanted(refused?.instance) ? refused : undefined,
+  };
+}
+
 export function refusalView(refused: Refused, nowMs = -Infinity): StopRefusal {
   const { instance, why: reason, message, sinceMs } = refused;
   const { taskId, node } = instance;

@@ -99,21 +99,20 @@ function leavingOf(
     (one) => one?.version === version && isReady(one) && !isDying(one),
   );
   const shrink = `service '${spec.name}' wants ${spec.instances} instances with volumes`;
+  const isSurplus = (one: Instance): boolean =>
+    one.spec.member === undefined
+      ? !isWrong
+      : one.spec.member >= spec.instances &&
+        (canShrink || one.state !== "TASK_RUNNING" || one === handsOver);
   return seen.flatMap((instance): Leaving | [] => {
-    const { node, state, spec: task } = instance;
-    const { member } = task;
-    const isSurplus =
-      member === undefined
-        ? !isWrong
-        : member >= spec.instances &&
-          (canShrink || state !== "TASK_RUNNING" || instance === handsOver);
-    if (isSurplus) return { instance, why: "shrink", reason: shrink };
+    const { node, spec: task } = instance;
+    if (isSurplus(instance)) return { instance, why: "shrink", reason: shrink };
     // If two instances have one number, the volume's claim ends the wrong one.
     if (!staying.includes(instance)) return [];
     // The master stops the others at the drain's deadline, and for a move at once.
     if (isAsked(task) && nodes.deadlineMsOf(node) - drainsWithinMs < nowMs)
       return { instance, why: "drain", reason: `node '${node}' is being drained` };
-    if (isAsked(task) && needs[member ?? 0]?.awaitsStop)
+    if (isAsked(task) && needs[task.member ?? 0]?.awaitsStop)
       return { instance, why: "move", reason: "its volume is moving" };
     if (isWrong || instance.version === version) return [];
     return { instance, why: "update", reason: `replaced by version ${version}` };

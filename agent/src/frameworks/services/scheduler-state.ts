@@ -11,7 +11,7 @@ import { serviceOf } from "./instance";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
 import type { Volumes } from "../kit/volume-places";
-import type { Stops } from "./leaving";
+import { stillValid, type Stops } from "./leaving";
 import { type MembersPlan, planMembers } from "./members";
 import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
@@ -187,20 +187,15 @@ export class SchedulerState {
     return planMembers(service, this.counts(name), { ...around, handsOver });
   }
 
-  /** Notes which members must stop. `mayStop` false: none is asked for the moment. */
-  noteStops(service: ServiceState, mayStop: boolean, { nowMs }: Instant): void {
+  /** Notes which members must stop. `mayAsk` false: none is asked for the moment. */
+  noteStops(service: ServiceState, mayAsk: boolean, { nowMs }: Instant): void {
     const { name, last } = service.spec;
-    const { wanted = [], due = [] } = this.membersPlan(service, nowMs)?.leaving ?? {};
-    const before = this.stops.get(name);
-    const isWanted = (one?: Instance): boolean => wanted.some(({ instance }) => instance === one);
-    if (wanted.length === 0) this.stops.delete(name);
-    else
-      this.stops.set(name, {
-        last,
-        due: mayStop ? due : [],
-        handsOver: isWanted(before?.handsOver) ? before?.handsOver : undefined,
-        refused: isWanted(before?.refused?.instance) ? before?.refused : undefined,
-      });
+    const leaving = this.membersPlan(service, nowMs)?.leaving;
+    if (!leaving?.wanted.length) this.stops.delete(name);
+    else {
+      const kept = stillValid(this.stops.get(name), leaving.wanted);
+      this.stops.set(name, { last, due: mayAsk ? leaving.due : [], ...kept });
+    }
   }
 
   setVolumes(volumes: Volumes): void {

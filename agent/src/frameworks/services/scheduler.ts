@@ -406,9 +406,9 @@ export class ServicesScheduler {
     const isHeld = state.isFrozen(service) || state.awaitsStep(state.services.get(name) ?? service);
     const stays = this.supply && whyStays(state, service, this.supply);
     if (stays !== service.stays) state.change(name, { stays });
-    if (mayKill && !isHeld && stays === undefined) calls.push(...killSurplus(state, service, at));
-    if (service.spec.volumes ?? state.stops.has(name))
-      state.noteStops(service, mayKill && !isHeld, at);
+    const mayStop = mayKill && !isHeld && stays === undefined;
+    if (mayStop) calls.push(...killSurplus(state, service, at));
+    state.noteStops(service, mayStop, at);
     state.seek(name, at);
   }
 

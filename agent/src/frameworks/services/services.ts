@@ -122,7 +122,11 @@ export class ServicesFramework implements Framework<ServicesCommands> {
       ask: world.askMember ?? (() => Promise.reject(new Error(onlyInMaster))),
       stop: (member) => host.run((at) => this.passOn(this.scheduler.stopMember(member, at))),
     });
-    this.commands = {
+    this.commands = this.commandsForUsers();
+  }
+
+  private commandsForUsers(): ServicesCommands {
+    return {
       services: () => this.list(),
       putService: (spec, by) => this.put(spec, by),
       restartService: (name, by) => this.restart(name, by),
