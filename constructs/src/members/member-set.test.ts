@@ -36,8 +36,8 @@ it("gives each member a volume, the node's network, its scratch space and the su
     volumes: [{ target: "/data" }],
     container: { entrypoint: definition.start, tmpfs: [{ path: "/tmp", size_mib: 8 }] },
     files: [{ path: "/program/supervise", mode: "755" }],
-    depends_on: expect.arrayContaining([expect.stringContaining("service-first")]),
   });
+  expect(service.depends_on).toContainEqual(expect.stringContaining("service-first"));
 });
 
 it("lets the user's props override the system's", () => {
@@ -48,12 +48,12 @@ it("lets the user's props override the system's", () => {
 });
 
 it("generates another password for each name, unless one is given", () => {
-  const { service } = built({});
-  expect(service.secrets).toEqual({
-    password: expect.stringContaining("store/kv:"),
-    peers: expect.stringContaining("store/kv/peers:"),
-    admin: "given",
-  });
+  const { password, peers, admin } = built({}).service.secrets;
+  expect([password, peers, admin]).toEqual([
+    expect.stringContaining("store/kv:"),
+    expect.stringContaining("store/kv/peers:"),
+    "given",
+  ]);
 });
 
 it("names its members and roles in DNS, and knows only its own passwords", () => {
@@ -70,15 +70,25 @@ it.each([0, 2, 7, 1.5])("refuses %d members", (members) => {
   );
 });
 
-it("supervises a side process until it succeeds", () => {
+it("refuses fewer members than the system needs", () => {
+  expect(() => built({ members: 1 }, { members: { default: 3, least: 3, most: 3 } })).toThrow(
+    "Store 'kv': members is 1, must be 3",
+  );
+});
+
+it.each([
+  ["a failure", [], 3, "exit 0"],
+  // The second run ends its supervisor, which would otherwise go on for ever.
+  ["a clean exit of a server", ["--always"], 0, "kill $PPID"],
+])("starts a side process again after %s", (_what, options, code, end) => {
   const cwd = mkdtempSync(join(tmpdir(), "covey-supervise-"));
-  const failsOnce = "test -e tried && echo done || { : >tried; exit 3; }";
-  const supervise = join(__dirname, "program/supervise");
+  const program = `if test -e tried; then echo again; ${end}; else : >tried; exit ${code}; fi`;
+  const words = [join(__dirname, "program/supervise"), ...options, "sh", "-c", program];
   // It returns when the process in the background has closed its output.
-  const ran = spawnSync("sh", [supervise, "sh", "-c", failsOnce], { cwd, encoding: "utf8" });
+  const ran = spawnSync("sh", words, { cwd, encoding: "utf8" });
   rmSync(cwd, { recursive: true });
   expect([ran.stdout, ran.stderr]).toEqual([
-    "done\n",
-    "supervise: sh ended with exit code 3, and starts again in 1 s\n",
+    "again\n",
+    `supervise: sh -c ended with exit code ${code}, and starts again in 1 s\n`,
   ]);
 });

@@ -14,6 +14,8 @@ const programPath = "/program";
 /** The numbers of members with which a system works. */
 export interface MemberCount {
   readonly default: number;
+  /** The fewest members. @default 1 */
+  readonly least?: number;
   readonly most: number;
   /** Refuses even numbers, for systems that decide by a majority. @default false */
   readonly odd?: boolean;
@@ -147,14 +149,16 @@ function passwordsOf(
   );
 }
 
-function checkedMembers(title: string, members: number, { most, odd }: MemberCount): number {
+function checkedMembers(title: string, members: number, count: MemberCount): number {
+  const { least = 1, most, odd = false } = count;
   const rule = odd
-    ? `an odd number from 1 to ${most}; an even number survives no more failures than the odd one below it`
-    : `a whole number from 1 to ${most}`;
+    ? `an odd number from ${least} to ${most}; an even number survives no more failures than the odd one below it`
+    : `a whole number from ${least} to ${most}`;
+  const isInRange = Number.isInteger(members) && members >= least && members <= most;
   return checked(
     members,
+    () => isInRange && (!odd || members % 2 === 1),
     () =>
-      Number.isInteger(members) && members >= 1 && members <= most && (!odd || members % 2 === 1),
-    () => new RangeError(`${title}: members is ${members}, must be ${rule}`),
+      new RangeError(`${title}: members is ${members}, must be ${least === most ? most : rule}`),
   );
 }
