@@ -59,7 +59,7 @@ describeWith("sshd and docker", needs, "a cluster with a node on each kind of ho
       voters: { n1: here, n2: created, n3: inContainer },
     });
     expectDone(await project.plan());
-    expect(await inContainers.tasks("n3")).toHaveLength(2);
+    expect(await inContainers.tasks("n3")).toHaveLength(3);
     expect(new Set(await inContainers.answers("web", "n3")).size).toBe(3);
   });
 
@@ -96,6 +96,14 @@ describeWith("sshd and docker", needs, "a cluster with a node on each kind of ho
       command: ["sleep", "100000"],
       everywhere: true,
       readiness: Health.command(["busybox", "ping", "-c", "1", "web"], { timeoutMs: 5000 }),
+    });
+    // Only an engine with SYS_PTRACE can run a command in the container of another user.
+    cluster.addService("unprivileged", {
+      ...small,
+      command: ["sleep", "100000"],
+      container: { user: "1000" },
+      readiness: Health.command(["sh", "-c", ":"], { timeoutMs: 5000 }),
+      constraints: [Constraint.like("node", "n3")],
     });
     const synthesized = JSON.parse(Testing.synth(stack, true)) as Record<string, Resources>;
     const { resource = {}, ...more } = synthesized;

@@ -39,10 +39,11 @@ const stopTimeoutS = 70;
 
 /**
  * Added to Docker's default set. SYS_ADMIN: mounts of layers and cgroups. NET_ADMIN: bridges and
- * packet filter of the inner engine. `--privileged` would also give every device of the host, and
- * fails on a host that lacks a single capability (docs/decisions/0010).
+ * packet filter of the inner engine. SYS_PTRACE: commands in a task of another user than root.
+ * `--privileged` would also give every device of the host, and fails on a host that lacks a single
+ * capability (docs/decisions/0010).
  */
-const capabilities = ["SYS_ADMIN", "NET_ADMIN"];
+const capabilities = ["SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE"];
 
 /** Options of `docker create` for a node's container. */
 export function machineOptions(spec: MachineSpec): ContainerCreateOptions {
