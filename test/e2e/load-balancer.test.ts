@@ -21,7 +21,7 @@ const place = new OneNode("lbt", address);
 const project = new TerraformProject();
 const front = { host: address, port: 8080 };
 const statsPage = { host: address, port: 8404 };
-/** The folder in which its instances hand over their sockets (haproxy-program.ts). */
+/** The folder in which its instances hand over their sockets (haproxy-program.sh). */
 const handOver = `/var/opt/covey-haproxy.${createHash("md5").update(`${address}/front`).digest("hex")}`;
 const login = { authorization: `Basic ${Buffer.from("ops:hunter 22").toString("base64")}` };
 

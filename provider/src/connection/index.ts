@@ -32,6 +32,7 @@ export type { Program } from "./install/program";
 export { ProgramHashes } from "./install/program-hash";
 export { runtimeFor, runtimesIn } from "./install/runtimes";
 export type { Runtime, Runtimes } from "./install/runtimes";
+export { withVariables } from "./shell/quoting";
 export { isSameMachine } from "./ssh/ssh-target";
 export type { SshEndpoint, SshTarget } from "./ssh/ssh-target";
 export { consulSupply, ConsulSupply } from "./supply/consul-supply";

@@ -9,7 +9,7 @@ import { DockerShell } from "../../src/connection/docker/docker-shell";
 import { parseEngineAddress } from "../../src/connection/docker/engine-address";
 import type { EngineTls } from "../../src/connection/docker/engine-client";
 import { machineOptions } from "../../src/connection/docker/machine-spec";
-import { openCgroups } from "../../src/connection/docker/open-cgroups";
+import scripts from "../../src/connection/docker/generated.json";
 import { OuterEngine } from "../../src/connection/docker/outer-engine";
 import { outerEngine, useNodeImage } from "./node-image";
 
@@ -21,7 +21,7 @@ jest.setTimeout(60_000);
 /** An engine that admits only clients with a certificate of its authority. */
 const daemon = `
 say() { echo "$1"; }
-${openCgroups}
+${scripts["open-cgroups"]}
 open_cgroups
 until [ -e /tls/key.pem ]; do sleep 0.1; done
 exec dockerd -H tcp://0.0.0.0:2376 -H unix:///var/run/docker.sock --tlsverify \

@@ -4,8 +4,6 @@ import type { NodeName } from "../network/node-network";
 import type { NodePaths } from "../install/node-paths";
 import { unitOwner } from "../keep-running/systemd-unit";
 import { KeyedMutex } from "../keyed-mutex";
-import { bootScript } from "./boot-script";
-import * as shell from "./boot-shell";
 import {
   cronFile,
   crontabLine,
@@ -15,12 +13,16 @@ import {
   sysvScript,
 } from "./boot-texts";
 import { withEntry, withoutEntry } from "./crontab";
+import scripts from "./generated.json";
 
 const callDeadlineMs = 60_000;
 const kinds = ["openrc", "sysv", "cron.d", "crontab", "none"] as const;
 
 /** The mechanism that starts the node when its machine boots. `none`: only the next apply does. */
 export type BootKind = (typeof kinds)[number];
+
+/** The functions of entry.sh. */
+type Action = "find_init" | "read_crontab" | `${"add_to" | "remove_from"}_${"openrc" | "sysv"}`;
 
 /** Nodes on one machine share its crontab and its init's lists, so their changes take turns. */
 const turns = new KeyedMutex();
@@ -50,14 +52,13 @@ export class BootEntry {
    */
   async ensure(): Promise<BootKind> {
     const { bootScript: boot } = this.paths;
-    await this.#write(boot, bootScript, 0o700);
+    await this.#write(boot, scripts.boot, 0o700);
     return this.#inTurn(async () => {
       const kind = await this.#find();
       if (kind === "openrc" || kind === "sysv") {
         const text = kind === "openrc" ? openrcScript : sysvScript;
         await this.#writeEntry(this.#initFile, text(this.node, boot), 0o755);
-        const script = kind === "openrc" ? shell.openrcAddScript : shell.sysvAddScript;
-        await this.#do("have the machine's init start the node", script);
+        await this.#do("have the machine's init start the node", `add_to_${kind}`);
       } else if (kind === "cron.d") {
         await this.#writeEntry(this.#cronFile, cronFile(this.node, boot), 0o644);
       } else if (kind === "crontab") {
@@ -75,9 +76,8 @@ export class BootEntry {
     await this.#inTurn(async () => {
       const [init, cron] = await this.connection.readFiles([this.#initFile, this.#cronFile]);
       if (init !== undefined && isEntryOf(this.node, init)) {
-        const isOpenrc = init.startsWith("#!/sbin/openrc-run\n");
-        const script = isOpenrc ? shell.openrcRemoveScript : shell.sysvRemoveScript;
-        await this.#do("have the machine's init forget the node", script);
+        const kind = init.startsWith("#!/sbin/openrc-run\n") ? "openrc" : "sysv";
+        await this.#do("have the machine's init forget the node", `remove_from_${kind}`);
         await this.connection.remove(this.#initFile);
       }
       if (cron !== undefined && isEntryOf(this.node, cron))
@@ -89,7 +89,7 @@ export class BootEntry {
 
   async #find(): Promise<BootKind> {
     const step = "find out what starts the machine's services";
-    const said = (await this.#do(step, shell.findScript)).stdout.trim();
+    const said = (await this.#do(step, "find_init")).stdout.trim();
     const kind = kinds.find((one) => one === said);
     if (kind === undefined)
       throw new InstallError(
@@ -119,7 +119,7 @@ export class BootEntry {
    * the text.
    */
   async #changeCrontab(change: (text: string) => string): Promise<void> {
-    const before = (await this.#do("read the crontab", shell.crontabScript)).stdout;
+    const before = (await this.#do("read the crontab", "read_crontab")).stdout;
     const after = change(before);
     if (after === before) return;
     if (after === "") {
@@ -133,8 +133,8 @@ export class BootEntry {
     await this.connection.remove(file);
   }
 
-  #do(step: string, script: string): Promise<CommandResult> {
-    return this.#run(step, "/bin/sh", ["-c", script, "sh", this.#name]);
+  #do(step: string, action: Action): Promise<CommandResult> {
+    return this.#run(step, "/bin/sh", ["-c", scripts.entry, "sh", action, this.#name]);
   }
 
   async #run(step: string, command: string, args: readonly string[]): Promise<CommandResult> {

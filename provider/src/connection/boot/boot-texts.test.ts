@@ -17,7 +17,7 @@ test("a path may hold what shell and cron would read otherwise", () => {
   expect(crontabLine("/data/50% it's/boot.sh")).toBe(
     String.raw`@reboot /bin/sh '/data/50\% it'\''s/boot.sh' start`,
   );
-  expect(sysvScript(name, "/it's/boot.sh")).toContain(String.raw`boot='/it'\''s/boot.sh'`);
+  expect(sysvScript(name, "/it's/boot.sh")).toContain(String.raw`BOOT='/it'\''s/boot.sh'`);
 });
 
 test("a path that would end cron's line is refused at data_dir", () => {

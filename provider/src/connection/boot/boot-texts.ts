@@ -1,6 +1,8 @@
 import { InstallError } from "../install-error";
 import type { NodeName } from "../network/node-network";
 import { unitOwner } from "../keep-running/systemd-unit";
+import { quoted, withVariables } from "../shell/quoting";
+import scripts from "./generated.json";
 
 /** Files that make a machine start a node. The first lines of each name the node that owns it. */
 
@@ -17,32 +19,14 @@ export function isEntryOf(name: NodeName, text: string): boolean {
 
 /** @param boot path of the node's boot.sh */
 export function openrcScript(name: NodeName, boot: string): string {
-  return `#!/sbin/openrc-run
-${unitOwner(name)}
-description="Covey agent of node ${name.node}, cluster ${name.cluster}"
-boot=${quoted(boot)}
-
-depend() {
-  use net
-  after localmount net docker
-}
-
-start() {
-  ebegin "Starting Covey node ${name.cluster}/${name.node}"
-  /bin/sh "$boot" start
-  eend $?
-}
-
-stop() {
-  ebegin "Stopping Covey node ${name.cluster}/${name.node}"
-  /bin/sh "$boot" stop
-  eend $?
-}
-
-status() {
-  /bin/sh "$boot" status
-}
-`;
+  const { node, cluster } = name;
+  const description = `Covey agent of node ${node}, cluster ${cluster}`;
+  const body = withVariables(scripts.openrc, {
+    description,
+    NODE: `${cluster}/${node}`,
+    BOOT: boot,
+  });
+  return `#!/sbin/openrc-run\n${unitOwner(name)}\n${body}`;
 }
 
 /**
@@ -64,18 +48,7 @@ ${unitOwner(name)}
 # Default-Stop:      0 1 6
 # Short-Description: Covey agent of node ${name.node}, cluster ${name.cluster}
 ### END INIT INFO
-boot=${quoted(boot)}
-# 5: LSB's "not installed".
-[ -f "$boot" ] || exit 5
-case \${1:-} in
-  start | stop | status) exec /bin/sh "$boot" "$1" ;;
-  restart | force-reload) /bin/sh "$boot" stop && exec /bin/sh "$boot" start ;;
-  *)
-    echo "Usage: $0 {start|stop|restart|force-reload|status}" >&2
-    exit 2
-    ;;
-esac
-`;
+${withVariables(scripts.sysv, { BOOT: boot })}`;
 }
 
 /** A file for /etc/cron.d, whose lines name a user. */
@@ -98,9 +71,4 @@ function cronCommand(boot: string): string {
       "data_dir",
     );
   return `/bin/sh ${quoted(boot).replaceAll("%", "\\%")} start`;
-}
-
-/** Quotes a text for a POSIX shell. */
-function quoted(text: string): string {
-  return `'${text.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { InstallError, reasonOf } from "../install-error";
 import type { Shell, ShellResult, ShellRun } from "../shell/shell";
 import { FrameDecoder } from "./frame-decoder";
+import scripts from "./generated.json";
 
 const outputBytesMax = 64 * 1024 * 1024;
 const inspectPollMs = 20;
@@ -14,13 +15,6 @@ const readerPollMs = 250;
  * `timeout` in the container fires after our own deadline, so that our error names the late step.
  */
 const killMarginS = 2;
-
-/** Joins standard input and output to a TCP port until either side ends. */
-const joinToPort = `exec 3<>"/dev/tcp/$1/$2" 4<&0 || exit 1
-cat <&4 >&3 &
-cat <&3 &
-wait -n
-kill $(jobs -p) 2>/dev/null`;
 
 /** A shell in a running container: `docker exec` over Docker's API. */
 export class DockerShell implements Shell {
@@ -66,7 +60,7 @@ export class DockerShell implements Shell {
 
   /** Opens a stream to a TCP port as seen from the container, by bash's /dev/tcp. */
   dialPort(address: string, port: number): Promise<Duplex> {
-    return this.#dial(["bash", "-c", joinToPort, "bash", address, String(port)]);
+    return this.#dial(["bash", "-c", scripts["dial-port"], "bash", address, String(port)]);
   }
 
   async #dial(command: readonly string[]): Promise<Duplex> {

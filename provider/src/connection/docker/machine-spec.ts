@@ -1,6 +1,8 @@
 import type { ContainerCreateOptions } from "dockerode";
 import { digestOf } from "../digest";
 import type { NodeName } from "../network/node-network";
+import { withVariables } from "../shell/quoting";
+import scripts from "./generated.json";
 import {
   clusterNetworkName,
   machineLabel,
@@ -8,8 +10,8 @@ import {
   machineName,
   machinePaths,
   programsVolumeName,
+  readyLine,
 } from "./machine-names";
-import { machineScript } from "./machine-script";
 
 export interface MachineLimits {
   readonly cpus?: number | undefined;
@@ -44,6 +46,12 @@ const stopTimeoutS = 70;
  * capability (docs/decisions/0010).
  */
 const capabilities = ["SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE"];
+
+const machineScript = withVariables(scripts.machine, {
+  ENGINE_ROOT: machinePaths.engineRoot,
+  READY_FILE: machinePaths.ready,
+  READY_LINE: readyLine,
+});
 
 /** Options of `docker create` for a node's container. */
 export function machineOptions(spec: MachineSpec): ContainerCreateOptions {

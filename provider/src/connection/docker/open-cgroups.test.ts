@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
-import { openCgroups } from "./open-cgroups";
+import scripts from "./generated.json";
 
 /** Runs the script with a kernel that refuses `refusals` times. Returns a line for each action. */
 function handOn(refusals: number): readonly string[] {
-  const script = `${openCgroups}
+  const script = `${scripts["open-cgroups"]}
 say() { echo "says: $1"; }
 mkdir() { :; }
 sleep() { :; }

@@ -15,7 +15,7 @@ export const frugalEnvironment = {
 
 export const frugalFlag = "--optimize-for-size";
 
-/** The environment in the form that a shell takes before a command, and systemd in a unit. */
+/** The environment in the form that a shell's `export` takes, and systemd in a unit. */
 export const frugalSettings = Object.entries(frugalEnvironment)
   .map(([name, value]) => `${name}=${value}`)
   .join(" ");

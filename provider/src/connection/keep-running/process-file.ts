@@ -54,18 +54,3 @@ export async function signalVerified(
   const [found] = await areRunning(connection, [identity]);
   return found !== undefined && connection.signal(found.pid, signal);
 }
-
-/**
- * `runs FILE WORD`: whether the process recorded in the file as `PID START` runs, and WORD is a
- * word of its command line; sets
- * `pid`. START is field 22 of /proc/PID/stat and tells a later process with the same number apart.
- * After a restart of the machine
- * both numbers may match another process by chance, hence the word.
- */
-export const processCheck = `runs() {
-  [ -r "$1" ] || return 1
-  read -r pid since < "$1" || return 1
-  case $pid in '' | *[!0-9]*) return 1 ;; esac
-  [ "$(sed 's/^.*) //' "/proc/$pid/stat" 2>/dev/null | cut -d' ' -f20)" = "$since" ] || return 1
-  tr '\\0' '\\n' < "/proc/$pid/cmdline" 2>/dev/null | grep -qxF -e "$2"
-}`;

@@ -17,9 +17,12 @@ import { InstallError, reasonOf } from "../install-error";
 import { findListener, parseAddresses } from "../network/proc-net";
 import { newBoundary, splitAt } from "./boundary";
 import { PackedFiles } from "./packed-files";
+import { withVariables } from "./quoting";
+import scripts from "./scripts/generated.json";
 import type { Shell, ShellResult, ShellRun } from "./shell";
-import * as scripts from "./shell-scripts";
 
+/** A script exits with this code, `$MISSING`, if its file, program or process does not exist. */
+const missingCode = 66;
 const quickMs = 30_000;
 const outputBytesMax = 32 * 1024 * 1024;
 const architectures: Readonly<Record<string, string>> = {
@@ -47,7 +50,8 @@ export interface ShellOptions {
 
 /**
  * A connection to a machine that needs only a POSIX shell. Each script is a named step with a
- * deadline, and its error contains the machine's message.
+ * deadline, and its error contains the machine's message. The scripts run in dash and BusyBox.
+ * Secrets reach them on standard input, because every user of the machine can read arguments.
  */
 export class ShellConnection implements Connection {
   readonly description: string;
@@ -63,18 +67,19 @@ export class ShellConnection implements Connection {
 
   async makeDirectory(path: string, mode: number): Promise<void> {
     const args = [path, octal(mode), octal(0o777 & ~mode)];
-    await this.#complete(`make the directory ${path}`, scripts.makeDirectoryScript, args);
+    const script = 'umask "$3" && mkdir -p "$1" && chmod "$2" "$1"';
+    await this.#complete(`make the directory ${path}`, script, args);
   }
 
   async list(path: string): Promise<readonly string[] | undefined> {
-    const result = await this.#findBy(`list ${path}`, scripts.listScript, [path]);
+    const result = await this.#findBy(`list ${path}`, scripts.list, [path]);
     return result?.stdout.toString("utf8").split("\0").slice(0, -1);
   }
 
   async writeFile(path: string, content: string | Buffer, mode: number): Promise<void> {
     const bytes = Buffer.byteLength(content);
     const args = [path, octal(mode), temporaryBeside(path), String(bytes), "cat"];
-    await this.#complete(`write ${path}`, scripts.writeScript, args, { stdin: content });
+    await this.#complete(`write ${path}`, scripts.write, args, { stdin: content });
   }
 
   async copyIn(localPath: string, path: string, mode: number): Promise<void> {
@@ -85,7 +90,7 @@ export class ShellConnection implements Connection {
     );
     const packed = this.options.compress !== false && (await this.#knownFacts()).canGunzip;
     const args = [path, octal(mode), temporaryBeside(path), String(size)];
-    await this.#complete(step, scripts.writeScript, [...args, packed ? "gunzip" : "cat"], {
+    await this.#complete(step, scripts.write, [...args, packed ? "gunzip" : "cat"], {
       stdin: packed ? packedFiles.read(localPath) : createReadStream(localPath),
       deadlineMs: quickMs + Math.ceil(size / uploadBytesPerMs),
     });
@@ -107,7 +112,7 @@ export class ShellConnection implements Connection {
     if (paths.length === 0) return [];
     const step = `read ${paths.join(", ")}`;
     const boundary = newBoundary();
-    const { stdout } = await this.#complete(step, scripts.readScript, [boundary, ...paths]);
+    const { stdout } = await this.#complete(step, scripts.read, [boundary, ...paths]);
     const parts = splitAt(stdout, boundary);
     // A file's text precedes its boundary; the first byte after the boundary says whether the file
     // exists.
@@ -122,7 +127,7 @@ export class ShellConnection implements Connection {
 
   async readTail(path: string, bytes: number): Promise<string | undefined> {
     const args = [path, String(bytes)];
-    const result = await this.#findBy(`read ${path}`, scripts.tailScript, args);
+    const result = await this.#findBy(`read ${path}`, scripts.tail, args);
     return result?.stdout.toString("utf8");
   }
 
@@ -133,7 +138,7 @@ export class ShellConnection implements Connection {
   async digests(paths: readonly string[]): Promise<readonly (string | undefined)[]> {
     if (paths.length === 0) return [];
     const step = `read ${paths.join(", ")}`;
-    const { stdout } = await this.#complete(step, scripts.digestScript, paths);
+    const { stdout } = await this.#complete(step, scripts.digest, paths);
     const lines = stdout.toString().split("\n").slice(0, -1);
     if (lines.length !== paths.length || !lines.every((line) => /^([0-9a-f]{64})?$/.test(line)))
       return this.#fail(step, "its answer is not a list of SHA-256 sums");
@@ -141,21 +146,21 @@ export class ShellConnection implements Connection {
   }
 
   async remove(path: string): Promise<void> {
-    await this.#complete(`remove ${path}`, scripts.removeScript, [path]);
+    await this.#complete(`remove ${path}`, 'rm -rf "$1"', [path]);
   }
 
   async removeEmpty(path: string): Promise<boolean> {
-    const { code } = await this.#execute(`remove ${path}`, scripts.removeEmptyScript, [path]);
+    const { code } = await this.#execute(`remove ${path}`, 'rmdir "$1" 2> /dev/null', [path]);
     return code === 0;
   }
 
   async isExecutable(path: string): Promise<boolean> {
-    const { code } = await this.#execute(`look at ${path}`, scripts.isExecutableScript, [path]);
+    const { code } = await this.#execute(`look at ${path}`, '[ -f "$1" ] && [ -x "$1" ]', [path]);
     return code === 0;
   }
 
   async findProgram(name: string): Promise<string | undefined> {
-    const result = await this.#findBy(`look for ${name}`, scripts.findProgramScript, [name]);
+    const result = await this.#findBy(`look for ${name}`, scripts["find-program"], [name]);
     return result?.stdout.toString("utf8");
   }
 
@@ -165,18 +170,18 @@ export class ShellConnection implements Connection {
     deadlineMs = quickMs,
   ): Promise<CommandResult> {
     const all = [command, ...args];
-    const result = await this.#execute(`run ${command}`, scripts.runScript, all, { deadlineMs });
+    const result = await this.#execute(`run ${command}`, 'exec "$@"', all, { deadlineMs });
     return { ...result, stdout: result.stdout.toString("utf8") };
   }
 
   async spawnDetached(command: string, args: readonly string[], directory: string): Promise<void> {
-    await this.#complete(`start ${command}`, scripts.spawnScript, [directory, command, ...args]);
+    await this.#complete(`start ${command}`, scripts.spawn, [directory, command, ...args]);
   }
 
   async findByCommandLine(text: string): Promise<readonly FoundProcess[]> {
     const boundary = newBoundary();
     const step = "look for processes";
-    const { stdout } = await this.#complete(step, scripts.findProcessesScript, [boundary, text]);
+    const { stdout } = await this.#complete(step, scripts["find-processes"], [boundary, text]);
     return splitAt(stdout, boundary)
       .slice(0, -1)
       .map((part) => {
@@ -186,14 +191,14 @@ export class ShellConnection implements Connection {
   }
 
   async signal(pid: number, signal: "TERM" | "KILL"): Promise<boolean> {
-    const args = [String(pid), signal];
-    const result = await this.#findBy(`signal process ${pid}`, scripts.signalScript, args);
+    const script = `kill -s "$2" "$1" 2> /dev/null || { [ -d "/proc/$1" ] || exit "$MISSING"; kill -s "$2" "$1"; }`;
+    const result = await this.#findBy(`signal process ${pid}`, script, [String(pid), signal]);
     return result !== undefined;
   }
 
   async addresses(): Promise<readonly InterfaceAddress[]> {
     const step = "read the machine's addresses";
-    const { stdout } = await this.#complete(step, scripts.addressesScript, []);
+    const { stdout } = await this.#complete(step, scripts.addresses, []);
     return parseAddresses(stdout.toString());
   }
 
@@ -203,7 +208,7 @@ export class ShellConnection implements Connection {
   ): Promise<readonly (string | undefined)[]> {
     const step = `look who listens at ${address}`;
     const boundary = newBoundary();
-    const { stdout } = await this.#complete(step, scripts.listenersScript, [boundary]);
+    const { stdout } = await this.#complete(step, scripts.listeners, [boundary]);
     const [own = "", tcp = "", udp = ""] = splitAt(stdout, boundary).map(String);
     const isOwn =
       address.startsWith("127.") || parseAddresses(own).some((one) => one.address === address);
@@ -216,7 +221,9 @@ export class ShellConnection implements Connection {
 
   async cacheDirectory(): Promise<string> {
     const step = "look for the cache directory";
-    return (await this.#complete(step, scripts.cacheDirectoryScript, [])).stdout.toString("utf8");
+    const script =
+      'case ${XDG_CACHE_HOME:-} in /*) printf %s "$XDG_CACHE_HOME" ;; *) printf %s "${HOME:-/root}/.cache" ;; esac';
+    return (await this.#complete(step, script, [])).stdout.toString("utf8");
   }
 
   async platform(): Promise<Platform> {
@@ -241,7 +248,8 @@ export class ShellConnection implements Connection {
   }
 
   async #askFacts(): Promise<Facts> {
-    const { stdout } = await this.#complete("identify the machine", scripts.factsScript, []);
+    const script = "uname -s && uname -m && if command -v gunzip > /dev/null; then echo gunzip; fi";
+    const { stdout } = await this.#complete("identify the machine", script, []);
     const [os = "", machine = "", packer] = stdout.toString().split("\n");
     return {
       platform: { os: os.toLowerCase(), arch: architectures[machine] ?? machine },
@@ -255,8 +263,8 @@ export class ShellConnection implements Connection {
     script: string,
     args: readonly string[],
   ): Promise<ShellResult | undefined> {
-    const result = await this.#execute(step, script, args);
-    return result.code === scripts.missingCode ? undefined : this.#ended(step, result);
+    const result = await this.#execute(step, withVariables(script, { MISSING: missingCode }), args);
+    return result.code === missingCode ? undefined : this.#ended(step, result);
   }
 
   async #complete(

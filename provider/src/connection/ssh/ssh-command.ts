@@ -1,6 +1,8 @@
+import { quoted } from "../shell/quoting";
+
 /** `sh -c SCRIPT sh ARGS...` as one line for a POSIX shell. */
 export function commandLine(script: string, args: readonly string[]): string {
-  return ["sh", "-c", script, "sh", ...args].map(quote).join(" ");
+  return ["sh", "-c", script, "sh", ...args].map(quoted).join(" ");
 }
 
 /**
@@ -9,10 +11,6 @@ export function commandLine(script: string, args: readonly string[]): string {
  */
 export function shellCommand(sudo: boolean): string {
   return sudo ? "sudo -n -- sh" : "sh";
-}
-
-function quote(text: string): string {
-  return /^[A-Za-z0-9_/.:=-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /**
@@ -33,28 +31,3 @@ export function whySudoRefused(code: number, stderr: string, user: string): stri
     : ["be allowed to run everything without a password", `${user} ALL=(ALL) NOPASSWD: ALL`];
   return `sudo refuses (${said}): user ${user} must ${rule}. As root there: echo '${line}' >> /etc/sudoers.d/covey && chmod 440 /etc/sudoers.d/covey`;
 }
-
-/**
- * SOCKET. Joins the socket to standard input and output by a program that is installed: Docker's
- * command line, socat or perl.
- */
-export const dialScript = `[ -S "$1" ] || { echo "$1: no such socket" >&2; exit 1; }
-{ [ -r "$1" ] && [ -w "$1" ]; } || { echo "$1: Permission denied" >&2; exit 1; }
-if command -v docker > /dev/null; then
-  exec docker -H "unix://$1" system dial-stdio
-fi
-command -v socat > /dev/null && exec socat - "UNIX-CONNECT:$1"
-command -v perl > /dev/null && exec perl -e '
-use IO::Socket::UNIX; use IO::Select;
-my $s = IO::Socket::UNIX->new(Peer => $ARGV[0]) or die "$ARGV[0]: $!\\n";
-my $all = IO::Select->new(\\*STDIN, $s); my $bytes;
-while ($all->count) { for my $from ($all->can_read) {
-  if (!sysread($from, $bytes, 65536)) {
-    exit 0 if $from == $s;
-    $all->remove($from); shutdown($s, 1); next;
-  }
-  my $to = $from == $s ? \\*STDOUT : $s; my $at = 0;
-  while ($at < length $bytes) { my $n = syswrite($to, $bytes, length($bytes) - $at, $at) or exit 1; $at += $n; }
-} }' "$1"
-echo "to reach $1, Covey needs sshd to allow AllowStreamLocalForwarding, or one of docker, socat and perl" >&2
-exit 127`;

@@ -7,8 +7,9 @@ import { guarded, notBegun, tailOf } from "./channel-run";
 import type { ChannelRun } from "./channel-run";
 import { beginShell } from "./fresh-shell";
 import type { FreshShell } from "./fresh-shell";
+import scripts from "./generated.json";
 import { runInChannel } from "./ssh-channel";
-import { commandLine, dialScript, shellCommand, whySudoRefused } from "./ssh-command";
+import { commandLine, shellCommand, whySudoRefused } from "./ssh-command";
 import type { SshMachine } from "./ssh-machine";
 
 const dialDeadlineMs = 30_000;
@@ -72,7 +73,7 @@ export class SshShell implements Shell {
     const guard = guarded(run);
     try {
       const begin = shellCommand(machine.target.sudo);
-      const command = `exec ${commandLine(dialScript, [path])}`;
+      const command = `exec ${commandLine(scripts.dial, [path])}`;
       const shell = await beginShell(client, begin, command, { run, failed: guard.failed });
       if ("channel" in shell)
         return Duplex.from({

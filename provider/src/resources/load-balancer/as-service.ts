@@ -8,7 +8,7 @@ import { lingersForMs, statusPath, statusPort, usersSecret, variables } from "./
 import { configParts } from "./config-parts";
 import { usersConfig } from "./guards";
 import { haproxyConfig } from "./haproxy-config";
-import { haproxyProgramFor } from "./haproxy-program";
+import { haproxyProgram } from "./haproxy-program";
 import { keptText, readKept } from "./kept-attributes";
 import { ownCertificateSecret, readOwnCertificate } from "./own-certificates";
 import { portsOf } from "./ports";
@@ -17,7 +17,7 @@ import type { LoadBalancerModel } from "./schema";
 
 /**
  * A directory that exists before the instance starts and that only root can use. Instances hand
- * over their sockets in it (haproxy-program.ts).
+ * over their sockets in it (haproxy-program.sh).
  */
 const handOverDirectory = { source: "/var/opt", target: "/run/hand-over", read_only: false };
 
@@ -33,7 +33,6 @@ export function asService(
   statusToken = statusTokenOf(model.cluster, model.name),
 ): ServiceModel {
   const { stats, name, cluster, image, instances, cpus, memory_mib, timeouts } = model;
-  const config = configParts(haproxyConfig(model));
   return {
     ...emptyService,
     id: model.id,
@@ -49,7 +48,7 @@ export function asService(
     shared_ports: portsOf(model),
     env: {
       [variables.attributes]: keptText(model),
-      ...config,
+      ...configParts(haproxyConfig(model)),
       [variables.drainMs]: String(model.drain_ms),
       ...(stats === null || stats.password === null
         ? {}
@@ -73,11 +72,11 @@ export function asService(
       max_failures: 3,
     },
     constraints: [oneOnEachNode, ...(model.constraints ?? [])],
-    // HAProxy ends by itself earlier, and much earlier without a successor (haproxy-program.ts).
+    // HAProxy ends by itself earlier, and much earlier without a successor (haproxy-program.sh).
     kill_grace_ms: lingersForMs + model.drain_ms,
     container: {
       ...noContainerOptions,
-      entrypoint: ["sh", "-c", haproxyProgramFor(Object.keys(config))],
+      entrypoint: ["sh", "-c", haproxyProgram],
       // Needed for ports below 1024 and for the hand-over directory; HAProxy then drops its other
       // rights.
       user: "0",

@@ -46,50 +46,12 @@ opens() {
 read_backups() {
   restic snapshots --no-lock --json >/tmp/snapshots
   : >/tmp/unverified
-  awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" '
-    function after(text, key, end) {
-      if (!index(text, key)) return "-"
-      text = substr(text, index(text, key) + length(key))
-      match(text, end)
-      return RSTART > 1 ? substr(text, 1, RSTART - 1) : "-"
-    }
-    function tag(name) { return after(tags, "\"" name "-", "\"") }
-    {
-      count = split($0, snapshots, /[{]"time":"/)
-      for (i = 2; i <= count; i++) {
-        one = snapshots[i]
-        tags = after(one, "\"tags\":[", "]")
-        id = after(one, "\"short_id\":\"", "\"")
-        data[i] = tag("data")
-        if (data[i] == own && index(tags, "\"unverified\"")) print id >"/tmp/unverified"
-        if (!index(tags, "\"verified\"")) continue
-        volume = after(one, "\"hostname\":\"", "\"")
-        named[i] = index(names, " " volume " ")
-        if (data[i] != "-" && (named[i] || data[i] == own)) related[data[i]] = 1
-        files = tag("files")
-        bytes = tag("bytes")
-        if (files == "-" && after(one, "\"total_bytes_processed\":", "[,}]") + 0 > 0) {
-          files = after(one, "\"total_files_processed\":", "[,}]")
-          bytes = after(one, "\"total_bytes_processed\":", "[,}]")
-        }
-        number = data[i] == "-" ? "-" : tag("number")
-        row[i] = id " " substr(one, 1, index(one, "\"") - 1) " " volume " " data[i] " " number \
-          " " files " " bytes " " tag("member") " " tag("node") " " tag("anew")
-      }
-    }
-    END { for (i = 2; i <= count; i++) if (named[i] || (i in row && data[i] in related)) print row[i] }
-  ' /tmp/snapshots >/tmp/backups
+  awk -v names=" $VOLUME $FORMER_VOLUMES " -v own="$COVEY_DATA" "$(cat ./backups.awk)" /tmp/snapshots >/tmp/backups
 }
 
-# Prints the files and bytes of the backup with this id. Folders alone are no data.
+# Prints the files and bytes of the backup with this id.
 measure() {
-  { restic ls --no-lock --json "$1" </dev/null || echo failed; } | awk '
-    $0 == "failed" { exit 1 }
-    /"path":"\/data\// && !/"type":"dir"/ {
-      files++
-      if (match($0, /"size":[0-9]+/)) bytes += substr($0, RSTART + 7, RLENGTH - 7)
-    }
-    END { printf "%.0f %.0f\n", files, bytes }'
+  { restic ls --no-lock --json "$1" </dev/null || echo failed; } | awk "$(cat ./measure.awk)"
 }
 
 # Copies rows of backups, and adds the sizes that Covey 0.2.0 did not record.

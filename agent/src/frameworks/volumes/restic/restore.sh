@@ -5,30 +5,12 @@
 # COVEY_OWN_DATA: the volume's node is gone, so "latest" means the data that the volume had.
 : "${BACKUP:?}"
 
-# Prints the id that "latest" means, "ambiguous", or nothing. docs/backups.md states the rule.
-latest() {
-  awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" '
-    $6 > 0 {
-      if (!($4 in first)) first[$4] = NR
-      if ($5 + 0 >= number[$4] + 0) { number[$4] = $5; id[$4] = $1; anew[$4] = $10 != "-" }
-      last[$4] = NR
-      data = $4
-    }
-    END {
-      if (own in first) data = own
-      if (data == "") exit
-      since = data == own ? last[own] : first[data]
-      for (other in first) if (other != data && (anew[data] || last[other] > since)) ambiguous = 1
-      print ambiguous && !(only_own && data == own) ? "ambiguous" : id[data]
-    }' /tmp/sized
-}
-
 opens || fail 70 "The repository does not open."
 if [ "$BACKUP" = latest ]; then
   read_backups
   with_sizes </tmp/backups >/tmp/sized
   show </tmp/sized
-  backup=$(latest)
+  backup=$(awk -v own="$COVEY_DATA" -v only_own="${COVEY_OWN_DATA:-}" "$(cat ./latest.awk)" /tmp/sized)
   if [ ! -s /tmp/sized ]; then fail 74 "The repository has no backup of '$VOLUME'."; fi
   if [ -z "$backup" ]; then fail 75 "All backups of '$VOLUME' are empty."; fi
   if [ "$backup" = ambiguous ]; then

@@ -1,21 +1,11 @@
-import { openCgroups } from "./open-cgroups";
-import { machinePaths, readyLine } from "./machine-names";
-
-/**
- * The program of a node's container, below Docker's init, which reaps processes. It runs the node's
- * engine and, after a
- * restart of the container, the node's supervisor. POSIX sh.
- *
- * A dead engine is started again while tasks keep running (`--live-restore`). TERM shuts the node
- * down in order: the tasks move
- * to other nodes, then the agent stops, the remaining tasks, and the engine.
- */
-export const machineScript = `
-# Usage: sh -c SCRIPT covey-machine DATA_DIR SOCKET
+# shellcheck shell=sh disable=SC2317,SC2329 # A trap calls `stop`.
+# Arguments: DATA_DIR SOCKET. The program of a node's container, below Docker's init, which reaps
+# processes. It runs the node's engine and, after a restart of the container, the node's supervisor.
+# A dead engine is started again while tasks keep running (`--live-restore`). TERM shuts the node
+# down in order: the tasks move to other nodes, then the agent stops, the remaining tasks, and the
+# engine.
 data=$1
 socket=$2
-root=${machinePaths.engineRoot}
-ready=${machinePaths.ready}
 delay_max=30
 short_life=10
 vacate_within=30
@@ -25,9 +15,10 @@ engine=
 sleeper=
 stopping=
 
-say() { printf '%s machine: %s\\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$1"; }
+say() { printf '%s machine: %s\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$1"; }
 
-${openCgroups}
+. ./open-cgroups.sh
+
 engine_answers() { docker -H "unix://$socket" version > /dev/null 2>&1; }
 
 # Runs once, after the container has started. A node that is installed later is started by its installation.
@@ -37,8 +28,8 @@ start_node() {
     say "starting the node in $data"
     setsid sh "$data/supervise.sh" "$(cat "$data/runtime")" < /dev/null > /dev/null 2>&1 &
   fi
-  : > "$ready"
-  printf '%s ${readyLine}\\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)"
+  : > "$READY_FILE"
+  printf '%s %s\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" "$READY_LINE"
 }
 
 # The result does not matter: without an agent or a cluster there is nothing to wait for.
@@ -60,7 +51,7 @@ stop_node() {
 
 stop_tasks() {
   running=$(timeout 5 docker -H "unix://$socket" ps -q 2>/dev/null)
-  # shellcheck disable=SC2086
+  # shellcheck disable=SC2086 # Each id is one argument.
   [ -z "$running" ] || timeout 10 docker -H "unix://$socket" stop -t "$task_grace" $running > /dev/null 2>&1
 }
 
@@ -76,7 +67,7 @@ stop() {
 }
 
 trap stop TERM INT
-rm -f "$ready"
+rm -f "$READY_FILE"
 open_cgroups
 installed=no
 [ -f "$data/supervise.sh" ] && [ -f "$data/runtime" ] && installed=installed
@@ -86,7 +77,7 @@ delay=1
 while [ -z "$stopping" ]; do
   begun=$(date +%s)
   rm -f /var/run/docker.pid
-  dockerd -H "unix://$socket" --data-root "$root" --live-restore &
+  dockerd -H "unix://$socket" --data-root "$ENGINE_ROOT" --live-restore &
   engine=$!
   while :; do
     wait "$engine"
@@ -105,4 +96,3 @@ while [ -z "$stopping" ]; do
   [ "$delay" -le "$delay_max" ] || delay=$delay_max
 done
 exit 0
-`;

@@ -1,18 +1,7 @@
-/**
- * `open_cgroups`, POSIX sh, for a container without privileges that runs an engine of its own. The
- * container's cgroups are
- * mounted read-only; a bind remount makes them writable, so that the engine can set limits for its
- * tasks. Failures are reported by
- * `say`, which the surrounding script defines.
- *
- * A cgroup v2 group passes its controllers on only while no process is in it, so the processes move
- * to a group of their own, as in
- * moby's hack/dind. A concurrent `docker exec`, such as the check whether the node is ready, starts
- * in the emptied group, so the
- * move repeats until it succeeds. Afterwards the runtime starts such programs where the first
- * process is.
- */
-export const openCgroups = `
+# shellcheck shell=sh
+# open_cgroups prepares a container without privileges for an engine of its own. The container's
+# cgroups are mounted read-only; a bind remount makes them writable, so that the engine can set
+# limits for its tasks. It reports failures by `say`, which the surrounding script defines.
 open_cgroups() {
   for mounted in /sys/fs/cgroup /sys/fs/cgroup/*; do
     mountpoint -q "$mounted" || continue
@@ -21,6 +10,10 @@ open_cgroups() {
   [ ! -f /sys/fs/cgroup/cgroup.controllers ] || hand_on_controllers
 }
 
+# A cgroup v2 group passes its controllers on only while no process is in it, so the processes move
+# to a group of their own, as in moby's hack/dind. A concurrent `docker exec`, such as the check
+# whether the node is ready, starts in the emptied group, so the move repeats until it succeeds.
+# Afterwards the runtime starts such programs where the first process is.
 hand_on_controllers() {
   mkdir -p /sys/fs/cgroup/machine
   tries_left=100
@@ -41,4 +34,3 @@ move_aside() {
 enable_controllers() {
   sed 's/^/+/; s/ / +/g' /sys/fs/cgroup/cgroup.controllers > /sys/fs/cgroup/cgroup.subtree_control
 }
-`;

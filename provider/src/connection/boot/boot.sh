@@ -1,19 +1,14 @@
-import { processCheck } from "../keep-running/process-file";
-
-/**
- * `boot.sh` of a node's directory, called when the machine boots or shuts down. It reads what to
- * start from the directory, so that entries in the machine's init or cron never have to change.
- * POSIX sh.
- */
-export const bootScript = `#!/bin/sh
-# Starts or stops the Covey node of this directory. Consul keeps running; so do tasks, unless the machine shuts down. Usage: boot.sh start|stop|status
+#!/bin/sh
+# Arguments: start, stop or status. The machine calls this when it boots or shuts down. The script
+# reads what to start from its directory, so that entries in init or cron never have to change.
+# Consul keeps running after `stop`; so do tasks, unless the machine shuts down.
 umask 077
-PATH=\${PATH:-/usr/bin:/bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+PATH=${PATH:-/usr/bin:/bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 here=$(dirname "$0")
 cd "$here" || exit 1
 stop_within=15
 
-${processCheck}
+. ../keep-running/runs.sh
 
 fail() {
   echo "$here: $1" >&2
@@ -28,16 +23,16 @@ start() {
   rm -f supervisor.pid agent.pid watcher.pid
   runtime=$(cat runtime) || exit 1
   [ -x "$runtime" ] || fail "$runtime is not an executable program"
-  detach=nohup
-  command -v setsid > /dev/null && detach=setsid
-  env -i PATH="$PATH" HOME="\${HOME:-/}" LANG="\${LANG:-C.UTF-8}" USER="\${USER:-}" \\
+  detach='nohup'
+  command -v setsid > /dev/null && detach='setsid'
+  env -i PATH="$PATH" HOME="${HOME:-/}" LANG="${LANG:-C.UTF-8}" USER="${USER:-}" \
     "$detach" /bin/sh "$here/supervise.sh" "$runtime" < /dev/null > /dev/null 2>&1 &
 }
 
 # System V's init passes the new runlevel; OpenRC says that the machine goes down.
 shuts_down() {
-  case \${RUNLEVEL:-} in 0 | 6) return 0 ;; esac
-  [ "\${RC_GOINGDOWN:-}" = YES ]
+  case ${RUNLEVEL:-} in 0 | 6) return 0 ;; esac
+  [ "${RC_GOINGDOWN:-}" = YES ]
 }
 
 stop() {
@@ -53,11 +48,10 @@ stop() {
   done
 }
 
-case \${1:-} in
+case ${1:-} in
   start) start ;;
   stop) stop ;;
   # 3: LSB's "not running".
   status) runs supervisor.pid "$here/supervise.sh" || exit 3 ;;
   *) fail "usage: boot.sh start|stop|status" ;;
 esac
-`;
