@@ -140,10 +140,6 @@ export class ElectionDriver {
     return this.election.role !== "observer";
   }
 
-  get isCommitted(): boolean {
-    return this.election.isCommitted(this.world.clock.nowMs());
-  }
-
   acknowledged(voter: string): ElectorateId | undefined {
     return this.election.acknowledged(voter);
   }

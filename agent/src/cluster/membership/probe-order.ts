@@ -17,10 +17,6 @@ export class ProbeOrder {
 
   constructor(private readonly random: () => number) {}
 
-  get size(): number {
-    return this.members.size;
-  }
-
   add(name: string): void {
     if (this.members.has(name)) return;
     this.members.add(name);

@@ -179,7 +179,6 @@ class Pair {
     if (!open || open.cpus < one.amount.cpus || open.memMiB < one.amount.memMiB) return;
     const from = portion(one.amount);
     const to = reservedFor(one.role, one.amount);
-    this.fast.convert({ node: node.name, by: undefined }, { from: [from], to: [to] });
     const parts = node.parts.map((part) =>
       reservedRole(part)
         ? part
@@ -191,6 +190,9 @@ class Pair {
       parts[same] = { ...to, cpus: before.cpus + to.cpus, memMiB: before.memMiB + to.memMiB };
     else parts.push(to);
     node.parts = parts.filter((part) => !reservedRole(part) || part.cpus > 0 || part.memMiB > 0);
+    const domain = { region: node.far ? "far" : "here", zone: "z" };
+    this.fast.updateNode(node.name, nodeTerms(node.parts, { domain }));
+    this.clearFilters((filter) => filter.endsWith(` ${node.name}`));
   }
 
   private takeFramework(name: string, one: Extract<Step, { f: number }>): void {

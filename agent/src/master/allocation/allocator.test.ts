@@ -269,24 +269,23 @@ describe("reservations", () => {
 
   it("go to the role and those below it, never to others", () => {
     const allocator = cluster(1, { other: ["ops"] });
-    const change = { from: [whole], to: [{ ...whole, reservations: [dynamic("eng")] }] };
-    allocator.convert({ node: "n1", by: undefined }, change);
+    const reserved = [{ ...whole, reservations: [dynamic("eng")] }];
+    allocator.updateNode("n1", nodeTerms(reserved));
     expect(offered(allocator)).toEqual([]);
     expect(allocator.explain({ framework: "other", role: "ops", node: "n1" }, 0)?.rule).toBe(
       "reserved",
     );
     allocator.addFramework("child", frameworkTerms({ roles: ["eng/x"] }));
-    expect(offered(allocator)).toEqual(change.to);
+    expect(offered(allocator)).toEqual(reserved);
   });
 
   it("can be refined, and return when the refinement is undone", () => {
     const allocator = cluster(1, { up: ["eng"] });
     const coarse = { ...whole, reservations: [dynamic("eng")] };
     const fine = { ...whole, reservations: [dynamic("eng"), dynamic("eng/x")] };
-    allocator.convert({ node: "n1", by: undefined }, { from: [whole], to: [coarse] });
-    allocator.convert({ node: "n1", by: undefined }, { from: [coarse], to: [fine] });
+    allocator.updateNode("n1", nodeTerms([fine]));
     expect(offered(allocator)).toEqual([]);
-    allocator.convert({ node: "n1", by: undefined }, { from: [fine], to: [coarse] });
+    allocator.updateNode("n1", nodeTerms([coarse]));
     expect(offered(allocator)).toEqual([coarse]);
   });
 
@@ -294,17 +293,14 @@ describe("reservations", () => {
     const allocator = new Allocator();
     allocator.addNode("n1", nodeTerms([portion({ cpus: 4, memMiB: 4000, diskMiB: 1000 })]));
     allocator.addFramework("a", frameworkTerms({ roles: ["eng"] }));
-    const holder = { framework: "a", role: "eng", node: "n1" };
-    expect(offered(allocator)).toHaveLength(1);
     const volume = portion({
       diskMiB: 600,
       reservations: [dynamic("eng")],
       volume: { id: "v1", path: "data" },
     });
-    const by = { framework: "a", role: "eng" };
-    allocator.convert({ node: "n1", by }, { from: [portion({ diskMiB: 600 })], to: [volume] });
-    expect(allocator.consumed("eng")).toMatchObject({ cpus: 4, diskMiB: 1000 });
-    allocator.giveBack(holder, [volume, portion({ cpus: 4, memMiB: 4000, diskMiB: 400 })]);
+    const rest = portion({ cpus: 4, memMiB: 4000, diskMiB: 400 });
+    allocator.updateNode("n1", nodeTerms([rest, volume]));
+    expect(allocator.consumed("eng")).toMatchObject({ cpus: 0, diskMiB: 600 });
     expect(offered(allocator).find((part) => part.volume?.id === "v1")?.diskMiB).toBe(600);
   });
 });

@@ -230,19 +230,6 @@ export class Allocator {
     demand.dropIfIdle(state, claimant);
   }
 
-  /**
-   * Reserves, unreserves, or creates or destroys a volume: `from` becomes `to`, with the same
-   * amounts. `by` undefined: the resources are free.
-   */
-  convert(
-    holder: { readonly node: string; readonly by: Omit<Holder, "node"> | undefined },
-    change: { readonly from: readonly Portion[]; readonly to: readonly Portion[] },
-  ): void {
-    const { by } = holder;
-    const claimant = by && this.state.claimant(by.framework, by.role);
-    supply.convert(this.state, this.state.node(holder.node), claimant, change);
-  }
-
   allocate(nowMs: number): Allocation {
     maintenance.passTime(this.state, nowMs);
     const takings = this.state.hasCandidates() ? new Cycle(this.state).run() : [];

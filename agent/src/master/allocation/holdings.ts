@@ -67,34 +67,6 @@ export function giveBackAll(state: AllocatorState, claimant: Claimant, node: Sup
   state.touch(node, () => recount(node));
 }
 
-/** Changes the reservations or volumes of resources that the claimant holds. Amounts stay. */
-export function convertHeld(
-  claimant: Claimant,
-  node: SupplyNode,
-  from: readonly Stock[],
-  to: readonly Stock[],
-): void {
-  const held = node.holdings.get(claimant.leaf) ?? [];
-  exchange(held, from, to);
-  keepHoldings(claimant, node, held);
-}
-
-/**
- * Throws AllocationError if `stocks` does not contain all of `from`. Leaves empty stocks behind.
- */
-export function exchange(stocks: Stock[], from: readonly Stock[], to: readonly Stock[]): void {
-  for (const stock of from) {
-    const own = findStock(stocks, stock.key);
-    if (!own || !coversStock(own, stock))
-      throw new AllocationError("the resources to be converted are not there");
-  }
-  for (const stock of from) {
-    const own = findStock(stocks, stock.key);
-    if (own) subtractStock(own, stock);
-  }
-  for (const stock of to) addToStocks(stocks, stock);
-}
-
 function keepHoldings(claimant: Claimant, node: SupplyNode, held: readonly Stock[]): void {
   const left = held.filter((stock) => !isEmpty(stock));
   if (left.length > 0) node.holdings.set(claimant.leaf, left);

@@ -166,7 +166,7 @@ export function sumInto(sum: Scalars, stocks: readonly Stock[]): Scalars {
   return sum;
 }
 
-export function cloneStocks(stocks: readonly Stock[]): Stock[] {
+function cloneStocks(stocks: readonly Stock[]): Stock[] {
   return stocks.map((stock) => {
     const own = emptyLike(stock);
     addStock(own, stock);

@@ -1,15 +1,11 @@
-import { giveBackAll, exchange, convertHeld } from "./holdings";
-import type { Claimant } from "./claimant";
-import type { Portion } from "../../model/sharing/portion";
+import { giveBackAll } from "./holdings";
 import { addScaled, zeroScalars } from "./quantity/scalars";
 import type { Stock } from "./quantity/stock";
-import { coversStock, emptyLike, addStock, isEmpty } from "./quantity/stock";
 import { clearFilter } from "./filters";
 import { AllocationError } from "./state";
 import type { AllocatorState } from "./state";
 import type { NodeTerms, SupplyNode } from "./supply-node";
 import {
-  cloneStocks,
   isOfferable,
   newNode,
   recount,
@@ -60,56 +56,12 @@ export function removeNode(state: AllocatorState, name: string): void {
 }
 
 /**
- * Changes the reservations of `from` to those of `to`. Without a claimant the resources are free.
- */
-export function convert(
-  state: AllocatorState,
-  node: SupplyNode,
-  claimant: Claimant | undefined,
-  change: { readonly from: readonly Portion[]; readonly to: readonly Portion[] },
-): void {
-  const from = stocksOf(change.from).filter((stock) => !isEmpty(stock));
-  const to = stocksOf(change.to).filter((stock) => !isEmpty(stock));
-  assertSameAmounts(from, to);
-  const total = cloneStocks(node.total);
-  exchange(total, from, to);
-  if (claimant) {
-    convertHeld(claimant, node, from, to);
-    for (const stock of from) if (stock.role === undefined) consumeAs(state, claimant, stock, -1);
-    for (const stock of to) if (stock.role === undefined) consumeAs(state, claimant, stock, 1);
-  } else exchange(cloneStocks(node.free), from, to);
-  const before = node.total;
-  node.total = total.filter((stock, index) => index === 0 || !isEmpty(stock));
-  countReserved(state, node.total, 1);
-  countReserved(state, before, -1);
-  state.touch(node, () => recount(node));
-}
-
-function consumeAs(state: AllocatorState, claimant: Claimant, stock: Stock, times: 1 | -1): void {
-  state.roles.consume(claimant.role, stock.scalars, times);
-}
-
-function assertSameAmounts(from: readonly Stock[], to: readonly Stock[]): void {
-  const [a, b] = [from, to].map((stocks) => {
-    const sum = emptyLike({ ...(stocksOf([])[0] as Stock) });
-    for (const stock of stocks) addStock(sum, stock);
-    return sum;
-  });
-  if (!a || !b || !coversStock(a, b) || !coversStock(b, a))
-    throw new AllocationError("a conversion must keep the amounts");
-}
-
-/**
  * Counts a node's total. The new total is added before the old one is subtracted, so that no role
  * is forgotten in between.
  */
 function count(state: AllocatorState, total: readonly Stock[], times: 1 | -1): void {
   state.tree.changeTotal(sumInto(zeroScalars(), total), times);
-  countReserved(state, total, times);
-}
-
-/** Reserved resources count as consumed, whoever holds them. */
-function countReserved(state: AllocatorState, total: readonly Stock[], times: 1 | -1): void {
+  // Reserved resources count as consumed, whoever holds them.
   for (const { role: path, scalars } of total) {
     if (path === undefined) continue;
     const role = times === 1 ? state.roles.retain(path) : state.roles.find(path);

@@ -4,6 +4,7 @@ import { reservedPortion } from "../../../../test/samples/reserved-portion";
 import type { DesiredState } from "../../../model/desired-state";
 import { serviceFields } from "../../../model/service";
 import type { ServiceSpec } from "../../../model/service";
+import { places } from "../../../model/stored/places";
 import type { StoredPair } from "./layout";
 import { decodeState, encodeChange, encodeTerm, layoutOf, parsePairs } from "./layout";
 import { checkSize } from "./transaction";
@@ -46,7 +47,10 @@ describe("the desired state as keys and values", () => {
     ].map(({ key, value }) => pair(key, value ?? ""));
     const { state } = decodeState(layout, pairs);
     expect(state).toMatchObject({ wantedVoters: ["n1", "n4", "n5"], electorate });
-    const hurt = [pair(layout.voters, '{"wanted":["n1","n1"]}'), pair(layout.electorate, "{}")];
+    const hurt = [
+      pair(layout.prefix + places.voters, '{"wanted":["n1","n1"]}'),
+      pair(layout.prefix + places.electorate, "{}"),
+    ];
     const again = decodeState(layout, hurt, state);
     expect(again.state).toMatchObject({ wantedVoters: ["n1", "n4", "n5"], electorate });
     expect(again.unreadable.map(({ why }) => why)).toEqual([
@@ -122,7 +126,7 @@ describe("the desired state as keys and values", () => {
   test("nothing that may lie in a value makes reading fail; it is reported with its key", () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (value) => {
-        const key = layout.service("web");
+        const key = layout.prefix + places.service("web");
         const decoded = decodeState(layout, [pair(key, value)]);
         expect(decoded.unreadable.map((fault) => fault.key)).toEqual([key]);
         expect(decoded.state.services).toEqual({});
@@ -137,13 +141,15 @@ describe("the desired state as keys and values", () => {
       nodes: { n1: node, n2: { ...node, name: "n2" } },
       services: {},
     };
-    const { state } = decodeState(layout, [pair(layout.node("n1"), "{")], known);
+    const { state } = decodeState(layout, [pair(layout.prefix + places.node("n1"), "{")], known);
     expect(state.nodes).toEqual({ n1: node });
   });
 
   test("a value that names another thing than its key is no value of that key", () => {
     const node = { name: "n2", address: "10.0.0.2", voter: true, draining: false };
-    const decoded = decodeState(layout, [pair(layout.node("n1"), JSON.stringify(node))]);
+    const decoded = decodeState(layout, [
+      pair(layout.prefix + places.node("n1"), JSON.stringify(node)),
+    ]);
     expect(decoded.unreadable[0]?.why).toBe("its name is 'n2', its key says 'n1'");
   });
 

@@ -12,10 +12,6 @@ export interface Layout {
   readonly prefix: string;
   readonly records: string;
   readonly term: string;
-  readonly voters: string;
-  readonly electorate: string;
-  service(name: string): string;
-  node(name: string): string;
   principal(name: string): string;
 }
 
@@ -25,10 +21,6 @@ export function layoutOf(cluster: string): Layout {
     prefix,
     records: `covey/${cluster}.records/`,
     term: `${prefix}term`,
-    voters: prefix + places.voters,
-    electorate: prefix + places.electorate,
-    service: (name) => prefix + places.service(name),
-    node: (name) => prefix + places.node(name),
     principal: (name) => prefix + places.principal(name),
   };
 }
