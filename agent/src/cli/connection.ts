@@ -1,4 +1,5 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
+import type { Reach } from "../client/exec-connection";
 import { errorMessage } from "../model/error-message";
 import { ApiClient } from "../contract/index";
 import { httpsExchange } from "../client/index";
@@ -39,14 +40,6 @@ export function addConnectionOptions(command: Command): Command {
     )
     .option("--ca-file <file>", "file with the cluster's CA certificate, PEM (COVEY_CA_FILE)")
     .option("--timeout <seconds>", "how long one agent may take to answer", seconds, 5);
-}
-
-/** The cluster's address and the credentials for it. */
-export interface Reach {
-  readonly endpoints: readonly string[];
-  readonly token: string;
-  readonly ca: string;
-  readonly timeoutMs: number;
 }
 
 /**

@@ -1,20 +1,14 @@
 import { InvalidArgumentError, type Command } from "commander";
 import { ConsoleTunnel, fingerprintOf, type TrustedAgent } from "../client/console-tunnel";
+import type { Reach } from "../client/exec-connection";
 import { consolePaths, type TicketView } from "../contract/console";
 import { ApiError, errorMessage, explainFault, UnreachableError } from "../contract/index";
 import type { ApiClient, FailedAttempt } from "../contract/index";
 import { addConnectionOptions, clientOf, reachOf } from "./connection";
-import type { ConnectionOptions, Reach } from "./connection";
+import type { ConnectionOptions } from "./connection";
 import { openInBrowser } from "./open-in-browser";
-import type { Screen } from "./screen";
-import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
-
-interface World {
-  readonly terminal: Terminal;
-  readonly screen: Screen;
-  readonly fail: (error: unknown, terminal: Terminal) => never;
-}
+import type { World } from "./world";
 
 interface ConsoleOptions extends ConnectionOptions {
   readonly open: boolean;

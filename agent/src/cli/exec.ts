@@ -6,12 +6,7 @@ import { withTask } from "./one-task";
 import type { InteractiveTerminal, Screen } from "./screen";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
-
-interface World {
-  readonly terminal: Terminal;
-  readonly screen: Screen;
-  readonly fail: (error: unknown, terminal: Terminal) => never;
-}
+import type { World } from "./world";
 
 interface ExecOptions extends ConnectionOptions {
   readonly interactive?: boolean;

@@ -11,11 +11,7 @@ import {
 } from "./connection";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
-
-interface World {
-  readonly terminal: Terminal;
-  readonly fail: (error: unknown, terminal: Terminal) => never;
-}
+import type { World } from "./world";
 
 interface Place {
   readonly address: string;
@@ -30,7 +26,10 @@ interface MesosDoorOptions extends ConnectionOptions {
 }
 
 /** Runs until a signal ends it. */
-export function registerMesosDoor(command: Command, { terminal, fail }: World): void {
+export function registerMesosDoor(
+  command: Command,
+  { terminal, fail }: Omit<World, "screen">,
+): void {
   addConnectionOptions(command)
     .option("--cert-file <file>", "a principal's client certificate (PEM), instead of a token")
     .option("--key-file <file>", "the certificate's private key (PEM)")

@@ -10,6 +10,7 @@ import {
 } from "../contract/index";
 import type { ExecControl, ExecEnd, ExecInput, FailedAttempt, Problem } from "../contract/index";
 
+/** The cluster's address and the credentials for it. */
 export interface Reach {
   readonly endpoints: readonly string[];
   readonly token: string;

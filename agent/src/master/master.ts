@@ -1,18 +1,11 @@
 import type { MasterTerm, NodeView } from "../contract/index";
-import type { DesiredState } from "../model/desired-state";
 import type { Member } from "../model/mesh/member";
-import type { Catalog } from "../ports/catalog";
-import type { Clock } from "../ports/clock";
 import type { CommandedFramework, MasterControl } from "../ports/control";
 import { ControlError, stillRecovering } from "../ports/control";
 import type { MasterFigures } from "../ports/control/figures";
 import type { WatchControl } from "../ports/control/watch";
-import type { BeginFrameworks, Instant } from "../ports/framework";
-import type { Log } from "../ports/log";
+import type { Instant } from "../ports/framework";
 import type { AgentGate } from "../ports/master-link";
-import type { Notifier } from "../ports/notifier";
-import type { Random } from "../ports/random";
-import type { Store } from "../ports/store";
 import {
   allocationsOf,
   inventoryOf,
@@ -39,34 +32,17 @@ import {
 import { principalsControl } from "./operations/principal-changes";
 import { changeRoles, deleteRole, putRole, readRoles } from "./operations/role-changes";
 import { chooseSuccessor } from "./operations/successor";
-import { Term } from "./term/term";
+import { Term, type TermWorld } from "./term/term";
 import { readableVoters } from "./term/unread-values";
 import { type ElectorateDoor, VoterChanges } from "./operations/voter-changes";
 
-export interface MasterDependencies {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly log: Log;
-  readonly store: Store;
-  readonly catalog: Catalog;
-  readonly notifier: Notifier;
+export interface MasterDependencies extends TermWorld {
   readonly gate: AgentGate;
   /** This node's name. */
   readonly self: string;
-  readonly frameworks: BeginFrameworks;
   readonly electorate: ElectorateDoor;
   /** The mesh's keys in this node's configuration. */
   foundingRing(): KeyRing;
-  /** This node's region. undefined: its attributes name none. */
-  region(): string | undefined;
-  /**
-   * This voter's own copy of the desired state, which may be old. Used while the store is
-   * unavailable.
-   */
-  lastDesired(): DesiredState;
-  members(): readonly Member[];
-  /** Whether the lease holds right now. */
-  mayAct(): boolean;
   /** Resolves when `to` is master. Throws ControlError if it does not become master in time. */
   handOver(to: string): Promise<MasterTerm>;
   /**

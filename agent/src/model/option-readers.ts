@@ -23,10 +23,13 @@ export function readOptions<T extends object>(
   return fields.length === 0 ? undefined : (Object.fromEntries(fields) as T);
 }
 
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
 export function part(value: unknown, field: string, name: string): unknown {
-  if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw new Error(`${field} is not an object`);
-  return Object.hasOwn(value, name) ? (value as Record<string, unknown>)[name] : undefined;
+  if (!isRecord(value)) throw new Error(`${field} is not an object`);
+  return Object.hasOwn(value, name) ? value[name] : undefined;
 }
 
 export function text(value: unknown, field: string): string {
@@ -37,6 +40,12 @@ export function text(value: unknown, field: string): string {
 export function whole(value: unknown, field: string): number {
   if (typeof value !== "number" || !Number.isSafeInteger(value))
     throw new Error(`${field} is not a whole number`);
+  return value;
+}
+
+export function amount(value: unknown, field: string): number {
+  if (typeof value !== "number" || !Number.isFinite(value) || value < 0)
+    throw new Error(`${field} is not a number from 0 up`);
   return value;
 }
 

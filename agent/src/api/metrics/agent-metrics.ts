@@ -1,6 +1,6 @@
+import { endStates, liveStates } from "../../model/task/task";
 import type { AgentFigures } from "../../ports/control/figures";
 import { counter, each, gauge, type Measure } from "./measure";
-import { endStates, liveStates } from "./task-states";
 
 /** Metrics that every agent reports about itself. */
 export const agentMetrics: readonly Measure<AgentFigures>[] = [

@@ -1,7 +1,7 @@
+import { endStates, liveStates } from "../../model/task/task";
 import type { Amounts, MasterFigures } from "../../ports/control/figures";
 import { each, gauge, type Measure } from "./measure";
 import { largestOwners } from "./owners";
-import { endStates, liveStates } from "./task-states";
 
 const mebibyte = 1024 * 1024;
 const nodeStandings = [

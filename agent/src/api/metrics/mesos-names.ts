@@ -1,5 +1,5 @@
+import { endStates, liveStates } from "../../model/task/task";
 import type { Sample } from "../../ports/metrics";
-import { endStates, liveStates } from "./task-states";
 
 /** Mesos' metrics, by its names (its docs/monitoring.md), as sums of samples. */
 interface MesosMetric {

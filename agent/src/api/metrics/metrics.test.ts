@@ -1,8 +1,8 @@
 import { isTerminal } from "../../model/task/task";
 import { sampleAgentFigures, sampleMasterFigures } from "../../../test/samples/figures";
+import { endStates, liveStates } from "../../model/task/task";
 import { agentSamples, masterSamples, mesosSnapshot, metricDefinitions } from "./index";
 import { ownerLimit } from "./owners";
-import { endStates, liveStates } from "./task-states";
 
 const all = [...agentSamples(sampleAgentFigures()), ...masterSamples(sampleMasterFigures())];
 

@@ -1,5 +1,5 @@
+import { liveStates } from "../../model/task/task";
 import type { OwnedTasks, TaskCounts } from "../../ports/control/figures";
-import { liveStates } from "./task-states";
 
 /**
  * How many pairs of framework and role are shown by name; the pairs with the fewest tasks are

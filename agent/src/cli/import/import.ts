@@ -1,13 +1,9 @@
 import type { Command } from "commander";
 import type { Terminal } from "../terminal";
-
-interface World {
-  readonly terminal: Terminal;
-  readonly fail: (error: unknown, terminal: Terminal) => never;
-}
+import type { World } from "../world";
 
 /** Programs for clusters, made from what other schedulers export. */
-export function registerImport(command: Command, { terminal, fail }: World): void {
+export function registerImport(command: Command, { terminal, fail }: Omit<World, "screen">): void {
   command
     .command("chronos <file>")
     .description(

@@ -1,4 +1,5 @@
 import { errorMessage } from "../../model/error-message";
+import { isRecord } from "../../model/option-readers";
 import { UsageError } from "../usage-error";
 import { addMembers } from "./json-members";
 
@@ -25,7 +26,7 @@ export class Manifest {
     const content = parseJson(text, file);
     const names = kinds.flatMap((kind) => {
       const packages = content[kind] ?? {};
-      if (isObject(packages)) return Object.keys(packages);
+      if (isRecord(packages)) return Object.keys(packages);
       throw new UsageError(`${file}: ${kind} must be an object of package names and versions`);
     });
     return new Manifest(text, names);
@@ -56,10 +57,6 @@ function parseJson(text: string, file: string): Readonly<Record<string, unknown>
       cause,
     });
   }
-  if (isObject(content)) return content;
+  if (isRecord(content)) return content;
   throw new UsageError(`${file} must be a JSON object. Correct the file; nothing was changed`);
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

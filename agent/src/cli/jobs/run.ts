@@ -2,16 +2,10 @@ import { randomBytes } from "node:crypto";
 import { InvalidArgumentError, type Command } from "commander";
 import { ApiError, type ApiClient, type RunState, type RunView } from "../../contract/index";
 import { addConnectionOptions, connect, type ConnectionOptions } from "../connection";
-import type { Screen } from "../screen";
 import type { Terminal } from "../terminal";
+import type { World } from "../world";
 import { askPatiently, type Patience } from "./ask-patiently";
 import { RunFollower } from "./follow-run";
-
-interface World {
-  readonly terminal: Terminal;
-  readonly screen: Screen;
-  readonly fail: (error: unknown, terminal: Terminal) => never;
-}
 
 interface RunOptions extends ConnectionOptions {
   readonly env: Readonly<Record<string, string>>;

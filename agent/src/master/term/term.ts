@@ -36,6 +36,7 @@ export interface TermWorld {
   readonly frameworks: BeginFrameworks;
   /** This node's region, if its attributes name one. */
   region(): string | undefined;
+  /** This voter's own copy, which may be old. Used while the store is unavailable. */
   lastDesired(): DesiredState;
   members(): readonly Member[];
   /** Whether the lease is valid right now. */

@@ -1,3 +1,4 @@
+import { amount, flag, isRecord, listOf, oneOf, text, whole } from "../option-readers";
 import type { Field, Fields, StoredOf } from "./field";
 import { saysNothing } from "./field";
 
@@ -102,16 +103,15 @@ const readers: {
     isLenient: boolean,
   ) => Read;
 } = {
-  text: () => readText,
-  whole: ({ min, wireType }) =>
-    wireType === "double" ? readAmount : min < 0 ? readWhole : readCount,
-  decimal: () => readAmount,
-  flag: () => readFlag,
-  choice: ({ words }, isLenient) => (isLenient ? readText : choiceReader(words)),
+  text: () => text,
+  whole: ({ min, wireType }) => (wireType === "double" ? amount : min < 0 ? whole : readCount),
+  decimal: () => amount,
+  flag: () => flag,
+  choice: ({ words }, isLenient) => (isLenient ? text : oneOf(words)),
   command: () => readCommand,
-  list: ({ of }, isLenient) => listReader(fieldReader(of, isLenient)),
+  list: ({ of }, isLenient) => listOf(fieldReader(of, isLenient)),
   map: () => readMap,
-  pairs: ({ names }) => listReader(pairReader(names)),
+  pairs: ({ names }) => listOf(pairReader(names)),
   object:
     ({ fields }, isLenient) =>
     (value, path) =>
@@ -123,49 +123,13 @@ function fieldReader(field: Field, isLenient: boolean): Read {
   return reader(field, isLenient);
 }
 
-function readText(value: unknown, path: string): string {
-  if (typeof value !== "string") throw new Error(`${path} is not a string`);
-  return value;
-}
-
-function readWhole(value: unknown, path: string): number {
-  if (typeof value !== "number" || !Number.isSafeInteger(value))
-    throw new Error(`${path} is not a whole number`);
-  return value;
-}
-
 function readCount(value: unknown, path: string): number {
-  const number = readWhole(value, path);
+  const number = whole(value, path);
   if (number < 0) throw new Error(`${path} is not a whole number from 0 up`);
   return number;
 }
 
-function readAmount(value: unknown, path: string): number {
-  if (typeof value !== "number" || !Number.isFinite(value) || value < 0)
-    throw new Error(`${path} is not a number from 0 up`);
-  return value;
-}
-
-function readFlag(value: unknown, path: string): boolean {
-  if (typeof value !== "boolean") throw new Error(`${path} is neither true nor false`);
-  return value;
-}
-
-function choiceReader(words: readonly string[]): Read {
-  return (value, path) => {
-    if (typeof value === "string" && words.includes(value)) return value;
-    throw new Error(`${path} is none of ${words.join(", ")}`);
-  };
-}
-
-function listReader(read: Read): Read {
-  return (value, path) => {
-    if (!Array.isArray(value)) throw new Error(`${path} is not a list`);
-    return value.map((one, index) => read(one, `${path}[${index}]`));
-  };
-}
-
-const readTexts = listReader(readText);
+const readTexts = listOf(text);
 
 /**
  * A list. In messages it is an object that contains the list, because a message cannot tell an
@@ -179,26 +143,22 @@ function readCommand(value: unknown, path: string): unknown {
 function readMap(value: unknown, path: string): Readonly<Record<string, string>> {
   const entries = Array.isArray(value)
     ? value.map((pair): [string, unknown] => {
-        const { key, value: text } = pair as { readonly key: string; readonly value: unknown };
-        return [key, text];
+        const { key, value: one } = pair as { readonly key: string; readonly value: unknown };
+        return [key, one];
       })
     : isRecord(value)
       ? Object.entries(value)
       : undefined;
   if (!entries) throw new Error(`${path} is not an object`);
-  return Object.fromEntries(entries.map(([key, one]) => [key, readText(one, `${path}.${key}`)]));
+  return Object.fromEntries(entries.map(([key, one]) => [key, text(one, `${path}.${key}`)]));
 }
 
-function pairReader([key, text]: readonly [string, string]): Read {
+function pairReader([first, second]: readonly [string, string]): Read {
   return (value, path) => {
     if (!isRecord(value)) throw new Error(`${path} is not an object`);
     return {
-      [key]: readText(value[key], `${path}.${key}`),
-      [text]: readText(value[text], `${path}.${text}`),
+      [first]: text(value[first], `${path}.${first}`),
+      [second]: text(value[second], `${path}.${second}`),
     };
   };
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -1,10 +1,11 @@
+import * as read from "../option-readers";
+
 /** The fields of a stored object. Each reader below throws an Error that names the field. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 export function record(value: unknown, what: string): Fields {
-  if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw new Error(`${what} is not an object`);
-  return value as Fields;
+  if (!read.isRecord(value)) throw new Error(`${what} is not an object`);
+  return value;
 }
 
 /** The fields of a damaged value, or none if it is no object. */
@@ -20,35 +21,23 @@ export function sameName(fields: Fields, name: string): string {
 }
 
 export function text(fields: Fields, name: string): string {
-  const value = fields[name];
-  if (typeof value !== "string") throw new Error(`${name} is not a string`);
-  return value;
+  return read.text(fields[name], name);
 }
 
 export function number(fields: Fields, name: string): number {
-  const value = fields[name];
-  if (typeof value !== "number" || !Number.isFinite(value) || value < 0)
-    throw new Error(`${name} is not a number from 0 up`);
-  return value;
+  return read.amount(fields[name], name);
 }
 
 export function wholeNumber(fields: Fields, name: string): number {
-  const value = number(fields, name);
-  if (!Number.isSafeInteger(value)) throw new Error(`${name} is not a whole number`);
-  return value;
+  return read.whole(number(fields, name), name);
 }
 
 export function flag(fields: Fields, name: string): boolean {
-  const value = fields[name];
-  if (typeof value !== "boolean") throw new Error(`${name} is neither true nor false`);
-  return value;
+  return read.flag(fields[name], name);
 }
 
 export function oneOf<T extends string>(fields: Fields, name: string, allowed: readonly T[]): T {
-  const value = fields[name];
-  const found = allowed.find((candidate) => candidate === value);
-  if (found === undefined) throw new Error(`${name} is none of ${allowed.join(", ")}`);
-  return found;
+  return read.oneOf(allowed)(fields[name], name);
 }
 
 export function list(fields: Fields, name: string): readonly unknown[] {
@@ -65,6 +54,6 @@ export function word(value: unknown): string {
 export function texts(fields: Fields, name: string): Readonly<Record<string, string>> {
   const entries = Object.entries(record(fields[name], name));
   return Object.fromEntries(
-    entries.map(([key, value]) => [key, text({ [`${name}.${key}`]: value }, `${name}.${key}`)]),
+    entries.map(([key, value]) => [key, read.text(value, `${name}.${key}`)]),
   );
 }

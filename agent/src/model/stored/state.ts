@@ -1,6 +1,7 @@
 import type { DesiredState, UnreadValue } from "../desired-state";
 import { emptyDesiredState } from "../desired-state";
 import { readMaintenance } from "../node/maintenance";
+import { isRecord } from "../option-readers";
 import {
   decodeFramework,
   decodeKills,
@@ -196,8 +197,4 @@ function entriesOf<K extends string, V>(all: Readonly<Record<K, V>>): [K, V][] {
 
 function entriesIn(value: unknown): [string, unknown][] {
   return isRecord(value) ? Object.entries(value) : [];
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

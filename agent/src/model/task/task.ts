@@ -27,14 +27,14 @@ import { stopCommandFields } from "./stop";
  * States in which a task has its container, or may get it back: an UNREACHABLE task may return with
  * its node.
  */
-const openStates = [
+export const liveStates = [
   "TASK_STAGING",
   "TASK_STARTING",
   "TASK_RUNNING",
   "TASK_KILLING",
   "TASK_UNREACHABLE",
 ] as const;
-const finalStates = [
+export const endStates = [
   "TASK_FINISHED",
   "TASK_FAILED",
   "TASK_KILLED",
@@ -47,7 +47,7 @@ const finalStates = [
 ] as const;
 
 /** Mesos' names and meaning (include/mesos/v1/mesos.proto, TaskState). */
-export const taskStates = [...openStates, ...finalStates] as const;
+export const taskStates = [...liveStates, ...endStates] as const;
 export type TaskState = (typeof taskStates)[number];
 
 /** Why a task is in its state, for programs; `message` says it for people. */
@@ -325,7 +325,7 @@ export interface TaskRecord {
   readonly status: TaskStatus;
 }
 
-const terminalStates: ReadonlySet<string> = new Set(finalStates);
+const terminalStates: ReadonlySet<string> = new Set(endStates);
 
 export function isTerminal(state: TaskState): boolean {
   return terminalStates.has(state);

@@ -68,12 +68,13 @@ function fullBytesOf(
   return fullShare * option("max-size") * 1e6 * Math.max(1, option("max-file") - 1) || Infinity;
 }
 
-export async function* untilBreak<T>(log: AsyncIterable<T>): AsyncGenerator<T> {
+export async function* untilBreak<T>(
+  log: AsyncIterable<T>,
+  broke = "the log broke off",
+): AsyncGenerator<T> {
   try {
     yield* log;
-  } catch (error) {
-    throw new ContainerError("unavailable", `the log broke off: ${String(error)}`, {
-      cause: error,
-    });
+  } catch (cause) {
+    throw new ContainerError("unavailable", `${broke}: ${String(cause)}`, { cause });
   }
 }

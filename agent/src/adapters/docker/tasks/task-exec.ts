@@ -7,6 +7,7 @@ import type { ExecRequest, ExecSession, TaskExec } from "../../../ports/task-exe
 import type { DockerOptions } from "../docker";
 import { connectEngine, type EngineCalls } from "../engine/engine-calls";
 import { readFrames, type OutputChunk } from "../engine/frames";
+import { untilBreak } from "./engine-log";
 import { ownContainer } from "./own-container";
 
 /** The engine closes a command's streams a moment before it knows the exit code. */
@@ -62,7 +63,8 @@ class DockerExecSession implements ExecSession {
   ) {
     // Handled here for writers; readers of the output get the error too.
     stream.on("error", () => undefined);
-    this.output = orBroken(how.tty ? asStdout(stream) : readFrames(stream));
+    const chunks = how.tty ? asStdout(stream) : readFrames(stream);
+    this.output = untilBreak(chunks, "Docker broke off the command's output");
   }
 
   async write(data: Uint8Array): Promise<void> {
@@ -98,18 +100,4 @@ class DockerExecSession implements ExecSession {
 
 async function* asStdout(stream: AsyncIterable<Buffer>): AsyncGenerator<OutputChunk> {
   for await (const data of stream) yield { stream: "stdout", data };
-}
-
-async function* orBroken(output: AsyncIterable<OutputChunk>): AsyncGenerator<OutputChunk> {
-  try {
-    yield* output;
-  } catch (cause) {
-    throw new ContainerError(
-      "unavailable",
-      `Docker broke off the command's output: ${String(cause)}`,
-      {
-        cause,
-      },
-    );
-  }
 }
