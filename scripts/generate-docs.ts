@@ -13,13 +13,7 @@ import { repository } from "./paths";
 
 const docs = join(repository, "docs");
 /** Folders that contain only generated pages. */
-const generatedFolders = [
-  "resources",
-  "data-sources",
-  "ephemeral-resources",
-  "functions",
-  "reference",
-];
+const generatedFolders = ["resources", "reference"];
 
 /**
  * Absolute paths of pages that are missing, outdated, or describe something that no longer exists.

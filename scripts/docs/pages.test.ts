@@ -11,7 +11,7 @@ import {
 } from "../../provider/src/plugin";
 import { firstSentence } from "./page";
 import { registryPages } from "./pages";
-import type { DocumentedProvider } from "./provider";
+import type { DocumentedProvider } from "./pages";
 
 const { string, number, list, listNested, single } = attributes;
 
@@ -38,19 +38,6 @@ const provider: DocumentedProvider = {
   name: "toy",
   schema: { attributes: {} },
   resources: [{ definition: { type: "toy_thing", schema } }],
-  dataSources: [{ definition: { type: "toy_folder", schema } }],
-  ephemeralResources: [{ definition: { type: "toy_token", schema } }],
-  functions: [
-    {
-      definition: {
-        name: "join",
-        summary: "Joins names.",
-        parameters: { base: { type: types.string, description: "where it begins" } },
-        variadic: { name: "names", type: types.list(types.string), nullable: true },
-        returns: types.string,
-      },
-    },
-  ],
 };
 
 describe("pages for the Terraform registry", () => {
@@ -66,14 +53,8 @@ describe("pages for the Terraform registry", () => {
     rmSync(examples, { recursive: true, force: true });
   });
 
-  it("lie where the registry looks for each kind", () => {
-    expect([...pages.keys()]).toEqual([
-      "index.md",
-      "resources/thing.md",
-      "data-sources/folder.md",
-      "ephemeral-resources/token.md",
-      "functions/join.md",
-    ]);
+  it("lie where the registry looks for them", () => {
+    expect([...pages.keys()]).toEqual(["index.md", "resources/thing.md"]);
   });
 
   it("begin with frontmatter and the description", () => {
@@ -90,7 +71,8 @@ A thing of \`v1.2\` kind. And more.`);
   it("have example and import from the examples, and neither where there is none", () => {
     expect(page).toContain('## Example Usage\n\n```terraform\nresource "toy_thing" "this" {}\n```');
     expect(page).toContain("```shell\nterraform import toy_thing.this ID\n```");
-    expect(pages.get("data-sources/folder.md")).not.toMatch(/## (Example|Import)/u);
+    const without = registryPages(provider, join(examples, "none"));
+    expect(without.get("resources/thing.md")).not.toMatch(/## (Example|Import)/u);
   });
 
   it("say of each attribute what it is, its default, its rules and what a change does", () => {
@@ -164,13 +146,6 @@ Read-Only:
 - \`zone\` (Block Map) ${below("zone")}
 `);
     expect(text).not.toContain("### Read-Only");
-  });
-
-  it("give a function's signature and arguments", () => {
-    const text = pages.get("functions/join.md");
-    expect(text).toContain("```text\njoin(base string, names list(string)...) string\n```");
-    expect(text).toContain("1. `base` (String) Where it begins.");
-    expect(text).toContain("2. `names` (List of String, Nullable)");
   });
 
   it("are never longer than what the registry shows", () => {

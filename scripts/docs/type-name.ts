@@ -25,7 +25,7 @@ function limitsOf({ minItems, maxItems }: NonNullable<Attribute["block"]>): stri
   ];
 }
 
-export function typeName(type: Type): string {
+function typeName(type: Type): string {
   switch (type.kind) {
     case "list":
     case "set":
@@ -39,23 +39,5 @@ export function typeName(type: Type): string {
       return `Tuple (${type.elements.map(typeName).join(", ")})`;
     default:
       return scalars[type.kind];
-  }
-}
-
-/** In Terraform's syntax: `list(string)`. */
-export function typeExpression(type: Type): string {
-  switch (type.kind) {
-    case "list":
-    case "set":
-    case "map":
-      return `${type.kind}(${typeExpression(type.element)})`;
-    case "object": {
-      const fields = Object.entries(type.attributes);
-      return `object({ ${fields.map(([name, field]) => `${name} = ${typeExpression(field)}`).join(", ")} })`;
-    }
-    case "tuple":
-      return `tuple([${type.elements.map(typeExpression).join(", ")}])`;
-    default:
-      return type.kind;
   }
 }
