@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { buildTestImage } from "../../agent/test/docker/engine";
 import type { ApiClient, ServiceInput } from "../../agent/src/contract/index";
+import { withLab } from "../lab/lab";
+import { missingForLab } from "../lab/lab-programs";
 import { LocalAgents } from "../lab/local-agents";
 import { waitFor } from "../wait";
 import type { Figure } from "./figure";
-import { timeSwarmKills } from "./swarm-kill";
+import { withScratch } from "./scratch";
+import { Swarm } from "./swarm";
 
 const image = "covey-test-busybox:1";
 const tasks = 6;
@@ -26,23 +29,33 @@ interface Kills {
  * Three real agents on this machine, each with a Consul server. The master is killed (SIGKILL), and
  * the time runs until another agent has accepted a write: stored in Consul, fenced, answered with
  * 200. The killed agent is restarted as by its supervisor, and every container must still be the
- * same. Then the same happens to three managers of a Docker Swarm, in as many rounds but at most
- * eight.
+ * same. Then the same happens to the leader of a Docker Swarm on three hosts of a lab, in as many
+ * rounds but at most eight.
  */
-export async function runMasterKillBench(rounds: number): Promise<Figure[]> {
+export function runMasterKillBench(rounds: number): Promise<Figure[]> {
   buildTestImage();
-  const interrupt = new AbortController();
-  const { signal } = interrupt;
-  const stop = (): void => interrupt.abort(new Error("interrupted"));
-  process.once("SIGINT", stop).once("SIGTERM", stop);
-  try {
-    const ours = await killMasters(rounds, signal);
-    const swarmRounds = Math.min(rounds, mostSwarmRounds);
-    const settings = { image, tasks, rounds: swarmRounds, restartAfterMs, signal };
-    return figuresOf(ours, await timeSwarmKills(settings));
-  } finally {
-    process.off("SIGINT", stop).off("SIGTERM", stop);
+  return withScratch(async (signal) =>
+    figuresOf(await killMasters(rounds, signal), await killSwarmLeaders(rounds, signal)),
+  );
+}
+
+/** undefined: Swarm cannot run here, and the reason has been printed. */
+async function killSwarmLeaders(
+  rounds: number,
+  signal: AbortSignal,
+): Promise<number[] | undefined> {
+  const missing = missingForLab();
+  if (missing !== undefined) {
+    console.log(`Docker Swarm is left out: ${missing}`);
+    return undefined;
   }
+  return withLab(3, signal, async (lab) => {
+    const swarm = await Swarm.on(lab, tasks, signal);
+    const tookMs: number[] = [];
+    while (tookMs.length < Math.min(rounds, mostSwarmRounds))
+      tookMs.push(await swarm.killLeader(restartAfterMs));
+    return tookMs;
+  });
 }
 
 async function killMasters(rounds: number, signal: AbortSignal): Promise<Kills> {

@@ -3,16 +3,15 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { run } from "../command";
 import { consulVoters } from "../lab/consul-voters";
-import { Lab } from "../lab/lab";
+import { withLab, type Lab } from "../lab/lab";
 import { synthesizeExample } from "../lab/lab-example";
 import type { LabHost } from "../lab/lab-host";
-import { demoImage } from "../paths";
 import { projectEnvironment } from "../project-environment";
 import { waitFor } from "../wait";
 import type { Figure } from "./figure";
 import { HostContainers, type Moved } from "./host-containers";
 import { withScratch } from "./scratch";
-import { timeSwarmNodeKills } from "./swarm-node-kill";
+import { Swarm } from "./swarm";
 
 const hosts = 5;
 const tasksOfOne = 10;
@@ -47,31 +46,13 @@ export function runNodeKillBench(rounds: number): Promise<Figure[]> {
   return withScratch(async (signal) => {
     const folder = join(process.env["TMPDIR"] ?? "/tmp", "node-kill");
     mkdirSync(folder);
-    const kills = await withLab(folder, signal, (lab) => killAll(lab, { folder, rounds, signal }));
-    const swarm = await withLab(folder, signal, (lab) =>
-      timeSwarmNodeKills(lab, {
-        image: `${lab.state.registry}/${demoImage}`,
-        instances,
-        signal,
-        rounds: Math.min(rounds, swarmRoundsMax),
-      }),
-    );
-    return figuresOf(kills, swarm);
+    const kills = await withLab(hosts, signal, (lab) => killAll(lab, { folder, rounds, signal }));
+    const swarmKills = await withLab(hosts, signal, async (lab) => {
+      const swarm = await Swarm.on(lab, instances, signal);
+      return inTurn(lab, Math.min(rounds, swarmRoundsMax), (victim) => swarm.killHost(victim));
+    });
+    return figuresOf(kills, swarmKills);
   });
-}
-
-async function withLab<T>(
-  folder: string,
-  signal: AbortSignal,
-  use: (lab: Lab) => Promise<T>,
-): Promise<T> {
-  const lab = new Lab(join(folder, "lab"));
-  try {
-    await lab.up({ hosts, diskMib: 4096, signal });
-    return await use(lab);
-  } finally {
-    await lab.down();
-  }
 }
 
 interface Kills {
@@ -85,12 +66,19 @@ async function killAll(lab: Lab, { folder, rounds, signal }: Kills): Promise<rea
   keepReturnedHostsEmpty(join(folder, "main.tf.json"));
   await terraform(folder, signal, "init");
   await terraform(folder, signal, "apply", "-auto-approve");
+  return inTurn(lab, rounds, (victim) => killAndBoot(lab, victim, folder, signal));
+}
+
+async function inTurn<T>(
+  lab: Lab,
+  rounds: number,
+  kill: (victim: LabHost) => Promise<T>,
+): Promise<T[]> {
   // At first each host has eight; after one has died, each of the others has ten.
-  await killAndBoot(lab, lab.host("h5"), folder, signal);
-  const kills: Kill[] = [];
+  await kill(lab.host(`h${hosts}`));
+  const kills: T[] = [];
   for (let round = 1; round <= rounds; round++) {
-    const victim = lab.host(`h${((round - 1) % hosts) + 1}`);
-    kills.push(await killAndBoot(lab, victim, folder, signal));
+    kills.push(await kill(lab.host(`h${((round - 1) % hosts) + 1}`)));
     console.error(`round ${round}: ${JSON.stringify(kills.at(-1))}`);
   }
   return kills;

@@ -20,8 +20,6 @@ const find = {
 
 /** dockerd also ends its containerd if it ends in order. */
 const stopEngine = "pkill -TERM -x dockerd; while pgrep -x dockerd >/dev/null; do sleep 0.1; done";
-const startEngine =
-  "rm -f /var/run/docker.pid; setsid dockerd </dev/null >>/var/log/dockerd.log 2>&1 &";
 
 /** Applies faults to a lab's hosts and heals them. */
 export class Executor {
@@ -64,7 +62,7 @@ export class Executor {
         return host.freeze();
       case "dockerd restart":
         this.#withoutEngine.add(host.name);
-        return shell(host, stopEngine);
+        return host.shell(stopEngine);
       case "full disk":
         this.#full.add(host.name);
         return host.fillDisk();
@@ -80,7 +78,7 @@ export class Executor {
     if (!host.isUp) await this.#boot(host);
     if (host.processes.isFrozen()) host.thaw();
     if (this.#full.delete(name)) await host.freeDisk();
-    if (this.#withoutEngine.delete(name)) await shell(host, startEngine);
+    if (this.#withoutEngine.delete(name)) await host.startEngine();
   }
 
   async #boot(host: LabHost): Promise<void> {
@@ -92,7 +90,7 @@ export class Executor {
       await waitFor({ ...options, deadlineMs: startsItselfWithinMs }, runs);
     } catch {
       this.signal.throwIfAborted();
-      await shell(host, startAgents());
+      await host.shell(startAgents());
       await waitFor({ ...options, deadlineMs: restartedWithinMs }, runs);
     }
   }
@@ -105,11 +103,6 @@ async function killOne(host: LabHost, which: "agent" | "consul"): Promise<void> 
     const { code } = await host.exec(["sh", "-c", `pids=$(${find[which]}) && kill -KILL $pids`]);
     return code === 0 ? true : undefined;
   });
-}
-
-async function shell(host: LabHost, script: string): Promise<void> {
-  const { code, stderr } = await host.exec(["sh", "-c", script]);
-  if (code !== 0) throw new Error(`on ${host.name}: ${stderr.trim()}`);
 }
 
 async function each<T>(all: readonly T[], act: (one: T) => Promise<unknown>): Promise<void> {

@@ -199,6 +199,13 @@ export class LabHost {
     if (code !== 0) throw new Error(`the clock of ${this.name} stays as it is: ${stderr.trim()}`);
   }
 
+  /** Starts dockerd again after it has ended. */
+  async startEngine(): Promise<void> {
+    await this.shell(
+      "rm -f /var/run/docker.pid; setsid dockerd </dev/null >>/var/log/dockerd.log 2>&1 &",
+    );
+  }
+
   /** @returns the bytes that are left */
   async fillDisk(): Promise<number> {
     return Number((await this.exec(["sh", "-c", fillScript])).stdout.trim());

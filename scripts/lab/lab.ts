@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { networkInterfaces } from "node:os";
+import { networkInterfaces, tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../command";
 import { processes } from "../demo/processes";
@@ -201,5 +201,21 @@ export class Lab {
   #host(plan: AddressPlan, name: string, address: string): LabHost {
     const folder = join(this.folder, "hosts", name);
     return new LabHost({ name, address, folder, cgroup: `${plan.cgroup}/${name}` }, this.lan);
+  }
+}
+
+/** Runs `use` with a new lab below the temporary directory, and removes the lab afterwards. */
+export async function withLab<T>(
+  hosts: number,
+  signal: AbortSignal,
+  use: (lab: Lab) => Promise<T>,
+): Promise<T> {
+  const lab = new Lab(join(tmpdir(), "lab"));
+  lab.refuseWhereThere();
+  try {
+    await lab.up({ hosts, diskMib: 4096, signal });
+    return await use(lab);
+  } finally {
+    await lab.down();
   }
 }

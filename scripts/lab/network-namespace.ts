@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { statSync, writeFileSync } from "node:fs";
 import { processes, signalProcess, type ProcessSeen } from "../demo/processes";
 import { waitFor } from "../wait";
 
@@ -44,17 +44,6 @@ export class NetworkNamespace {
     const own = identity(this.file);
     if (own === undefined) return [];
     return processes().filter(({ pid }) => identity(`/proc/${pid}/ns/net`) === own);
-  }
-
-  /**
-   * Paths of the Unix sockets on which the network's processes listen; they, too, are visible only
-   * in their namespace.
-   */
-  sockets(): readonly string[] {
-    const [first] = this.processes();
-    if (!first) return [];
-    const lines = readFileSync(`/proc/${first.pid}/net/unix`, "utf8").trim().split("\n").slice(1);
-    return lines.flatMap((line) => /^(?:\S+\s+){7}(\/.*)$/.exec(line)?.slice(1) ?? []);
   }
 
   /** Ends all processes, including those that start meanwhile. */
