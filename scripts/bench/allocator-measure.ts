@@ -1,15 +1,28 @@
-/**
- * Measures one size of cluster: `node BUNDLE NODES FRAMEWORKS ROUNDS` prints `Samples` as JSON.
- * `allocator.ts` runs it, bundled like the agent.
- */
+/** The allocator alone. It measures core time, so that other work on the machine does not count. */
 import { Allocator, portion } from "../../agent/src/master/allocation/index";
 import type { Allocation, Grant } from "../../agent/src/master/allocation/index";
+import type { Figure } from "./figure";
+import { measureSizes, residentFigure } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 
 interface Size {
   readonly nodes: number;
   readonly frameworks: number;
+  /** Milliseconds of a core that a full cycle may take. */
+  readonly goal?: number;
+  /**
+   * Mesos' own times, of 1.7.1 and 1.8.0, read from the chart in its blog of 2018-10-08 (one role,
+   * no filters); the middle where the chart gives a range.
+   */
+  readonly mesosMs: number;
 }
+
+const sizes: readonly Size[] = [
+  { nodes: 1000, frameworks: 100, mesosMs: 100 },
+  { nodes: 10_000, frameworks: 1000, goal: 100, mesosMs: 1250 },
+  { nodes: 20_000, frameworks: 2000, goal: 400, mesosMs: 4100 },
+];
+const memoryGoalMiB = 1024;
 
 const shapes = [
   { cpus: 16, memMiB: 64_000, diskMiB: 500_000 },
@@ -69,17 +82,9 @@ function giveBack(allocator: Allocator, grant: Grant, untilMs?: number): void {
   allocator.giveBack(grant, grant.portions, untilMs === undefined ? undefined : { untilMs });
 }
 
-/** Milliseconds of a core. */
-export interface Samples {
-  readonly full: number[];
-  readonly refused: number[];
-  readonly incremental: number[];
-  /** Resident memory of the whole process. */
-  readonly memoryMiB: number[];
-}
-
-function measure(size: Size, rounds: number): Samples {
-  const samples: Samples = { full: [], refused: [], incremental: [], memoryMiB: [] };
+function measure(size: Size, rounds: number): Figure[] {
+  const fullMs: number[] = [];
+  const incrementalMs: number[] = [];
   const allocator = clusterOf(size);
   let nowMs = 0;
   let { grants } = allocator.allocate(nowMs);
@@ -91,13 +96,19 @@ function measure(size: Size, rounds: number): Samples {
       giveBack(allocator, grant, index % declinedPart === 0 ? refusedUntilMs : undefined),
     );
     const full = timed(() => allocator.allocate(nowMs));
-    samples.full.push(full.ms);
+    fullMs.push(full.ms);
     grants = full.result.grants;
-    grants = incremental(allocator, grants, nowMs, samples);
+    grants = incremental(allocator, grants, nowMs, incrementalMs);
   }
-  samples.refused.push(refusedByMost(allocator, grants, nowMs, size).ms);
-  samples.memoryMiB.push(process.memoryUsage().rss / 2 ** 20);
-  return samples;
+  const refusedMs = refusedByMost(allocator, grants, nowMs, size).ms;
+  const name = `${size.nodes} nodes, ${size.frameworks} frameworks`;
+  const peer = { name: "Mesos 1.7, published", samples: [size.mesosMs] };
+  return [
+    { name: `${name}: full cycle`, unit: "ms", samples: fullMs, goal: size.goal, peer },
+    { name: `${name}: cycle after ten events`, unit: "ms", samples: incrementalMs },
+    { name: `${name}: everything refused by most`, unit: "ms", samples: [refusedMs] },
+    { ...residentFigure(`${name}: memory`), goal: memoryGoalMiB },
+  ];
 }
 
 /** A few tasks end at a time, and each cycle looks only at their machines. */
@@ -105,7 +116,7 @@ function incremental(
   allocator: Allocator,
   grants: readonly Grant[],
   nowMs: number,
-  samples: Samples,
+  samples: number[],
 ): Grant[] {
   const held = [...grants];
   for (let cycle = 0; cycle < incrementalCycles; cycle++) {
@@ -114,7 +125,7 @@ function incremental(
       for (const grant of gone) giveBack(allocator, grant);
       return allocator.allocate(nowMs);
     });
-    samples.incremental.push(ms);
+    samples.push(ms);
     held.push(...result.grants);
   }
   return held;
@@ -139,5 +150,4 @@ function refusedByMost(
   return timed(() => allocator.allocate(nowMs));
 }
 
-const [nodes = 0, frameworks = 0, rounds = 0] = process.argv.slice(2).map(Number);
-console.log(JSON.stringify(measure({ nodes, frameworks }, rounds)));
+void measureSizes(sizes, measure);

@@ -4,7 +4,9 @@ import type { ServiceSpec } from "../../agent/src/model/service";
 import type { TaskRecord } from "../../agent/src/model/task/task";
 import { nodeInfo, serviceSpec } from "../../agent/test/samples/specs";
 import { CoreClock } from "./core-clock";
+import type { Figure } from "./figure";
 import { Fleet } from "./fleet";
+import { residentFigure } from "./measure-sizes";
 import { newTerm } from "./term-world";
 
 /** A cluster whose master will change. */
@@ -14,9 +16,22 @@ export interface Cluster {
   readonly tasks: number;
 }
 
+export interface Size {
+  readonly count: number;
+  readonly tasks: number;
+  /** Milliseconds of the new master's core time until its state is complete. */
+  readonly goal?: number;
+}
+
+/** From the start of a term until every task is known and offers may be made. */
+export interface Failover {
+  readonly wallMs: number;
+  readonly coreMs: number;
+}
+
 const instances = 1000;
 
-export function clusterOf(count: number, tasks: number): Cluster {
+export function clusterOf({ count, tasks }: Size): Cluster {
   const ports = [{ begin: 31_000, end: 32_000 }];
   const resources = { ...noResources, cpus: 16, memMiB: 64_000, diskMiB: 500_000, ports };
   const nodes = Array.from({ length: count }, (_, index) =>
@@ -38,10 +53,7 @@ export async function runningOn({
 }: Cluster): Promise<Map<string, TaskRecord[]>> {
   const clock = new CoreClock();
   const term = newTerm(nodes, {}, clock);
-  const fleet = new Fleet(term);
-  term.start();
-  for (const node of nodes) fleet.attach(node);
-  await term.writer.settled();
+  const fleet = await Fleet.attached(term, nodes);
   // Otherwise the services would belong to the burst of attaching agents, whose next offers come
   // later.
   clock.pass();
@@ -55,4 +67,21 @@ export async function runningOn({
   fleet.dismissed = true;
   term.stop("its master has died");
   return running;
+}
+
+export async function failoverFigures(
+  how: string,
+  { count, tasks, goal }: Size,
+  rounds: number,
+  failOver: () => Promise<Failover>,
+): Promise<Figure[]> {
+  const all: Failover[] = [];
+  while (all.length < rounds) all.push(await failOver());
+  const name = `${how}, ${count} agents with ${tasks} tasks`;
+  const samples = all.map(({ coreMs }) => coreMs);
+  return [
+    { name: `${name}: complete picture, of the master's cores`, unit: "ms", samples, goal },
+    { name: `${name}: the same on the wall`, unit: "ms", samples: all.map(({ wallMs }) => wallMs) },
+    residentFigure(`${name}: resident`),
+  ];
 }

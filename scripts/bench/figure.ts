@@ -8,7 +8,7 @@ export interface Figure {
   /** The quantile to report; default 0.5, the median. */
   readonly quantile?: number;
   /** The quantile must be below the goal; undefined: it is only reported. */
-  readonly goal?: number;
+  readonly goal?: number | undefined;
   /** The same work done by another program, in the same run. */
   readonly peer?: { readonly name: string; readonly samples: readonly number[] };
 }

@@ -41,6 +41,15 @@ export class Fleet {
 
   constructor(private readonly term: Term) {}
 
+  /** Starts the term, and returns when the agents of these nodes are attached to it. */
+  static async attached(term: Term, nodes: readonly NodeInfo[]): Promise<Fleet> {
+    const fleet = new Fleet(term);
+    term.start();
+    for (const node of nodes) fleet.attach(node);
+    await term.writer.settled();
+    return fleet;
+  }
+
   attach(node: NodeInfo, tasks: readonly TaskRecord[] = []): void {
     this.term.agentSaid(new FleetAgent(node.name, this), { kind: "attach", node, tasks });
   }

@@ -15,7 +15,6 @@ import {
   stepName,
   timetable,
 } from "./jobs/timetable";
-import type { DueSamples } from "./jobs-measure";
 import { measureInProcess } from "./measure-in-process";
 import { processorMs, residentMb } from "./process-cost";
 import { withScratch } from "./scratch";
@@ -52,14 +51,14 @@ interface Samples {
  * one of the real agents some containers.
  */
 export async function runJobsBench(): Promise<Figure[]> {
-  const { coreMs } = await measureInProcess("jobs-measure", (run) => run() as DueSamples);
+  const alone = await measureInProcess(["jobs-measure"]);
   return withScratch(async (signal) => {
     buildTestImage();
     const resources = { cpus: 64, memMiB: 16_384, ports: [{ begin: 29_000, end: 29_199 }] };
     const agents = new LocalAgents({ title: "bench-jobs", net, resources, logLevel: "info" });
     try {
       await agents.startAll();
-      return figuresOf(await measure(agents, signal), coreMs);
+      return figuresOf(await measure(agents, signal), alone);
     } finally {
       await agents.close();
     }
@@ -137,14 +136,14 @@ async function launches(
   };
 }
 
-function figuresOf(samples: Samples, coreMs: number): Figure[] {
+function figuresOf(samples: Samples, alone: readonly Figure[]): Figure[] {
   const { without, with: idle, real } = samples;
   const due = { name: `${dueAtOnce} of ${jobCount} jobs are due at once: launched`, unit: "ms" };
   const rate = `${steady.perSecond} runs a second for ${steady.seconds} s`;
   return [
     { ...due, samples: samples.due },
     { ...due, name: `${due.name}, p99`, samples: samples.due, quantile: 0.99, goal: 1000 },
-    { name: `the master's processor time for these ${dueAtOnce}`, unit: "ms", samples: [coreMs] },
+    ...alone,
     { name: `${rate}: launched`, unit: "ms", samples: samples.steady },
     {
       name: `${rate}: the last ${lastSeconds} s, p99`,

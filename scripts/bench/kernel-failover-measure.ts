@@ -1,28 +1,26 @@
 /**
- * Changes the master of a working cluster: `node BUNDLE NODES TASKS ROUNDS` prints
- * `FailoverSamples` as JSON. `kernel-failover.ts` runs it, bundled like the agent.
+ * A new master of a working cluster: from the start of its term until all agents have attached, the
+ * kernel, allocator and services framework know every task, and none was launched again or killed.
+ * The agents are simulated in its process, without streams.
  */
 import type { TaskRecord } from "../../agent/src/model/task/task";
-import type { Cluster } from "./cluster-at-work";
-import { clusterOf, runningOn } from "./cluster-at-work";
+import type { Cluster, Failover, Size } from "./cluster-at-work";
+import { clusterOf, failoverFigures, runningOn } from "./cluster-at-work";
 import { CoreClock } from "./core-clock";
 import { Fleet } from "./fleet";
+import { measureSizes } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 import { newTerm } from "./term-world";
 
-export interface FailoverSamples {
-  /** From the start of the term until every task is known and offers may be made. */
-  readonly wallMs: number[];
-  /** The same in core time. */
-  readonly coreMs: number[];
-  /** Resident memory of the whole process, with the old and the new master's state. */
-  readonly memoryMiB: number;
-}
+const sizes: readonly Size[] = [
+  { count: 1000, tasks: 10_000 },
+  { count: 10_000, tasks: 100_000, goal: 5000 },
+];
 
 async function failOver(
   { nodes, services, tasks }: Cluster,
   running: ReadonlyMap<string, readonly TaskRecord[]>,
-): Promise<{ readonly wallMs: number; readonly coreMs: number }> {
+): Promise<Failover> {
   // Cloned, as if they came over the network: nothing is shared with the old master.
   const listings = nodes.map(({ name }) => structuredClone(running.get(name) ?? []));
   const before = { wallMs: performance.now(), coreMs: coreMs() };
@@ -47,20 +45,8 @@ async function failOver(
   return taken;
 }
 
-async function measure(count: number, tasks: number, rounds: number): Promise<FailoverSamples> {
-  const cluster = clusterOf(count, tasks);
+void measureSizes(sizes, async (size, rounds) => {
+  const cluster = clusterOf(size);
   const running = await runningOn(cluster);
-  const samples: { wallMs: number[]; coreMs: number[] } = { wallMs: [], coreMs: [] };
-  for (let round = 0; round < rounds; round++) {
-    const taken = await failOver(cluster, running);
-    samples.wallMs.push(taken.wallMs);
-    samples.coreMs.push(taken.coreMs);
-  }
-  return { ...samples, memoryMiB: process.memoryUsage().rss / 2 ** 20 };
-}
-
-const [nodes = 0, tasks = 0, rounds = 0] = process.argv.slice(2).map(Number);
-void measure(nodes, tasks, rounds).then((samples) => {
-  console.log(JSON.stringify(samples));
-  process.exit(0);
+  return failoverFigures("in process", size, rounds, () => failOver(cluster, running));
 });

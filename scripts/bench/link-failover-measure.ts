@@ -1,7 +1,6 @@
 /**
  * A new master to which agents attach over gRPC, each with its own certificate, from a separate
- * process. `node BUNDLE NODES TASKS ROUNDS` prints `FailoverSamples` as JSON. `kernel-failover.ts`
- * runs it, bundled like the agent.
+ * process.
  */
 import { fork } from "node:child_process";
 import type { ChildProcess } from "node:child_process";
@@ -11,14 +10,17 @@ import { startGrpc } from "../../agent/src/api/grpc/gate";
 import type { MasterRecord } from "../../agent/src/model/mesh/member";
 import { TestAuthority } from "../../agent/test/fakes/certificates";
 import { silentLog } from "../../agent/test/fakes/silent-log";
-import type { Cluster } from "./cluster-at-work";
-import { clusterOf, runningOn } from "./cluster-at-work";
+import type { Cluster, Failover, Size } from "./cluster-at-work";
+import { clusterOf, failoverFigures, runningOn } from "./cluster-at-work";
 import { CoreClock } from "./core-clock";
-import type { FailoverSamples } from "./kernel-failover-measure";
+import type { Figure } from "./figure";
 import { LinkAgents, patientMs } from "./link-agents";
+import { measureSizes } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 import { newTerm } from "./term-world";
 
+/** As many as two cores allow, which master and agents share. The goal is for far more. */
+const size: Size = { count: 500, tasks: 5000 };
 const host = "127.0.0.1";
 /** How often the master's clock advances; reading the core time is slow. */
 const passMs = 50;
@@ -29,7 +31,7 @@ async function failOver(
   { nodes, services, tasks }: Cluster,
   { gate, port }: GrpcServer,
   agents: ChildProcess,
-): Promise<{ readonly wallMs: number; readonly coreMs: number }> {
+): Promise<Failover> {
   const before = { wallMs: performance.now(), coreMs: coreMs() };
   const clock = new CoreClock();
   const passing = setInterval(() => clock.pass(), passMs);
@@ -66,9 +68,8 @@ async function failOver(
   return taken;
 }
 
-async function measure(count: number, tasks: number, rounds: number): Promise<FailoverSamples> {
-  const cluster = clusterOf(count, tasks);
-  const agents = fork(__filename, ["agents", String(count), String(tasks)]);
+async function measure(cluster: Cluster, rounds: number): Promise<Figure[]> {
+  const agents = fork(__filename, ["agents"]);
   const [tls] = (await once(agents, "message")) as [Identity];
   const server = await startGrpc({
     address: host,
@@ -78,20 +79,11 @@ async function measure(count: number, tasks: number, rounds: number): Promise<Fa
     keepaliveMs: patientMs,
     attachTimeoutMs: patientMs,
   });
-  const samples: { wallMs: number[]; coreMs: number[] } = { wallMs: [], coreMs: [] };
-  for (let round = 0; round < rounds; round++) {
-    const taken = await failOver(cluster, server, agents);
-    samples.wallMs.push(taken.wallMs);
-    samples.coreMs.push(taken.coreMs);
-  }
-  const memoryMiB = process.memoryUsage().rss / 2 ** 20;
-  agents.disconnect();
-  return { ...samples, memoryMiB };
+  return failoverFigures("over gRPC", size, rounds, () => failOver(cluster, server, agents));
 }
 
 /** The agents' process, which ends with its parent. Its CA also signs the master's certificate. */
-async function runAgents(count: number, tasks: number): Promise<void> {
-  const cluster = clusterOf(count, tasks);
+async function runAgents(cluster: Cluster): Promise<void> {
   const authority = await TestAuthority.make();
   const agents = await LinkAgents.make(cluster.nodes, await runningOn(cluster), authority);
   process.once("disconnect", () => process.exit(0));
@@ -105,11 +97,5 @@ async function runAgents(count: number, tasks: number): Promise<void> {
   process.send?.(await authority.issue("master", host));
 }
 
-const [first, ...others] = process.argv.slice(2);
-const [second = 0, third = 0] = others.map(Number);
-if (first === "agents") void runAgents(second, third);
-else
-  void measure(Number(first), second, third).then((samples) => {
-    console.log(JSON.stringify(samples));
-    process.exit(0);
-  });
+if (process.argv[2] === "agents") void runAgents(clusterOf(size));
+else void measureSizes([clusterOf(size)], measure);

@@ -7,19 +7,17 @@ import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { errorMessage } from "../../agent/src/model/error-message";
 import { commitOf } from "../revision";
-import { runAllocatorBench } from "./allocator";
 import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { benchOf, formatComparison } from "./earlier";
 import { runElectionBench } from "./election";
 import { formatPage, formatRows, toRow, type Figure } from "./figure";
 import { runJobsBench } from "./jobs";
-import { runKernelFailoverBench } from "./kernel-failover";
 import { runMasterKillBench } from "./master-kill";
+import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
 import { runNodeKillBench } from "./node-kill";
-import { runPlacementsBench } from "./placements";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
 import { runAgentCostBench } from "./worker/agent-cost";
@@ -79,14 +77,14 @@ const benches: readonly Bench[] = [
     name: "allocator",
     about: "full and incremental allocation of up to 20,000 nodes, beside Mesos' published figures",
     defaultRounds: 20,
-    run: runAllocatorBench,
+    run: (rounds) => measureInProcess(["allocator-measure"], { rounds }),
   },
   {
     name: "placements",
-    about:
-      "a million tasks of 1000 services on 5000 nodes in process, 100,000 by HTTP; how fair roles are served",
+    about: "a million tasks of 1000 services on 5000 nodes in process, 100,000 by HTTP",
     defaultRounds: 1,
-    run: runPlacementsBench,
+    run: (processes) =>
+      measureInProcess(["placements-measure", "scheduler-api-measure"], { processes }),
   },
   {
     name: "jobs",
@@ -117,7 +115,8 @@ const benches: readonly Bench[] = [
     name: "kernel-failover",
     about: "a new master of 10,000 agents with 100,000 tasks, until its picture is complete",
     defaultRounds: 5,
-    run: runKernelFailoverBench,
+    run: (rounds) =>
+      measureInProcess(["link-failover-measure", "kernel-failover-measure"], { rounds }),
   },
   {
     name: "master-kill",

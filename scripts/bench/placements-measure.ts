@@ -1,6 +1,7 @@
 /**
- * Fills one size of cluster in waves: `node BUNDLE NODES TASKS SERVICES WAVES` prints
- * `PlacementSamples` as JSON. `placements.ts` runs it, bundled like the agent.
+ * A real master's term (kernel, allocator, services framework, and the loop between them) with a
+ * store and agents that answer at once. Measures from the new services through offers, accepts and
+ * launch messages to the acknowledgement of the running task.
  */
 import { setImmediate } from "node:timers/promises";
 import type { NodeInfo } from "../../agent/src/model/node/node-info";
@@ -10,7 +11,9 @@ import type { ServiceSpec } from "../../agent/src/model/service";
 import { nodeInfo, serviceSpec } from "../../agent/test/samples/specs";
 import type { Term } from "../../agent/src/master/term/term";
 import { CoreClock } from "./core-clock";
+import type { Figure } from "./figure";
 import { Fleet } from "./fleet";
+import { measureSizes, residentFigure } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 import { newTerm } from "./term-world";
 
@@ -18,22 +21,17 @@ interface Size {
   readonly nodes: number;
   readonly tasks: number;
   readonly services: number;
+  /** How many times services are added; all are placed before the next time. */
   readonly waves: number;
+  /** Microseconds that a placement may take, in wall clock and core time. */
+  readonly goal?: number;
 }
 
-export interface PlacementSamples {
-  /** Microseconds of core time for one placement, by wave. */
-  readonly coreUs: number[];
-  /** The same in wall clock time. */
-  readonly wallUs: number[];
-  /** Placed part of the wanted tasks, in percent. */
-  readonly placed: number;
-  /** Used part of the nodes' resources, in percent. */
-  readonly cpus: number;
-  readonly memory: number;
-  /** Resident memory of the whole process. */
-  readonly memoryMiB: number;
-}
+const sizes: readonly Size[] = [
+  { nodes: 1000, tasks: 100_000, services: 500, waves: 5 },
+  // 50,000 a second.
+  { nodes: 5000, tasks: 1_000_000, services: 1000, waves: 10, goal: 20 },
+];
 
 /** Three shapes of machines, the same as in the allocator's bench. */
 const shapes: readonly Pick<Resources, "cpus" | "memMiB" | "diskMiB">[] = [
@@ -67,14 +65,11 @@ function serviceOf(index: number, size: Size): ServiceSpec {
   });
 }
 
-async function measure(size: Size): Promise<PlacementSamples> {
+async function measure(size: Size): Promise<Figure[]> {
   const nodes = Array.from({ length: size.nodes }, (_, index) => machine(index));
   const clock = new CoreClock();
   const term = newTerm(nodes, {}, clock);
-  const fleet = new Fleet(term);
-  term.start();
-  for (const node of nodes) fleet.attach(node);
-  await term.writer.settled();
+  const fleet = await Fleet.attached(term, nodes);
   const times: { coreUs: number[]; wallUs: number[] } = { coreUs: [], wallUs: [] };
   const perWave = size.services / size.waves;
   for (let wave = 0; wave < size.waves; wave++) {
@@ -92,28 +87,25 @@ async function measure(size: Size): Promise<PlacementSamples> {
   }
   if (fleet.acknowledged !== fleet.launched)
     throw new Error(`of ${fleet.launched} launched only ${fleet.acknowledged} were acknowledged`);
+  const name = `${size.tasks} tasks, ${size.services} services, ${size.nodes} nodes`;
+  const { coreUs, wallUs } = times;
+  const { goal } = size;
+  const perSecond = wallUs.map((us) => 1e6 / us);
   const placed = (fleet.launched / size.tasks) * 100;
-  const memoryMiB = process.memoryUsage().rss / 2 ** 20;
-  return { ...times, placed, ...utilisation(term, nodes), memoryMiB };
+  return [
+    { name: `${name}: a placement`, unit: "us", samples: wallUs, goal },
+    { name: `${name}: of cores, with the collector's`, unit: "us", samples: coreUs, goal },
+    { name: `${name}: decided in a second of the wall`, unit: "", samples: perSecond },
+    { name: `${name}: placed of wanted`, unit: "%", samples: [placed] },
+    { name: `${name}: cpus in use`, unit: "%", samples: [percentUsed(term, nodes, "cpus")] },
+    { name: `${name}: memory in use`, unit: "%", samples: [percentUsed(term, nodes, "memMiB")] },
+    residentFigure(`${name}: resident`),
+  ];
 }
 
-function utilisation(
-  term: Term,
-  nodes: readonly NodeInfo[],
-): Pick<PlacementSamples, "cpus" | "memory"> {
-  const sum = { cpus: 0, memory: 0, usedCpus: 0, usedMemory: 0 };
-  for (const { name, resources } of nodes) {
-    sum.cpus += resources.cpus;
-    sum.memory += resources.memMiB;
-    sum.usedCpus += term.kernel.usedOn(name)?.cpus ?? 0;
-    sum.usedMemory += term.kernel.usedOn(name)?.memMiB ?? 0;
-  }
-  const percent = (part: number, whole: number): number => (part / whole) * 100;
-  return { cpus: percent(sum.usedCpus, sum.cpus), memory: percent(sum.usedMemory, sum.memory) };
+function percentUsed(term: Term, nodes: readonly NodeInfo[], kind: "cpus" | "memMiB"): number {
+  const used = nodes.reduce((sum, { name }) => sum + (term.kernel.usedOn(name)?.[kind] ?? 0), 0);
+  return (100 * used) / nodes.reduce((sum, { resources }) => sum + resources[kind], 0);
 }
 
-const [nodes = 0, tasks = 0, services = 0, waves = 0] = process.argv.slice(2).map(Number);
-void measure({ nodes, tasks, services, waves }).then((samples) => {
-  console.log(JSON.stringify(samples));
-  process.exit(0);
-});
+void measureSizes(sizes, measure);

@@ -1,9 +1,8 @@
-import { builtInFrameworks } from "../../agent/src/frameworks/built-in";
 /**
  * A master with its HTTPS API and simulated agents, and a Mesos scheduler in its own process that
- * fills it: `node BUNDLE NODES TASKS TYPE` prints `SchedulerApiSamples` as JSON. `placements.ts`
- * runs it, bundled like the agent.
+ * fills it through `POST /api/v1/scheduler`.
  */
+import { builtInFrameworks } from "../../agent/src/frameworks/built-in";
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { createApi } from "../../agent/src/api/http/api";
@@ -16,26 +15,22 @@ import { FakeControl } from "../../agent/test/fakes/control";
 import { silentLog } from "../../agent/test/fakes/silent-log";
 import { nodeInfo } from "../../agent/test/samples/specs";
 import { CoreClock } from "./core-clock";
+import type { Figure } from "./figure";
 import { Fleet } from "./fleet";
+import { measureSizes } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 import type { SchedulerWork } from "./scheduler-client";
 import { SchedulerClient } from "./scheduler-client";
 import { newTerm } from "./term-world";
 
-export interface SchedulerApiSamples {
-  /**
-   * Microseconds of the master's core time for one task, from the scheduler's connection until the
-   * agent has the launch.
-   */
-  readonly decidedUs: number;
-  /** The same in wall clock time, during which the scheduler also uses the machine. */
-  readonly decidedWallUs: number;
-  /**
-   * From the agent's report of a running task until the scheduler has acknowledged it with a call.
-   */
-  readonly acknowledgedUs: number;
-}
-
+const count = 5000;
+const tasks = 100_000;
+const mediaTypes: readonly MediaType[] = ["application/json", "application/x-protobuf"];
+/**
+ * Microseconds of the master's core time from the scheduler's connection until an agent has the
+ * launch: 10,000 placements a second.
+ */
+const goal = 100;
 const token = "the-token-of-this-bench";
 const host = "127.0.0.1";
 /**
@@ -46,20 +41,13 @@ const reports = 10_000;
 /** How often the state is checked. */
 const lookMs = 5;
 
-async function measure(
-  count: number,
-  tasks: number,
-  type: MediaType,
-): Promise<SchedulerApiSamples> {
+async function measure(type: MediaType): Promise<Figure[]> {
   const ports = [{ begin: 31_000, end: 32_000 }];
   const resources = { ...noResources, cpus: 48, memMiB: 256_000, diskMiB: 2_000_000, ports };
   const nodes = Array.from({ length: count }, (_, n) => nodeInfo(`node${n}`, { resources }));
   const clock = new CoreClock();
   const term = newTerm(nodes, {}, clock);
-  const fleet = new Fleet(term);
-  term.start();
-  for (const node of nodes) fleet.attach(node);
-  await term.writer.settled();
+  const fleet = await Fleet.attached(term, nodes);
   const tls = await (await TestAuthority.make()).issue("n1", host);
   const control = Object.assign(new FakeControl("n1"), {
     subscribe: (...asked: Parameters<typeof term.schedulers.subscribe>) =>
@@ -91,14 +79,18 @@ async function measure(
   await Promise.race([until(() => fleet.launched === tasks, clock), failed]);
   const one = decided(tasks);
   const acknowledged = timer();
-  const reported = Math.min(reports, tasks);
-  fleet.work(reported);
-  await Promise.race([until(() => fleet.acknowledged === reported, clock), failed]);
-  const other = acknowledged(reported);
+  fleet.work(reports);
+  await Promise.race([until(() => fleet.acknowledged === reports, clock), failed]);
+  const other = acknowledged(reports);
   scheduler.disconnect();
   await ended;
   await api.close();
-  return { decidedUs: one.coreUs, decidedWallUs: one.wallUs, acknowledgedUs: other.coreUs };
+  const name = `${tasks} tasks by ${type}, ${count} nodes`;
+  return [
+    { name: `${name}: a placement`, unit: "us", samples: [one.coreUs], goal },
+    { name: `${name}: decided in a second of the wall`, unit: "", samples: [1e6 / one.wallUs] },
+    { name: `${name}: its status, acknowledged by a call`, unit: "us", samples: [other.coreUs] },
+  ];
 }
 
 function timer(): (tasks: number) => { readonly coreUs: number; readonly wallUs: number } {
@@ -128,10 +120,5 @@ function schedule(): void {
   process.send?.("ready");
 }
 
-const [first, tasks, type] = process.argv.slice(2);
-if (first === "scheduler") schedule();
-else
-  void measure(Number(first), Number(tasks), type as MediaType).then((samples) => {
-    console.log(JSON.stringify(samples));
-    process.exit(0);
-  });
+if (process.argv[2] === "scheduler") schedule();
+else void measureSizes(mediaTypes, measure);

@@ -34,7 +34,6 @@ export class SchedulerClient {
   private streamId = "";
   private launched = 0;
   private rest: Buffer = Buffer.alloc(0);
-  private stream: IncomingMessage | undefined;
 
   constructor(private readonly work: SchedulerWork) {}
 
@@ -45,13 +44,7 @@ export class SchedulerClient {
     });
     if (answer.statusCode !== 200) throw new Error(`SUBSCRIBE was answered ${answer.statusCode}`);
     this.streamId = String(answer.headers["mesos-stream-id"]);
-    this.stream = answer;
     answer.on("data", (chunk: Buffer) => this.read(chunk));
-  }
-
-  close(): void {
-    this.stream?.destroy();
-    this.agent.destroy();
   }
 
   /** RecordIO: a length, a line feed, and that many bytes. */

@@ -31,28 +31,7 @@ export function runConsoleBench(rounds: number): Promise<Figure[]> {
     const files = await buildConsole();
     const browser = await openBrowser();
     try {
-      const small = await withClusterProcess(
-        bundle,
-        { size: "shop", files },
-        interrupted,
-        async (cluster) => {
-          const visits = await repeat(rounds, () => firstPicture(browser, cluster));
-          return [
-            {
-              name: "the page's files",
-              unit: "kB",
-              samples: visits.map(({ filesKb }) => filesKb),
-              goal: 150,
-            },
-            {
-              name: "first picture, 6 nodes",
-              unit: "ms",
-              samples: visits.map(({ tookMs }) => tookMs),
-            },
-          ];
-        },
-      );
-      const large = await withClusterProcess(
+      return await withClusterProcess(
         bundle,
         { size: "large", files },
         interrupted,
@@ -62,7 +41,6 @@ export function runConsoleBench(rounds: number): Promise<Figure[]> {
           await measureCost(browser, cluster, { rounds, perSecond: crashesPerSecond }),
         ],
       );
-      return [...small, ...large];
     } finally {
       await browser.close();
     }
@@ -77,6 +55,7 @@ async function measureStart(
   const visits = await repeat(rounds, () => firstPicture(browser, cluster));
   const polled = await repeat(rounds, () => pollLists(cluster));
   return [
+    { name: "the page's files", unit: "kB", samples: visits.map((one) => one.filesKb), goal: 150 },
     { name: "first picture, 5,000 tasks", unit: "ms", samples: visits.map(({ tookMs }) => tookMs) },
     {
       name: "data for the first picture, 5,000 tasks",

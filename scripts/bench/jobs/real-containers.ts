@@ -3,7 +3,7 @@ import { engine } from "../../engine";
 import { waitFor } from "../../wait";
 import { seeContainers } from "../containers";
 import { benchImage } from "../worker/one-agent";
-import { timePlainRuns } from "../worker/plain";
+import { timePlainDeploy } from "../worker/plain";
 import { numbers } from "./timetable";
 
 const node = "n1";
@@ -45,7 +45,7 @@ export async function measureRealContainers(
   const endedMs = Math.max(...attempts.map((one) => one.endedMs ?? Number.NaN));
   const [model] = await seeContainers(engine, { label: `covey.cluster=${cluster}`, all: true });
   if (!model) throw new Error("the agent has removed all containers of its job");
-  const plainMs = await timePlainRuns(model, containers);
+  const plainMs = await timePlainDeploy(model, containers, "ended");
   return {
     perSecond: (containers * 1000) / (endedMs - begunMs),
     plainPerSecond: (containers * 1000) / plainMs,

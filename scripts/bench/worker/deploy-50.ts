@@ -45,7 +45,7 @@ async function deployOnce(node: OneAgent, network: Network, done: Deploys): Prom
   const [model] = containers;
   if (!model) throw new Error("no container runs");
   await node.remove(service.name);
-  done.plainMs.push(await timePlainDeploy(model, tasks));
+  done.plainMs.push(await timePlainDeploy(model, tasks, "started"));
 }
 
 function serviceOn(network: Network): ServiceInput {

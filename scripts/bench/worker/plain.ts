@@ -42,33 +42,21 @@ export async function timePlainStarts(model: ContainerSeen, count: number): Prom
 }
 
 /**
- * Creates and starts containers, four at a time; returns the time until the last has started, in
- * ms.
+ * Creates and starts containers, four at a time; returns the time until the last has started, or
+ * has ended by itself, in ms.
  */
-export async function timePlainDeploy(model: ContainerSeen, count: number): Promise<number> {
-  const ids: string[] = [];
-  const began = performance.now();
-  try {
-    const indexes = Array.from({ length: count }, (_, index) => index);
-    await atOnce(indexes, sideBySide, (index) => createAndStart(likeness(model, index), ids));
-    return performance.now() - began;
-  } finally {
-    await removeAll(ids);
-  }
-}
-
-/**
- * Creates and starts containers that end by themselves, four at a time; returns the time until the
- * last has ended, in ms.
- */
-export async function timePlainRuns(model: ContainerSeen, count: number): Promise<number> {
+export async function timePlainDeploy(
+  model: ContainerSeen,
+  count: number,
+  until: "started" | "ended",
+): Promise<number> {
   const ids: string[] = [];
   const began = performance.now();
   try {
     const indexes = Array.from({ length: count }, (_, index) => index);
     await atOnce(indexes, sideBySide, async (index) => {
       const id = await createAndStart(likeness(model, index), ids);
-      await engine("POST", `/containers/${id}/wait`);
+      if (until === "ended") await engine("POST", `/containers/${id}/wait`);
     });
     return performance.now() - began;
   } finally {
