@@ -5,12 +5,12 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorMessage } from "../agent/src/model/error-message";
 import { rowNames } from "./conformance/lists";
 import { missingTests, writePage } from "./conformance/page";
 import { makeTables } from "./conformance/tables";
 import { readTestFile } from "./conformance/test-file";
 import { repository } from "./paths";
+import { runScript } from "./script";
 
 const pagePath = "docs/mesos-compatibility.md";
 const folders = ["agent/src", "agent/test", "test/e2e"];
@@ -46,9 +46,4 @@ function main(): void {
   writeFileSync(join(repository, pagePath), written);
 }
 
-try {
-  main();
-} catch (error) {
-  process.stderr.write(`${errorMessage(error)}\n`);
-  process.exitCode = 1;
-}
+runScript("conformance", main);

@@ -5,11 +5,11 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { errorMessage } from "../agent/src/model/error-message";
 import { provider } from "../provider/src/main";
 import { constructsPages } from "./docs/constructs-pages";
 import { registryPages } from "./docs/pages";
 import { repository } from "./paths";
+import { runScript } from "./script";
 
 const docs = join(repository, "docs");
 /** Folders that contain only generated pages. */
@@ -52,7 +52,4 @@ async function main(): Promise<void> {
     }
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`docs: ${errorMessage(error)}\n`);
-  process.exitCode = 1;
-});
+runScript("docs", main);

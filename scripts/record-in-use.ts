@@ -92,7 +92,4 @@ function withoutKeys(text: string): string {
   return text.replace(/-----BEGIN [A-Z ]*PRIVATE KEY-----.*?PRIVATE KEY-----/g, "a private key");
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? "") : String(error)}\n`);
-  process.exitCode = 1;
-});
+void main();

@@ -144,7 +144,4 @@ function writeDown(
   process.stdout.write(`${file}\n`);
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? "") : String(error)}\n`);
-  process.exitCode = 1;
-});
+void main();

@@ -20,7 +20,4 @@ async function main(): Promise<void> {
   process.stdout.write(`${file}\n`);
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? "") : String(error)}\n`);
-  process.exitCode = 1;
-});
+void main();

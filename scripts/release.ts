@@ -5,12 +5,12 @@
 import { statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
-import { errorMessage } from "../agent/src/model/error-message";
 import { build } from "./build";
 import { providerVersion, repository } from "./paths";
 import { allPlatforms } from "./release/platform";
 import { packForNpm } from "./release/npm-package";
 import { release } from "./release/release";
+import { runScript } from "./script";
 
 const semanticVersion = /^\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$/u;
 
@@ -37,7 +37,4 @@ async function main(): Promise<void> {
   }
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`release: ${errorMessage(error)}\n`);
-  process.exitCode = 1;
-});
+runScript("release", main);

@@ -9,9 +9,9 @@
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { errorMessage } from "../agent/src/model/error-message";
 import { withScratch } from "./bench/scratch";
 import { handOut } from "./jobs/hand-out";
+import { runScript } from "./script";
 import { SeedRange } from "./seed-range";
 import type { SeedOutcome } from "./simulated-seed";
 
@@ -95,12 +95,4 @@ function lineOf({ seed, simulatedMs, hash, transcript }: SeedOutcome): string {
   return `${transcript === undefined ? "ok    " : "BROKEN"} seed ${seed} ${seconds} s ${hash}`;
 }
 
-main().then(
-  (code) => {
-    process.exitCode = code;
-  },
-  (error: unknown) => {
-    console.error(`simulate: ${errorMessage(error)}`);
-    process.exitCode = 2;
-  },
-);
+runScript("simulate", main, 2);

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { seeContainers } from "../containers";
 import { destroy } from "../demo/steps/destroy";
 import { raise } from "../demo/demo";
 import type { DemoTimes } from "../demo/demo-times";
@@ -9,7 +10,6 @@ import { findRemains, removeRemains } from "../demo/remains";
 import type { Scene } from "../demo/scene";
 import { silentStage } from "../demo/show";
 import { engine } from "../engine";
-import { seeContainers } from "./containers";
 import type { Figure } from "./figure";
 import { residentMb } from "./process-cost";
 import { timePlainStarts } from "./worker/plain";

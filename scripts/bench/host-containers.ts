@@ -1,5 +1,5 @@
+import { seeContainers } from "../containers";
 import type { LabHost } from "../lab/lab-host";
-import { seeContainers } from "./containers";
 
 /** The state of the surviving hosts' containers after another host has died. */
 export interface Moved {

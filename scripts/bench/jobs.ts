@@ -68,10 +68,10 @@ export async function runJobsBench(): Promise<Figure[]> {
 async function measure(agents: LocalAgents, signal: AbortSignal): Promise<Samples> {
   const cluster = await JobCluster.join(agents, signal);
   try {
-    const without = await measureIdle(agents, cluster, signal);
+    const without = await measureIdle(agents, signal);
     const begin = beginnings(Date.now());
     await cluster.define(timetable(begin, Date.now()));
-    const idle = await measureIdle(agents, cluster, signal);
+    const idle = await measureIdle(agents, signal);
     if (Date.now() > begin.dueMs - spareMs)
       throw new Error("the machine is too busy: the jobs were due before the master was ready");
     const simulated = await launches(cluster, begin);
@@ -91,12 +91,8 @@ function beginnings(nowMs: number): Beginnings {
   return { dueMs, steadyMs, chainsMs: steadyMs + steady.seconds * 1000 + betweenMs };
 }
 
-async function measureIdle(
-  agents: LocalAgents,
-  cluster: JobCluster,
-  signal: AbortSignal,
-): Promise<Idle> {
-  const master = await cluster.master();
+async function measureIdle(agents: LocalAgents, signal: AbortSignal): Promise<Idle> {
+  const { name: master } = await agents.master();
   const other = agents.agents.find(({ name }) => name !== master)?.name ?? "";
   await sleep(restMs, undefined, { signal });
   const before = { usedMs: processorMs(agents.pid(other)), atMs: performance.now() };

@@ -5,8 +5,8 @@
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
-import { errorMessage } from "../../agent/src/model/error-message";
 import { commitOf } from "../revision";
+import { runScript } from "../script";
 import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { benchOf, formatComparison } from "./earlier";
@@ -210,12 +210,4 @@ async function main(): Promise<number> {
   return missed.length === 0 ? 0 : 1;
 }
 
-main().then(
-  (code) => {
-    process.exitCode = code;
-  },
-  (error: unknown) => {
-    console.error(`bench failed: ${errorMessage(error)}`);
-    process.exitCode = 1;
-  },
-);
+runScript("bench failed", main);

@@ -116,8 +116,7 @@ async function runTasks(cluster: LocalAgents): Promise<void> {
 }
 
 async function killMaster(cluster: LocalAgents, round: number): Promise<number> {
-  const { master } = await cluster.withClient((client) => client.status());
-  if (!master) throw new Error("there is no master");
+  const master = await cluster.master();
   const others = cluster.agents.map(({ name }) => name).filter((name) => name !== master.name);
   const client = cluster.client(...others);
   try {

@@ -1,12 +1,10 @@
 import { Resolver } from "node:dns/promises";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { run } from "../command";
 import { consulVoters } from "../lab/consul-voters";
 import { withLab, type Lab } from "../lab/lab";
-import { synthesizeExample } from "../lab/lab-example";
+import { synthesizeExample, terraform } from "../lab/lab-example";
 import type { LabHost } from "../lab/lab-host";
-import { projectEnvironment } from "../project-environment";
 import { waitFor } from "../wait";
 import type { Figure } from "./figure";
 import { HostContainers, type Moved } from "./host-containers";
@@ -19,7 +17,6 @@ const tasksOfOne = 10;
 const instances = tasksOfOne * (hosts - 1);
 const webName = "web.service.consul";
 const agentsName = "covey.service.consul";
-const terraformWithinMs = 240_000;
 const movedWithinMs = 60_000;
 /**
  * An answer with all instances costs 9 ms of CPU. Asking every 50 ms would take a seventh of a core
@@ -140,11 +137,6 @@ function namesAt(server: LabHost): Resolver {
   const resolver = new Resolver({ timeout: 1000, tries: 1 });
   resolver.setServers([`${server.address}:53`]);
   return resolver;
-}
-
-async function terraform(cwd: string, signal: AbortSignal, ...args: string[]): Promise<void> {
-  const options = { cwd, env: projectEnvironment(), deadlineMs: terraformWithinMs, signal };
-  await run("terraform", [...args, "-no-color"], options);
 }
 
 function figuresOf(kills: readonly Kill[], swarm: readonly Moved[]): Figure[] {

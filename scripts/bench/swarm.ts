@@ -1,10 +1,10 @@
 /** Docker Swarm on the engines of a lab's hosts, with which benches compare Covey. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { listContainers } from "../containers";
 import type { Lab } from "../lab/lab";
 import type { LabHost } from "../lab/lab-host";
 import { demoImage } from "../paths";
 import { waitFor } from "../wait";
-import { listContainers } from "./containers";
 import { HostContainers, type Moved } from "./host-containers";
 
 const port = 2377;

@@ -2,12 +2,9 @@ import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { httpsExchange } from "../../agent/src/client/index";
 import { ApiClient, type Exchange } from "../../agent/src/contract/index";
-import { run } from "../command";
 import { Lab } from "../lab/lab";
-import { synthesizeExample } from "../lab/lab-example";
-import { projectEnvironment } from "../project-environment";
+import { synthesizeExample, terraform } from "../lab/lab-example";
 
-const terraformWithinMs = 300_000;
 const askWithinMs = 5000;
 const apiPort = 7440;
 
@@ -45,13 +42,8 @@ export class ChaosCluster {
     rmSync(this.#project, { recursive: true, force: true });
     mkdirSync(this.#project, { recursive: true });
     await synthesizeExample(this.#project, this.lab.folder, webInstances);
-    for (const args of [["init"], ["apply", "-auto-approve"]])
-      await run("terraform", [...args, "-no-color"], {
-        cwd: this.#project,
-        env: projectEnvironment(),
-        deadlineMs: terraformWithinMs,
-        signal,
-      });
+    await terraform(this.#project, signal, "init");
+    await terraform(this.#project, signal, "apply", "-auto-approve");
     this.#access = readAccess(join(this.#project, "terraform.tfstate"));
     this.#exchange = httpsExchange(this.#access.ca);
   }

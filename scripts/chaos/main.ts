@@ -10,6 +10,7 @@ import { parseArgs } from "node:util";
 import { withScratch } from "../bench/scratch";
 import { missingForLab } from "../lab/lab-programs";
 import { coveyDir } from "../paths";
+import { runScript } from "../script";
 import { ChaosCluster } from "./chaos-cluster";
 import { formatReport, reportOf } from "./report";
 import { ChaosRun, Violation } from "./run";
@@ -110,12 +111,4 @@ async function main(): Promise<number> {
   return withScratch((signal) => chaos(options, signal));
 }
 
-main().then(
-  (code) => {
-    process.exitCode = code;
-  },
-  (error: unknown) => {
-    process.stderr.write(`chaos: ${error instanceof Error ? error.message : String(error)}\n`);
-    process.exitCode = 1;
-  },
-);
+runScript("chaos", main);

@@ -2,10 +2,10 @@
 import { mkdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { errorMessage } from "../../agent/src/model/error-message";
 import { startSimulatedCluster } from "../../agent/test/benches/simulated-cluster";
 import { attempt } from "../command";
 import { repository } from "../paths";
+import { runScript } from "../script";
 import { type Door, openBrowser, signedInPage, visit } from "./browser";
 import { buildConsole } from "./build";
 import { installPackages } from "./install-packages";
@@ -80,7 +80,4 @@ async function main(): Promise<void> {
   }
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`pictures: ${errorMessage(error)}\n`);
-  process.exitCode = 1;
-});
+runScript("pictures", main);

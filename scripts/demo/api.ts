@@ -1,59 +1,39 @@
-import { Agent, request } from "node:https";
-import type { StatusView, TaskView } from "@covey/agent/contract";
+import { httpsExchange } from "../../agent/src/client/index";
+import {
+  ApiClient,
+  type Exchange,
+  type StatusView,
+  type TaskView,
+} from "../../agent/src/contract/index";
 import type { Deployed } from "./example";
 
-const answersWithinMs = 2000;
-
-/** Asks agents over HTTPS, with the cluster's CA and token. */
+/** Asks the example's agents, on connections that stay open. */
 export class ClusterApi {
-  private readonly agent: Agent;
+  private readonly exchange: Exchange;
 
   constructor(private readonly deployed: Deployed) {
-    this.agent = new Agent({ ca: deployed.ca, keepAlive: true });
+    this.exchange = httpsExchange(deployed.ca);
   }
 
   /** One agent's view of the cluster. @param api the agent's `https://ADDRESS:PORT` */
   status(api: string): Promise<StatusView> {
-    return this.get<StatusView>(`${api}/v1/status`);
+    return this.client([api]).status();
   }
 
-  /** Asks all agents and returns the first answer. */
-  async anyStatus(): Promise<StatusView> {
-    return Promise.any(this.deployed.api.map((api) => this.status(api)));
+  anyStatus(): Promise<StatusView> {
+    return this.client(this.deployed.api).status();
   }
 
-  /** All tasks, from the master. */
-  async tasks(): Promise<readonly TaskView[]> {
-    const { master } = await this.anyStatus();
-    if (!master) throw new Error("the cluster has no master right now");
-    return this.get<readonly TaskView[]>(`${master.api}/v1/tasks`);
+  tasks(): Promise<readonly TaskView[]> {
+    return this.client(this.deployed.api).tasks();
   }
 
   close(): void {
-    this.agent.destroy();
+    this.exchange.close();
   }
 
-  private get<T>(url: string): Promise<T> {
-    const headers = { authorization: `Bearer ${this.deployed.token}` };
-    return new Promise((resolve, reject) => {
-      const asked = request(
-        url,
-        { agent: this.agent, headers, timeout: answersWithinMs },
-        (response) => {
-          let text = "";
-          response.setEncoding("utf8").on("data", (chunk: string) => (text += chunk));
-          response.on("end", () => {
-            if (response.statusCode === 200) resolve(JSON.parse(text) as T);
-            else reject(new Error(`GET ${url}: ${response.statusCode ?? 0} ${text.slice(0, 200)}`));
-          });
-          response.on("error", reject);
-        },
-      );
-      asked.on("timeout", () =>
-        asked.destroy(new Error(`GET ${url}: no answer within ${answersWithinMs} ms`)),
-      );
-      asked.on("error", reject);
-      asked.end();
-    });
+  private client(endpoints: readonly string[]): ApiClient {
+    const { exchange, deployed } = this;
+    return new ApiClient({ endpoints, token: deployed.token, exchange, timeoutMs: 2000 });
   }
 }

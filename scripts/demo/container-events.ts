@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import { dockerSocket } from "../paths";
 
 export interface ContainerEventSeen {
@@ -41,14 +42,9 @@ export function watchContainers(cluster: string): EventWatch {
     { stdio: ["ignore", "pipe", "ignore"] },
   );
   child.on("error", () => undefined);
-  let rest = "";
-  child.stdout.setEncoding("utf8").on("data", (text: string) => {
-    const lines = (rest + text).split("\n");
-    rest = lines.pop() ?? "";
-    for (const line of lines) {
-      const event = parseEvent(line);
-      if (event) seen.push(event);
-    }
+  createInterface(child.stdout).on("line", (line) => {
+    const event = parseEvent(line);
+    if (event) seen.push(event);
   });
   return { seen, close: () => child.kill("SIGKILL") };
 }

@@ -52,7 +52,7 @@ async function perform(keep: boolean): Promise<number> {
   } catch (error) {
     const cause: unknown = signal.aborted ? signal.reason : error;
     process.stderr.write(
-      `\ndemo: ${cause instanceof Interrupted ? cause.message : `failed: ${messageOf(cause)}`}\n`,
+      `\ndemo: ${cause instanceof Interrupted ? cause.message : `failed: ${errorMessage(cause)}`}\n`,
     );
     const logs = cause instanceof Interrupted ? undefined : keepLogs();
     if (logs !== undefined) process.stderr.write(`demo: the agents' logs are kept in ${logs}\n`);
@@ -126,14 +126,10 @@ function interruptible(): AbortSignal {
   return controller.signal;
 }
 
-function messageOf(error: unknown): string {
-  return errorMessage(error);
-}
-
 main().then(
   (code) => process.exit(code),
   (error: unknown) => {
-    process.stderr.write(`demo: ${messageOf(error)}\n`);
+    process.stderr.write(`demo: ${errorMessage(error)}\n`);
     process.exit(1);
   },
 );

@@ -1,6 +1,7 @@
 import { join } from "node:path";
-import { run } from "../command";
-import { binDir, dockerSocket } from "../paths";
+import { seeContainers } from "../containers";
+import { engine } from "../engine";
+import { binDir } from "../paths";
 import type { ClusterApi } from "./api";
 import type { Deployed } from "./example";
 import type { ServiceNames } from "./resolver";
@@ -30,31 +31,9 @@ export interface ContainerSeen {
 
 /** The running containers of the example's cluster, oldest first. */
 export async function runningContainers(cluster: string): Promise<readonly ContainerSeen[]> {
-  const docker = ["-H", `unix://${dockerSocket}`];
-  const ids = await run("docker", [
-    ...docker,
-    "ps",
-    "--quiet",
-    "--no-trunc",
-    "--filter",
-    `label=covey.cluster=${cluster}`,
-  ]);
-  const names = ids.split("\n").filter((id) => id !== "");
-  if (names.length === 0) return [];
-  const rows = await run("docker", [
-    ...docker,
-    "inspect",
-    "--format",
-    "{{.Id}} {{.State.StartedAt}}",
-    ...names,
-  ]);
-  return rows
-    .trim()
-    .split("\n")
-    .map((row) => row.split(" "))
-    .flatMap(([id, at]) =>
-      id !== undefined && at !== undefined ? [{ id, startedAtMs: parseInstant(at) }] : [],
-    )
+  const all = await seeContainers(engine, { label: `covey.cluster=${cluster}` });
+  return all
+    .map(({ Id, State }) => ({ id: Id, startedAtMs: parseInstant(State.StartedAt) }))
     .sort((a, b) => a.startedAtMs - b.startedAtMs);
 }
 

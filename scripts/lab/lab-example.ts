@@ -30,12 +30,20 @@ export async function synthesizeExample(
     },
   });
   const text = readFileSync(join(folder, "stacks/lab-cluster/cdk.tf.json"), "utf8");
-  const { terraform, ...rest } = JSON.parse(text) as Stack;
-  const settings = Object.fromEntries(
-    Object.entries(terraform).filter(([name]) => name !== "backend"),
-  );
+  const { terraform: given, ...rest } = JSON.parse(text) as Stack;
+  const settings = Object.fromEntries(Object.entries(given).filter(([name]) => name !== "backend"));
   writeFileSync(
     join(folder, "main.tf.json"),
     JSON.stringify({ ...rest, terraform: settings }, undefined, 2),
   );
+}
+
+/** Runs Terraform in such a folder. */
+export async function terraform(
+  cwd: string,
+  signal: AbortSignal,
+  ...args: string[]
+): Promise<void> {
+  const options = { cwd, env: projectEnvironment(), deadlineMs: 300_000, signal };
+  await run("terraform", [...args, "-no-color"], options);
 }

@@ -6,8 +6,8 @@ import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { Argument, Command, InvalidArgumentError, Option } from "commander";
-import { errorMessage } from "../../agent/src/model/error-message";
 import { takeLock } from "../demo/lock";
+import { runScript } from "../script";
 import { directions, type Direction } from "./faults";
 import { Lab, labFolder } from "./lab";
 import { describeLab } from "./lab-status";
@@ -214,7 +214,4 @@ program
   .option("--free", "give it back")
   .action((name: string, options: { free?: boolean }) => alone(() => fill(name, options)));
 
-program.parseAsync().catch((error: unknown) => {
-  process.stderr.write(`lab: ${errorMessage(error)}\n`);
-  process.exitCode = 1;
-});
+runScript("lab", () => program.parseAsync());

@@ -65,14 +65,6 @@ export class JobCluster {
     await this.followMaster();
   }
 
-  master(): Promise<string> {
-    return this.agents.withClient(async (client) => {
-      const { master } = await client.status();
-      if (!master) throw new Error("there is no master");
-      return master.name;
-    });
-  }
-
   wait<T>(what: string, deadlineMs: number, look: () => Promise<T | undefined>): Promise<T> {
     return waitFor({ what, deadlineMs, everyMs: 500, signal: this.signal }, look);
   }

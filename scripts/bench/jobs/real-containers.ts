@@ -1,7 +1,7 @@
 import type { ApiClient, JobInput, RunView } from "../../../agent/src/contract/index";
+import { seeContainers } from "../../containers";
 import { engine } from "../../engine";
 import { waitFor } from "../../wait";
-import { seeContainers } from "../containers";
 import { benchImage } from "../worker/one-agent";
 import { timePlainDeploy } from "../worker/plain";
 import { numbers } from "./timetable";

@@ -1,6 +1,7 @@
 import { taskLabels } from "../../../agent/src/model/task/task-labels";
 import type { TaskSpec, TaskState } from "../../../agent/src/model/task/task";
 import type { AgentMessage, MasterMessage } from "../../../agent/src/ports/master-link";
+import { taskStatus } from "../../../agent/test/samples/specs";
 
 /** A container that a simulated agent was told to start. All times are calendar time. */
 export interface Launch {
@@ -37,19 +38,12 @@ export class ShortRuns {
   }
 
   private status(node: string, spec: TaskSpec, state: TaskState): AgentMessage {
-    const isEnded = state === "TASK_FINISHED";
-    const status = {
-      taskId: spec.id,
-      state,
-      node,
-      message: "",
+    const status = taskStatus(spec.id, node, state, {
       containerId: "0123456789ab",
-      reason: undefined,
-      healthy: undefined,
-      exitCode: isEnded ? 0 : undefined,
+      exitCode: state === "TASK_FINISHED" ? 0 : undefined,
       atMs: Date.now(),
       uuid: `${node}/${++this.reported}`,
-    };
+    });
     return { kind: "status", spec, status };
   }
 }

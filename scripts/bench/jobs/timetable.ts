@@ -20,13 +20,10 @@ export interface Beginnings {
 
 /** 10,000 jobs. Those that no part of the bench needs run a day later. */
 export function timetable(begin: Beginnings, nowMs: number): JobSpec[] {
-  const { operator, attribute, value } = {
-    operator: "CLUSTER",
-    attribute: simulated.name,
-    value: simulated.value,
-  } as const;
   const input = { image: "bench:1", cpus: 0.1, memMiB: 32 };
-  const constraints = [{ operator, attribute, value }];
+  const constraints = [
+    { operator: "CLUSTER", attribute: simulated.name, value: simulated.value } as const,
+  ];
   const plain = toJobSpec(jobSchema.parse({ ...input, name: "plain", constraints }), () => "");
   const job = (name: string, startMs: number): JobSpec => {
     const schedule = `R/${new Date(startMs).toISOString()}/P1D`;

@@ -1,5 +1,5 @@
 import type { ServiceInput } from "../../../agent/src/contract/index";
-import { startedAtMs } from "../containers";
+import { startedAtMs } from "../../containers";
 import { median, type Figure } from "../figure";
 import { benchImage, withOneAgent, type OneAgent } from "./one-agent";
 import { timePlainDeploy } from "./plain";

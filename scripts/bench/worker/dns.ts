@@ -1,7 +1,7 @@
 import { Resolver } from "node:dns/promises";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startedAtMs } from "../../containers";
 import { engine } from "../../engine";
-import { startedAtMs } from "../containers";
 import type { Figure } from "../figure";
 import { benchImage, withOneAgent, type OneAgent } from "./one-agent";
 

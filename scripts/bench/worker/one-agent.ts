@@ -1,9 +1,9 @@
 import { buildTestImage } from "../../../agent/test/docker/engine";
 import type { ServiceInput } from "../../../agent/src/contract/index";
+import { seeContainers, type ContainerSeen } from "../../containers";
 import { engine } from "../../engine";
 import { LocalAgents, type LocalAgentsOptions } from "../../lab/local-agents";
 import { waitFor } from "../../wait";
-import { seeContainers, type ContainerSeen } from "../containers";
 import { withScratch } from "../scratch";
 
 /** An image that contains only Busybox. */

@@ -1,6 +1,6 @@
 import { atOnce } from "../../../agent/src/adapters/consul/catalog/at-once";
+import type { ContainerSeen } from "../../containers";
 import { engine } from "../../engine";
-import type { ContainerSeen } from "../containers";
 
 /** The number of containers that the agent also handles at once. */
 const sideBySide = 4;

@@ -1,8 +1,8 @@
 import type { ServiceInput } from "../../../agent/src/contract/index";
+import { listContainers } from "../../containers";
 import { engine } from "../../engine";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { demoImage } from "../../paths";
-import { listContainers } from "../containers";
 import type { Figure } from "../figure";
 import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
