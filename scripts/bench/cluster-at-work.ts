@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { NodeInfo } from "../../agent/src/model/node/node-info";
 import { noResources } from "../../agent/src/model/sharing/resources";
 import type { ServiceSpec } from "../../agent/src/model/service";
@@ -54,6 +55,8 @@ export async function runningOn({
   const clock = new CoreClock();
   const term = newTerm(nodes, {}, clock);
   const fleet = await Fleet.attached(term, nodes);
+  // Reads of records that end later would use up the only round of offers.
+  await setImmediate();
   // Otherwise the services would belong to the burst of attaching agents, whose next offers come
   // later.
   clock.pass();
