@@ -47,7 +47,7 @@ describe("a node's container", () => {
     });
   });
 
-  it("is not privileged: two capabilities more than any container", () => {
+  it("is not privileged: three capabilities more than any container", () => {
     expect(options.HostConfig?.Privileged).toBeUndefined();
     expect(options.HostConfig?.CapAdd).toEqual(["SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE"]);
   });
