@@ -13,7 +13,8 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
     /^covey_service\.shop_service-(own-)?bus_.*\.(command|secrets\.rabbitmq\.conf)$/,
     /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
     // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.
-    /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init)|secrets\.\w+\.py)$/,
+    /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init|tmpfs)|files)$/,
+    /^covey_service\.shop_service-(own-)?db_\w+\.(may_stop|before_stop|last|update)\b/,
     /^covey_service\.shop_service-(own-)?db_\w+\.(env\.(STRICT|MEMBERS)|ports|dns_names|readiness\.\w+)$/,
     /^covey_service\.shop_service-(own-)?db_\w+\.timeouts/,
     /^covey_service\.shop_service-db_\w+\.(image|cpus|container\.cpu_hard_limit)$/,

@@ -1,4 +1,4 @@
-/** PostgreSQL's members with real Patroni, old and new: stale replicas, restores, parameters and shrinking. */
+/** PostgreSQL's members with real Patroni, old and new: stale replicas, restores, parameters, switchovers and shrinking. */
 import { existsSync } from "node:fs";
 import type { PostgresProps } from "@covey/constructs";
 import { run } from "../../../scripts/command";
@@ -7,12 +7,12 @@ import {
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
 import { releasedConstructs } from "../../../scripts/released";
-import { definitionOf, eventually, PostgresMembers } from "./postgres-members";
+import { type Definition, definitionOf, eventually, PostgresMembers } from "./postgres-members";
 
 jest.setTimeout(900_000);
 
 const all = [0, 1, 2];
-const checkBeforeBackup = ["python3", "-B", "/run/secrets/current.py"];
+const checkBeforeBackup = definitionOf({}).check;
 let db: PostgresMembers;
 let rows: number;
 
@@ -164,6 +164,7 @@ describe("a database of release 0.2.0", () => {
       await db.replace([member], next, restored);
       await write();
       await expectRows();
+      for (const source of all) await db.exec(source, ...checkBeforeBackup);
     }
     const replaced = await aReplica();
     await db.stop(replaced);
@@ -187,6 +188,74 @@ describe("two members with Patroni 3", () => {
     await db.loseUnrecorded(1, 0);
     await write();
     await expectRows([0]);
+  });
+});
+
+describe("a switchover between two members", () => {
+  let two: Definition;
+
+  beforeAll(async () => {
+    const image = await ensurePostgresImage(() => undefined);
+    two = definitionOf({ image, members: 2, parameters: { wal_level: "logical" } });
+    await begin();
+    for (const member of [0, 1]) await db.start(member, two);
+    await db.ready(0, 1);
+    await write();
+  });
+  afterAll(() => db.down());
+
+  // https://github.com/zalando/postgres-operator/issues/2276
+  it("waits until the replica that has just restarted is synchronous", async () => {
+    const primary = await db.primary();
+    await db.replace([1 - primary], two);
+    await db.prepareStop(primary);
+    expect(await db.log(primary)).toContain("handed the primary over");
+    await db.replace([primary], two);
+    await write();
+    await expectRows([0, 1]);
+  });
+
+  // https://github.com/cloudnative-pg/cloudnative-pg/issues/11110
+  it("is refused while the replica receives the log but does not replay it", async () => {
+    const primary = await db.primary();
+    // Patroni would undo pg_wal_replay_pause().
+    const replay = await db.sql(
+      1 - primary,
+      "select pid from pg_stat_activity where backend_type = 'startup'",
+    );
+    await db.exec(1 - primary, "sh", "-c", `kill -STOP ${replay}`);
+    await write();
+    await eventually("the refusal", async () => {
+      await expect(db.exec(primary, ...(two.may_stop?.command ?? []))).rejects.toThrow(
+        "must replay",
+      );
+      return true;
+    });
+    await db.exec(1 - primary, "sh", "-c", `kill -CONT ${replay}`);
+    await db.replace([primary], two);
+    expect(await db.primary()).toBe(1 - primary);
+    await expectRows([0, 1]);
+  });
+
+  // https://github.com/patroni/patroni/issues/3022. Covey never ends the senders of its own user.
+  it.each([
+    ["postgres", false],
+    ["replicator", true],
+  ])("ends although a client of replication confirms nothing, as %s", async (user, isForced) => {
+    const primary = await db.primary();
+    const client = `pg_recvlogical -U ${user} -d postgres -S stuck --create-slot --start -f /dev/null`;
+    const pid = await db.exec(primary, "sh", "-c", `${client} >/dev/null 2>&1 & echo $!`);
+    const senders =
+      "select state from pg_stat_replication where application_name = 'pg_recvlogical'";
+    await expectEverywhere(senders, "streaming", [primary]);
+    await db.exec(primary, "sh", "-c", `kill -STOP ${pid}`);
+    await write();
+    await db.prepareStop(primary);
+    expect(await db.primary()).toBe(1 - primary);
+    expect((await db.log(primary)).includes("immediate shutdown request")).toBe(isForced);
+    await db.replace([primary], two);
+    await write();
+    await expectRows([0, 1]);
   });
 });
 

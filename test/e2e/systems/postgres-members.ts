@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import * as today from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { consulBinary } from "../../../agent/test/consul/consul-binary";
@@ -20,7 +20,16 @@ export interface Definition {
   readonly image: string;
   readonly env: Texts;
   readonly secrets: Texts;
-  readonly container: { readonly entrypoint: string[] };
+  readonly files?: { readonly path: string; readonly text: string }[];
+  readonly container: {
+    readonly entrypoint: string[];
+    readonly read_only_root?: boolean;
+    readonly tmpfs?: { readonly path: string }[];
+  };
+  readonly may_stop?: { readonly command: string[] };
+  readonly before_stop?: { readonly command: string[] };
+  /** The volume's check before a backup. */
+  readonly check: string[];
   readonly readiness: { readonly http: string; readonly port: keyof typeof ports };
 }
 
@@ -29,13 +38,21 @@ export function definitionOf(props: today.PostgresProps, constructs = today): De
   const stack = new TerraformStack(new App(), "stack");
   const cluster = new constructs.Cluster(stack, "c", { voters: 1 });
   cluster.addNode("a", constructs.Host.local());
-  cluster.addPostgres("db", { password: "it's ü", ...props });
+  cluster.addPostgres("db", {
+    password: "it's ü",
+    readOnlyRoot: true,
+    backup: { repository: "/backups", password: "p" },
+    ...props,
+  });
   const { resource } = JSON.parse(Testing.synth(stack)) as {
-    resource: { covey_service: Record<string, Definition> };
+    resource: {
+      covey_service: Record<string, Omit<Definition, "check">>;
+      covey_volume: Record<string, { backup: { check?: string[] } }>;
+    };
   };
   const [service] = Object.values(resource.covey_service);
   if (!service) throw new Error("addPostgres declared no service");
-  return service;
+  return { ...service, check: Object.values(resource.covey_volume)[0]?.backup.check ?? [] };
 }
 
 export const eventually = <T>(
@@ -90,10 +107,13 @@ export class PostgresMembers {
       PORT_STATUS: `${ports.status}`,
       ...more,
     };
-    const [program = "", ...words] = definition.container.entrypoint;
+    const { entrypoint, read_only_root: isReadOnly = false, tmpfs = [] } = definition.container;
+    const [program = "", ...words] = entrypoint;
     await run("docker", [
       ...["run", "--detach", "--init", "--network", "host", "--name", this.#name(member)],
       ...["--volume", `${this.volume(member)}:/data`, "--volume", `${secrets}:/run/secrets:ro`],
+      ...this.#mountFiles(member, definition),
+      ...[`--read-only=${isReadOnly}`, ...tmpfs.flatMap(({ path }) => ["--tmpfs", path])],
       ...Object.entries(env).flatMap(([name, value]) => ["--env", `${name}=${value}`]),
       ...["--workdir", "/", "--entrypoint", program, definition.image, ...words],
     ]);
@@ -110,11 +130,22 @@ export class PostgresMembers {
   /** As an update does it: the next member stops when this one is ready. */
   async replace(members: readonly number[], next: Definition, more: Texts = {}): Promise<void> {
     for (const member of members) {
-      await eventually("a synchronous replica", () => this.#hasStandby());
+      await this.prepareStop(member);
       await this.stop(member);
       await this.start(member, next, more);
       await this.ready(member);
     }
+  }
+
+  /** Asks the member as the master does. One of release 0.2.0 has no commands for that. */
+  async prepareStop(member: number): Promise<void> {
+    const { may_stop: may, before_stop: before } = this.#running.get(member) ?? {};
+    await eventually(`member ${member} to agree to its stop`, async () => {
+      if (!may || !before) return this.#hasStandby();
+      await this.exec(member, ...may.command);
+      await this.exec(member, ...before.command);
+      return true;
+    });
   }
 
   /** Resolves to "ok" if the check passes, or else to the member's reason. */
@@ -194,6 +225,15 @@ export class PostgresMembers {
     await this.kill();
     if (this.#consul?.kill()) await once(this.#consul, "exit");
     rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  #mountFiles(member: number, { files = [] }: Definition): string[] {
+    return files.flatMap(({ path, text }) => {
+      const source = join(this.#folder, `files-${member}`, path);
+      mkdirSync(dirname(source), { recursive: true });
+      writeFileSync(source, text);
+      return ["--volume", `${source}:${path}:ro`];
+    });
   }
 
   async #hasStandby(): Promise<boolean> {

@@ -17,7 +17,7 @@ describe("addPostgres", () => {
   it("runs a supported Spilo, with time to pull it and a small reservation that is no limit", () => {
     expect(declared(() => ({})).service).toMatchObject({
       image: "ghcr.io/zalando/spilo-18:4.1-p2",
-      timeouts: { create: "30m", update: "30m" },
+      timeouts: { create: "30m", update: "2h" },
       cpus: 0.25,
       container: { cpu_hard_limit: false },
     });
@@ -26,11 +26,20 @@ describe("addPostgres", () => {
 
   it("brings every file that its commands run or import, and no test", () => {
     const { service, volume } = declared(() => ({ backup }));
-    const commands = JSON.stringify([service["container"], volume["backup"]]);
-    const run = [...commands.matchAll(/\/run\/secrets\/([\w.]+)/g)].map(([, name]) => name);
-    expect(run).toEqual(["start.py", "current.py"]);
-    expect(Object.keys(service.secrets)).toEqual(expect.arrayContaining([...run, "rules.py"]));
-    expect(service.secrets).not.toHaveProperty(["rules_test.py"]);
+    const commands = JSON.stringify([
+      service["container"],
+      service["may_stop"],
+      service["before_stop"],
+      volume["backup"],
+    ]);
+    const run = [...commands.matchAll(/\/program\/[\w.]+/g)].map(([path]) => path);
+    expect(run).toHaveLength(4);
+    const files = [...run, "/program/rules.py"].map((path): unknown =>
+      expect.objectContaining({ path }),
+    );
+    expect(service["files"]).toEqual(expect.arrayContaining(files));
+    expect(JSON.stringify(service["files"])).not.toContain("_test.py");
+    expect(Object.keys(service.secrets).sort()).toEqual(["members", "password"]);
   });
 
   it("makes each number of members a new version, also when only Terraform knows it", () => {

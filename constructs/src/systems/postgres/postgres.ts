@@ -1,15 +1,15 @@
+import { join } from "node:path";
 import { Annotations } from "../../engine";
-import { given } from "../../given";
-import { Health } from "../../health";
-import type { Service, ServiceProps } from "../../service";
-import { Size } from "../../size";
-import type { DataVolume, DataVolumeProps } from "../../volume";
-import { nameForClients } from "../ground";
-import type { Ground } from "../ground";
-import { volumePropsOf } from "../member-props";
-import type { MemberProps } from "../member-props";
+import { given, Health, MemberSet, Size } from "../../kit";
+import type {
+  DataVolume,
+  DataVolumeProps,
+  Ground,
+  MemberDefinition,
+  MemberProps,
+  Service,
+} from "../../kit";
 import { ignoredParameters } from "./parameters";
-import { programFiles, python } from "./program-files";
 
 const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
 
@@ -44,32 +44,25 @@ export class Postgres {
   readonly primary: string;
   /** A DNS name of the replicas that are current. */
   readonly replicas: string;
+  readonly #set: MemberSet;
 
   constructor(cluster: Ground, name: string, props: PostgresProps) {
-    const { members = 3, size = Size.gibibytes(10) } = props;
     this.port = props.port ?? 5432;
-    this.password = props.password ?? cluster.secretFor(`postgres/${name}`);
-    this.primary = primaryOf(name);
-    this.replicas = `${name}--replica.service.consul`;
-    const { backup } = props;
-    this.volume = cluster.addVolume(name, {
-      size,
-      members,
-      ...volumePropsOf(props),
-      ...given(props, ...ofData),
-      ...(backup && { backup: { check: python("current.py"), ...backup } }),
-    });
-    const membersPassword = cluster.secretFor(`postgres/${name}/members`);
-    this.service = cluster.addService(name, this.#members(members, membersPassword, props));
-    // Members pull a large image one after the other, and each may have to copy the data.
-    this.service.resource.putTimeouts({ create: "30m", update: "30m" });
+    this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
+    this.volume = this.#set.volume;
+    this.service = this.#set.service;
+    this.password = this.#set.password();
+    this.primary = this.#set.hostOf("primary");
+    this.replicas = this.#set.hostOf("replica");
+    // New data must not find what Patroni has noted in Consul about deleted data.
+    this.service.resource.addOverride("env.DATA_UID", this.volume.resource.uid);
     for (const text of ignoredParameters(props.parameters ?? {}))
-      Annotations.of(this.service).addWarning(`PostgreSQL '${name}': ${text}`);
+      Annotations.of(this.service).addWarning(`${this.#set.title}: ${text}`);
   }
 
   /** For `env` of a client: the variables that libpq reads. */
   clientEnv(): Record<string, string> {
-    const primary = primaryOf(nameForClients(this.service));
+    const primary = this.#set.hostForClients("primary");
     return { PGHOST: primary, PGPORT: `${this.port}`, PGUSER: "postgres" };
   }
 
@@ -77,55 +70,75 @@ export class Postgres {
   clientSecrets(): Record<string, string> {
     return { "postgres-password": this.password };
   }
-
-  #members(members: number, membersPassword: string, props: PostgresProps): ServiceProps {
-    const { version, parameters = {} } = props;
-    const patient = { timeoutMs: 3000 };
-    return {
-      image: "ghcr.io/zalando/spilo-18:4.1-p2",
-      cpus: 0.25,
-      memory: Size.gibibytes(1),
-      ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
-      instances: members,
-      volumes: [this.volume.at("/data")],
-      killGraceMs: 60_000,
-      network: "host",
-      sharedPorts: [this.port],
-      ports: ["api", "status"].map((name) => ({ name, port: 0 })),
-      consulToken: true,
-      secretAccess: { mode: "400" },
-      secrets: { ...programFiles(), password: this.password, members: membersPassword },
-      env: {
-        PGHOST: "/tmp",
-        PGUSER: "postgres",
-        PGPORT: `${this.port}`,
-        LANG: "C.UTF-8",
-        // New data must not find what Patroni has noted in Consul about deleted data.
-        DATA_UID: this.volume.resource.uid,
-        MEMBERS: `${members}`,
-        PARAMETERS: JSON.stringify(parameters),
-        ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
-      },
-      container: {
-        entrypoint: python("start.py"),
-        // PostgreSQL's server leaves its parent, and Patroni waits until somebody has reaped it.
-        init: true,
-        user: "0",
-        workdir: "/",
-        shm: Size.mebibytes(256),
-        ...(props.cpus === undefined && { cpuHardLimit: false }),
-      },
-      readiness: Health.http("/ready", { ...patient, port: "status" }),
-      dnsNames: {
-        primary: Health.http("/primary", patient),
-        replica: Health.http("/replica", { ...patient, port: "status" }),
-      },
-      // Patroni chooses a synchronous replica within a few of its loops.
-      update: { pauseMs: 6000 },
-    };
-  }
 }
 
-function primaryOf(name: string): string {
-  return `${name}--primary.service.consul`;
+const members = { default: 3, most: 32 };
+const patient = { timeoutMs: 3000 };
+const python = (file: string, ...words: string[]) => [
+  "python3",
+  "-B",
+  `/program/${file}`,
+  ...words,
+];
+
+// The volume gets this check before the members are updated. Those of release 0.2.0 lack the program,
+// and for them it is enough that they are ready.
+const check = ["sh", "-c", '[ ! -e /program ] || exec "$@"', "sh", ...python("current.py")];
+
+function membersOf(props: PostgresProps, port: number): MemberDefinition {
+  const { backup, version, parameters = {} } = props;
+  return {
+    kind: "postgres",
+    title: "PostgreSQL",
+    members,
+    image: "ghcr.io/zalando/spilo-18:4.1-p2",
+    cpus: 0.25,
+    memory: Size.gibibytes(1),
+    dataAt: "/data",
+    volume: {
+      size: Size.gibibytes(10),
+      ...given(props, ...ofData),
+      ...(backup && { backup: { check, ...backup } }),
+    },
+    scratch: { "/tmp": Size.mebibytes(64) },
+    program: join(__dirname, "program"),
+    start: python("start.py"),
+    sharedPorts: [port],
+    ports: ["api", "status"].map((name) => ({ name, port: 0 })),
+    consulToken: true,
+    secretAccess: { mode: "400" },
+    passwords: { password: props.password, members: undefined },
+    env: {
+      PGHOST: "/tmp",
+      PGUSER: "postgres",
+      PGPORT: `${port}`,
+      LANG: "C.UTF-8",
+      MEMBERS: `${props.members ?? members.default}`,
+      PARAMETERS: JSON.stringify(parameters),
+      ...(version !== undefined && { MAJOR_VERSION: `${version}` }),
+    },
+    container: {
+      // PostgreSQL's server leaves its parent, and Patroni waits until somebody has reaped it.
+      init: true,
+      user: "0",
+      workdir: "/",
+      shm: Size.mebibytes(256),
+      ...(props.cpus === undefined && { cpuHardLimit: false }),
+    },
+    ...roles,
+  };
 }
+
+const roles: Pick<MemberDefinition, "readiness" | "dnsNames" | "last" | "mayStop" | "beforeStop"> =
+  {
+    readiness: Health.http("/ready", { ...patient, port: "status" }),
+    dnsNames: {
+      // After a switchover, clients wait until this check has passed on the new primary.
+      primary: Health.http("/primary", { ...patient, intervalMs: 250 }),
+      replica: Health.http("/replica", { ...patient, port: "status" }),
+    },
+    last: "primary",
+    mayStop: { command: python("stop.py", "may") },
+    // The time covers two checkpoints and the switchover.
+    beforeStop: { command: python("stop.py", "before"), timeoutMs: 600_000 },
+  };

@@ -1,4 +1,4 @@
-"""Holds a member back until Patroni can start without harm to the database."""
+# Holds a member back until Patroni can start without harm to the database.
 
 import time
 
@@ -13,7 +13,8 @@ KEYS_EXPIRE_S = 30
 
 
 class Wait(Exception):
-    """The member cannot start yet. The message says why."""
+    # The member cannot start yet. The message says why.
+    pass
 
 
 class Admission:
@@ -22,11 +23,11 @@ class Admission:
         self.since = time.monotonic()
 
     def admit(self):
-        """Returns the store, the major version, and whether this member founds the database."""
+        # Returns the store, the major version, and whether this member founds the database.
         settings = self.settings
         store = self.choose_store()
         keys = store.read()
-        primary = status_at(keys.leader_member.get("api_url"))
+        primary = status_at(keys.api_of(keys.leader))
         if data.is_whole():
             self.await_turn(store, keys)
             version, founds = data.version(), False
@@ -45,7 +46,7 @@ class Admission:
         return store, version, founds
 
     def choose_store(self):
-        """Each restore begins a scope, because the old keys describe other data and other leaders."""
+        # Each restore begins a scope, because the old keys describe other data and other leaders.
         settings = self.settings
         first = Store(settings.consul, settings.data_uid)
         if not settings.restore_id:
@@ -63,7 +64,7 @@ class Admission:
         raise Wait("it waits for the keys of the former members to expire")
 
     def await_turn(self, store, keys):
-        """Patroni lets any member lead if it has no record, and would rewind the newer data of the others."""
+        # Patroni lets any member lead if it has no record, and would rewind the newer data of the others.
         if any(key in keys for key in ("leader", "sync", "status")):
             return
         reports = self.report(store, keys, rules.rank_of(data.control(), data.is_replica()))
@@ -85,7 +86,7 @@ class Admission:
             raise Wait(why)
 
     def report(self, store, keys, rank):
-        """Tells the others how new this member's data is, and returns all such reports."""
+        # Tells the others how new this member's data is, and returns all such reports.
         name = self.settings.name
         store.write("covey/data/" + name, {"rank": rank}, keys)
         return {**{other: one["rank"] for other, one in keys.below("covey/data/").items()}, name: rank}

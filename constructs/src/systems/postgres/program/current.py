@@ -1,4 +1,4 @@
-"""The check before a backup. It exits with 0 when this member has every commit up to this moment."""
+# The check before a backup. It exits with 0 when this member has every commit up to this moment.
 
 import http.client
 import os

@@ -1,23 +1,35 @@
-"""A member's files, and the programs of PostgreSQL that read them."""
+# A member's files, and the programs of PostgreSQL that read them.
 
 import contextlib
 import glob
 import json
 import os
+import pwd
 import re
 import shutil
+import signal
 import subprocess
 import sys
+import time
 
 VOLUME = "/data"
 DATA = VOLUME + "/postgres"
 # A replica's former data lies here until its new copy has caught up.
 STALE = VOLUME + "/postgres.stale"
 PROGRAMS = "/usr/lib/postgresql"
+# Two of these fit into the 10 s for which the leader's key outlives its Patroni.
+STOPS_WITHIN_S = 4
 
 
 def say(text):
     print("covey: " + text, flush=True)
+
+
+def write_whole(path, text):
+    # A reader never sees a part of the text.
+    with open(path + ".new", "w", encoding="utf-8") as file:
+        file.write(text)
+    os.rename(path + ".new", path)
 
 
 def installed_versions():
@@ -42,7 +54,7 @@ def is_empty():
 
 
 def is_whole():
-    """pg_basebackup copies this file last."""
+    # pg_basebackup copies this file last.
     return os.path.exists(DATA + "/global/pg_control")
 
 
@@ -69,33 +81,71 @@ def remembered_config():
         return {}
 
 
-def psql(target, statements, password=""):
-    """Returns the rows as text. Raises OSError with psql's first line, which quotes no statement."""
+def psql(target, statements, password="", within_s=10):
+    # Returns the rows as text. Raises OSError with psql's first line, which quotes no statement.
     command = [programs_of(version()) + "/psql", "-qAtXw", "-v", "ON_ERROR_STOP=1", target]
     env = {**os.environ, "PGPASSWORD": password, "PGCLIENTENCODING": "UTF8"}
     try:
         ended = subprocess.run(
-            command, input=statements, env=env, capture_output=True, encoding="utf-8", timeout=10
+            command, input=statements, env=env, capture_output=True, encoding="utf-8", timeout=within_s
         )
     except subprocess.TimeoutExpired:
-        raise OSError("psql got no answer within 10 s") from None
+        raise OSError(f"psql got no answer within {within_s} s") from None
     if ended.returncode != 0:
         raise OSError(ended.stderr.partition("\n")[0])
     return ended.stdout
 
 
 def segment_in_recovery():
-    """The log segment that the server replays. Until it takes connections, only its title tells."""
+    # The log segment that the server replays. Until it takes connections, only its title tells.
+    return next((found[1].decode() for _, found in titled(rb"startup +recovering ([0-9A-F]{24})")), "")
+
+
+def titled(pattern):
+    # Yields the number and the match of each process of this container whose title matches.
     for path in glob.glob("/proc/[0-9]*/cmdline"):
         with contextlib.suppress(OSError), open(path, "rb") as file:
-            found = re.search(rb"startup +recovering ([0-9A-F]{24})", file.read())
+            found = re.search(pattern, file.read())
             if found:
-                return found[1].decode()
-    return ""
+                yield int(path.split("/")[2]), found
 
 
-def give_to(user):
-    """The user `postgres` has another number in each family of images."""
+def stop_server():
+    # A fast shutdown sends the whole log to the replicas. If it hangs, an immediate one loses no
+    # confirmed commit either, because the synchronous replica has them. Raises OSError.
+    with open(DATA + "/postmaster.pid") as file:
+        server = int(file.readline())
+    for shutdown in (signal.SIGINT, signal.SIGQUIT):
+        os.kill(server, shutdown)
+        began = time.monotonic()
+        while (waited := time.monotonic() - began) < STOPS_WITHIN_S:
+            if not os.path.exists(f"/proc/{server}"):
+                return
+            if waited > 0.3:
+                end_foreign_senders()
+            time.sleep(0.02)
+    raise OSError(f"PostgreSQL has not stopped within {2 * STOPS_WITHIN_S} s")
+
+
+def end_foreign_senders():
+    # The server waits until each client of replication has confirmed the whole log. Some never do.
+    for process, _ in titled(rb"^postgres: .*walsender (?!replicator )"):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(process, signal.SIGTERM)
+
+
+def become_postgres():
+    user = pwd.getpwnam("postgres")
+    os.setgroups([])
+    os.setgid(user.pw_gid)
+    os.setuid(user.pw_uid)
+    os.umask(0o077)
+    os.environ["HOME"] = user.pw_dir
+
+
+def give_to_postgres():
+    # The user `postgres` has another number in each family of images.
+    user = pwd.getpwnam("postgres")
     os.chown(VOLUME, user.pw_uid, user.pw_gid)
     for top in (DATA, STALE):
         if not os.path.isdir(top) or os.stat(top).st_uid == user.pw_uid:
@@ -114,13 +164,13 @@ def server_runs():
 
 
 def forget_server():
-    """No other task has the volume, and another process of this container may have the old number."""
+    # No other task has the volume, and another process of this container may have the old number.
     with contextlib.suppress(FileNotFoundError):
         os.remove(DATA + "/postmaster.pid")
 
 
 def set_aside():
-    """Makes room for a new copy. The present data stays if the volume has room for both."""
+    # Makes room for a new copy. The present data stays if the volume has room for both.
     if not os.path.exists(STALE):
         os.rename(DATA, STALE)
     shutil.rmtree(DATA, ignore_errors=True)

@@ -1,4 +1,4 @@
-"""Answers Covey's checks. Patroni's own /replica also passes for a replica that does not replicate."""
+# Answers Covey's checks. Patroni's own /replica also passes for a replica that does not replicate.
 
 import contextlib
 import http.server
@@ -20,7 +20,7 @@ class Health:
         self.is_replica = False
 
     def set(self, why, current_at=NEVER, is_replica=False):
-        """`why` the member is not ready, or None. It has all commits before `current_at`."""
+        # `why` the member is not ready, or None. It has all commits before `current_at`.
         if why != self.why:
             say(f"not ready: {why}" if why else "ready")
         with self.changed:
@@ -28,7 +28,7 @@ class Health:
             self.changed.notify_all()
 
     def refusal(self, path):
-        """Why the check of this path fails. None: it passes."""
+        # Why the check of this path fails. None: it passes.
         asked_at = time.monotonic()
         is_fresh = asked_at - self.current_at <= CURRENT_WITHIN_S
         if path == "/replica":
@@ -38,7 +38,7 @@ class Health:
         return self.why or (None if is_fresh else "it is not current")
 
     def await_commits(self, asked_at):
-        """A member that a snapshot has paused gets time to catch up. One that was never current does not."""
+        # A member that a snapshot has paused gets time to catch up. One that was never current does not.
         with self.changed:
             if self.current_at == NEVER:
                 return self.why
@@ -46,7 +46,7 @@ class Health:
                 return None
             return self.why or f"it has not caught up with a primary within {CATCH_UP_S} s"
 
-    def serve(self, address):
+    def serve(self, address, on_end):
         health = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
@@ -64,4 +64,11 @@ class Health:
                 pass
 
         server = http.server.ThreadingHTTPServer(address, Handler)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+
+        def run():
+            try:
+                server.serve_forever()
+            finally:
+                on_end()
+
+        threading.Thread(target=run, daemon=True).start()

@@ -27,6 +27,12 @@ class Checks(unittest.TestCase):
         self.health.set(None, time.monotonic() - 41, is_replica=True)
         self.assertEqual(self.passing(), [])
 
+    def test_the_member_learns_when_its_server_of_checks_ends(self):
+        ended = threading.Event()
+        with mock.patch("http.server.ThreadingHTTPServer"):
+            self.health.serve(None, on_end=ended.set)
+        self.assertTrue(ended.wait(20))
+
     def test_the_check_after_a_long_snapshot_waits_for_the_member(self):
         self.health.set("it does not replicate", time.monotonic() - 300)
         health.CATCH_UP_S = 20

@@ -1,4 +1,4 @@
-"""A member's decisions, as pure functions. A status is the answer of Patroni's /patroni."""
+# A member's decisions, as pure functions. A status is the answer of Patroni's /patroni.
 
 import copy
 from collections import deque
@@ -55,7 +55,7 @@ def streams_to(primary, name):
 
 
 def first_config(remembered, members):
-    """The configuration for an empty store. `remembered` is Patroni's copy of it among the data."""
+    # The configuration for an empty store. `remembered` is Patroni's copy of it among the data.
     config = {**FIRST_CONFIG, **remembered, "synchronous_mode_strict": members >= 3}
     # A database whose backup was taken during `patronictl pause` would never start.
     config.pop("pause", None)
@@ -63,7 +63,7 @@ def first_config(remembered, members):
 
 
 def declared(config, members, parameters):
-    """The store's configuration with this deploy's parameters. Values that were set by hand stay."""
+    # The store's configuration with this deploy's parameters. Values that were set by hand stay.
     config = copy.deepcopy(config)
     notes = config.setdefault("covey", {})
     stored = config.setdefault("postgresql", {}).setdefault("parameters", {})
@@ -72,6 +72,8 @@ def declared(config, members, parameters):
         stored.pop(name, None)
     stored.update(wanted)
     notes["parameters"] = sorted(wanted)
+    # Members of the former deploy learn from this which members stay.
+    notes["members"] = members
     # A primary of Patroni 3 that was promoted in strict mode waits for a replica even after that mode.
     if members < 3:
         config["synchronous_mode_strict"] = False
@@ -79,7 +81,7 @@ def declared(config, members, parameters):
 
 
 def steered(config, name, leader, members):
-    """The store's configuration as this member wants it. Members of two deploys must not undo each other."""
+    # The store's configuration as this member wants it. Members of two deploys must not undo each other.
     config = copy.deepcopy(config)
     notes = config.setdefault("covey", {})
     wants_handover = not stays(leader, members)
@@ -98,12 +100,12 @@ def steered(config, name, leader, members):
 
 
 def needs_no_standby(config, standbys, own):
-    """Whether a primary has no replica, and may commit without one."""
+    # Whether a primary has no replica, and may commit without one.
     return not (config.get("synchronous_mode_strict") or standbys or own.get("replication"))
 
 
 def why_not_found(name, reports, members):
-    """Why an empty member must not found a database. `reports` has None for an empty member."""
+    # Why an empty member must not found a database. `reports` has None for an empty member.
     holders = sorted(other for other, rank in reports.items() if rank is not None)
     if holders:
         return f"it waits for a primary, because {holders[0]} has data"
@@ -114,7 +116,7 @@ def why_not_found(name, reports, members):
 
 
 def why_not_lead(name, reports, members, is_patient):
-    """Why a member with data must not start first when the store does not know who led last."""
+    # Why a member with data must not start first when the store does not know who led last.
     ranks = {other: rank for other, rank in reports.items() if rank is not None}
     best = max(sorted(ranks), key=ranks.get, default=name)
     if best != name:
@@ -125,7 +127,7 @@ def why_not_lead(name, reports, members, is_patient):
 
 
 def rank_of(control, is_replica):
-    """Orders the members' data by pg_controldata. A primary has all the log of its timeline."""
+    # Orders the members' data by pg_controldata. A primary has all the log of its timeline.
     timelines = ("Latest checkpoint's TimeLineID", "Min recovery ending loc's timeline")
     places = ("Latest checkpoint location", "Minimum recovery ending location")
     return [
@@ -135,8 +137,68 @@ def rank_of(control, is_replica):
     ]
 
 
+def has_replayed(primary, name, replica):
+    # The replica's status was asked for after the primary's.
+    replayed = replica.get("xlog", {}).get("replayed_location") or 0
+    return streams_to(primary, name) and replayed >= primary["xlog"]["location"]
+
+
+class Roles:
+    # Decides when the member `name` can stop, from what the store says of all members.
+
+    def __init__(self, name, leader, standbys, present, config):
+        self.name = name
+        self.leader = leader
+        self.standbys = standbys
+        self.config = config
+        self.wanted = config.get("covey", {}).get("members", MOST_MEMBERS)
+        # The replicas that can take a role over. An operator who has chosen another mode of
+        # replication leaves that to Patroni.
+        others = present if config.get("synchronous_mode") is True else []
+        self.spares = sorted(one for one in others if one not in (name, leader) and stays(one, self.wanted))
+        self.must_hand_over = name == leader and bool(self.spares)
+
+    def successor(self, current):
+        # `current` has the spares that have replayed the primary's log.
+        return next((one for one in current if one in self.standbys), None) if self.must_hand_over else None
+
+    def why_not_stop(self, primary, current):
+        if not self.spares:
+            return None
+        if not is_primary(primary):
+            return "the database has no primary"
+        lagging = ", ".join(one for one in self.spares if one not in current)
+        if not self.must_hand_over:
+            return None if current else f"commits need another replica, but {lagging} has not caught up"
+        if self.config.get("pause"):
+            return "the primary cannot move while Patroni is paused: run 'patronictl resume'"
+        standbys = ", ".join(one for one in self.spares if one in self.standbys)
+        if not standbys:
+            return "the primary has no synchronous replica yet that stays and can take over"
+        if not self.successor(current):
+            return f"the synchronous replica {standbys} must replay the primary's log before it takes over"
+        if self.config.get("synchronous_mode_strict") and lagging and len(current) < 2:
+            return f"commits on the next primary need a replica, but {lagging} has not caught up"
+        return None
+
+    def why_needed(self):
+        # Why the member cannot stop yet, after it has begun to give up its roles.
+        if self.name == self.leader:
+            return "it has not handed the primary over yet" if self.must_hand_over else None
+        if self.name in self.standbys and self.config.get("synchronous_mode") is True:
+            return "it is still the synchronous replica"
+        if self.spares and not set(self.spares) & set(self.standbys):
+            return "the primary has no other synchronous replica yet"
+        return None
+
+    def avoids_sync(self, is_leaving, primary):
+        # A surplus member yields to one that stays, so that the primary moves only once.
+        is_surplus = not stays(self.name, self.wanted)
+        return is_leaving or (is_surplus and any(streams_to(primary, one) for one in self.spares))
+
+
 class Replication:
-    """Follows how current a replica is, and whether it makes progress."""
+    # Follows how current a replica is, and whether it makes progress.
 
     def __init__(self, name):
         self.name = name
@@ -148,7 +210,7 @@ class Replication:
         self.is_stuck = False
 
     def look(self, now, primary, own, segment):
-        """`primary` was asked after `now`, and is empty if there is none. `segment` is being replayed."""
+        # `primary` was asked after `now`, and is empty if there is none. `segment` is being replayed.
         replayed = own.get("xlog", {}).get("replayed_location") or 0
         streams = streams_to(primary, self.name)
         if streams and is_running(own):
@@ -160,9 +222,7 @@ class Replication:
         is_idle = not (streams or is_excused) and furthest == self.furthest
         self.furthest = furthest
         self.idle_looks = self.idle_looks + 1 if is_idle else 0
-        self.is_stuck = self.idle_looks >= (
-            LOOKS_WHILE_RUNNING if is_running(own) else LOOKS_WHILE_DOWN
-        )
+        self.is_stuck = self.idle_looks >= (LOOKS_WHILE_RUNNING if is_running(own) else LOOKS_WHILE_DOWN)
 
     def why_not_current(self, now, primary, own):
         if not is_running(own):
@@ -177,10 +237,9 @@ class Replication:
 
 
 class SecondRestart:
-    """A replica cannot start with lower limits than its primary, so lower ones need a second restart.
-
-    The primary restarts first. An operator's later change of Patroni's store causes no restart.
-    """
+    # A replica cannot start with lower limits than its primary, so lower ones need a second restart.
+    #
+    # The primary restarts first. An operator's later change of Patroni's store causes no restart.
 
     def __init__(self, name):
         self.name = name

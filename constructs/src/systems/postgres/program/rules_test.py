@@ -20,7 +20,7 @@ class Replication(unittest.TestCase):
         self.now = 0
 
     def looks(self, count, primary_at, own_at, segment_at=lambda _: ""):
-        """Each argument gives a status for a time. Returns the last reason."""
+        # Each argument gives a status for a time. Returns the last reason.
         for _ in range(count):
             self.now += 1
             seen = (self.now, primary_at(self.now), own_at(self.now))
@@ -48,17 +48,21 @@ class Replication(unittest.TestCase):
         self.assertFalse(self.replication.is_stuck)
 
     def test_a_copy_a_recovery_and_a_pause_may_take_any_time(self):
-        away = lambda _: primary(5, streams=False)
+        def away(_):
+            return primary(5, streams=False)
+
         for primary_at, own, segment_at in [
             (away, {"state": "creating replica"}, lambda _: ""),
             (away, {"state": "starting"}, lambda now: f"{now // 100:024X}"),
             (lambda _: primary(5, streams=False, pause=True), replica(1), lambda _: ""),
         ]:
-            self.looks(1000, primary_at, lambda _: own, segment_at)
+            self.looks(1000, primary_at, lambda _, own=own: own, segment_at)
             self.assertFalse(self.replication.is_stuck, own)
 
     def test_a_server_that_fails_at_each_start_is_stuck(self):
-        segment_at = lambda now: "" if now % 2 else "0" * 23 + "1"
+        def segment_at(now):
+            return "" if now % 2 else "0" * 23 + "1"
+
         self.looks(302, lambda _: primary(5, streams=False), lambda _: {"state": "starting"}, segment_at)
         self.assertTrue(self.replication.is_stuck)
 
@@ -95,6 +99,64 @@ class Configuration(unittest.TestCase):
         self.assertEqual(facts(settled(during, "member0", [1, 3, 3])), (2, False))
         rolled_back = settled(during, "member2", [3, 3, 3])
         self.assertEqual(facts(rolled_back), (2, True))
+
+
+class Stops(unittest.TestCase):
+    # Member 0 leads, and member 1 is its synchronous replica.
+    PRIMARY = {**primary(9), "state": "running", "role": "primary"}
+
+    def roles(self, number, present=3, wanted=None, standbys=("member1",), **more):
+        wanted = wanted or present
+        config = {**rules.declared(rules.first_config({}, wanted), wanted, {}), **more}
+        return rules.Roles(rules.name_of(number), "member0", standbys, map(rules.name_of, range(present)), config)
+
+    def why(self, roles, *current):
+        return roles.why_not_stop(self.PRIMARY, [rules.name_of(number) for number in current])
+
+    def test_a_replica_is_current_when_it_streams_and_has_replayed_the_log(self):
+        self.assertTrue(rules.has_replayed(primary(9), "member1", replica(9)))
+        for seen, own in [(primary(9), replica(8)), (primary(9, False), replica(9)), (primary(9), {}), ({}, {})]:
+            self.assertFalse(rules.has_replayed(seen, "member1", own))
+
+    def test_a_replica_stops_when_another_can_confirm_commits(self):
+        self.assertIsNone(self.why(self.roles(1), 2))
+        self.assertIn("member2 has not caught up", self.why(self.roles(1)))
+        self.assertEqual(self.roles(1).why_not_stop({}, []), "the database has no primary")
+        self.assertIsNone(self.roles(2).successor(["member1"]))
+
+    def test_the_primary_goes_only_to_a_synchronous_replica_that_is_current(self):
+        self.assertIsNone(self.why(self.roles(0), 1, 2))
+        self.assertEqual(self.roles(0, standbys=["member2"]).successor(["member1", "member2"]), "member2")
+        self.assertIn("member1 must replay", self.why(self.roles(0), 2))
+        self.assertIn("no synchronous replica yet", self.why(self.roles(0, standbys=[]), 1, 2))
+        self.assertIn("patronictl resume", self.why(self.roles(0, pause=True), 1, 2))
+
+    def test_the_next_primary_needs_one_current_replica_from_three_members_on(self):
+        self.assertIn("member2 has not caught up", self.why(self.roles(0), 1))
+        self.assertIsNone(self.why(self.roles(0, present=5), 1, 4))
+        self.assertIsNone(self.why(self.roles(0, present=2), 1))
+
+    def test_nobody_waits_for_a_replica_that_cannot_be_had(self):
+        for roles in [
+            self.roles(0, present=1, standbys=[]),
+            self.roles(1, present=2, standbys=[]),
+            self.roles(2, wanted=1),
+            self.roles(0, standbys=[], synchronous_mode=False),
+        ]:
+            self.assertEqual((self.why(roles), roles.why_needed()), (None, None))
+
+    def test_a_member_is_needed_until_another_has_its_role(self):
+        self.assertIn("primary over", self.roles(0).why_needed())
+        self.assertIn("still the synchronous", self.roles(1).why_needed())
+        self.assertIn("no other synchronous", self.roles(1, standbys=[]).why_needed())
+        self.assertIsNone(self.roles(1, standbys=["member2"]).why_needed())
+
+    def test_a_surplus_member_does_not_become_the_primary_and_yields_to_one_that_stays(self):
+        self.assertIn("that stays", self.why(self.roles(0, wanted=2, standbys=["member2"]), 1))
+        self.assertTrue(self.roles(2, wanted=2).avoids_sync(False, self.PRIMARY))
+        self.assertFalse(self.roles(2, wanted=2).avoids_sync(False, primary(9, streams=False)))
+        self.assertFalse(self.roles(2).avoids_sync(False, self.PRIMARY))
+        self.assertTrue(self.roles(2).avoids_sync(True, {}))
 
 
 class SecondRestart(unittest.TestCase):

@@ -1,11 +1,11 @@
-"""A member's settings, from its environment and its secrets."""
+# A member's settings, from its environment and its secrets.
 
 import hashlib
 import json
 import shutil
 
 import rules
-from data import DATA, VOLUME, programs_of
+from data import DATA, VOLUME, programs_of, write_whole
 
 CONFIG_FILE = "/dev/shm/patroni.yml"
 
@@ -15,8 +15,17 @@ def secret(name):
         return file.read()
 
 
+def patroni_config():
+    with open(CONFIG_FILE, encoding="utf-8") as file:
+        return json.load(file)
+
+
+def save_for_patroni(config):
+    write_whole(CONFIG_FILE, json.dumps(config, ensure_ascii=False))
+
+
 class Settings:
-    """Only root can read the secrets, so this is made before the process changes its user."""
+    # Only root can read the secrets, so this is made before the process changes its user.
 
     def __init__(self, env):
         self.name = rules.name_of(env["COVEY_MEMBER"])
@@ -40,7 +49,7 @@ class Settings:
         }
 
     def write_for_patroni(self, scope, version, founds):
-        """The file has secrets, so it lies in memory."""
+        # The file has secrets, so it lies in memory.
         config = {
             "name": self.name,
             "namespace": self.consul["prefix"],
@@ -58,8 +67,7 @@ class Settings:
         if founds:
             initdb = ["data-checksums", {"encoding": "UTF8"}, {"locale": "C.UTF-8"}]
             config["bootstrap"] = {"initdb": initdb, "dcs": rules.FIRST_CONFIG}
-        with open(CONFIG_FILE, "w", encoding="utf-8") as file:
-            json.dump(config, file, ensure_ascii=False)
+        save_for_patroni(config)
 
     def for_postgresql(self, version):
         return {
@@ -81,6 +89,8 @@ class Settings:
                 "unix_socket_directories": "/tmp",
                 # Patroni 4 keeps the log for an absent member for 30 minutes.
                 "max_slot_wal_keep_size": f"{self.size_mib // 4}MB",
+                # A replica that has just lost its primary may sleep this long before its promotion.
+                "wal_retrieve_retry_interval": "500ms",
                 **self.parameters,
             },
             "pg_hba": [

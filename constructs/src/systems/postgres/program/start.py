@@ -1,11 +1,9 @@
-"""Runs one member of a database.
-
-The image needs `patroni` and `python3` on the path, the user `postgres`, and
-/usr/lib/postgresql/VERSION/bin.
-"""
+# Runs one member of a database.
+#
+# The image needs `patroni` and `python3` on the path, the user `postgres`, and
+# /usr/lib/postgresql/VERSION/bin.
 
 import os
-import pwd
 import signal
 import subprocess
 import sys
@@ -13,9 +11,10 @@ import time
 import traceback
 
 import data
+import handover
 from admission import Admission, Wait
 from health import Health
-from settings import CONFIG_FILE, Settings
+from settings import CONFIG_FILE, Settings, patroni_config, save_for_patroni
 from watch import Watch
 
 LOOK_EVERY_S = 1
@@ -34,7 +33,8 @@ class Member:
             self.patroni.terminate()
 
     def run(self):
-        self.health.serve(self.settings.status_address)
+        # A member whose checks nobody answers would never be ready again, so it ends and is replaced.
+        self.health.serve(self.settings.status_address, on_end=self.stop)
         while not self.is_stopping:
             watch = self.start_patroni()
             if not watch:
@@ -45,7 +45,7 @@ class Member:
         return 0
 
     def start_patroni(self):
-        """Returns the watch over the new process, or None if the member is stopped before."""
+        # Returns the watch over the new process, or None if the member is stopped before.
         admission = Admission(self.settings)
         while not self.is_stopping:
             try:
@@ -58,17 +58,49 @@ class Member:
                 data.say(f"the data keeps PostgreSQL {version}; 'version' applies only to a new database")
             self.settings.write_for_patroni(store.scope, version, founds)
             data.forget_server()
-            self.patroni = subprocess.Popen(["patroni", CONFIG_FILE])
-            if self.is_stopping:
-                self.patroni.terminate()
+            self.spawn_patroni()
             return Watch(self.settings, store, self.health)
         return None
 
+    def spawn_patroni(self):
+        self.patroni = subprocess.Popen(["patroni", CONFIG_FILE])
+        if self.is_stopping:
+            self.patroni.terminate()
+
+    def set_nosync(self, nosync):
+        # The primary does not choose a replica with this tag. Returns whether the tag has changed.
+        config = patroni_config()
+        if config.get("tags", {}).get("nosync", False) == nosync:
+            return False
+        save_for_patroni({**config, "tags": {"nosync": nosync}})
+        return True
+
+    def yield_roles(self, watch):
+        successor = handover.take_request()
+        if successor:
+            self.hand_over(watch.store, successor)
+        # The signal would end a Patroni that has only just started.
+        elif watch.avoids_sync is not None and self.set_nosync(watch.avoids_sync):
+            self.patroni.send_signal(signal.SIGHUP)
+
+    def hand_over(self, store, successor):
+        self.set_nosync(True)
+        self.patroni.kill()
+        self.patroni.wait()
+        try:
+            handover.hand_over(store, self.settings.name, successor)
+        except OSError as error:
+            data.say(f"it could not hand the primary over to {successor}: {error}")
+        finally:
+            # An admission would put this deploy's parameters back into the store.
+            self.spawn_patroni()
+
     def watch_until_stuck(self, watch):
-        """Returns False when Patroni ends, and True when the member needs a new copy and can get one."""
+        # Returns False when Patroni ends, and True when the member needs a new copy and can get one.
         while self.patroni.poll() is None and not self.is_stopping:
             try:
                 watch.look()
+                self.yield_roles(watch)
             except Exception:
                 # The database must not end for this. The member stops being ready if it lasts.
                 traceback.print_exc()
@@ -96,13 +128,8 @@ class Member:
 
 def main():
     settings = Settings(os.environ)
-    user = pwd.getpwnam("postgres")
-    data.give_to(user)
-    os.setgroups([])
-    os.setgid(user.pw_gid)
-    os.setuid(user.pw_uid)
-    os.umask(0o077)
-    os.environ["HOME"] = user.pw_dir
+    data.give_to_postgres()
+    data.become_postgres()
     member = Member(settings)
     signal.signal(signal.SIGTERM, member.stop)
     signal.signal(signal.SIGINT, member.stop)

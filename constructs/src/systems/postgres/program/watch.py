@@ -1,4 +1,4 @@
-"""Watches a member while its Patroni runs, and does what Patroni leaves to an operator."""
+# Watches a member while its Patroni runs, and does what Patroni leaves to an operator.
 
 import base64
 import contextlib
@@ -6,6 +6,7 @@ import time
 import urllib.parse
 
 import data
+import handover
 import rules
 from store import Keys, call, status_at
 
@@ -20,6 +21,8 @@ class Watch:
         self.has_set_passwords = False
         self.has_files = False
         self.commits_alone = False
+        # None while Patroni does not answer.
+        self.avoids_sync = None
         self.restart = rules.SecondRestart(settings.name)
 
     def look(self):
@@ -31,6 +34,8 @@ class Watch:
         leads = self.keys.leader == self.settings.name
         primary = {} if leads else self.primary()
         own = status_at(f"http://{self.settings.api}/patroni")
+        roles = self.keys.roles_for(self.settings.name)
+        self.avoids_sync = roles.avoids_sync(handover.is_leaving(), primary) if own else None
         segment = "" if rules.is_running(own) else data.segment_in_recovery()
         self.replication.look(now, primary, own, segment)
         if self.restart.is_due(primary, own):
@@ -59,7 +64,7 @@ class Watch:
         self.health.set(why, self.replication.current_at, is_replica)
 
     def primary(self):
-        status = status_at(self.keys.leader_member.get("api_url"))
+        status = status_at(self.keys.api_of(self.keys.leader))
         return status if rules.is_primary(status) else {}
 
     def steer(self):
@@ -69,21 +74,22 @@ class Watch:
             self.store.write("config", config, keys)
 
     def take_over(self):
-        """Covey stops surplus members when all others are ready, so the primary must move first."""
+        # Covey stops surplus members when all others are ready, so the primary must move first.
         keys, name = self.keys, self.settings.name
-        if not keys.leader or rules.stays(keys.leader, self.settings.members):
+        # In the middle of a switchover nobody has the leader's key.
+        leader = keys.leader or keys.json("sync").get("leader")
+        if not leader or rules.stays(leader, self.settings.members):
             return None
-        if name in keys.standbys and not keys.json("failover").get("member"):
+        if keys.leader and name in keys.standbys and not keys.json("failover").get("member"):
             with contextlib.suppress(OSError):
-                self.store.write("failover", {"leader": keys.leader, "member": name}, keys)
-        return f"it waits for {keys.leader}, which is to stop, to hand the primary over"
+                self.store.write("failover", {"leader": leader, "member": name}, keys)
+        return f"it waits for {leader}, which is to stop, to hand the primary over"
 
     def release_commits(self, own):
-        """Patroni 3 compares the replicas with its store, and not with the server.
-
-        If a replica leaves after the server was told of it, but before the store was, commits wait
-        forever. A name in the store that no member has makes Patroni correct both.
-        """
+        # Patroni 3 compares the replicas with its store, and not with the server.
+        #
+        # If a replica leaves after the server was told of it, but before the store was, commits wait
+        # forever. A name in the store that no member has makes Patroni correct both.
         keys = self.keys
         if not rules.needs_no_standby(keys.json("config"), keys.standbys, own):
             self.commits_alone = False
@@ -103,7 +109,7 @@ class Watch:
         return None
 
     def set_passwords(self):
-        """They may have changed since the first start, and an older member may have set its own."""
+        # They may have changed since the first start, and an older member may have set its own.
         quiet = "set log_statement = none; set log_min_error_statement = panic;"
         statements = ["set synchronous_commit = local;", quiet]
         for role, password in self.settings.passwords.items():
@@ -120,7 +126,7 @@ class Watch:
             call("POST", f"http://{self.settings.api}/restart", {"restart_pending": True}, headers)
 
     def why_keep_data(self):
-        """Why this member's data must not make way for a new copy. None: the primary can replace it."""
+        # Why this member's data must not make way for a new copy. None: the primary can replace it.
         try:
             keys = self.keys = self.store.read()
             if not self.primary() or self.settings.name in (keys.leader, *keys.standbys):
@@ -133,7 +139,7 @@ class Watch:
         return None
 
     def renew_slot(self):
-        """A new copy cannot stream through a slot that is missing or has lost its log, and Patroni may not notice."""
+        # A new copy cannot stream through a slot that is missing or has lost its log, and Patroni may not notice.
         name = self.settings.name
         for command in (f"DROP_REPLICATION_SLOT {name};", f"CREATE_REPLICATION_SLOT {name} PHYSICAL RESERVE_WAL;"):
             # Patroni may drop or create the slot at the same time.
@@ -141,7 +147,7 @@ class Watch:
                 self.ask_primary(command)
 
     def ask_primary(self, command):
-        """Sends a command of the replication protocol. Raises OSError."""
+        # Sends a command of the replication protocol. Raises OSError.
         source = urllib.parse.urlsplit(self.keys.leader_member["conn_url"])
         target = f"host={source.hostname} port={source.port} user=replicator replication=true"
         return data.psql(target, command, self.settings.passwords["replicator"])
