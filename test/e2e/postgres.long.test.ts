@@ -1,5 +1,9 @@
-/** PostgreSQL on five hosts: the primary's host is killed 20 times, and no confirmed row is lost. */
+/** PostgreSQL on five hosts: an update, a drain, and 20 deaths of the primary's host lose no confirmed row. */
+import { spawn } from "node:child_process";
 import { Resolver } from "node:dns/promises";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { Duration, type PostgresProps, Size } from "@covey/constructs";
 import { attempt, run } from "../../scripts/command";
 import { ensureResticImage } from "../../scripts/images/restic-image";
@@ -28,7 +32,7 @@ function deploy(more: PostgresProps = {}) {
       size: Size.mebibytes(600),
       form: "directory",
       password,
-
+      readOnlyRoot: true,
       replaceAfter: Duration.seconds(5),
       onDestroy: "delete",
       deleteAfter: Duration.seconds(0),
@@ -85,6 +89,48 @@ async function write(
   return ids.length || undefined;
 }
 
+/** Commits through the primary's name in DNS during `work`, and returns the servers that confirmed, in turn. */
+async function writeDuring(what: string, work: () => Promise<unknown>): Promise<string[]> {
+  const env = ["PGHOST=orders--primary.service.consul", "PGUSER=postgres", "PGPASSWORD"];
+  const writer = spawn(
+    "docker",
+    ["exec", "-i", ...env.flatMap((one) => ["-e", one]), client, "python3", "/writer.py"],
+    { env: asking("").env, stdio: ["pipe", "pipe", "inherit"] },
+  );
+  const ended = once(writer, "close");
+  const commits: { server: string; atS: number }[] = [];
+  createInterface(writer.stdout).on("line", (line) => {
+    const [id = "", server = "", time] = line.split(" ");
+    confirmed.push(id);
+    commits.push({ server, atS: Number(time) });
+  });
+  const another = (count = commits.length) =>
+    eventually("a commit", () => Promise.resolve(commits[count]));
+  try {
+    await another();
+    await work();
+    await another();
+  } finally {
+    writer.stdin.end();
+    await ended;
+  }
+  const gaps = commits.map(({ atS }, index) => atS - (commits[index - 1]?.atS ?? atS));
+  const pauses = gaps.filter((gapS) => gapS > 0.25);
+  const [longest, summed] = [
+    gaps.reduce((a, b) => Math.max(a, b)),
+    pauses.reduce((a, b) => a + b, 0),
+  ];
+  process.stderr.write(
+    `postgres: ${what}: ${commits.length} commits, longest pause ${longest.toFixed(2)} s, ${pauses.length} pauses over 0.25 s with ${summed.toFixed(2)} s in all\n`,
+  );
+  return commits.map(({ server }) => server).filter((one, index, all) => one !== all[index - 1]);
+}
+
+async function primaryHost() {
+  const [address] = await addressesOf("primary");
+  return lab.host(lab.hosts.find((one) => one.address === address)?.name ?? "");
+}
+
 async function expectAllRows(name: string): Promise<true> {
   const found = new Set((await sql(name, "select id from rows")).split("\n"));
   expect(confirmed.filter((id) => !found.has(id))).toEqual([]);
@@ -111,9 +157,11 @@ beforeAll(async () => {
   image = await ensurePostgresImage(() => undefined);
   restic = await ensureResticImage(() => undefined);
   await place.up(5, [image, restic]);
-  client = (
-    await run("docker", ["run", "-d", "--network", "host", image, "sleep", "infinity"])
-  ).trim();
+  const options = [
+    ...["--network", "host", "--dns", lab.host("h1").address],
+    ...["--volume", `${join(__dirname, "postgres-writer.py")}:/writer.py:ro`],
+  ];
+  client = (await run("docker", ["run", "-d", ...options, image, "sleep", "infinity"])).trim();
 });
 afterAll(async () => {
   await attempt("docker", ["rm", "--force", client]);
@@ -129,11 +177,39 @@ it("is deployed by one line, with a warning that it has no backup", async () => 
   await whole();
 });
 
+it("updates the primary last, after one switchover", async () => {
+  const { address } = await primaryHost();
+  const servers = await writeDuring("an update", async () =>
+    expectDone(await deploy({ parameters: { work_mem: "6MB" } })),
+  );
+  expect(servers).toEqual([address, (await primaryHost()).address]);
+  await whole();
+  const started =
+    "select extract(epoch from pg_postmaster_start_time()), inet_server_addr(), current_setting('work_mem')";
+  const starts = (await Promise.all(["0", "1", "2"].map((member) => sql(member, started)))).sort();
+  expect(starts.filter((one) => one.endsWith("|6MB"))).toHaveLength(3);
+  expect(starts.at(-1)).toContain(`|${address}|`);
+});
+
+it("switches over before a drain stops the primary", async () => {
+  const host = await primaryHost();
+  const servers = await writeDuring("a drain", async () => {
+    await place.covey("drain", host.name, "--deadline", "150");
+    await eventually(
+      "the member's end",
+      async () => (await host.shell("docker ps -qf name=covey-orders")) === "" || undefined,
+    );
+  });
+  expect(servers).toEqual([host.address, (await primaryHost()).address]);
+  await expectAllRows("primary");
+  await place.covey("undrain", host.name);
+  await whole();
+});
+
 it.each(Array.from({ length: rounds }, (_, index) => index + 1))(
   "survives the death of the primary's host, round %d",
   async () => {
-    const [address] = await addressesOf("primary");
-    const host = lab.host(lab.hosts.find((one) => one.address === address)?.name ?? "");
+    const host = await primaryHost();
     let writing: Promise<unknown> | undefined;
     await new Promise<void>((flows) => {
       writing = write(20_000, flows);

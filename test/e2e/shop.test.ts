@@ -40,6 +40,7 @@ beforeAll(async () => {
     cluster.addPostgres("db", {
       image: place.image(postgres),
       members: 1,
+      readOnlyRoot: true,
       size: Size.mebibytes(256),
       memory: Size.mebibytes(512),
       backup: place.repository(restic),

@@ -20,7 +20,15 @@ let client: ApiClient | undefined;
 const program: Program = (cluster, covey) => {
   shop.program("hello")(cluster, covey);
   const memory = covey.Size.mebibytes(512);
-  cluster.addPostgres("db", { image: postgres, password, memory, size: memory, form: "directory" });
+  // Release 0.2.0 ignores `readOnlyRoot`.
+  cluster.addPostgres("db", {
+    image: postgres,
+    password,
+    memory,
+    size: memory,
+    form: "directory",
+    readOnlyRoot: true,
+  });
 };
 
 const eventually = <T>(what: string, look: () => Promise<T | undefined>): Promise<T> =>

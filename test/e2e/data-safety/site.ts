@@ -83,6 +83,7 @@ export class Site {
         size: Size.mebibytes(900),
         memory: Size.mebibytes(512),
         form: "directory",
+        readOnlyRoot: true,
         members,
         password,
         replaceAfter: Duration.hours(1),
