@@ -9,8 +9,11 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
   ],
   "0.2.0": [
     /^covey_node\.shop_node-4_.*\.depends_on$/,
-    // RabbitMQ: the members' program and settings, and the default image.
-    /^covey_service\.shop_service-(own-)?bus_.*\.(command|secrets\.rabbitmq\.conf)$/,
+    // RabbitMQ: the programs and their values, the settings, the order of updates, and the default image.
+    /^covey_service\.shop_service-(own-)?bus(-coordinator)?_\w+\.(command|files|container\.tmpfs)$/,
+    /^covey_service\.shop_service-(own-)?bus(-coordinator)?_\w+\.env\.(PROGRAM|MEMBERS_MOST|READY_FILE|TICK_SECONDS)$/,
+    /^covey_service\.shop_service-(own-)?bus_\w+\.(container\.entrypoint|env\.RABBITMQ_\w+_FILE|secrets\.rabbitmq\.conf)$/,
+    /^covey_service\.shop_service-(own-)?bus_\w+\.(may_stop|update|timeouts\.update)\b/,
     /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
     // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.
     /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init|tmpfs)|files)$/,

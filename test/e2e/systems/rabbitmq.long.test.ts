@@ -46,6 +46,7 @@ function common(): RabbitMQProps {
     password: admin.password,
     metricsPassword: monitor.password,
     size: Size.gibibytes(1),
+    readOnlyRoot: true,
     form: "directory",
     replaceAfter: Duration.seconds(5),
     onDestroy: "delete",
@@ -267,21 +268,30 @@ it("shrinks to one member, and grows to three again", async () => {
   await whole(3);
 });
 
-it("takes other settings and another password, one member at a time", async () => {
+it("takes other settings and another password, one member at a time, first the one that no majority needs", async () => {
   const [before, names] = [await brokerTasks(), await brokerNames()];
+  // A queue with one replica cannot survive the restart, so it must not hold up the update.
+  const lone = { "x-quorum-initial-group-size": 1 };
+  await withChannel(dial, (channel) => channel.assertQueue("lone", { arguments: lone }));
+  // Covey would begin with member 2, which this makes indispensable.
+  const replica = `{'%2F_orders', '${names.find((name) => memberOf(name) === 0)}'}`;
+  const stop = `ok = ra:stop_server(quorum_queues, ${replica}).`;
+  await place.covey("exec", before[0] ?? "", "rabbitmqctl", "eval", stop);
+  const needed = [await addressOf("bus--1"), await addressOf("bus--2")];
   const old = admin;
   admin = { ...admin, password: "another" };
-  const counts = new Set<number>();
+  const seen: string[][] = [];
   const watch = setInterval(() => {
     addressesOf("bus").then(
-      ({ length }) => counts.add(length),
+      (addresses) => seen.push(addresses.sort()),
       () => undefined,
     );
   }, 500);
   const applied = await deploy({ settings: { channel_max: 77 }, plugins: ["rabbitmq_shovel"] });
   clearInterval(watch);
   expectDone(applied);
-  expect(Math.min(...counts)).toBe(2);
+  expect(Math.min(...seen.map(({ length }) => length))).toBe(2);
+  expect(seen.find(({ length }) => length === 2)).toEqual(needed.sort());
   expect((await brokerTasks()).filter((id) => before.includes(id))).toEqual([]);
   await whole(3);
   expect((await brokerNames()).sort()).toEqual(names.sort());

@@ -32,6 +32,25 @@ describe("RabbitMQ", () => {
     expect(JSON.stringify(resource("service", "bus")["volumes"])).toContain("${covey_volume.");
   });
 
+  it("gives brokers and coordinator only their own programs, so that a change restarts no others", () => {
+    const resource = busWith({});
+    const pathsOf = (name: string) =>
+      (resource("service", name)["files"] as { path: string }[]).map(({ path }) => path);
+    expect(pathsOf("bus").join()).not.toContain("coordinator");
+    expect(pathsOf("bus-coordinator")).toEqual([
+      "/program/coordinator/coordinator.erl",
+      "/program/coordinator/start.sh",
+      "/program/member/shared.hrl",
+    ]);
+  });
+
+  it.each(["bus", "bus-coordinator"])("makes the root of %s read-only on request", (name) => {
+    expect(busWith({ readOnlyRoot: true })("service", name)["container"]).toMatchObject({
+      read_only_root: true,
+      tmpfs: [{ path: "/tmp" }],
+    });
+  });
+
   it("has passwords and settings only among its secrets", () => {
     const resource = synthesized((cluster) => {
       const bus = cluster.addRabbitMQ("bus", {

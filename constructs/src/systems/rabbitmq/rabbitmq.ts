@@ -1,21 +1,15 @@
-import { dependOn } from "../../depend-on";
-import { given } from "../../given";
-import { Health } from "../../health";
-import { checked } from "../../late";
-import { literal } from "../../literal";
-import type { Service, ServiceProps } from "../../service";
-import { Size } from "../../size";
-import type { DataVolume } from "../../volume";
-import { nameForClients } from "../ground";
-import type { Ground } from "../ground";
-import { volumePropsOf } from "../member-props";
-import type { MemberProps } from "../member-props";
-import { coordinatorProgram } from "./coordinator-program";
-import { memberProgram } from "./member-program";
-import { rabbitmqConf } from "./settings";
+import { join } from "node:path";
+import { dependOn, File, given, Health, MemberSet, Size } from "../../kit";
+import type {
+  DataVolume,
+  Ground,
+  MemberDefinition,
+  MemberProps,
+  Service,
+  ServiceProps,
+} from "../../kit";
+import { rabbitmqConf, tickSeconds } from "./settings";
 import type { Settings } from "./settings";
-import { mostMembers, readyFile } from "./shared-program";
-import { coordinatorStart, escriptOf, memberStart } from "./start";
 
 export interface RabbitMQProps extends MemberProps {
   /** An odd number up to 9. From three on, a lost member is replaced. @default 3 */
@@ -51,7 +45,12 @@ export interface RabbitMQProps extends MemberProps {
   readonly plugins?: readonly string[];
 }
 
-const dataFolder = "/var/lib/rabbitmq";
+const program = join(__dirname, "program");
+/** Members are looked up by their numbers, so their count has a bound. */
+const membersMost = 9;
+/** A broker or the coordinator is ready while this file exists in its container. */
+const readyFile = "/tmp/ready";
+const scratch = { "/tmp": Size.mebibytes(16) };
 /** The image's user `rabbitmq`, who can then read the secrets. */
 const user = "999:999";
 /** Each check starts a process in the container, which a busy node may be slow to do. */
@@ -76,30 +75,30 @@ export class RabbitMQ {
   /** This user sees the metrics and the web page, but no message. */
   readonly metricsUser = "metrics";
   readonly metricsPassword: string;
+  readonly #brokers: MemberSet;
 
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
   constructor(cluster: Ground, name: string, props: RabbitMQProps) {
-    const members = checkedMembers(name, props.members ?? 3);
-    this.host = hostOf(name);
     this.port = props.port ?? 5672;
-    this.password = props.password ?? cluster.secretFor(`rabbitmq/${name}`);
-    this.management = `${name}--management`;
-    this.metrics = `${name}--metrics.service.consul`;
     this.metricsPassword = props.metricsPassword ?? cluster.secretFor(`rabbitmq/${name}/metrics`);
     const erlang = erlangOf(cluster, name, props);
-    const size = props.size ?? Size.gibibytes(10);
-    this.volume = cluster.addVolume(name, { size, members, ...volumePropsOf(props) });
-    this.service = cluster.addService(name, this.#brokers(erlang, members, props));
-    this.coordinator = cluster.addService(`${name}-coordinator`, coordinatorOf(erlang, members));
-    // Members start one after the other, and each may have to copy its queues.
-    this.service.resource.putTimeouts({ create: "30m", update: "30m" });
+    const brokers = new MemberSet(cluster, name, props, this.#definition(name, erlang, props));
+    this.#brokers = brokers;
+    this.volume = brokers.volume;
+    this.service = brokers.service;
+    this.host = brokers.hostOf();
+    this.password = brokers.password();
+    this.management = `${name}--management`;
+    this.metrics = brokers.hostOf("metrics");
+    const coordinator = coordinatorOf(erlang, brokers.members, props);
+    this.coordinator = cluster.addService(`${name}-coordinator`, coordinator);
     // The service follows its volume, so surplus members have left before either shrinks.
     dependOn(this.volume.resource, this.coordinator);
   }
 
   /** For `env` of a client. */
   clientEnv(): Record<string, string> {
-    const host = hostOf(nameForClients(this.service));
+    const host = this.#brokers.hostForClients();
     return { RABBITMQ_HOST: host, RABBITMQ_PORT: `${this.port}`, RABBITMQ_USER: this.user };
   }
 
@@ -108,35 +107,37 @@ export class RabbitMQ {
     return { "rabbitmq-password": this.password };
   }
 
-  #brokers(
-    { name, epmdPort, common }: Erlang,
-    members: number,
-    props: RabbitMQProps,
-  ): ServiceProps {
-    const { cpus = 1, memory = Size.gibibytes(1), settings = {}, plugins = [] } = props;
+  #definition(name: string, erlang: Erlang, props: RabbitMQProps): MemberDefinition {
+    const { memory = Size.gibibytes(1), settings = {}, plugins = [] } = props;
+    const { epmdPort, common } = erlang;
     const { port } = this;
     return {
       ...common,
-      instances: members,
-      cpus,
+      kind: "rabbitmq",
+      title: "RabbitMQ",
+      members: { default: 3, most: membersMost, odd: true },
+      cpus: 1,
       memory,
-      volumes: [this.volume.at(dataFolder)],
-      network: "host",
+      dataAt: "/var/lib/rabbitmq",
+      volume: { size: Size.gibibytes(10) },
+      scratch,
       sharedPorts: [port, epmdPort],
       ports: ["management", "metrics", "peers"].map((one) => ({ name: one, port: 0 })),
-      command: ["sh", "-c", memberStart],
+      program: join(program, "member"),
+      start: ["sh", "/program/start.sh"],
       env: {
         ...common.env,
-        PROGRAM: literal(escriptOf(memberProgram)),
         PLUGINS: ["rabbitmq_management", "rabbitmq_prometheus", ...plugins].join(","),
         ADMIN_USER: this.user,
         METRICS_USER: this.metricsUser,
+        // RabbitMQ's commands need these too, so the start program cannot set them.
         RABBITMQ_USE_LONGNAME: "true",
+        RABBITMQ_CONF_ENV_FILE: "/tmp/rabbitmq-env.conf",
+        RABBITMQ_ENABLED_PLUGINS_FILE: "/tmp/enabled_plugins",
       },
+      passwords: { password: props.password, "metrics-password": this.metricsPassword },
       secrets: {
         ...common.secrets,
-        password: this.password,
-        "metrics-password": this.metricsPassword,
         "rabbitmq.conf": rabbitmqConf({ name, user: this.user, port, memory }, settings),
       },
       // A broker that was drained or stopped by hand closes its port.
@@ -144,57 +145,55 @@ export class RabbitMQ {
         ["bash", "-c", `test -e ${readyFile} && : </dev/tcp/$HOST/${port}`],
         sparingly,
       ),
-      // A restarted replica fetches what it has missed before the next one stops.
-      update: { pauseMs: 5000 },
-      killGraceMs: 60_000,
+      // It asks every replica of the broker's queues, and there may be thousands.
+      mayStop: { command: ["escript", "/program/member.erl", "may-stop"], timeoutMs: 300_000 },
     };
   }
 }
 
-function hostOf(name: string): string {
-  return `${name}.service.consul`;
-}
-
 /** The settings by which brokers and coordinator find and trust each other. */
 interface Erlang {
-  readonly name: string;
   readonly epmdPort: number;
-  readonly common: ServiceProps;
+  readonly common: Pick<ServiceProps, "image" | "container" | "env" | "secrets">;
 }
 
 function erlangOf(cluster: Ground, name: string, props: RabbitMQProps): Erlang {
   const { image = "rabbitmq:4.3.5-management", epmdPort = 4369 } = props;
   const common = {
     image,
-    ...given(props, "constraints", "registryAuth"),
     container: { user },
-    env: { BROKERS: name, ERL_EPMD_PORT: `${epmdPort}` },
+    env: {
+      BROKERS: name,
+      ERL_EPMD_PORT: `${epmdPort}`,
+      MEMBERS_MOST: `${membersMost}`,
+      READY_FILE: readyFile,
+      TICK_SECONDS: `${tickSeconds}`,
+    },
     secrets: { cookie: props.cookie ?? cluster.secretFor(`rabbitmq/${name}/cookie`) },
   };
-  return { name, epmdPort, common };
+  return { epmdPort, common };
 }
 
-function coordinatorOf({ common }: Erlang, members: number): ServiceProps {
+function coordinatorOf({ common }: Erlang, members: number, props: RabbitMQProps): ServiceProps {
+  const files = ["coordinator", "member/shared.hrl"].map(
+    (path) => [`/program/${path}`, File.program(join(program, path))] as const,
+  );
   return {
     ...common,
+    ...given(props, "constraints", "registryAuth"),
     cpus: 0.1,
     memory: Size.mebibytes(192),
-    // It is idle but for its start, which would take ten times as long within its share.
-    container: { ...common.container, cpuHardLimit: false },
-    command: ["sh", "-c", coordinatorStart],
-    env: { ...common.env, PROGRAM: literal(escriptOf(coordinatorProgram)), MEMBERS: `${members}` },
+    container: {
+      ...common.container,
+      ...given(props, "readOnlyRoot"),
+      tmpfs: scratch,
+      // It is idle but for its start, which would take ten times as long within its share.
+      cpuHardLimit: false,
+    },
+    files: Object.fromEntries(files),
+    command: ["sh", "/program/coordinator/start.sh"],
+    env: { ...common.env, MEMBERS: `${members}` },
     readiness: Health.command(["test", "-e", readyFile], sparingly),
     rebalance: false,
   };
-}
-
-function checkedMembers(name: string, members: number): number {
-  return checked(
-    members,
-    () => members % 2 === 1 && members <= mostMembers,
-    () =>
-      new RangeError(
-        `RabbitMQ '${name}': members is ${members}, must be an odd number from 1 to ${mostMembers}; an even number survives no more failures than the odd one below it`,
-      ),
-  );
 }

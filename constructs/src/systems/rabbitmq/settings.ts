@@ -1,6 +1,8 @@
-import { checked, product } from "../../late";
-import type { Size } from "../../size";
-import { tickSeconds } from "./shared-program";
+import { checked, product } from "../../kit";
+import type { Size } from "../../kit";
+
+/** A broker drops a peer that is silent for this long. All Erlang nodes must agree on it. */
+export const tickSeconds = 20;
 
 export type Settings = Readonly<Record<string, string | number | boolean>>;
 

@@ -1,16 +1,20 @@
-import { sharedProgram } from "./shared-program";
+#!/usr/bin/env escript
+%%! +S 1 +SDio 1 +Q 1024 +P 4096 +sbwt none +sbwtdcpu none +sbwtdio none
+%% One scheduler is enough, and the tables stay small however many files the container may open.
+%%
+%% This runs in a member's container: `enter` before the broker starts, `settle` beside it, and
+%% `may-stop` before Covey stops it. `settle` may end at any point and begin again.
+%%
+%% The broker's name is drawn with its data and stored there. So the successor of a lost member is a
+%% new node to Raft, and nobody takes a lost member that returns for its successor.
+-mode(compile).
+-include("shared.hrl").
+-include("may-stop.hrl").
 
-/**
- * Runs in a member's container: `enter` before the broker starts, and `settle` beside it.
- *
- * The broker's name is drawn with its data and stored there. So the successor of a lost member is a
- * new node to Raft, and nobody takes a lost member that returns for its successor.
- */
-export const memberProgram = String.raw`
 -define(CONTACTS_FILE, "/var/lib/rabbitmq/contacts").
 %% A queue that has lost its majority must not keep a broker from serving the others.
 -define(REPAIR_PATIENCE_MS, 90000).
-${sharedProgram}
+
 main(["enter"]) ->
     await("this member's name in DNS", fun has_own_name/0),
     start_client(),
@@ -28,10 +32,14 @@ main(["settle"]) ->
     repair(Me, erlang:monotonic_time(millisecond) + ?REPAIR_PATIENCE_MS),
     await("the replicas to catch up", fun() -> await_copies(Me) end),
     ok = file:write_file(?READY_FILE, ""),
-    say("~ts is ready", [Me]).
+    say("~ts is ready", [Me]);
+main(["may-stop"]) ->
+    start_client(),
+    %% The coordinator deletes this file in a member that it retires.
+    filelib:is_file(?READY_FILE) andalso answer(attempt(fun() -> objections(own_node()) end)).
 
 own_host() ->
-    host_of(list_to_integer(os:getenv("COVEY_MEMBER"))).
+    host_of(number_in("COVEY_MEMBER")).
 
 own_address() ->
     {ok, Address} = inet:parse_address(os:getenv("HOST")),
@@ -59,7 +67,7 @@ await_admission() ->
     say("this member has no data of the cluster, and waits for the coordinator to admit it", []),
     ok = net_kernel:stop(),
     register(door, self()),
-    Port = list_to_integer(os:getenv("PORT_PEERS")),
+    Port = number_in("PORT_PEERS"),
     application:set_env([{kernel, [{inet_dist_listen_min, Port},
                                    {inet_dist_listen_max, Port},
                                    {inet_dist_use_interface, own_address()}]}]),
@@ -86,10 +94,11 @@ contacts() ->
 
 %% rabbitmqctl reads the name from the same file. The first password only stands in for 'guest'.
 configure() ->
-    ok = file:write_file("/etc/rabbitmq/rabbitmq-env.conf", ["NODENAME=", atom_to_list(own_node()), "\n"]),
+    ok = file:write_file(os:getenv("RABBITMQ_CONF_ENV_FILE"), ["NODENAME=", atom_to_list(own_node()), "\n"]),
     Peers = [io_lib:format("cluster_formation.classic_config.nodes.~b = ~s~n", [Index, Node])
              || {Index, Node} <- lists:enumerate([own_node() | contacts()])],
-    ok = file:write_file("/etc/rabbitmq/conf.d/60-member.conf", ["default_pass = ", random_hex(32), "\n", Peers]).
+    ok = file:write_file(os:getenv("RABBITMQ_CONFIG_FILES") ++ "/60-member.conf",
+                         ["default_pass = ", random_hex(32), "\n", Peers]).
 
 %% Beside the broker
 
@@ -155,4 +164,3 @@ check_streams(Me, Queues) ->
 await_copies(Me) ->
     [await_copy(Queue, Me) || #{replicas := Replicas} = Queue <- replicated_queues(Me), lists:member(Me, Replicas)],
     true.
-`;

@@ -1,21 +1,11 @@
-/** A broker or the coordinator is ready while this file exists in its container. */
-export const readyFile = "/tmp/ready";
+%% Members and coordinator both use all of this. Their programs are Erlang scripts, because the official
+%% image has no other language. They call the functions that rabbitmqctl calls, without starting a
+%% virtual machine for each call, and use only those that RabbitMQ 4.2 and 4.3 both have.
 
-/** Members are looked up by their numbers, so their count has a bound. */
-export const mostMembers = 9;
-
-/** A broker drops a peer that is silent for this long. All Erlang nodes must agree on it. */
-export const tickSeconds = 20;
-
-/**
- * What the programs of members and coordinator share. They are Erlang scripts, because the official
- * image has no other language. They call the functions that `rabbitmqctl` calls, without starting a
- * virtual machine for each call, and use only those that RabbitMQ 4.2 and 4.3 both have.
- */
-export const sharedProgram = String.raw`
--define(READY_FILE, "${readyFile}").
+-define(READY_FILE, os:getenv("READY_FILE")).
 -define(NAME_FILE, "/var/lib/rabbitmq/node-name").
 -define(STREAM_COORDINATOR, rabbit_stream_coordinator).
+-define(METADATA_STORE, rabbitmq_metadata).
 %% From this many replicas on, a queue survives the loss of one.
 -define(REPLICAS, 3).
 
@@ -37,10 +27,13 @@ await(What, Check, Round) ->
 attempt(Step) ->
     try Step() catch _:Reason -> {error, Reason} end.
 
+number_in(Variable) ->
+    list_to_integer(os:getenv(Variable)).
+
 %% Finding the members
 
 start_node(Name, Options) ->
-    Common = #{name_domain => longnames, hidden => true, net_ticktime => ${tickSeconds}},
+    Common = #{name_domain => longnames, hidden => true, net_ticktime => number_in("TICK_SECONDS")},
     {ok, _} = net_kernel:start(list_to_atom(Name), maps:merge(Common, Options)).
 
 start_client() ->
@@ -59,10 +52,6 @@ probe(Node, Module, Function, Arguments) ->
 host_of(Number) ->
     os:getenv("BROKERS") ++ "--" ++ integer_to_list(Number) ++ ".service.consul".
 
-number_of(Node) ->
-    {match, [Digits]} = re:run(atom_to_list(Node), "--([0-9]+)[.]", [{capture, [1], list}]),
-    list_to_integer(Digits).
-
 %% The Erlang nodes in the member's container whose names begin with the prefix.
 nodes_at(Number, Prefix) ->
     Host = host_of(Number),
@@ -72,7 +61,7 @@ nodes_at(Number, Prefix) ->
     end.
 
 brokers() ->
-    [Node || Number <- lists:seq(0, ${mostMembers - 1}), Node <- nodes_at(Number, "rabbit-")].
+    [Node || Number <- lists:seq(0, number_in("MEMBERS_MOST") - 1), Node <- nodes_at(Number, "rabbit-")].
 
 is_running(Node) ->
     probe(Node, rabbit, is_running, []) =:= true.
@@ -128,4 +117,3 @@ await_copy(#{type := rabbit_stream_queue, title := Title} = Stream, Node) ->
 offsets(#{vhost := VHost, name := Name}, Broker) ->
     Rows = [maps:from_list(Row) || Row <- call(Broker, rabbit_stream_queue, status, [VHost, Name])],
     [{Node, Offset} || #{node := Node, offset := Offset} <- Rows, is_integer(Offset)].
-`;

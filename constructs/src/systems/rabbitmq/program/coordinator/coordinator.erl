@@ -1,14 +1,16 @@
-import { sharedProgram } from "./shared-program";
+#!/usr/bin/env escript
+%%! +S 1 +SDio 1 +Q 1024 +P 4096 +sbwt none +sbwtdcpu none +sbwtdio none
+%% One scheduler is enough, and the tables stay small however many files the container may open.
+%%
+%% The coordinator decides who belongs to the cluster. It alone knows the number of members, so another
+%% number restarts no broker. It is deployed before the brokers, and is ready only when the surplus members
+%% have left, so Covey stops none that a queue still needs. It keeps nothing, and no message passes through it.
+-mode(compile).
+-include("../member/shared.hrl").
 
-/**
- * Decides who belongs to the cluster. It alone knows the number of members, so another number restarts
- * no broker. It is deployed before the brokers, and is ready only when the surplus members have left,
- * so Covey stops none that a queue still needs. It keeps nothing, and no message passes through it.
- */
-export const coordinatorProgram = String.raw`${sharedProgram}
 main([]) ->
     start_client(),
-    watch(list_to_integer(os:getenv("MEMBERS")), unchecked).
+    watch(number_in("MEMBERS"), unchecked).
 
 watch(Wanted, Size) ->
     Next = case attempt(fun() -> look(Wanted, Size) end) of
@@ -33,6 +35,10 @@ look(Wanted, Size) ->
 refuse(Format, Values) ->
     say(Format, Values),
     halt(1).
+
+number_of(Node) ->
+    {match, [Digits]} = re:run(atom_to_list(Node), "--([0-9]+)[.]", [{capture, [1], list}]),
+    list_to_integer(Digits).
 
 %% Admitting members without data
 
@@ -103,7 +109,7 @@ retire(Heir, Staying, Node) ->
     say("member ~b hands over its replicas", [number_of(Node)]),
     _ = probe(Node, file, delete, [?READY_FILE]),
     hand_over_all(Staying, Node),
-    [move_leader(Group, Node, Heir) || Group <- [?STREAM_COORDINATOR, rabbitmq_metadata]],
+    [move_leader(Group, Node, Heir) || Group <- [?STREAM_COORDINATOR, ?METADATA_STORE]],
     forget(Heir, Node),
     %% If this member is wanted again, it starts as one without data.
     _ = probe(Node, file, delete, [?NAME_FILE]).
@@ -143,4 +149,3 @@ move_leader(Group, From, To) ->
             {error, noproc} -> true
         end
     end).
-`;
