@@ -2,7 +2,7 @@
 const notOurs = ["/node_modules/", "/dist/", "/cdktf.out/"];
 const common = {
   rootDir: __dirname,
-  testEnvironment: "node",
+  testEnvironment: "<rootDir>/scripts/test-run/fast-environment.ts",
   // Not in the temporary folder, of which each run has its own.
   cacheDirectory: "<rootDir>/.covey/jest",
   transform: {

@@ -1,7 +1,7 @@
-import { TestEnvironment } from "jest-environment-node";
 import { processes, signalProcess } from "../demo/processes";
 import { projectEnvironment } from "../project-environment";
 import { waitFor } from "../wait";
+import FastEnvironment from "./fast-environment";
 import { FilesUnderWay } from "./files-under-way";
 import { Interruption, type TestEvent } from "./interruption";
 import { runVariable } from "./run-processes";
@@ -13,13 +13,13 @@ const enoughLooks = 20;
 const command = /(^|\/)(terraform|tofu|docker|cdktf|tsx) /;
 
 /** jest's environment for Node.js, in which a test file of `npm test` cleans up after Ctrl-C. */
-export default class InterruptibleEnvironment extends TestEnvironment {
+export default class InterruptibleEnvironment extends FastEnvironment {
   readonly #interruption = new Interruption();
   readonly #files: FilesUnderWay | undefined;
   readonly #path: string;
   readonly #onSignal = (): void => void this.#interrupt();
 
-  constructor(...given: ConstructorParameters<typeof TestEnvironment>) {
+  constructor(...given: ConstructorParameters<typeof FastEnvironment>) {
     super(...given);
     // Even if jest was started by hand, tests use the Terraform that setup has chosen.
     Object.assign(this.global.process.env, projectEnvironment());
