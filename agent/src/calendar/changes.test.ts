@@ -6,6 +6,7 @@ import { isFull, someOf } from "../../test/share";
 import { next } from "./schedule";
 
 const minuteMs = 60_000;
+const hourMs = 3_600_000;
 const dayMs = 86_400_000;
 const from = Date.UTC(2020, 0, 1);
 const to = Date.UTC(2036, 0, 1);
@@ -33,6 +34,19 @@ function clocksOf(timeZone: string): (ms: number) => number {
   };
 }
 
+/** The same clocks, which ask the slow Intl about single minutes only in an hour with a change. */
+function byHour(clocks: (ms: number) => number): (ms: number) => number {
+  let [hour, offset, isSteady] = [NaN, 0, false];
+  return (ms) => {
+    if (hour !== ms - (ms % hourMs)) {
+      hour = ms - (ms % hourMs);
+      offset = clocks(hour) - hour;
+      isSteady = clocks(hour + hourMs) === hour + hourMs + offset;
+    }
+    return isSteady ? ms + offset : clocks(ms);
+  };
+}
+
 /** Changes of the same size at the same time are one, whatever their zones are called. */
 function changesOf(zones: readonly string[]): Change[] {
   const found = new Map<string, Change>();
@@ -40,8 +54,10 @@ function changesOf(zones: readonly string[]): Change[] {
     const clocks = clocksOf(timeZone);
     const offset = (ms: number) => clocks(ms) - ms;
     // No zone has two changes within three days.
+    let after = offset(from);
     for (let day = from; day < to; day += 3 * dayMs) {
-      const [before, after] = [offset(day), offset(day + 3 * dayMs)];
+      const before = after;
+      after = offset(day + 3 * dayMs);
       if (before === after) continue;
       let [low, high] = [day / minuteMs, (day + 3 * dayMs) / minuteMs];
       while (high - low > 1) {
@@ -113,7 +129,7 @@ interface Minute {
 }
 
 function walk({ timeZone, atMs }: Change): Minute[] {
-  const clocks = clocksOf(timeZone);
+  const clocks = byHour(clocksOf(timeZone));
   const minutes: Minute[] = [];
   let latestMs = clocks(atMs - 2 * dayMs - minuteMs);
   for (let ms = atMs - 2 * dayMs; ms <= atMs + 2 * dayMs; ms += minuteMs) {

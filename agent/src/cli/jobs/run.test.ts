@@ -1,7 +1,16 @@
+import type * as timers from "node:timers/promises";
 import { CommandLine } from "../../../test/benches/command-line";
 import { sampleAttempt, sampleJob, sampleRun } from "../../../test/samples/jobs";
 import type { AttemptView, RunView } from "../../contract/index";
 import { ControlError } from "../../ports/control";
+
+// The pauses before the command asks again would take ten seconds. Its deadlines stay as they are.
+jest.mock("node:timers/promises", () => {
+  const real = jest.requireActual<typeof timers>("node:timers/promises");
+  const setTimeout: typeof real.setTimeout = (ms = 0, ...more) =>
+    real.setTimeout(ms <= 1000 ? ms / 10 : ms, ...more);
+  return { ...real, setTimeout };
+});
 
 let line: CommandLine;
 
