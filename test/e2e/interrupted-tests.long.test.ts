@@ -13,7 +13,7 @@ import { waitFor } from "../../scripts/wait";
 
 const temporary = mkdtempSync(join(tmpdir(), "covey-run-"));
 /** The file deploys a cluster of this name. */
-const [file, cluster] = ["e2e/principal", "principal"];
+const [file, cluster] = ["e2e/shared-node", "shared"];
 const filter = ["--filter", `label=covey.cluster=${cluster}`];
 
 function startTests(...words: readonly string[]): ChildProcess {
@@ -43,7 +43,7 @@ async function inDocker(): Promise<readonly string[]> {
 /** @returns the run's folder, as soon as its cluster has a container */
 async function inTheMiddle(): Promise<string> {
   const middle = { what: "a container of the tests", deadlineMs: 120_000, everyMs: 50 };
-  await waitFor(middle, async () => ((await inDocker()).length > 0 ? true : undefined));
+  await waitFor(middle, async () => (await run("docker", ["ps", "-q", ...filter])) || undefined);
   const [folder = ""] = runFolders();
   expect(processesOfRun(folder)).not.toEqual([]);
   return folder;

@@ -4,15 +4,12 @@
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { Resolver } from "node:dns/promises";
-import { attempt, run } from "../../scripts/command";
-import { waitFor } from "../../scripts/wait";
-import { OneNode } from "./one-node";
-import { expectDone, TerraformProject } from "./terraform-project";
+import { attempt, run } from "../../../scripts/command";
+import { waitFor } from "../../../scripts/wait";
+import { expectDone } from "../terraform-project";
+import { place, project, setResources } from "./node";
 
-// The gateway of the node's own Docker network: containers cannot reach loopback addresses.
-const address = "10.78.31.1";
-const place = new OneNode("dns", address);
-const project = new TerraformProject();
+const { address } = place;
 const ownNetwork = "covey-dns-own";
 
 /** Waits until the name resolves by resolv.conf's search domain. */
@@ -68,30 +65,33 @@ async function answerTo(word: string, port: number): Promise<string> {
   }
 }
 
-beforeAll(async () => {
-  await run("docker", ["network", "create", ownNetwork]);
-  place.write(project, {
-    web: place.service(),
-    usual: asking("usual", {}),
-    host: asking("host", { network: "host" }),
-    own: asking("own", { container: { network: ownNetwork } }),
-    echo,
+// This runs after the cluster is destroyed, when no container is in the network.
+afterAll(() => attempt("docker", ["network", "rm", ownNetwork]));
+
+describe("DNS", () => {
+  beforeAll(async () => {
+    await run("docker", ["network", "create", ownNetwork]);
+    setResources("dns", {
+      covey_service: {
+        web: place.service(),
+        usual: asking("usual", {}),
+        host: asking("host", { network: "host" }),
+        own: asking("own", { container: { network: ownNetwork } }),
+        echo,
+      },
+    });
+    expectDone(await project.apply());
   });
-  expectDone(await project.init());
-  expectDone(await project.apply());
-}, 180_000);
+  afterAll(() => setResources("dns", {}));
 
-afterAll(async () => {
-  await project.destroy();
-  await attempt("docker", ["network", "rm", ownNetwork]);
-  project.remove();
-  place.remove();
-}, 120_000);
-
-describe("a service is found by its name", () => {
-  it("from containers in the node's network, in the host's network and in their own network", async () => {
+  it("finds a service by its name from containers in the node's network, in the host's network and in their own network", async () => {
     for (const name of ["usual", "host", "own"]) {
-      const filters = ["--filter", "label=covey.cluster=dns", "--filter", `name=covey-${name}.`];
+      const filters = [
+        "--filter",
+        `label=covey.cluster=${place.name}`,
+        "--filter",
+        `name=covey-${name}.`,
+      ];
       const id = await run("docker", ["ps", "-q", ...filters]);
       const found = await run("docker", ["exec", id.trim(), "busybox", "ping", "-c", "1", "web"]);
       expect(`${name}: ${found}`).toContain(`${name}: PING web (${address})`);
@@ -103,10 +103,8 @@ describe("a service is found by its name", () => {
       expect(`${name}: ${said.stdout}${said.stderr}`).not.toContain("REFUSED");
     }
   }, 60_000);
-});
 
-describe("a service that speaks UDP", () => {
-  it("is in DNS with its port, and answers there beside TCP on the same port", async () => {
+  it("has the port of a service that speaks UDP, which answers there beside TCP on the same port", async () => {
     const resolver = new Resolver();
     resolver.setServers([address]);
     for (const name of ["echo.service.consul", "_echo._udp.service.consul"])

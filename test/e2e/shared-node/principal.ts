@@ -1,29 +1,18 @@
 /** An external framework that Terraform admits: what its token allows, and when the token ends. */
 import { createHash } from "node:crypto";
-import { httpsExchange } from "../../agent/src/client/index";
-import { ApiClient } from "../../agent/src/contract/index";
-import { describeWith, dockerProbe } from "../../agent/test/needs";
-import { docker } from "../../agent/test/docker/engine";
-import { MesosClient, type CallAnswer } from "../../agent/test/benches/mesos-client";
-import type { MesosCall, MesosOffer, Resource } from "../../agent/src/api/mesos/messages";
-import { decodeAccessKey, type AccessKey } from "../../provider/src/resources/keys/access-key";
-import { demoImage } from "../../scripts/paths";
-import { waitFor } from "../../scripts/wait";
-import { OneNode } from "./one-node";
-import { expectDone, TerraformProject } from "./terraform-project";
+import { httpsExchange } from "../../../agent/src/client/index";
+import { ApiClient } from "../../../agent/src/contract/index";
+import { docker } from "../../../agent/test/docker/engine";
+import { MesosClient, type CallAnswer } from "../../../agent/test/benches/mesos-client";
+import type { MesosCall, MesosOffer, Resource } from "../../../agent/src/api/mesos/messages";
+import { decodeAccessKey, type AccessKey } from "../../../provider/src/resources/keys/access-key";
+import { demoImage } from "../../../scripts/paths";
+import { waitFor } from "../../../scripts/wait";
+import { expectDone } from "../terraform-project";
+import { place, project, setResources } from "./node";
 
-jest.setTimeout(120_000);
-
-const place = new OneNode("principal", "127.78.12.1");
-const project = new TerraformProject();
 const cluster = "${covey_cluster.c.access_key}";
 const depends_on = ["covey_node.n1"];
-const resources = {
-  cpus: 2,
-  memory_mib: 512,
-  disk_mib: 1024,
-  reserved: { "eng/spark": { cpus: 0.5 } },
-};
 const frameworks = {
   spark: { name: "spark", cluster, roles: ["eng/spark"], depends_on },
   ads: { name: "ads", cluster, roles: ["ads"], depends_on },
@@ -31,9 +20,7 @@ const frameworks = {
 
 const write = (some: Record<string, unknown>): void => {
   const limit = { cpus: 1 };
-  project.write({
-    covey_cluster: { c: place.cluster() },
-    covey_node: { n1: place.node({ resources }) },
+  setResources("principal", {
     covey_role: { spark: { name: "eng/spark", cluster, limit, depends_on } },
     covey_framework: some,
   });
@@ -84,22 +71,22 @@ const agent_id = { value: "n1" };
 const unavailability = { start: { nanoseconds: 4e18 } };
 const soon = { schedule: { windows: [{ machine_ids: [{ hostname: "n1" }], unavailability }] } };
 
-describeWith("Docker", dockerProbe, "a covey_framework", () => {
+describe("a covey_framework", () => {
   let spark: MesosClient;
   let ads: MesosClient;
 
   beforeAll(async () => {
     write(frameworks);
-    await project.init();
     expectDone(await project.apply());
     [spark, ads] = [client("spark"), client("ads")];
   });
 
   afterAll(async () => {
     for (const one of [spark, ads]) one.close();
-    await project.destroy();
-    project.remove();
-    place.remove();
+    // No service of the next subjects starts on a node that is to be out of service for good.
+    const update_maintenance_schedule = { schedule: { windows: [] } };
+    const call = { type: "UPDATE_MAINTENANCE_SCHEDULE", update_maintenance_schedule };
+    expect(await operate(clientOf(accessKey().token), call)).toMatchObject({ status: 200 });
   });
 
   it("reserves for its role, and makes a volume there, by the operator API", async () => {
@@ -208,11 +195,6 @@ describeWith("Docker", dockerProbe, "a covey_framework", () => {
     expect((await subscribe(spark, "eng/spark")).status).toBe(401);
     await until("the end of its stream", () => (spark.ended ? true : undefined));
     await until("the end of its task", () => (containers() === "" ? true : undefined));
-  });
-
-  it("leaves no container when all is destroyed", async () => {
-    expectDone(await project.destroy());
-    expect(containers()).toBe("");
   });
 });
 

@@ -1,0 +1,86 @@
+/** A volume on one real node, and what replicated programs need: names and a token for Consul. */
+import { Resolver } from "node:dns/promises";
+import { attempt, run } from "../../../scripts/command";
+import { waitFor } from "../../../scripts/wait";
+import { expectDone } from "../terraform-project";
+import { env, place, project, setResources } from "./node";
+
+const named = `covey-e2e-vols-${process.pid}`;
+const cluster = "${covey_cluster.c.access_key}";
+const mounts = [{ volume: "${covey_volume.data.name}", target: "/data" }];
+const web = place.service({ cpus: 0.5, command: ["httpd", "-f", "-p", "80", "-h", "/data"] });
+
+function covey(...words: string[]): Promise<string> {
+  return run("covey", words, { env, deadlineMs: 120_000 });
+}
+const inside = (script: string) => covey("exec", "web", "sh", "-c", script);
+
+// This runs after the cluster is destroyed, when no container has the volume.
+afterAll(() => attempt("docker", ["volume", "rm", named]));
+
+describe("a service with a volume", () => {
+  it("adopts the Docker volume of a running service, and the next plan is empty", async () => {
+    const container = { volumes: [{ source: named, target: "/data" }] };
+    setResources("volumes", { covey_service: { web: { ...web, container } } });
+    expectDone(await project.apply());
+    await inside("echo from before > /data/note");
+    const data = {
+      name: "data",
+      cluster,
+      size_mib: 32,
+      adopt: named,
+      depends_on: ["covey_node.n1"],
+      on_destroy: "delete",
+      delete_after_ms: 0,
+    };
+    const dns_names = [{ name: "leader", check: { kind: "http", port: "http", path: "/leads" } }];
+    const read = { name: "read", cluster, image: web["image"], command: ["cat", "/data/note"] };
+    setResources("volumes", {
+      covey_volume: { data },
+      covey_service: { web: { ...web, volumes: mounts, dns_names, consul_token: true } },
+      covey_job: { read: { ...read, volumes: [{ ...mounts[0], snapshot: true }] } },
+    });
+    expectDone(await project.apply());
+    expect(await inside("cat /data/note; echo $COVEY_MEMBER")).toBe("from before\n0\n");
+    expectDone(await project.plan());
+  });
+
+  it("has a name for each member, and one that follows a check", async () => {
+    const resolver = new Resolver({ timeout: 1000, tries: 1 });
+    resolver.setServers([place.address]);
+    const resolve = (name: string) => resolver.resolve4(`web--${name}.service.consul`);
+    const found = (name: string) =>
+      waitFor({ what: name, deadlineMs: 30_000 }, () => resolve(name));
+    expect(await found("0")).toEqual([place.address]);
+    await expect(resolve("leader")).rejects.toThrow("web--leader");
+    await inside(": > /data/leads");
+    expect(await found("leader")).toEqual([place.address]);
+  });
+
+  it("has a token for its own keys in Consul, and for no others", async () => {
+    const secrets = await inside(
+      "cd /run/secrets; for s in url prefix token; do cat consul-$s; echo; done",
+    );
+    const [url, prefix, token = ""] = secrets.split("\n");
+    const ask = async (method: string, key: string) =>
+      (await fetch(`${url}/v1/kv/${key}`, { method, headers: { "x-consul-token": token } })).status;
+    expect(await ask("PUT", `${prefix}lock`)).toBe(200);
+    expect(await ask("PUT", `covey-services/${place.name}/other/lock`)).toBe(403);
+    expect(await ask("GET", `covey/${place.name}/services/web`)).toBe(403);
+  });
+
+  it("lets a job read a snapshot, and goes back to one", async () => {
+    expect(await covey("run", "read")).toContain("from before");
+    const sum = await inside(
+      "busybox head -c 8000000 /dev/urandom | tee /data/large | busybox md5sum",
+    );
+    const [, id = ""] = /snapshot (\w+):/.exec(await covey("volumes", "snapshot", "data")) ?? [];
+    await inside("echo a mistake > /data/large");
+    expect(await covey("volumes", "restore", "data", "--snapshot", id)).toContain("old copy");
+    expect(await inside("busybox md5sum < /data/large")).toBe(sum);
+  });
+
+  it("keeps its node from being replaced", async () => {
+    expect((await project.apply("-replace=covey_node.n1")).text).toContain("still has volumes");
+  });
+});
