@@ -84,7 +84,7 @@ export const subjects: readonly Subject[] = [
     sources: ["scripts/release", "scripts/build.ts", "package.json", ...agent("cli/init/")],
     tests: "release own-project",
   },
-  { sources: ["scripts/demo/", "examples/hello/"], tests: "demo" },
+  { sources: ["scripts/demo/", "examples/hello/"], tests: "demo demo-kept" },
   { sources: ["scripts/test-run/"], tests: "interrupted-tests" },
   { sources: ["scripts/bench/swarm"], tests: "swarm-managers" },
 ];

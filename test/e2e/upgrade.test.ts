@@ -1,8 +1,8 @@
 /** An upgrade from the first release to today's version under load, and back, by the provider. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { version } from "../../agent/src/contract/index";
+import { version, type StatusView } from "../../agent/src/contract/index";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
@@ -102,6 +102,24 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     before = await containers();
   });
 
+  test("outlives its master's agent, which comes back, and keeps the containers", async () => {
+    const { master, term } = await statusOf("n1");
+    const pid = readFileSync(join(folder, master?.name ?? "", "agent.pid"), "utf8");
+    process.kill(Number.parseInt(pid, 10), "SIGKILL");
+    await waitFor(
+      { what: "a master of a new term", deadlineMs: 60_000, everyMs: 1000 },
+      async () => {
+        for (const name of names) {
+          const seen = await statusOf(name);
+          if (seen.term <= term || !seen.master) return undefined;
+        }
+        await covey("n1", "roles", "set", "kept", "--weight", "2");
+        expect(await containers()).toBe(before);
+        return true;
+      },
+    );
+  });
+
   test("is downgraded again, and keeps the services", async () => {
     await project.use("0.1.0");
     expectDone(await project.apply());
@@ -119,6 +137,10 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     // Consul's servers have restarted, too.
     await covey("n1", "roles", "set", "kept", "--weight", "3", "--wait", "30");
     for (const name of names) expect(await covey(name, "status")).toContain(`, version ${runs}`);
+  }
+
+  async function statusOf(name: string): Promise<StatusView> {
+    return JSON.parse(await covey(name, "status", "--json")) as StatusView;
   }
 
   function covey(name: string, ...words: string[]): Promise<string> {
