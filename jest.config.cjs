@@ -11,6 +11,7 @@ const common = {
       { jsc: { target: "es2022", parser: { syntax: "typescript" } }, module: { type: "commonjs" } },
     ],
   },
+  setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
   moduleNameMapper: {
     "^@covey/agent/(client|contract)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
@@ -57,9 +58,6 @@ module.exports = {
       "provider/test/{connection,resources}/**/*.test.ts",
     ]),
     realProject("e2e", ["test/e2e/*.test.ts"]),
-    // Tests that cannot run beside "integration" and "e2e": one uses the addresses that a user's first
-    // cluster gets, as the demo does; one changes cgroup hierarchies, by which Docker notices OOM kills.
-    realProject("apart", ["test/e2e/apart/*.test.ts"]),
     // `npm run test:long` runs them.
     realProject("long", ["{agent,provider,constructs,test}/**/*.long.test.ts"], {
       testPathIgnorePatterns: notOurs,

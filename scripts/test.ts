@@ -2,33 +2,22 @@
  * `npm test [-- PATTERN]`: runs all tests except the long ones, and prints one line with the
  * numbers.
  */
+import { join } from "node:path";
 import { ensureHaproxyImage } from "./images/haproxy-image";
 import { ensureNodeImage } from "./images/node-image";
 import { ensureOldPostgresImage } from "./images/postgres-image";
 import { ensureResticImage } from "./images/restic-image";
 import { addCounts, formatCounts, type Counts } from "./test-run/counts";
-import { realLanes } from "./test-run/lanes";
+import { laneCount } from "./test-run/lanes";
 import { runJest } from "./test-run/run-jest";
 import { inTestRun, type TestRun } from "./test-run/test-run";
 
-interface Round {
-  readonly projects: readonly [string, ...string[]];
-  readonly options: readonly string[];
-}
+/** The jest projects that run side by side. */
+type Round = readonly [string, ...string[]];
 
-/** Tests that need only Node.js. */
-const nodeRound: Round = { projects: ["unit", "simulation"], options: ["--maxWorkers=100%"] };
-/**
- * Tests with containers; then tests that cannot run beside them, together with those that have no
- * containers.
- */
-const realRounds = (): readonly Round[] => {
-  const options = [`--maxWorkers=${realLanes()}`];
-  return [
-    { projects: ["integration", "e2e"], options },
-    { projects: ["apart", "programs"], options },
-  ];
-};
+/** Tests that need only Node.js keep the processors busy, and would starve the agents of real ones. */
+const nodeRound: Round = ["unit", "simulation"];
+const realRound: Round = ["e2e", "integration", "programs"];
 
 const say = (line: string): void => void process.stderr.write(`test: ${line}\n`);
 
@@ -40,15 +29,14 @@ async function main(run: TestRun, chosen: readonly string[]): Promise<number> {
 }
 
 async function runChosen(run: TestRun, chosen: readonly string[]): Promise<readonly Counts[]> {
-  return runRounds(run, [nodeRound, ...realRounds()], ["--passWithNoTests", "--", ...chosen]);
+  return runRounds(run, [nodeRound, realRound], ["--passWithNoTests", "--", ...chosen]);
 }
 
 async function runAll(run: TestRun): Promise<readonly Counts[]> {
-  const rounds = realRounds();
   const images = buildImages();
   const first = await runRounds(run, [nodeRound]);
   await images;
-  return [...first, ...(await runRounds(run, rounds))];
+  return [...first, ...(await runRounds(run, [realRound]))];
 }
 
 async function runRounds(
@@ -56,8 +44,10 @@ async function runRounds(
   rounds: readonly Round[],
   more: readonly string[] = [],
 ): Promise<readonly Counts[]> {
+  const order = join(__dirname, "test-run/longest-first.cjs");
+  const options = [`--maxWorkers=${laneCount()}`, `--testSequencer=${order}`];
   const all: Counts[] = [];
-  for (const { projects, options } of rounds) {
+  for (const projects of rounds) {
     if (run.isInterrupted) break;
     const args = ["--selectProjects", ...projects, ...options, ...more];
     all.push(await runJest({ name: projects[0], args }));

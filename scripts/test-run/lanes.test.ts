@@ -1,4 +1,4 @@
-import { realLanes } from "./lanes";
+import { laneCount } from "./lanes";
 
 describe("the lanes of real tests", () => {
   it.each([
@@ -7,11 +7,11 @@ describe("the lanes of real tests", () => {
     ["", 1, 2],
     [undefined, 64, 8],
   ])("with COVEY_TEST_LANES=%s on %i processors are %i", (asked, processors, lanes) => {
-    expect(realLanes(asked, processors)).toBe(lanes);
+    expect(laneCount(asked, processors)).toBe(lanes);
   });
 
   it.each(["0", "1.5", "two"])("cannot be '%s', which is named", (asked) => {
-    expect(() => realLanes(asked, 2)).toThrow(
+    expect(() => laneCount(asked, 2)).toThrow(
       `COVEY_TEST_LANES is '${asked}': it must be a whole number, 1 or above`,
     );
   });

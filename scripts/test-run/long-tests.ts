@@ -34,7 +34,7 @@ const withAllCounts: readonly LongTest[] = [
   {
     name: "own-project",
     what: "Covey in a project of one's own, from the package file and from a git URL.",
-    args: ["--selectProjects", "apart", "--runInBand", "--", "own-project"],
+    args: ["--selectProjects", "e2e", "--runInBand", "--", "own-project"],
   },
 ];
 

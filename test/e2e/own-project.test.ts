@@ -2,15 +2,15 @@
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describeWith, dockerProbe } from "../../../agent/test/needs";
-import { isFull } from "../../../agent/test/share";
-import { attempt, run } from "../../../scripts/command";
-import { binDir, demoImage, dockerSocket, repository } from "../../../scripts/paths";
-import { findProgram } from "../../../scripts/programs";
-import { packForNpm } from "../../../scripts/release/npm-package";
-import { unpackNode } from "../../../scripts/release/node-package";
-import { ownPlatform } from "../../../scripts/release/platform";
-import { ensureTofu } from "../../../scripts/setup-steps/terraform";
+import { describeWith, dockerProbe } from "../../agent/test/needs";
+import { isFull } from "../../agent/test/share";
+import { attempt, run } from "../../scripts/command";
+import { binDir, demoImage, dockerSocket, repository } from "../../scripts/paths";
+import { findProgram } from "../../scripts/programs";
+import { packForNpm } from "../../scripts/release/npm-package";
+import { unpackNode } from "../../scripts/release/node-package";
+import { ownPlatform } from "../../scripts/release/platform";
+import { ensureTofu } from "../../scripts/setup-steps/terraform";
 import { NewUser, npmOfMachine } from "./new-user";
 
 const docker = ["-H", `unix://${dockerSocket}`];

@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { attempt, run, type CommandResult } from "../../../scripts/command";
-import { processesOf } from "../../../scripts/demo/processes";
-import { dockerSocket } from "../../../scripts/paths";
+import { attempt, run, type CommandResult } from "../../scripts/command";
+import { processesOf } from "../../scripts/demo/processes";
+import { dockerSocket } from "../../scripts/paths";
 
 const docker = ["-H", `unix://${dockerSocket}`];
 const commandWithinMs = 900_000;
