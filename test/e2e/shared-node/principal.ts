@@ -46,6 +46,13 @@ const subscribe = (of: MesosClient, role: string): ReturnType<MesosClient["subsc
 const operate = (of: MesosClient, call: object): Promise<CallAnswer> =>
   of.send(JSON.stringify(call), {}, "POST", "/api/v1");
 
+/** An agent learns of principals by watching Consul, a moment after the master has stored them. */
+function answered(of: MesosClient, status: number): Promise<true> {
+  return waitFor({ what: `status ${status}`, deadlineMs: 20_000, everyMs: 50 }, async () =>
+    (await operate(of, { type: "GET_HEALTH" })).status === status ? true : undefined,
+  );
+}
+
 const until = <T>(what: string, look: () => T | undefined): Promise<T> =>
   waitFor({ what, deadlineMs: 20_000, everyMs: 50 }, () => Promise.resolve(look()));
 
@@ -79,6 +86,7 @@ describe("a covey_framework", () => {
     write(frameworks);
     expectDone(await project.apply());
     [spark, ads] = [client("spark"), client("ads")];
+    for (const one of [spark, ads]) await answered(one, 200);
   });
 
   afterAll(async () => {
@@ -170,6 +178,7 @@ describe("a covey_framework", () => {
     await api.putPrincipal({ name: "ops", rights: { operate: ["/"] }, tokens });
     api.close();
     const ops = clientOf("of-the-operator");
+    await answered(ops, 200);
     for (const call of [
       { type: "UPDATE_MAINTENANCE_SCHEDULE", update_maintenance_schedule: soon },
       { type: "DRAIN_AGENT", drain_agent: { agent_id, max_grace_period: { seconds: 600 } } },
@@ -191,7 +200,7 @@ describe("a covey_framework", () => {
   it("that is destroyed loses its access, its stream and its tasks, despite its failover timeout", async () => {
     write({ ads: frameworks.ads });
     expectDone(await project.apply());
-    expect((await operate(spark, { type: "GET_HEALTH" })).status).toBe(401);
+    await answered(spark, 401);
     expect((await subscribe(spark, "eng/spark")).status).toBe(401);
     await until("the end of its stream", () => (spark.ended ? true : undefined));
     await until("the end of its task", () => (containers() === "" ? true : undefined));
