@@ -7,6 +7,7 @@ import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
+import { ensureRedisImage } from "./redis-image";
 import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
@@ -25,6 +26,7 @@ async function main(): Promise<void> {
     ensureSparkImage,
     ensureZooKeeperImage,
     ensureExampleShopImage,
+    ensureRedisImage,
   ])
     say(`${await ensure(say)} is there`);
 }

@@ -75,6 +75,10 @@ export const subjects: readonly Subject[] = [
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   { sources: system("zookeeper"), tests: "zookeeper" },
+  {
+    sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
+    tests: "own-system",
+  },
   { sources: system("spark"), tests: "spark" },
   {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
