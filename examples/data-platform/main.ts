@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Duration, Health, Host, literal, Schedule, Size } from "@covey/constructs";
+import { Cluster, Duration, File, Health, Host, Schedule, Size } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 /** `npm run lab -- up` writes down its hosts, their key, and the registry that they pull from. */
@@ -53,9 +53,9 @@ const front = cluster.addLoadBalancer("front", {
 cluster.addJob(
   "report",
   spark.submit({
-    application: "/run/secrets/report.py",
+    application: "/opt/jobs/report.py",
     args: [`${front.url()}/orders`],
-    secrets: { "report.py": literal(readFileSync(join(__dirname, "report.py"), "utf8")) },
+    files: { "/opt/jobs/report.py": File.from(join(__dirname, "report.py")) },
     schedule: Schedule.cron("0 3 * * *", "Asia/Shanghai"),
     retries: 2,
   }),
