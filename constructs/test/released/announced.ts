@@ -22,5 +22,11 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
     /^covey_service\.shop_service-(own-)?db_\w+\.timeouts/,
     /^covey_service\.shop_service-db_\w+\.(image|cpus|container\.cpu_hard_limit)$/,
     /^covey_volume\.shop_volume-own-db_\w+\.backup\.check$/,
+    // ZooKeeper and Spark: the programs and their values, and the order of updates.
+    /^covey_\w+\.shop_\w+-((own-)?(zk(-resize)?|spark(-worker)?)|report)_\w+\.(files|container\.(entrypoint|tmpfs))$/,
+    /^covey_service\.shop_service-(own-)?(zk|spark)_\w+\.(may_stop|last|dns_names|timeouts)\b/,
+    /^covey_\w+\.shop_\w+-(own-)?zk(-resize)?_\w+\.(command|readiness\.command|update|env\.(EXPORTER|MEMBERS_MOST))\b/,
+    /^covey_\w+\.shop_\w+-((own-)?spark(-worker)?|report)_\w+\.(health\.command|env\.SPARK_WEB_USER)$/,
+    /^covey_service\.shop_service-(own-)?spark_\w+\.kill_grace_ms$/,
   ],
 };

@@ -3,9 +3,8 @@
  * and of the leading master killed in the middle of one.
  */
 import { Resolver } from "node:dns/promises";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Constraint, Duration, literal, Size } from "@covey/constructs";
+import { Constraint, Duration, File, Size } from "@covey/constructs";
 import type { Cluster, Spark, SparkProps } from "@covey/constructs";
 import type { TaskView } from "../../../agent/src/contract/views";
 import { attempt } from "../../../scripts/command";
@@ -45,6 +44,7 @@ function program(cluster: Cluster): void {
     zookeeper: cluster.addZooKeeper("zk", {
       image: place.image(images.zookeeper),
       constraints: notOnWorkerHost,
+      readOnlyRoot: true,
       size: Size.mebibytes(300),
       form: "directory",
       onDestroy: "delete",
@@ -54,6 +54,7 @@ function program(cluster: Cluster): void {
   const spark = cluster.addSpark("spark", {
     image: place.image(images.spark),
     masterConstraints: notOnWorkerHost,
+    masterReadOnlyRoot: true,
     replaceAfter: Duration.seconds(5),
     ...zookeeper,
     ...wanted.spark,
@@ -69,11 +70,9 @@ function program(cluster: Cluster): void {
 
 function addJobs(cluster: Cluster, spark: Spark): void {
   const squares = {
-    application: "/run/secrets/squares.py",
+    application: "/opt/jobs/squares.py",
     args: [`${count}`],
-    secrets: {
-      "squares.py": literal(readFileSync(join(__dirname, "spark-squares.py"), "utf8")),
-    },
+    files: { "/opt/jobs/squares.py": File.from(join(__dirname, "spark-squares.py")) },
     constraints: [Constraint.cluster("node", wanted.driverHost)],
     // Two drivers must fit beside all else that their host may have.
     cpus: 0.5,
@@ -95,7 +94,7 @@ function addJobs(cluster: Cluster, spark: Spark): void {
 async function deploy(change: SparkProps = {}): Promise<void> {
   wanted.spark = { ...wanted.spark, ...change };
   place.write(program);
-  // An update with three failovers can outlast the deadline of `apply`.
+  // An update with a failover can outlast the deadline of `apply`.
   expectDone(await place.project.start("apply", "-auto-approve").ended);
 }
 
@@ -394,8 +393,9 @@ describe("with ZooKeeper", () => {
 
   it("shrinks to one master and one worker", async () => {
     await deploy({ masters: 1, workers: 1 });
+    // A surplus master does not stop while another one recovers.
+    await eventually("one master", async () => (await hostsOf("spark")).length === 1 || undefined);
     await aliveWorkers(1);
-    expect(await hostsOf("spark")).toHaveLength(1);
     expectSums(await runJob("squares"));
   });
 });

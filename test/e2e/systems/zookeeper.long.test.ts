@@ -1,11 +1,12 @@
 /**
- * ZooKeeper on five hosts: one client's session writes while the leader's host dies, and while the
- * ensemble is updated, grows and shrinks.
+ * ZooKeeper on five hosts, with a read-only root: one client's session writes while the leader's host
+ * dies, and while the ensemble is updated, loses its majority, grows and shrinks.
  */
 import { Resolver } from "node:dns/promises";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { Duration, Size, type ZooKeeper, type ZooKeeperProps } from "@covey/constructs";
+import type { TaskView } from "../../../agent/src/contract/views";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { waitFor } from "../../../scripts/wait";
@@ -27,7 +28,7 @@ const disposable = {
 const clients: ZooKeeperClient[] = [];
 let image: string;
 let haproxy: string;
-let props: ZooKeeperProps = { members: 3 };
+let props: ZooKeeperProps = { members: 3, readOnlyRoot: true };
 let zk: ZooKeeper;
 let client: ZooKeeperClient;
 let writer: Writer | undefined;
@@ -127,12 +128,31 @@ async function expectSessionLives(event: string): Promise<void> {
   process.stderr.write(`zookeeper: ${event}: longest pause ${pauseS} s, ${before} writes\n`);
 }
 
-async function runningTasks(): Promise<string[]> {
-  const tasks = JSON.parse(await place.covey("tasks", "zk", "--json")) as {
-    id: string;
-    state: string;
-  }[];
-  return tasks.filter(({ state }) => state === "TASK_RUNNING").map(({ id }) => id);
+async function runningTasks(): Promise<TaskView[]> {
+  const tasks = JSON.parse(await place.covey("tasks", "zk", "--json")) as TaskView[];
+  return tasks.filter(({ state }) => state === "TASK_RUNNING");
+}
+
+async function runningIds(): Promise<string[]> {
+  return (await runningTasks()).map(({ id }) => id);
+}
+
+/** The address of the member whose container is the youngest. The lab's hosts share one clock. */
+async function lastStarted(): Promise<string | undefined> {
+  const starts: { address: string; atMs: number }[] = [];
+  for (const { node, address, containerId } of await runningTasks()) {
+    const at = await lab
+      .host(node)
+      .shell(`docker inspect -f '{{.State.StartedAt}}' ${containerId}`);
+    starts.push({ address, atMs: Date.parse(at.trim()) });
+  }
+  return starts.sort((a, b) => b.atMs - a.atMs)[0]?.address;
+}
+
+/** Each election raises the epoch, which is the upper half of a transaction's id. */
+async function epochAt(address: string): Promise<number> {
+  const [, zxid = ""] = /^Zxid: (0x\w+)$/m.exec(await tell(address, "srvr")) ?? [];
+  return Number(BigInt(zxid) >> 32n);
 }
 
 beforeAll(async () => {
@@ -214,8 +234,11 @@ it("keeps a session and its ephemeral node when the leader's host dies, and repl
   );
 });
 
-it("takes other settings, one member at a time", async () => {
-  const before = await runningTasks();
+it("takes other settings, one member at a time and the leader last, with one election", async () => {
+  const before = await runningIds();
+  const leader = await leaderAmong(3);
+  expect(await resolver().resolve4("zk--leader.service.consul")).toEqual([leader]);
+  const epoch = await epochAt(leader);
   const update = { isDone: false };
   const deployed = deploy({ settings: { maxClientCnxns: "123" } }).finally(() => {
     update.isDone = true;
@@ -227,9 +250,35 @@ it("takes other settings, one member at a time", async () => {
   });
   expectDone(await deployed);
   expect(fewest).toBe(2);
-  expect((await runningTasks()).filter((id) => before.includes(id))).toEqual([]);
+  expect((await runningIds()).filter((id) => before.includes(id))).toEqual([]);
   expect(await tell(await leaderAmong(3), "conf")).toContain("maxClientCnxns=123");
+  expect(await lastStarted()).toBe(leader);
+  expect(await epochAt(await leaderAmong(3))).toBe(epoch + 1);
   await expectSessionLives("an update");
+});
+
+it("loses only one member to versions that cannot start, however many are deployed", async () => {
+  const before = await runningIds();
+  const { settings = {} } = props;
+  for (const tickTime of ["soon", "later"]) {
+    expect((await deploy({ settings: { tickTime } })).code).not.toBe(0);
+    expect((await runningIds()).filter((id) => before.includes(id))).toHaveLength(2);
+  }
+  expectDone(await deploy({ settings }));
+  await leaderAmong(3);
+  await expectSessionLives("two bad versions");
+});
+
+it("serves again after two of three members were killed at once", async () => {
+  const two = (await runningTasks()).slice(0, 2);
+  const killed = two.map(({ id }) => id);
+  await Promise.all(two.map((one) => lab.host(one.node).shell(`docker kill ${one.containerId}`)));
+  await eventually("two new members", async () => {
+    const running = await runningIds();
+    return running.filter((id) => !killed.includes(id)).length === 3 || undefined;
+  });
+  await leaderAmong(3);
+  await expectSessionLives("two members killed");
 });
 
 it("grows to five members", async () => {

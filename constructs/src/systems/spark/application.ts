@@ -1,13 +1,12 @@
-import type { JobProps } from "../../job";
-import { isLate } from "../../late";
-import { Size } from "../../size";
-import { atLeast } from "../../workload";
+import { atLeast, isLate, Job, Size } from "../../kit";
+import type { JobProps } from "../../kit";
 import type { Installation } from "./installation";
-import { driverProgram } from "./programs";
 import { checkedConf, driverSettings, packageSettings } from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf, leastHeapMib } from "./shares";
 import type { Share } from "./shares";
+
+const driverPath = "/program/driver.sh";
 
 /** The driver's command and network are Spark's, and one run has one driver. */
 type Fixed = "command" | "network" | "port" | "ports" | "everywhere" | "parallel";
@@ -25,6 +24,12 @@ export interface SparkApplication extends Omit<JobProps, Fixed | "image"> {
   readonly args?: readonly string[];
   /** The driver's image, with the same Spark and Python as the workers. @default the workers' */
   readonly image?: string;
+  /**
+   * Text files in the driver's container, as for any job, such as a small application. `submit` adds
+   * the driver's own program, in `/program`.
+   * @default none
+   */
+  readonly files?: NonNullable<JobProps["files"]>;
   /** The driver's processors. @default 1 */
   readonly cpus?: number;
   /** The driver's memory. @default 1 GiB */
@@ -72,7 +77,7 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     "spark.executor.memory": `${executor.heapMib}m`,
     ...(cores !== undefined && { "spark.cores.max": `${cores}` }),
   };
-  const driver = spark.container(driverProgram, settings, ownConf);
+  const driver = spark.container(["driver.sh", "find-masters.sh"], settings, ownConf);
   return {
     ...driver,
     cpus: 1,
@@ -83,8 +88,21 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     command: [...(mainClass === undefined ? [] : ["--class", mainClass]), application, ...args],
     env: { ...job.env, ...driver.env },
     secrets: { ...job.secrets, ...driver.secrets },
-    container: { ...job.container, ...driver.container },
+    files: { ...job.files, ...driver.files },
+    container: { ...job.container, entrypoint: ["bash", driverPath] },
   };
+}
+
+/** A message for each job of this Spark whose own `files` have replaced those from `submit`. */
+export function lostDrivers({ name, title }: Installation, declared: readonly unknown[]): string[] {
+  return declared
+    .filter((one) => one instanceof Job)
+    .filter(({ env, files }) => env["SPARK_MASTERS"] === name && !(driverPath in files))
+    .filter(({ container }) => container?.entrypoint?.includes(driverPath))
+    .map(
+      (job) =>
+        `${title}: job '${job.name}' sets files beside the result of submit, which drops the driver's program; pass them to submit instead: spark.submit({ application, files })`,
+    );
 }
 
 function checkApplication(where: string, application: string): void {

@@ -1,21 +1,17 @@
 /** The services of Spark's masters and workers. */
-import { dependOn } from "../../depend-on";
-import { Duration } from "../../duration";
-import { given } from "../../given";
-import { Health } from "../../health";
-import { checked } from "../../late";
-import type { Service } from "../../service";
-import { Size } from "../../size";
-import { atLeast } from "../../workload";
-import type { Ground } from "../ground";
+import { join } from "node:path";
+import { atLeast, checked, dependOn, Duration, given, Health, MemberSet, Size } from "../../kit";
+import type { Ground, Service } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Installation } from "./installation";
-import { leaderCheck, masterCheck, masterProgram, workerCheck, workerProgram } from "./programs";
+import { programFolder } from "./installation";
 import { daemonSettings, masterSettings } from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf } from "./shares";
 
 const statePath = "/var/lib/spark";
+/** A volume has no more members. */
+const mastersMost = 32;
 const workerHeapMib = 192;
 
 /** Masters and workers compute little. With these options they start faster and stay smaller. */
@@ -26,12 +22,6 @@ const timeoutMs = 8000;
 
 /** A new master or worker may have to wait for a failover. */
 const patient = { timeoutMs, graceMs: 360_000, maxFailures: 12 };
-
-/**
- * Nodes pull a large image, and an update takes one worker or one failover at a time. An apply
- * that makes no progress fails much sooner.
- */
-const timeouts = { create: "15m", update: "2h" };
 
 /** Where a leader keeps its list of workers and applications for the next leader. */
 interface Recovery {
@@ -68,44 +58,49 @@ function inZooKeeper(name: string, zookeeper: ZooKeeper): Recovery {
 export function addMasters(cluster: Ground, spark: Installation): Service {
   const { name, props, title } = spark;
   const { zookeeper, masterMemory = Size.mebibytes(768), replaceAfter = "1m" } = props;
-  const members = numberOfMasters(spark);
   const heapMib = heapMibOf("master", masterMemory, `${title}: masterMemory`);
   const recovery = zookeeper ? inZooKeeper(name, zookeeper) : inVolume;
-  const master = spark.container(masterProgram, {
+  const master = spark.container([], {
     ...daemonSettings,
     ...masterSettings,
     ...recovery.settings,
   });
-  const state = cluster.addVolume(name, {
-    size: Size.mebibytes(256),
-    form: "directory",
-    members,
-    replaceAfter,
-    // It lists only running processes, which a destroy ends.
-    onDestroy: "delete",
-    deleteAfter: Duration.seconds(0),
-  });
-  const service = cluster.addService(name, {
+  const members = {
+    members: numberOfMasters(spark),
+    constraints: props.masterConstraints ?? props.constraints ?? [],
+    ...(props.masterReadOnlyRoot !== undefined && { readOnlyRoot: props.masterReadOnlyRoot }),
+  };
+  return new MemberSet(cluster, name, members, {
     ...master,
-    instances: members,
+    kind: "spark",
+    title: "Spark",
+    members: { default: 1, most: mastersMost },
     cpus: 0.25,
     memory: masterMemory,
-    constraints: props.masterConstraints ?? props.constraints ?? [],
-    volumes: [state.at(statePath)],
+    dataAt: statePath,
+    volume: {
+      size: Size.mebibytes(256),
+      form: "directory",
+      replaceAfter,
+      // It lists only running processes, which a destroy ends.
+      onDestroy: "delete",
+      deleteAfter: Duration.seconds(0),
+    },
+    program: join(programFolder, "master"),
+    start: run("start.sh"),
+    scratch: { "/tmp": Size.mebibytes(32) },
+    after: zookeeper ? [zookeeper.service] : [],
     // The first is the port in DNS, where load balancers and Prometheus look.
     sharedPorts: [spark.webPort, spark.port],
     env: { ...master.env, ...javaEnv(heapMib, recovery.javaOptions) },
     secrets: { ...master.secrets, ...recovery.secrets },
     // Java's start needs far more than a master's share.
-    container: { ...master.container, cpuHardLimit: false },
-    health: Health.command(["bash", "-c", masterCheck], { ...patient, intervalMs: 5000 }),
-    dnsNames: {
-      leader: Health.command(["bash", "-c", leaderCheck], { timeoutMs, intervalMs: 2000 }),
-    },
-  });
-  service.resource.putTimeouts(timeouts);
-  if (zookeeper) dependOn(service.resource, zookeeper.service);
-  return service;
+    container: { cpuHardLimit: false },
+    health: Health.command(run("health.sh"), { ...patient, intervalMs: 5000 }),
+    dnsNames: { leader: Health.command(run("leads.sh"), { timeoutMs, intervalMs: 2000 }) },
+    mayStop: { command: run("may-stop.sh") },
+    last: "leader",
+  }).service;
 }
 
 function numberOfMasters({ title, props }: Installation): number {
@@ -123,12 +118,16 @@ function numberOfMasters({ title, props }: Installation): number {
 export function addWorkers(cluster: Ground, spark: Installation, masters: Service): Service {
   const { name, props, offer } = spark;
   const { decommissionWithin = Duration.minutes(1) } = props;
-  const worker = spark.container(workerProgram, daemonSettings);
+  const worker = spark.container(
+    ["worker.sh", "worker-health.sh", "find-masters.sh"],
+    daemonSettings,
+  );
   const service = cluster.addService(`${name}-worker`, {
     ...worker,
     ...numberOfWorkers(spark),
     ...spark.workerSize,
     ...given(props, "constraints"),
+    container: { entrypoint: run("worker.sh") },
     ports: [
       { name: "web", port: 0 },
       { name: "rpc", port: 0 },
@@ -141,13 +140,15 @@ export function addWorkers(cluster: Ground, spark: Installation, masters: Servic
     },
     // Masters that get or lose their ZooKeeper forget all workers, so new ones must register.
     revision: props.zookeeper ? "with-zookeeper" : "without-zookeeper",
-    health: Health.command(["bash", "-c", workerCheck], { ...patient, intervalMs: 10_000 }),
+    health: Health.command(run("worker-health.sh"), { ...patient, intervalMs: 10_000 }),
     killGraceMs: decommissionWithin.toMilliseconds(),
     update: { atOnce: 1 },
     // A move would end the worker's executors.
     rebalance: false,
   });
-  service.resource.putTimeouts(timeouts);
+  // Nodes pull a large image, and an update takes one worker at a time. An apply that makes no
+  // progress fails much sooner.
+  service.resource.putTimeouts({ create: "15m", update: "2h" });
   dependOn(service.resource, masters);
   return service;
 }
@@ -158,6 +159,10 @@ function numberOfWorkers({ title, props }: Installation) {
   if (typeof workers !== "number")
     throw new Error(`${title}: workers is '${String(workers)}', must be a number or "everywhere"`);
   return { instances: atLeast(title, "workers", workers, 0) };
+}
+
+function run(file: string): string[] {
+  return ["bash", `/program/${file}`];
 }
 
 function javaEnv(heapMib: number, more: readonly string[] = []): Record<string, string> {

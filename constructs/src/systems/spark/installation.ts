@@ -1,9 +1,6 @@
-import { given } from "../../given";
-import { checked } from "../../late";
-import { Size } from "../../size";
-import type { WorkloadProps } from "../../workload";
-import type { Ground } from "../ground";
-import { secretNames } from "./programs";
+import { join } from "node:path";
+import { checked, File, given, Size } from "../../kit";
+import type { Ground, WorkloadProps } from "../../kit";
 import type { SparkProps } from "./props";
 import { checkedConf, commonSettings, propertiesOf } from "./settings";
 import type { Settings } from "./settings";
@@ -11,6 +8,11 @@ import { coresOf, heapMibOf } from "./shares";
 import type { Share } from "./shares";
 
 const officialImage = "spark:4.1.2-scala2.13-java17-python3-ubuntu";
+export const webUser = "spark";
+export const programFolder = join(__dirname, "program");
+
+/** Every container reads these files of `programFolder`. */
+const commonFiles = ["common.sh", "prepare.sh", "WebLogin.java"];
 
 /** The settings that the masters, workers and drivers of one Spark have in common. */
 export class Installation {
@@ -52,10 +54,10 @@ export class Installation {
   }
 
   /**
-   * The props of a container that runs one of programs.ts. The user's `conf` overrides `settings`,
-   * and `ownConf` overrides both.
+   * The props of a container that needs these files of `programFolder`, beside the common ones. The
+   * user's `conf` overrides `settings`, and `ownConf` overrides both.
    */
-  container(program: string, settings: Settings, ownConf: Settings = {}): WorkloadProps {
+  container(files: readonly string[], settings: Settings, ownConf: Settings = {}): WorkloadProps {
     return {
       image: this.props.image ?? officialImage,
       ...given(this.props, "registryAuth"),
@@ -66,10 +68,16 @@ export class Installation {
         SPARK_LEADER: `${this.leader}.service.consul`,
         SPARK_RPC_PORT: `${this.port}`,
         SPARK_WEB_PORT: `${this.webPort}`,
+        SPARK_WEB_USER: webUser,
         SPARK_SETTINGS: propertiesOf({ ...commonSettings, ...settings, ...this.#conf, ...ownConf }),
       },
-      secrets: { [secretNames.rpc]: this.#secret, [secretNames.web]: this.webPassword },
-      container: { entrypoint: ["bash", "-c", program, "spark"] },
+      secrets: { "spark-secret": this.#secret, "spark-web-password": this.webPassword },
+      files: Object.fromEntries(
+        [...commonFiles, ...files].map((file) => [
+          `/program/${file}`,
+          File.program(join(programFolder, file)),
+        ]),
+      ),
     };
   }
 }

@@ -1,8 +1,4 @@
-import type { Constraint } from "../../constraint";
-import type { Duration } from "../../duration";
-import type { ServiceProps } from "../../service";
-import type { Size } from "../../size";
-import type { Interval } from "../../volume";
+import type { Constraint, Duration, Interval, ServiceProps, Size } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Settings } from "./settings";
 
@@ -23,6 +19,8 @@ export interface SparkProps extends Pick<ServiceProps, "constraints" | "registry
   readonly masterMemory?: Size;
   /** Where masters may run. @default `constraints` */
   readonly masterConstraints?: readonly Constraint[];
+  /** Makes the image's files read-only in each master. @default false */
+  readonly masterReadOnlyRoot?: boolean;
   /** When a lost master starts on another node. @default 1 minute */
   readonly replaceAfter?: Interval;
   /** How long a worker that is stopped may finish tasks and hand its data over. @default 1 minute */

@@ -1,5 +1,4 @@
-import { isLate } from "../../late";
-import { webLoginClass } from "./web-login";
+import { isLate } from "../../kit";
 
 /** Spark's properties, such as `spark.sql.shuffle.partitions`, and their values. */
 export type Settings = Readonly<Record<string, string>>;
@@ -12,7 +11,8 @@ export const commonSettings: Settings = {
   "spark.network.crypto.enabled": "true",
   "spark.network.crypto.authEngineVersion": "2",
   "spark.network.crypto.saslFallback": "false",
-  "spark.ui.filters": webLoginClass,
+  // The class of program/WebLogin.java.
+  "spark.ui.filters": "WebLogin",
   // The leader's page shows those of workers and applications, so one listener serves all.
   "spark.ui.reverseProxy": "true",
   // A browser would send its login along with a request that another site has forged.

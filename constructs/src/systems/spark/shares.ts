@@ -1,7 +1,7 @@
 /** How much of a container's processors and memory Spark may plan with. */
 import { Fn, Op, Token } from "../../engine";
-import { checked, isLate } from "../../late";
-import type { Size } from "../../size";
+import { checked, isLate } from "../../kit";
+import type { Size } from "../../kit";
 
 /** Cores and heap that a worker offers, or an executor takes. */
 export interface Share {

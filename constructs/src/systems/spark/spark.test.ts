@@ -1,9 +1,7 @@
-import { spawnSync } from "node:child_process";
-import { TerraformVariable } from "cdktf";
+import { TerraformVariable, type TerraformStack } from "cdktf";
 import { synthesized, type Resource } from "../../../test/synthesized";
 import { Constraint, Schedule, Size } from "../../index";
 import type { SparkApplication, SparkProps } from "../../index";
-import * as programs from "./programs";
 
 function withJob(props: SparkProps, application: Partial<SparkApplication> = {}) {
   const find = synthesized((cluster) => {
@@ -25,6 +23,8 @@ function withZooKeeper(props: SparkProps) {
 }
 
 const settingsOf = ({ env }: Resource): string[] => env["SPARK_SETTINGS"]?.split("\n") ?? [];
+const pathsOf = ({ files }: Resource): string[] =>
+  (files as { path: string }[]).map(({ path }) => path);
 
 describe("Spark", () => {
   it("has one master that recovers from its volume, unless it has ZooKeeper", () => {
@@ -113,13 +113,26 @@ describe("Spark", () => {
     expect(() => withJob(props)).toThrow(`Spark 'spark': ${message}`);
   });
 
-  it.each(Object.entries(programs).filter(([, text]) => typeof text === "string"))(
-    "has a %s that bash can read",
-    (_name, text) => {
-      const { status, stderr } = spawnSync("bash", ["-n"], { input: text as string });
-      expect({ status, errors: stderr.toString() }).toEqual({ status: 0, errors: "" });
-    },
-  );
+  it("gives each container only the programs that it runs", () => {
+    const { masters, workers, job } = withJob({});
+    const common = ["WebLogin.java", "common.sh", "prepare.sh"];
+    const only = (...own: string[]) => [...common, ...own].map((name) => `/program/${name}`).sort();
+    expect(pathsOf(masters)).toEqual(
+      only("start.sh", "health.sh", "leads.sh", "may-stop.sh", "supervise"),
+    );
+    expect(pathsOf(workers)).toEqual(only("worker.sh", "worker-health.sh", "find-masters.sh"));
+    expect(pathsOf(job)).toEqual(only("driver.sh", "find-masters.sh"));
+  });
+
+  it("asks a master before it stops, and updates the leader last", () => {
+    const { masters, workers } = withJob({ masterReadOnlyRoot: true });
+    expect(masters).toMatchObject({
+      may_stop: { command: ["bash", "/program/may-stop.sh"] },
+      last: "leader",
+      container: { read_only_root: true },
+    });
+    expect(workers["container"]).not.toHaveProperty("read_only_root");
+  });
 });
 
 describe("an application of Spark", () => {
@@ -141,9 +154,29 @@ describe("an application of Spark", () => {
       command: ["--class", "org.example.Count", "local:///jobs.jar", "--day", "a b"],
       schedule: "0 3 * * *",
       env: { MODE: "full", SPARK_WORKERS: expect.stringContaining("${covey_service.") as string },
-      container: { workdir: "/tmp", entrypoint: ["bash", "-c", programs.driverProgram, "spark"] },
+      container: { workdir: "/tmp", entrypoint: ["bash", "/program/driver.sh"] },
     });
     expect(Object.keys(job.secrets).sort()).toEqual(["key", "spark-secret", "spark-web-password"]);
+  });
+
+  it("has its own files beside the driver's program", () => {
+    const { job } = withJob({}, { files: { "/count.py": "print(1)" } });
+    expect(pathsOf(job)).toEqual(expect.arrayContaining(["/count.py", "/program/driver.sh"]));
+  });
+
+  it("is refused if files beside the result of submit drop the driver's program", () => {
+    let declared!: TerraformStack;
+    synthesized((cluster, stack) => {
+      declared = stack;
+      const job = cluster.addSpark("spark").submit({ application: "/count.py" });
+      cluster.addSpark("other");
+      const files = { "/count.py": "print(1)" };
+      cluster.addJob("lost", { ...job, files });
+      cluster.addJob("merged", { ...job, files: { ...job.files, ...files } });
+    });
+    expect(declared.node.findAll().flatMap(({ node }) => node.validate())).toEqual([
+      expect.stringMatching(/^Spark 'spark': job 'lost' sets files .* pass them to submit/),
+    ]);
   });
 
   it("puts its conf over Spark's, and that over the defaults", () => {

@@ -1,13 +1,10 @@
-import type { JobProps } from "../../job";
-import type { Service } from "../../service";
-import { nameForClients } from "../ground";
-import type { Ground } from "../ground";
-import { driverJob } from "./application";
+import { nameForClients } from "../../kit";
+import type { Ground, JobProps, Service } from "../../kit";
+import { driverJob, lostDrivers } from "./application";
 import type { SparkApplication } from "./application";
 import { addMasters, addWorkers } from "./daemons";
-import { Installation } from "./installation";
+import { Installation, webUser } from "./installation";
 import type { SparkProps } from "./props";
-import { webUser } from "./web-login";
 
 /** Spark in its standalone mode. Made by `Cluster.addSpark`. */
 export class Spark {
@@ -28,6 +25,11 @@ export class Spark {
     this.workers = addWorkers(cluster, this.#installation, this.masters);
     this.webPage = this.#installation.leader;
     this.webPassword = this.#installation.webPassword;
+    // A job is declared after `submit` has returned, so only the synthesis can check it.
+    const { node } = this.workers;
+    node.addValidation({
+      validate: () => lostDrivers(this.#installation, node.scope?.node.children ?? []),
+    });
   }
 
   /**

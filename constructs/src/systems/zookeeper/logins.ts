@@ -1,6 +1,6 @@
 /** JAAS files, from which ZooKeeper's servers and Java clients read their passwords for SASL. */
 import { Fn } from "../../engine";
-import { isLate } from "../../late";
+import { isLate } from "../../kit";
 
 export const clientUser = "client";
 /** The members log in to each other as this user. Only it may change the list of voters. */

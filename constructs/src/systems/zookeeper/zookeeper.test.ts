@@ -32,6 +32,24 @@ describe("ZooKeeper", () => {
     expect(one.job).toMatchObject({ name: "zk-resize", env: { MEMBERS: "1" } });
   });
 
+  it("asks a member before it stops, and updates the leader last, without a pause", () => {
+    const { service } = declared();
+    expect(service).toMatchObject({
+      may_stop: { command: ["bash", "/program/may-stop.sh"] },
+      last: "leader",
+    });
+    expect(service).not.toHaveProperty("update");
+  });
+
+  it("gives the job only its own program, so that a change of it restarts no member", () => {
+    const { service, job } = declared();
+    expect(job["files"]).toMatchObject([
+      { path: "/program/ensemble.sh" },
+      { path: "/program/resize.sh" },
+    ]);
+    expect(JSON.stringify(service["files"])).not.toContain("resize.sh");
+  });
+
   it("keeps the password in secrets alone", () => {
     const { zk, service, job } = declared({ password: "open-sesame" });
     const { secrets, ...rest } = service;

@@ -1,26 +1,26 @@
-import { Duration } from "../../duration";
+import { join } from "node:path";
 import { Fn, Token } from "../../engine";
-import { given } from "../../given";
-import { Health } from "../../health";
-import type { Job } from "../../job";
-import { checked, isLate } from "../../late";
-import type { Service } from "../../service";
-import { Size } from "../../size";
-import type { DataVolume } from "../../volume";
-import { nameForClients } from "../ground";
-import type { Ground } from "../ground";
-import { volumePropsOf } from "../member-props";
-import type { MemberProps } from "../member-props";
-import { exporterProgram } from "./exporter";
+import {
+  checked,
+  Duration,
+  File,
+  given,
+  Health,
+  isLate,
+  MemberSet,
+  nameForClients,
+  Size,
+} from "../../kit";
+import type {
+  CommandHealthOptions,
+  DataVolume,
+  Ground,
+  Job,
+  MemberProps,
+  Service,
+} from "../../kit";
 import { clientLogin, clientUser, escapedPassword, memberUser, serverLogin } from "./logins";
 import type { Passwords } from "./logins";
-import {
-  emptinessScript,
-  memberScript,
-  membersMost,
-  readinessScript,
-  resizeScript,
-} from "./scripts";
 import { settingsText } from "./settings";
 
 const officialImage = "zookeeper:3.9.5-jre-17";
@@ -28,8 +28,11 @@ const loginFile = "zookeeper-jaas.conf";
 const loginOption = `-Djava.security.auth.login.config=/run/secrets/${loginFile}`;
 /** Half is the server's heap. The rest must hold Java itself, and `zkCli.sh` while a member joins. */
 const memoryLeastMib = 384;
-/** The image's entrypoint would write the server id 1 into every member's volume first. */
-const inBash = { entrypoint: ["bash", "-c"] };
+/** Each further voter slows writes down. The resize job looks for running members up to `most`. */
+const memberCount = { default: 3, most: 9 };
+/** Java keeps small files there. */
+const scratch = { "/tmp": Size.mebibytes(16) };
+const program = join(__dirname, "program");
 
 export interface ZooKeeperProps extends MemberProps {
   /** 1 to 9. Three survive the death of one machine, five of two. @default 3 */
@@ -38,6 +41,8 @@ export interface ZooKeeperProps extends MemberProps {
   readonly password?: string;
   /** The size of each member's volume. @default 5 GiB */
   readonly size?: Size;
+  /** The processors of each member. @default 1 */
+  readonly cpus?: number;
   /** ZooKeeper 3.8 or later in the official image's layout. @default "zookeeper:3.9.5-jre-17" */
   readonly image?: string;
   /** Half of it is Java's heap, which holds all data. At least 384 MiB. @default 1 GiB */
@@ -84,7 +89,7 @@ export class ZooKeeper {
     this.#cluster = cluster;
     this.#name = name;
     this.#props = props;
-    this.#members = checkedMembers(title, props.members ?? 3);
+    this.#members = props.members ?? memberCount.default;
     this.port = props.port ?? 2181;
     this.password = props.password ?? cluster.secretFor(`zookeeper/${name}`);
     this.#passwords = {
@@ -94,15 +99,10 @@ export class ZooKeeper {
     this.connectString = connectStringOf(name, this.#members, this.port);
     this.webPage = `${name}--web`;
     this.metrics = `${name}--metrics.service.consul`;
-    this.volume = cluster.addVolume(name, {
-      size: props.size ?? Size.gibibytes(5),
-      members: this.#members,
-      ...volumePropsOf(props),
-    });
     this.resizeJob = this.#addResizeJob();
-    this.service = this.#addService();
-    // A deploy waits for the job, and then for one member after the other.
-    this.service.resource.putTimeouts({ create: "15m", update: "15m" });
+    const { volume, service } = this.#addMembers();
+    this.volume = volume;
+    this.service = service;
   }
 
   /** For `env` of a client. `zkCli.sh` reads `CLIENT_JVMFLAGS` by itself. */
@@ -138,41 +138,54 @@ export class ZooKeeper {
       ...given(this.#props, "registryAuth"),
       cpus: 0.5,
       memory: Size.mebibytes(192),
-      container: inBash,
-      command: [resizeScript],
-      env: { ...this.#scriptEnv(), CONNECT: this.connectString },
+      container: {
+        entrypoint: ["bash", "/program/resize.sh"],
+        ...given(this.#props, "readOnlyRoot"),
+        tmpfs: scratch,
+      },
+      files: {
+        "/program/resize.sh": File.program(join(program, "resize.sh")),
+        "/program/ensemble.sh": File.program(join(program, "member/ensemble.sh")),
+      },
+      env: {
+        ...this.#scriptEnv(),
+        MEMBERS_MOST: `${memberCount.most}`,
+        CONNECT: this.connectString,
+      },
       secrets: { [loginFile]: clientLogin(memberUser, this.#passwords.member) },
       timeout: Duration.minutes(4),
       mayRepeat: true,
     });
   }
 
-  #addService(): Service {
+  #addMembers(): MemberSet {
     const title = titleOf(this.#name);
     const props = this.#props;
     const { quorumPort = 2888, electionPort = 3888, memory = Size.gibibytes(1) } = props;
-    return this.#cluster.addService(this.#name, {
-      image: props.image ?? officialImage,
-      cpus: props.cpus ?? 1,
+    return new MemberSet(this.#cluster, this.#name, props, {
+      kind: "zookeeper",
+      title: "ZooKeeper",
+      members: memberCount,
+      image: officialImage,
+      cpus: 1,
       memory,
-      ...given(props, "constraints", "registryAuth"),
-      instances: this.#members,
-      volumes: [this.volume.at("/data")],
-      network: "host",
+      dataAt: "/data",
+      volume: { size: Size.gibibytes(5) },
+      program: join(program, "member"),
+      // The image's entrypoint would write the server id 1 into every member's volume first.
+      start: ["bash", "/program/start.sh"],
+      scratch,
       sharedPorts: [this.port, quorumPort, electionPort],
       ports: [
         { name: "web", port: 0 },
         { name: "metrics", port: 0 },
       ],
-      container: inBash,
-      command: [memberScript],
       env: {
         ...this.#scriptEnv(),
         QUORUM_PORT: `${quorumPort}`,
         ELECTION_PORT: `${electionPort}`,
         MEMORY_MIB: `${checkedMemory(title, memory.toMebibytes())}`,
         SETTINGS: settingsText(title, props.settings),
-        EXPORTER: exporterProgram,
         SERVER_JVMFLAGS: loginOption,
         // zkServer.sh would open a port for JMX that asks for no password.
         JMXDISABLE: "true",
@@ -181,19 +194,17 @@ export class ZooKeeper {
       secretAccess: { owner: "zookeeper", mode: "400" },
       // No member serves during an election. An update replaces old members that are not ready at
       // once, so they must stay ready for longer than an election takes.
-      readiness: Health.command(["bash", "-c", readinessScript], {
-        intervalMs: 2000,
-        timeoutMs: 5000,
-        minFailures: 10,
-      }),
+      readiness: check("is_voter", { intervalMs: 2000, minFailures: 10 }),
       dnsNames: {
-        empty: Health.command(["sh", "-c", emptinessScript], { intervalMs: 5000, timeoutMs: 5000 }),
+        empty: check("is_empty", { intervalMs: 5000 }),
+        leader: check("is_leader", { intervalMs: 2000 }),
       },
+      // It asks up to nine members, and waits 3 s for each.
+      mayStop: { command: ["bash", "/program/may-stop.sh"], timeoutMs: 40_000 },
+      last: "leader",
       beforeUpdate: this.resizeJob,
       // A rollback to fewer members would stop voters that the job has not removed.
       rollback: false,
-      update: { pauseMs: 3000 },
-      killGraceMs: 60_000,
     });
   }
 }
@@ -202,15 +213,9 @@ function titleOf(name: string): string {
   return `ZooKeeper '${name}'`;
 }
 
-function checkedMembers(title: string, members: number): number {
-  return checked(
-    members,
-    () => Number.isInteger(members) && members >= 1 && members <= membersMost,
-    () =>
-      new RangeError(
-        `${title}: members is ${members}, must be a whole number from 1 to ${membersMost}; 3 or 5 suit most uses`,
-      ),
-  );
+/** A check that runs a function of member.sh. */
+function check(name: string, options: CommandHealthOptions): Health {
+  return Health.command(["bash", "/program/check.sh", name], { timeoutMs: 5000, ...options });
 }
 
 function checkedMemory(title: string, mebibytes: number): number {

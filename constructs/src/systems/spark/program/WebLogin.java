@@ -1,28 +1,22 @@
-export const webLoginClass = "WebLogin";
-export const webUser = "spark";
-
-/** Where `prepare` in programs.ts leaves the one header that opens the pages. */
-export const authorizationFile = "/dev/shm/spark/authorization";
-
-/**
- * A servlet filter for basic authentication. Spark guards its pages only by such filters, and the
- * one that it brings wants a bearer token, which a browser cannot send.
- *
- * Each container compiles it with Janino, which is among Spark's jars, so no image has to bring it.
- * Janino does not know all of Java: keep to the language of Java 7.
- */
-export const webLoginSource = `import jakarta.servlet.*;
+// A servlet filter for basic authentication. Spark guards its pages only by such filters, and the
+// one that it brings wants a bearer token, which a browser cannot send.
+//
+// Each container compiles it with Janino, which is among Spark's jars, so no image has to bring it.
+// Janino does not know all of Java: keep to the language of Java 7.
+import jakarta.servlet.*;
 import jakarta.servlet.http.*;
 import java.io.*;
 import java.nio.file.Files;
 import java.security.MessageDigest;
 
-public class ${webLoginClass} implements Filter {
+public class WebLogin implements Filter {
   private byte[] expected;
 
   public void init(FilterConfig config) throws ServletException {
     try {
-      expected = Files.readAllBytes(new File("${authorizationFile}").toPath());
+      // prepare.sh leaves the one header that opens the pages in this file.
+      File header = new File(System.getenv("SPARK_CONF_DIR"), "authorization");
+      expected = Files.readAllBytes(header.toPath());
     } catch (IOException error) {
       throw new ServletException(error);
     }
@@ -42,4 +36,3 @@ public class ${webLoginClass} implements Filter {
 
   public void destroy() {}
 }
-`;

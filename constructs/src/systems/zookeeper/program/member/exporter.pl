@@ -1,9 +1,7 @@
-/**
- * Serves the figures of ZooKeeper's command `mntr` in Prometheus' text format, one request at a
- * time. ZooKeeper's own exporter is an optional library, which Debian's build lacks. This program
- * needs only `perl-base`, which every image made from Debian or Ubuntu has.
- */
-export const exporterProgram = String.raw`use strict;
+# Serves the figures of ZooKeeper's command "mntr" in Prometheus' text format, one request at a
+# time. ZooKeeper's own exporter is an optional library, which Debian's build lacks. This program
+# needs only perl-base, which every image made from Debian or Ubuntu has.
+use strict;
 use IO::Socket::INET;
 
 sub metrics {
@@ -44,4 +42,3 @@ while (1) {
   eval { alarm 3; answer($client); };
   alarm 0;
 }
-`;
