@@ -156,7 +156,8 @@ module.exports = {
     "certified-host.ts": { may: [], node: true },
     "project-files.ts": { may: [], node: true },
     members: { may: ["*"], node: true },
-    systems: { may: ["*"], node: true },
+    // A system imports only what users can: the kit, and the engine's package.
+    systems: { may: ["kit.ts", "engine.ts"], node: true },
     "*": {
       may: [
         "engine.ts",

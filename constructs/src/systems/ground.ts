@@ -1,1 +1,0 @@
-export { type Ground, nameForClients } from "../members/ground";
