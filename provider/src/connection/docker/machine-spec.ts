@@ -43,7 +43,7 @@ const stopTimeoutS = 70;
  * Added to Docker's default set. SYS_ADMIN: mounts of layers and cgroups. NET_ADMIN: bridges and
  * packet filter of the inner engine. SYS_PTRACE: commands in a task of another user than root.
  * `--privileged` would also give every device of the host, and fails on a host that lacks a single
- * capability (docs/decisions/0010).
+ * capability (docs/decisions/0010 and 0054).
  */
 const capabilities = ["SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE"];
 
