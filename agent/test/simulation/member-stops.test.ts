@@ -55,7 +55,44 @@ describe("an update", () => {
       world.startAgent(victim);
     }
     await cluster.settled();
-    expect([stopped(), harmful()]).toEqual([[2, 0, 1], []]);
+    // A follower that lags or does not answer lets the other one go first.
+    expect([stopped().slice(0, 2).sort(), stopped().slice(2), harmful()]).toEqual([
+      [0, 2],
+      [1],
+      [],
+    ]);
+  });
+
+  it.each(seeds(30))("ends however often the definition changes, seed %i", async (seed) => {
+    await deploy(seed, replicated(3));
+    for (let round = 0; round < 5; round++) {
+      await world.put(replicated(3, { image: world.random.pick(["db:1", "db:2", "db:3"]) }));
+      await cluster.pass(world.random.between(100, 25_000));
+    }
+    await cluster.settled();
+    expect([view()?.updated, harmful()]).toEqual([3, []]);
+  });
+
+  it("does not take the leader while the other members cannot be asked", async () => {
+    await deploy(1, replicated(3));
+    await cluster.pass(20_000);
+    for (const member of [0, 2]) world.machine(nodeOf(member)).engine.hangingCalls.add("exec");
+    await world.put(replicated(3, { image: "db:2" }));
+    await cluster.until("the refusal", () => view()?.stopRefused !== undefined);
+    expect([view()?.stopRefused?.message, stopped()]).toEqual([
+      expect.stringMatching(/^mayStop could not run/),
+      [],
+    ]);
+  });
+
+  it("that is taken back during a hand-over leaves the member running", async () => {
+    await deploy(1, replicated(2));
+    await world.put(replicated(2, { image: "db:2" }));
+    await world.until(() => system.handOvers.includes("1 update"), 60_000);
+    await world.put(replicated(2));
+    await cluster.settled();
+    await cluster.pass(20_000);
+    expect([stopped(), harmful(), view()?.stopRefused]).toEqual([[0, 0], [], undefined]);
   });
 
   it("takes another member if one refuses, then says why it waits, and is not rolled back", async () => {

@@ -67,8 +67,8 @@ export function mustBeAsked({ instance }: Leaving, handsOver: Instance | undefin
 export function dueOf(wanted: readonly Leaving[], members: Members): Due[] {
   const { staying, isSteady, handsOver, asks } = members;
   const why = urgency.find((reason) => wanted.some((one) => one.why === reason));
-  return wanted
-    .filter((one) => (handsOver ? one.instance === handsOver : one.why === why))
+  const begun = wanted.find(({ instance }) => instance === handsOver);
+  return (begun ? [begun] : wanted.filter((one) => one.why === why))
     .filter(({ instance }) => staying.every((one) => one === instance || isSteady(one)))
     .sort((a, b) => (b.instance.spec.member ?? 0) - (a.instance.spec.member ?? 0))
     .map((one) => {

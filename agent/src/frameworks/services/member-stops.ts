@@ -49,18 +49,22 @@ export class MemberStops {
     }
   }
 
-  /** The leader's turn comes when no other is left. A member that does not answer may be the leader. */
+  /**
+   * The leader's turn comes when no other is left. A member that does not answer may be the leader, so
+   * it comes after those that follow for certain.
+   */
   private async withoutLeader(due: readonly Due[], name: string | undefined) {
     if (name === undefined || due.length === 1) return due;
-    const leads = await Promise.all(
-      due.map(async ({ instance: { taskId, node, spec } }) => {
+    const answers = await Promise.all(
+      due.map(({ instance: { taskId, node, spec } }) => {
         const timeoutMs = spec.dnsNames?.find((one) => one.name === name)?.check.timeoutMs ?? 0;
         const asked = this.sight.ask(node, { kind: "has-name", taskId, name, timeoutMs });
-        return (await asked.catch(() => undefined))?.refusal === undefined;
+        return asked.catch(() => undefined);
       }),
     );
-    const followers = due.filter((_, index) => !leads[index]);
-    return followers.length > 0 ? followers : due;
+    const followers = due.filter((_, index) => answers[index]?.refusal !== undefined);
+    const silent = due.filter((_, index) => answers[index] === undefined);
+    return [followers, silent].find((some) => some.length > 0) ?? due;
   }
 
   private async agrees(one: Due, kind: StopCommand): Promise<boolean> {
