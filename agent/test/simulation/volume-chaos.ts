@@ -9,6 +9,10 @@ const faultsPerRound = 12;
 /** One with two volumes, one with members. Two jobs take turns with a fourth volume. */
 const services = [mounting("db", ["data", "log"]), mounting("trio", ["trio"], { instances: 3 })];
 
+/** The simulated engine lets every command succeed. */
+const agreeing = { command: ["true"], timeoutMs: 1000 };
+const asking = { mayStop: agreeing, beforeStop: agreeing };
+
 type Wish = (cluster: VolumeCluster, fault: Fault) => Promise<unknown>;
 
 /** A volume whose node is away may give up its data at once, so only others are restored. */
@@ -33,8 +37,8 @@ const wishes: readonly Wish[] = [
   ),
   ...services.map(
     (spec): Wish =>
-      ({ world }, { node }) =>
-        world.services().putService({ ...spec, image: node }),
+      ({ world }, { node, side }) =>
+        world.services().putService({ ...spec, image: node, ...(side.length % 2 === 1 && asking) }),
   ),
   ({ world }, { node }) => world.masterControl().drain(node, 3000),
 ];
@@ -73,7 +77,7 @@ async function deploy(cluster: VolumeCluster): Promise<void> {
       image: "job:1",
       volumes: [{ volume: "spool", target: "/spool" }],
     });
-  for (const spec of services) await cluster.world.put(spec);
+  for (const spec of services) await cluster.world.put({ ...spec, ...asking });
 }
 
 async function troubles(cluster: VolumeCluster, seed: string): Promise<void> {
