@@ -230,7 +230,7 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     const ended = await containers.exec(id, ["sh", "-c", "echo out; echo err >&2; exit 3"], 5000);
     expect(ended.exitCode).toBe(3);
     expect(ended.output.split(" ").sort()).toEqual(["err", "out"]);
-    const told = await containers.exec(id, ["printenv", "WHY"], 5000, { WHY: "a drain" });
+    const told = await containers.exec(id, ["sh", "-c", "echo $WHY"], 5000, { WHY: "a drain" });
     expect(told.output).toBe("a drain");
     expect(await containers.exec(id, ["true"], 5000)).toEqual({ exitCode: 0, output: "" });
     const slow = ["sh", "-c", "echo begun; sleep 300"];
