@@ -19,7 +19,7 @@ import { measureSizes } from "./measure-sizes";
 import { coreMs } from "./mesh/core-time";
 import { newTerm } from "./term-world";
 
-/** As many as two cores allow, which master and agents share. The goal is for far more. */
+/** The master and its agents share two cores, which carry 500 agents. The goal is 10,000. */
 const size: Size = { count: 500, tasks: 5000 };
 const host = "127.0.0.1";
 /** How often the master's clock advances; reading the core time is slow. */
