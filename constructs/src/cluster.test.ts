@@ -20,6 +20,23 @@ function resources(stack: TerraformStack, type: string): Record<string, unknown>
 
 const three = [Host.local(), Host.local(), Host.local()];
 
+describe("a system without passwords", () => {
+  const requiring = (props: object) => () => {
+    new Cluster(newStack(), "prod", { voters: 1, ...props }).requireFirewall("HDFS 'data'");
+  };
+
+  it.each([{}, { firewall: false }, { trustedNetwork: false }])("is refused with %j", (props) => {
+    expect(requiring(props)).toThrow(/HDFS 'data' has no passwords.*'firewall: true'.*'prod'/);
+  });
+
+  it.each([{ firewall: true }, { firewall: { allow: [] } }, { trustedNetwork: true }])(
+    "runs with %j",
+    (props) => {
+      expect(requiring(props)).not.toThrow();
+    },
+  );
+});
+
 describe("a cluster", () => {
   it("makes the first nodes it is given its voters, however late they come", () => {
     const stack = newStack();

@@ -47,6 +47,14 @@ export interface ExternalConsul {
   readonly key?: string;
 }
 
+export interface Firewall {
+  /**
+   * Addresses and networks that reach every port, as the nodes do: `["10.1.0.0/16", "fd00::/8"]`.
+   * @default only the nodes and their containers
+   */
+  readonly allow?: readonly string[];
+}
+
 export interface ClusterProps {
   /** The cluster's name. @default the construct's id */
   readonly name?: string;
@@ -74,6 +82,18 @@ export interface ClusterProps {
    * @default the agents run Consul themselves, with a server on each voter
    */
   readonly consul?: ExternalConsul;
+  /**
+   * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load
+   * balancers and `public` ports stay open. Each node needs root and the program `nft`.
+   * @default false
+   */
+  readonly firewall?: boolean | Firewall;
+  /**
+   * States that only trusted machines can reach the nodes. Systems without passwords, such as HDFS,
+   * then run without `firewall`.
+   * @default false
+   */
+  readonly trustedNetwork?: boolean;
 }
 
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
@@ -82,6 +102,7 @@ export class Cluster extends Construct {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
+  private readonly keepsStrangersOut: boolean;
   private readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
@@ -96,6 +117,7 @@ export class Cluster extends Construct {
     this.name = checkedName("cluster", props.name ?? id);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
+    this.keepsStrangersOut = Boolean(props.firewall) || props.trustedNetwork === true;
     declareProvider(this);
     const cluster = {
       name: this.name,
@@ -250,6 +272,17 @@ export class Cluster extends Construct {
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
     return Fn.sha256(`${purpose}:${this.resource.token}`);
+  }
+
+  /**
+   * A system whose programs have no passwords calls this with its title, such as `HDFS 'data'`.
+   * @throws Error unless the cluster has `firewall` or `trustedNetwork`
+   */
+  requireFirewall(title: string): void {
+    if (this.keepsStrangersOut) return;
+    throw new Error(
+      `${title} has no passwords, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
+    );
   }
 
   /**

@@ -3,7 +3,7 @@
  * work.
  */
 export { Cluster } from "./cluster";
-export type { ClusterProps, ExternalConsul } from "./cluster";
+export type { ClusterProps, ExternalConsul, Firewall } from "./cluster";
 export { CoveyProvider } from "./generated/provider";
 export type { CoveyProviderConfig } from "./generated/provider";
 export type { ContainerOptions, Volume } from "./container";

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as today from "@covey/constructs";
-import type { Cluster, Repository, Size } from "@covey/constructs";
+import type { Cluster, ClusterProps, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
 import { run } from "../../scripts/command";
 import { Lab } from "../../scripts/lab/lab";
@@ -18,6 +18,10 @@ export interface LabClusterOptions {
   readonly voters?: number;
   /** The memory that each node offers. @default 2 GiB */
   readonly memory?: Size;
+  /** With a firewall, the machine that runs the test is a stranger. @default none */
+  readonly firewall?: ClusterProps["firewall"];
+  /** The attributes of the node on the host of this name. @default none */
+  readonly attributes?: (host: string) => Readonly<Record<string, string>>;
 }
 
 /** A cluster on a lab of its own, described by constructs. Its nodes have the hosts' names. */
@@ -27,7 +31,8 @@ export class LabCluster {
   readonly project = new TerraformProject();
   #constructs = today;
 
-  constructor(private readonly options: LabClusterOptions = {}) {}
+  /** A test may change `options` between deploys. */
+  constructor(public options: LabClusterOptions = {}) {}
 
   async up(hosts: number, images: readonly string[], release?: ReleasedVersion): Promise<void> {
     await this.lab.up({ hosts, diskMib: 8192 });
@@ -65,13 +70,19 @@ export class LabCluster {
   write(program: Program, without: readonly string[] = []): void {
     const { Cluster, Host, Size } = this.#constructs;
     const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
-    const { voters = 3, memory = Size.gibibytes(2) } = this.options;
-    const cluster = new Cluster(stack, "c", { name: "lab", voters, mesh: "lan" });
+    const { voters = 3, memory = Size.gibibytes(2), firewall, attributes } = this.options;
+    const cluster = new Cluster(stack, "c", {
+      name: "lab",
+      voters,
+      mesh: "lan",
+      ...(firewall && { firewall }),
+    });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
     const resources = { cpus: 4, memory };
     for (const { name, address, hostKey } of hosts.filter((one) => !without.includes(one.name)))
       cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
         resources,
+        ...(attributes && { attributes: attributes(name) }),
       });
     program(cluster, this.#constructs);
     const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };

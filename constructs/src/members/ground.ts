@@ -9,6 +9,8 @@ export interface Ground {
   addJob(name: string, props: JobProps): Job;
   /** A secret that is the same in every deploy of this cluster. */
   secretFor(purpose: string): string;
+  /** Refuses a system without passwords, unless the cluster has `firewall` or `trustedNetwork`. */
+  requireFirewall(title: string): void;
 }
 
 /**

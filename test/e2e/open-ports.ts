@@ -1,0 +1,38 @@
+import { connect } from "node:net";
+import { defaultPorts } from "../../agent/src/contract/limits";
+import type { Lab } from "../../scripts/lab/lab";
+import type { LabHost } from "../../scripts/lab/lab-host";
+
+const openByDesign = [22, defaultPorts.api];
+/** The kernel accepts a connection within milliseconds, however busy the listening program is. */
+const acceptsWithinMs = 2000;
+
+/** Whether a TCP connection from the machine that runs the test is accepted. */
+export function accepts(address: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host: address, port, timeout: acceptsWithinMs });
+    const end = (accepted: boolean) => (): void => {
+      socket.destroy();
+      resolve(accepted);
+    };
+    socket.once("connect", end(true)).once("error", end(false)).once("timeout", end(false));
+  });
+}
+
+/**
+ * The TCP ports that listen on the lab's running hosts and that the test's machine can reach, but
+ * for SSH and the API. Each entry is like `h1:9870`.
+ */
+export async function openToStrangers(lab: Lab): Promise<string[]> {
+  const found = await Promise.all(lab.hosts.filter(({ isUp }) => isUp).map(openOn));
+  return found.flat();
+}
+
+async function openOn(host: LabHost): Promise<string[]> {
+  // Docker's proxy listens on each published port, so the list has those of containers too.
+  const sockets = await host.shell("ss --no-header --listening --tcp --numeric");
+  const listening = new Set([...sockets.matchAll(/:(\d+)\s/g)].map(([, port]) => Number(port)));
+  const ports = [...listening].filter((port) => !openByDesign.includes(port)).sort((a, b) => a - b);
+  const accepted = await Promise.all(ports.map((port) => accepts(host.address, port)));
+  return ports.filter((_, index) => accepted[index]).map((port) => `${host.name}:${port}`);
+}
