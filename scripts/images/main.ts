@@ -4,6 +4,7 @@
  */
 import { errorMessage } from "../../agent/src/model/error-message";
 import { ensureExampleShopImage } from "./example-shop-image";
+import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
@@ -25,6 +26,7 @@ async function main(): Promise<void> {
     ensureRabbitMQImage,
     ensureSparkImage,
     ensureZooKeeperImage,
+    ensureHadoopImage,
     ensureExampleShopImage,
     ensureRedisImage,
   ])

@@ -9,8 +9,9 @@ export async function ensureSparkImage(say: (line: string) => void): Promise<str
     {
       name: "covey-spark:1",
       describedIn: [__filename],
+      hasJava: true,
       users: [{ name: "spark", id: 185, home: "/nonexistent" }],
-      debianPackages: ["openjdk-17-jre-headless", "python3", "wget"],
+      debianPackages: ["python3", "wget"],
       files: {
         [sparkHome]: "/opt/spark",
         [join(__dirname, "spark/entrypoint.sh")]: "/opt/entrypoint.sh",

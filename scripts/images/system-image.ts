@@ -36,6 +36,8 @@ export interface SystemImage {
   readonly name: string;
   /** The files that describe the image, which is rebuilt when one of them or of `files` changes. */
   readonly describedIn: readonly string[];
+  /** Java 17 is the first layer, so that a host pulls it once for all images that have it. */
+  readonly hasJava?: boolean;
   /** They exist before the packages do, which would otherwise choose numbers of their own. */
   readonly users: readonly User[];
   readonly debianPackages?: readonly string[];
@@ -82,6 +84,7 @@ function dockerfile(image: SystemImage): string {
   const { users, debianPackages = [], condaPackages = [], files = {} } = image;
   return [
     `FROM ${base.name}`,
+    ...(image.hasJava === true ? [installDebian(["default-jre-headless"])] : []),
     ...users.map(addUser),
     ...(debianPackages.length === 0 ? [] : [installDebian(debianPackages)]),
     ...(condaPackages.length === 0 ? [] : [`COPY conda ${condaPrefix}`]),

@@ -18,8 +18,9 @@ const takeScripts = [
 const image: SystemImage = {
   name: "covey-zookeeper:1",
   describedIn: [__filename],
+  hasJava: true,
   users: [{ name: "zookeeper", id: 1000, home: "/home/zookeeper" }],
-  debianPackages: ["default-jre-headless", "libzookeeper-java", "gosu"],
+  debianPackages: ["libzookeeper-java", "gosu"],
   files: {
     [here("docker-entrypoint.sh")]: "/docker-entrypoint.sh",
     [here("zkEnv.sh")]: `${home}/bin/zkEnv.sh`,
