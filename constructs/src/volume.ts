@@ -74,6 +74,12 @@ export interface DataVolumeProps {
   /** `UID` or `UID:GID` for the folder of a new volume. @default the agent's user, and all may write */
   readonly owner?: string;
   /**
+   * `NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers
+   * while no task runs there, and while that node is dead.
+   * @default false
+   */
+  readonly names?: boolean;
+  /**
    * The former name. The volume takes over that one's data, even if it was destroyed and kept.
    * @default none
    */
@@ -117,7 +123,7 @@ export class DataVolume extends Construct {
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
-      ...given(config, "renamedFrom"),
+      ...given(config, "renamedFrom", "names"),
       ...constraintsConfig(constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
       ...(deleteAfter && { deleteAfterMs: durationOf(deleteAfter).toMilliseconds() }),

@@ -47,6 +47,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     );
     const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
+      catalog: adapters.catalog,
       jobs: jobs.commands,
     });
     return new Map<string, Framework>([

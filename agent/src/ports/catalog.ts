@@ -46,6 +46,10 @@ export interface Catalog {
   removeNode(node: string): Promise<number>;
   /** Master only: nodes of this cluster that have entries, whether they are alive or not. */
   listNodes(): Promise<string[]>;
+  /** Master only: the names that no node's death takes out of DNS, each with its address. */
+  listFixed(): Promise<ReadonlyMap<string, string>>;
+  /** Master only: sets the address of such a name. undefined removes the name. */
+  setFixed(name: string, address: string | undefined): Promise<void>;
   /** Gives a service a token for its own keys in Consul. Every node gets the same token. */
   grantKeys(service: string): Promise<Record<"token" | "prefix" | "url", string>>;
   /** Ends that token. The keys stay. */

@@ -70,6 +70,23 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     expect(await resolve("kept")).toEqual([`${net}.21`]);
   });
 
+  test("a fixed name answers without a check, survives sweeps, and leaves no node behind", async () => {
+    const answers = (name: string, addresses: string[]) =>
+      eventually(name, async () => (await resolve(name)).join() === addresses.join());
+    await other.setFixed("data--at-0", "10.0.0.1");
+    await other.setFixed("data--at-1", `${net}.22`);
+    await other.setFixed("data--at-0", "10.0.0.2");
+    await own.removeNode("n2");
+    await answers("data--at-0", ["10.0.0.2"]);
+    expect(await resolver.reverse(`${net}.22`)).toEqual([expect.stringMatching(/^n2\.node\./)]);
+    await own.setFixed("data--at-0", undefined);
+    await answers("data--at-0", []);
+    expect([...(await own.listFixed())]).toEqual([["data--at-1", `${net}.22`]]);
+    await own.setFixed("data--at-1", undefined);
+    const nodes = await (await fetch(`${servers.url(0)}/v1/catalog/nodes`)).text();
+    expect(nodes).not.toContain("covey-names");
+  });
+
   test("a check fails if nobody renews its TTL", async () => {
     await own.register({ ...ttl("covey-task-c", "brief", 1), check: { kind: "ttl", ttlMs: 300 } });
     await own.setHealth("covey-task-c", true, "");

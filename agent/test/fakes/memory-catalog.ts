@@ -24,6 +24,7 @@ interface Held {
 /** The entries of all nodes together. */
 export class MemoryCatalogWorld {
   readonly held = new Map<string, Held>();
+  readonly fixed = new Map<string, string>();
 
   /** The entries that the catalog itself shows. */
   get seen(): readonly Held[] {
@@ -98,6 +99,17 @@ export class MemoryCatalog implements Catalog {
     return this.call(() => [...new Set(this.world.seen.map(({ node }) => node))]);
   }
 
+  listFixed(): Promise<ReadonlyMap<string, string>> {
+    return this.call(() => new Map(this.world.fixed));
+  }
+
+  setFixed(name: string, address: string | undefined): Promise<void> {
+    return this.call(() => {
+      if (address === undefined) this.world.fixed.delete(name);
+      else this.world.fixed.set(name, address);
+    });
+  }
+
   grantKeys(service: string): ReturnType<Catalog["grantKeys"]> {
     return Promise.resolve({ token: `token of ${service}`, prefix: `${service}/`, url: "" });
   }
@@ -113,6 +125,7 @@ export class MemoryCatalog implements Catalog {
   /** The catalog loses all its data. */
   wipe(): void {
     this.world.held.clear();
+    this.world.fixed.clear();
   }
 
   /** The answer of DNS: `address:port` of a service's passing entries on all nodes, sorted. */

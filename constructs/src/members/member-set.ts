@@ -62,6 +62,7 @@ export class MemberSet {
   readonly volume: DataVolume;
   readonly service: Service;
   readonly #passwords: Readonly<Record<string, string>>;
+  readonly #hasNames: boolean;
 
   /** @throws RangeError if the system does not work with this number of members */
   constructor(cluster: Ground, name: string, props: MemberProps, definition: MemberDefinition) {
@@ -69,6 +70,7 @@ export class MemberSet {
     this.title = `${title} '${name}'`;
     this.members = checkedMembers(this.title, props.members ?? members.default, members);
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
+    this.#hasNames = volume.names === true;
     this.volume = cluster.addVolume(name, {
       ...volume,
       ...given(props, "size", ...volumeProps),
@@ -88,6 +90,16 @@ export class MemberSet {
    */
   hostOf(member?: number | string): string {
     return hostName(this.service.name, member);
+  }
+
+  /**
+   * The name in DNS of the node that holds this member's volume. Unlike `hostOf`, it also answers
+   * while the member is stopped or its host is dead.
+   * @throws Error if the definition's `volume` lacks `names`
+   */
+  addressOf(member: number | string): string {
+    if (this.#hasNames) return hostName(this.service.name, `at-${member}`);
+    throw new Error(`${this.title}: its members have no lasting names; set names in its volume`);
   }
 
   /** As `hostOf`, for a client's `env`: Terraform then deploys the client when the members are ready. */

@@ -14,6 +14,7 @@ import type { TaskSpec } from "../../model/task/task";
 import { mountOf } from "../../model/volume/mount";
 import type { VolumeAnswer, VolumeOrder } from "../../model/volume/order";
 import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
+import type { Catalog } from "../../ports/catalog";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
@@ -22,9 +23,10 @@ import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
 
-/** The adapter and the framework that volumes call. */
+/** The adapters and the framework that volumes call. */
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
+  readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
   /** Backups and restores are jobs. Throws ControlError. */
   readonly jobs: {
     job(name: string): JobView;

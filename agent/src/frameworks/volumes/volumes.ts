@@ -16,6 +16,7 @@ import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
 import { Finder } from "./finder";
 import { MemberLoop } from "./member-loop";
+import { MemberNames } from "./member-names";
 import { volumeMetrics } from "./metrics";
 import { volumeProblems } from "./problems";
 import { Registry, type VolumesWorld } from "./registry";
@@ -42,6 +43,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
   private readonly registry: Registry;
   private readonly account: DiskAccount;
   private readonly finder: Finder;
+  private readonly names: MemberNames;
   /** By volume and member. */
   private readonly loops = new Map<string, MemberLoop[]>();
   private known: Volumes = new Map();
@@ -58,6 +60,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
     this.registry = registry;
     this.backups = new BackupRuns(registry);
     this.account = new DiskAccount(registry);
+    this.names = new MemberNames(registry);
     this.finder = new Finder(
       registry,
       (name, number) => this.loops.get(name)?.[number]?.memory.isClosed !== undefined,
@@ -89,6 +92,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
       if (volume !== this.known.get(name) || gone !== this.gone) this.wake(volume);
     this.tidySoon();
     this.searchAfter(0);
+    this.names.look();
     [this.known, this.gone] = [volumes, gone];
     return [];
   }
@@ -105,6 +109,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
       if (volume.states.flatMap(copiesOf).some(({ node }) => node === name)) this.wake(volume);
     this.tidySoon();
     this.searchAfter(0);
+    if (!this.host.unread()) this.names.look();
     return [];
   }
 

@@ -1,5 +1,5 @@
 import type { InputOf, StoredOf } from "../definition/field";
-import { choice, command, list, map, object, text, whole } from "../definition/field";
+import { choice, command, flag, list, map, object, text, whole } from "../definition/field";
 import { jobFields, jobLimits } from "../job";
 import { serviceFields } from "../service";
 import { taskLimits } from "../task/limits";
@@ -127,6 +127,12 @@ export const volumeFields = {
     max: membersMax,
     says: "Numbered volumes on different nodes, one for each instance. Only for programs that replicate their data, because a lost member starts empty.",
   }),
+  names: flag({
+    optional: true,
+    unless: false,
+    since: "0.3.0",
+    says: "`NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers while no task runs there, and while that node is dead. Default: false.",
+  }),
   replaceAfterMs: whole({
     default: 600_000,
     min: 1000,
@@ -214,6 +220,11 @@ export type VolumeInput = InputOf<typeof volumeInputFields>;
 /** `restore` reads the volume's own backups, `seed` those of `restoreFrom`. */
 export function jobsOf(volume: string): Record<"backup" | "restore" | "seed", string> {
   return { backup: `backup-${volume}`, restore: `restore-${volume}`, seed: `seed-${volume}` };
+}
+
+/** The label in DNS of a member of a volume with `names`. */
+export function memberName(volume: string, member: number): string {
+  return `${volume}--at-${member}`;
 }
 
 /** Tells the jobs of a volume from a user's own with such a name. It holds the volume's name. */

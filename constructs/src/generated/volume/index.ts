@@ -45,6 +45,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
+  * `NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers while no task runs there, and while that node is dead. Default: false.
+  */
+  readonly names?: boolean | cdktf.IResolvable;
+  /**
   * `keep`: the data stays on its node, and a volume of the same name finds it again.
   */
   readonly onDestroy?: string;
@@ -1296,6 +1300,7 @@ export class Volume extends cdktf.TerraformResource {
     this._form = config.form;
     this._members = config.members;
     this._name = config.name;
+    this._names = config.names;
     this._onDestroy = config.onDestroy;
     this._onNodeGone = config.onNodeGone;
     this._owner = config.owner;
@@ -1453,6 +1458,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // names - computed: false, optional: true, required: false
+  private _names?: boolean | cdktf.IResolvable;
+  public get names() {
+    return this.getBooleanAttribute('names');
+  }
+  public set names(value: boolean | cdktf.IResolvable) {
+    this._names = value;
+  }
+  public resetNames() {
+    this._names = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get namesInput() {
+    return this._names;
+  }
+
   // nodes - computed: true, optional: false, required: false
   public get nodes() {
     return this.getListAttribute('nodes');
@@ -1603,6 +1624,7 @@ export class Volume extends cdktf.TerraformResource {
       form: cdktf.stringToTerraform(this._form),
       members: cdktf.numberToTerraform(this._members),
       name: cdktf.stringToTerraform(this._name),
+      names: cdktf.booleanToTerraform(this._names),
       on_destroy: cdktf.stringToTerraform(this._onDestroy),
       on_node_gone: cdktf.stringToTerraform(this._onNodeGone),
       owner: cdktf.stringToTerraform(this._owner),
@@ -1669,6 +1691,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      names: {
+        value: cdktf.booleanToHclTerraform(this._names),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       on_destroy: {
         value: cdktf.stringToHclTerraform(this._onDestroy),

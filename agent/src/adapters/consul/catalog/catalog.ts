@@ -30,6 +30,10 @@ export interface ConsulCatalogOptions extends ConsulAccess {
 type Check = Readonly<Partial<Record<"Type" | "Node" | "ServiceID" | "Status", unknown>>>;
 type Checks = Readonly<Record<string, Check | undefined>>;
 
+type Fixed = Readonly<Record<"Service" | "Address", string>>;
+
+/** Consul demands an address of each node. This domain never resolves (RFC 2606). */
+const noAddress = "covey.invalid";
 const callDeadlineMs = 5000;
 const removedAtOnce = 16;
 /** How many of Consul's nodes are asked at once; an external Consul may have a thousand. */
@@ -185,6 +189,28 @@ class ConsulCatalog implements Catalog {
       for (const { node } of this.entriesIn(await this.servicesAt(consulNode))) nodes.add(node);
     });
     return [...nodes];
+  }
+
+  async listFixed(): Promise<ReadonlyMap<string, string>> {
+    const services = (await this.servicesAt(this.fixedNode())) as Record<string, Fixed> | null;
+    return new Map(Object.values(services ?? {}).map((one) => [one.Service, one.Address]));
+  }
+
+  async setFixed(name: string, address: string | undefined): Promise<void> {
+    const Node = this.fixedNode();
+    if (address !== undefined) {
+      const body = { Node, Address: noAddress, Service: { Service: name, Address: address } };
+      return this.put("/v1/catalog/register", `enter the name ${name}`, body);
+    }
+    // The node goes with its last name, so that nothing stays in an external Consul.
+    const isLast = [...(await this.listFixed()).keys()].every((one) => one === name);
+    const body = { Node, ...(!isLast && { ServiceID: name }) };
+    return this.put("/v1/catalog/deregister", `remove the name ${name}`, body);
+  }
+
+  /** No Consul agent has this name, so no check ever fails its services. */
+  private fixedNode(): string {
+    return `covey-names--${this.options.cluster}`;
   }
 
   async ping(): Promise<string | undefined> {
