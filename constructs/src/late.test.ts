@@ -274,7 +274,9 @@ describe("whatever Terraform knows only later", () => {
   };
 
   it("may be in a service", () => {
-    const sample: Named<Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames">> = {
+    const sample: Named<
+      Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames" | "problems">
+    > = {
       ...workload(),
       name: "web",
       instances: 2,
@@ -288,6 +290,8 @@ describe("whatever Terraform knows only later", () => {
       mayStop: { command: ["may"], timeoutMs: 1000 },
       beforeStop: { command: ["before"], timeoutMs: 1000 },
       last: "primary",
+      near: "data",
+      nodeEnv: { RACK: "rack" },
       consulToken: true,
       sharedPorts: [5432],
       update: { atOnce: 2, pauseMs: 1, canary: 1, watchMs: 1, promote: "manual" },
@@ -343,6 +347,7 @@ describe("whatever Terraform knows only later", () => {
       members: 3,
       adopt: "old",
       owner: "999:999",
+      names: true,
       renamedFrom: "former",
       replaceAfter: hour,
       deleteAfter: hour,

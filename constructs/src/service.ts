@@ -1,16 +1,22 @@
 import { dependOn } from "./depend-on";
 import type { Construct } from "./engine";
 import { Service as ServiceResource } from "./generated/service";
-import type { ServiceHealth, ServiceMayStop, ServiceReadiness } from "./generated/service";
+import type {
+  ServiceDnsNames,
+  ServiceHealth,
+  ServiceMayStop,
+  ServiceReadiness,
+} from "./generated/service";
 import { given } from "./given";
 import type { Health } from "./health";
 import type { Job } from "./job";
-import { checked, holdsAny, isLate, listOf } from "./late";
+import { checked, holdsAny, isLate, listOf, mapOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import type { Node } from "./node";
 import { namesOf } from "./ports";
 import type { ServicePort } from "./ports";
+import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
 import type { InCluster, WorkloadProps } from "./workload";
 
@@ -102,6 +108,23 @@ export interface ServiceProps extends WorkloadProps {
    */
   readonly dnsNames?: Readonly<Record<string, Health>>;
   /**
+   * Checks by `Health.command`. While one fails in an instance, its output is a standing problem: an
+   * error for the exit code 2, otherwise a warning. They replace nothing and hold up no update.
+   * @default none
+   */
+  readonly problems?: Readonly<Record<string, Health>>;
+  /**
+   * Among nodes with equally many instances, a new one prefers those that hold this volume's members.
+   * @default no preference
+   */
+  readonly near?: DataVolume | string;
+  /**
+   * Variables that get an attribute of the instance's node: `{ RACK: "rack" }`. If the node has no
+   * such attribute, the variable keeps its value in `env`.
+   * @default none
+   */
+  readonly nodeEnv?: Readonly<Record<string, string>>;
+  /**
    * With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this
    * command exits with 0. Otherwise it runs again after a second, and `covey why` shows its output.
    * @default an instance may stop while all others are ready
@@ -168,9 +191,7 @@ export class Service extends Workload {
       ...this.commonConfig(config.accessKey),
       ...(isCounted && { instances: this.instances }),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "sharedPorts", "last"),
-      ...(config.mayStop && { mayStop: stopConfig(config.mayStop) }),
-      ...(config.beforeStop && { beforeStop: stopConfig(config.beforeStop) }),
-      ...this.namesOf(config),
+      ...this.ofSystems(config),
       ...this.optional(),
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
@@ -182,9 +203,21 @@ export class Service extends Workload {
     dependOn(this.resource, node);
   }
 
-  private namesOf({ dnsNames }: ServiceProps): Partial<ServiceResourceConfig> {
-    if (!dnsNames) return {};
-    const named = Object.entries(dnsNames).map(([name, health]) => {
+  /** The props that systems with several members need. */
+  private ofSystems(props: ServiceProps): Partial<ServiceResourceConfig> {
+    const { mayStop, beforeStop, dnsNames, problems, near, nodeEnv } = props;
+    return {
+      ...(mayStop && { mayStop: stopConfig(mayStop) }),
+      ...(beforeStop && { beforeStop: stopConfig(beforeStop) }),
+      ...(dnsNames && { dnsNames: this.namedChecks(dnsNames) }),
+      ...(problems && { problems: this.namedChecks(problems) }),
+      ...(near !== undefined && { near: typeof near === "object" ? near.resource.name : near }),
+      ...(nodeEnv && { nodeEnv: mapOf(nodeEnv) }),
+    };
+  }
+
+  private namedChecks(checks: Readonly<Record<string, Health>>): ServiceDnsNames[] {
+    return Object.entries(checks).map(([name, health]) => {
       const {
         http: path,
         grpc: service,
@@ -196,7 +229,6 @@ export class Service extends Workload {
         check: { kind: health.kind, ...given({ path, service }, "path", "service"), ...rest },
       };
     });
-    return { dnsNames: named };
   }
 
   private optional(): Partial<ServiceResourceConfig> {

@@ -61,6 +61,7 @@ export type {
   ServiceVersionView,
   ServiceView,
   StopRefusal,
+  Report,
 } from "./service";
 export {
   backfillSchema,

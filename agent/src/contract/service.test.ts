@@ -34,6 +34,15 @@ describe("a service as the API takes it", () => {
     ]);
   });
 
+  it("reports its own problems by commands with different names", () => {
+    const blocks = { name: "blocks", check: { kind: "command", command: ["fsck"] } } as const;
+    expect(refusals({ problems: [blocks] })).toEqual([]);
+    expect(refusals({ problems: [blocks, blocks] })).toEqual([expect.stringMatching(/twice/)]);
+    expect(refusals({ problems: [{ name: "blocks", check: { kind: "tcp" } }] })).toEqual([
+      expect.stringMatching(/'tcp' has no output/),
+    ]);
+  });
+
   it("checks its health at a port of its own", () => {
     const health = { kind: "http", port: "admin" } as const;
     const ports = [{ name: "http", containerPort: 80 }];

@@ -49,6 +49,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...fileClashes(service),
   ...mountProblems(service),
   ...within("dnsNames", dnsNameProblems(service)),
+  ...within("problems", reportProblems(service)),
   ...stopProblems(service),
 ]);
 
@@ -74,6 +75,16 @@ function dnsNameProblems({ name: service, dnsNames = [], ports }: Parsed): RuleP
       ...one,
       path: [index, "check", ...one.path],
     }));
+  });
+}
+
+function reportProblems({ problems = [] }: Parsed): RuleProblem[] {
+  return problems.flatMap(({ name, check }, index) => {
+    if (problems.findIndex((one) => one.name === name) !== index)
+      return [{ path: [index, "name"], message: `'${name}' is there twice: choose another name` }];
+    const message = `'${check.kind}' has no output that could describe a problem: use a command`;
+    if (check.kind !== "command") return [{ path: [index, "check", "kind"], message }];
+    return checkProblems(check, []).map((one) => ({ ...one, path: [index, "check", ...one.path] }));
   });
 }
 
@@ -193,6 +204,14 @@ export interface ServiceVersionView {
   readonly note?: string | undefined;
 }
 
+/** A problem that a service has found by a check of its own. */
+export interface Report {
+  /** The check's name. */
+  readonly cause: string;
+  readonly severity: "error" | "warning";
+  readonly message: string;
+}
+
 export interface ServiceView {
   readonly spec: ShownService;
   /** Changes with every field of the specification except `instances`. */
@@ -213,6 +232,8 @@ export interface ServiceView {
   readonly canary?: CanaryView | undefined;
   /** undefined: no member refuses to stop. */
   readonly stopRefused?: StopRefusal | undefined;
+  /** The output of the failing checks in `problems`. undefined: none fails. */
+  readonly reports?: readonly Report[] | undefined;
   readonly certificate?: CertificateView | undefined;
   /**
    * The job that must succeed before this version starts (`beforeUpdate`). undefined: none is

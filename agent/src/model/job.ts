@@ -61,6 +61,7 @@ const {
   dnsNames: _names,
   mayStop: _mayStop,
   beforeStop: _beforeStop,
+  problems: _problems,
   consulToken: _token,
   ...container
 } = templateFields;

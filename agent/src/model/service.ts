@@ -1,9 +1,11 @@
 import type { InputOf, StoredOf } from "./definition/field";
-import { choice, flag, list, object, text, whole } from "./definition/field";
+import { choice, flag, list, map, object, text, whole } from "./definition/field";
+import { containerPatterns } from "./task/container";
 import { askedFields } from "./task/health";
 import { taskLimits } from "./task/limits";
 import { provisionInputFields } from "./task/provision";
 import { protocols, templateFields } from "./task/task";
+import { volumePattern } from "./volume/mount";
 
 export const serviceLimits = {
   instances: 10_000,
@@ -214,6 +216,21 @@ export const serviceFields = {
     since: "0.2.0",
     pattern: servicePattern,
     says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.",
+  }),
+  near: text({
+    inPlace: true,
+    optional: true,
+    since: "0.3.0",
+    pattern: volumePattern,
+    says: "The name of a volume. Among nodes with equally many instances, a new instance prefers one that holds a member of this volume.",
+  }),
+  nodeEnv: map({
+    optional: true,
+    since: "0.3.0",
+    keys: containerPatterns.envName,
+    of: text({ min: 1, max: 128 }),
+    max: serviceLimits.constraints,
+    says: 'Variables that get an attribute of the instance\'s node, as `RACK = "rack"`. If the node has no such attribute, the variable keeps its value in `env`.',
   }),
   last: text({
     inPlace: true,

@@ -29,15 +29,19 @@ describe("a service with a volume", () => {
       cluster,
       size_mib: 32,
       adopt: named,
+      names: true,
       depends_on: ["covey_node.n1"],
       on_destroy: "delete",
       delete_after_ms: 0,
     };
     const dns_names = [{ name: "leader", check: { kind: "http", port: "http", path: "/leads" } }];
+    const command = ["sh", "-c", "! cat /data/complaint 2>/dev/null"];
+    const check = { kind: "command", command, timeout_ms: 10_000, min_failures: 1 };
+    const problems = [{ name: "complaint", check }];
     const read = { name: "read", cluster, image: web["image"], command: ["cat", "/data/note"] };
     setResources("volumes", {
       covey_volume: { data },
-      covey_service: { web: { ...web, volumes: mounts, dns_names, consul_token: true } },
+      covey_service: { web: { ...web, volumes: mounts, dns_names, problems, consul_token: true } },
       covey_job: { read: { ...read, volumes: [{ ...mounts[0], snapshot: true }] } },
     });
     expectDone(await project.apply());
@@ -52,9 +56,21 @@ describe("a service with a volume", () => {
     const found = (name: string) =>
       waitFor({ what: name, deadlineMs: 30_000 }, () => resolve(name));
     expect(await found("0")).toEqual([place.address]);
+    expect(await resolver.resolve4("data--at-0.service.consul")).toEqual([place.address]);
     await expect(resolve("leader")).rejects.toThrow("web--leader");
     await inside(": > /data/leads");
     expect(await found("leader")).toEqual([place.address]);
+  });
+
+  it("has a standing problem that its own check reports", async () => {
+    await inside("echo the disk hums > /data/complaint");
+    const wait = { what: "the problem", deadlineMs: 30_000, everyMs: 500 };
+    const line = await waitFor(
+      wait,
+      async () => /.*the disk hums/.exec(await covey("problems"))?.[0],
+    );
+    expect(line).toContain("web");
+    await inside("rm /data/complaint");
   });
 
   it("has a token for its own keys in Consul, and for no others", async () => {

@@ -27,6 +27,16 @@ function taken(instances: number, ...offers: Offer[]): (readonly Portion[] | und
 }
 
 describe("an instance launched on an offer", () => {
+  it("gets the node's attributes as variables, and keeps a default where one is missing", () => {
+    const scheduler = new ServicesScheduler(new SeededRandom(1));
+    const env = { RACK: "none", ZONE: "none" };
+    const nodeEnv = { RACK: "rack", ZONE: "zone", ODD: "constructor" };
+    scheduler.desired({ web: serviceSpec("web", { instances: 1, env, nodeEnv }) }, true, at);
+    const offer = { ...offerOf("o1", portion(resources())), attributes: { rack: "r 1" } };
+    const [call] = scheduler.event({ kind: "offers", offers: [offer] }, at);
+    expect(call).toHaveProperty("operations.0.tasks.0.env", { RACK: "r 1", ZONE: "none" });
+  });
+
   it("says nothing of reservations where there are none", () => {
     expect(taken(1, offerOf("o1", portion(resources())))).toEqual([undefined]);
   });

@@ -56,7 +56,9 @@ function launcherOf(
     const placement = placing.next();
     if (placement.kind === "refused") return placement.refusals;
     const { room, ports, nextPort } = placement;
-    const spec = pass.launch(room, Object.assign(task(room, ports, state.random.hex(4)), own));
+    const built = task(room, ports, state.random.hex(4));
+    const whole = own ? { ...built, ...own, env: { ...built.env, ...own.env } } : built;
+    const spec = pass.launch(room, whole);
     placing.fill(taskResources(spec));
     room.nextPort = nextPort;
     state.add(launched(spec, room.node, at.nowMs));
@@ -133,8 +135,7 @@ function launchMembers(
       explainVolumes: (room) =>
         need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
     });
-    const env = { ...service.spec.env, ...need.env };
-    const refusals = launch(placing, { member, volumes: need.mounts, env });
+    const refusals = launch(placing, { member, volumes: need.mounts, env: need.env });
     for (const refusal of refusals ?? []) service.refusals.set(refusal.node, refusal);
     unplaced ||= refusals !== undefined;
   }

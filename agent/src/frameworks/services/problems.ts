@@ -31,6 +31,7 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       severity: "warning",
       message: `its new version was taken back: ${rolledBack.why}`,
     });
+  found.push(...(service.reports ?? []));
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
 }

@@ -67,7 +67,7 @@ export class Rebalancer {
     let free: Supply | undefined;
     for (const service of this.state.services.values()) {
       if (!mayMove(this.state, service, at)) continue;
-      for (const [instance, target] of this.candidates(service.spec)) {
+      for (const [instance, target] of this.candidates(service)) {
         if (!hasRoom(this.state, service.spec, target, (free ??= supply()))) continue;
         const { spec } = service;
         this.move = { instance, target, spec, sinceMs: at.nowMs, hasSuccessor: false };
@@ -117,19 +117,20 @@ export class Rebalancer {
   }
 
   /** For each node that has arrived, emptiest first: the newest instance of the fullest node. */
-  private *candidates({ name }: ServiceSpec): Iterable<readonly [Instance, target: string]> {
-    const { instances, nodes } = this.state.counts(name);
-    const ordered = [...instances.values()]
+  private *candidates(service: ServiceState): Iterable<readonly [Instance, target: string]> {
+    const { name } = service.spec;
+    const crowdOn = this.state.crowdOf(service);
+    const gains = (from: string, to: string): boolean => crowdOn(to) + 1 < crowdOn(from);
+    const ordered = [...this.state.counts(name).instances.values()]
       .filter(isReady)
-      .sort((a, b) => nodes.on(b.node) - nodes.on(a.node) || b.knownSinceMs - a.knownSinceMs);
-    const most = nodes.on(ordered[0]?.node ?? "");
+      .sort((a, b) => crowdOn(b.node) - crowdOn(a.node) || b.knownSinceMs - a.knownSinceMs);
+    const fullest = ordered[0]?.node ?? "";
     const targets = [...this.arrivals]
-      .filter(([node, { givenUp }]) => nodes.on(node) <= most - 2 && !givenUp.has(name))
-      .sort(([a], [b]) => nodes.on(a) - nodes.on(b));
+      .filter(([node, { givenUp }]) => gains(fullest, node) && !givenUp.has(name))
+      .sort(([a], [b]) => crowdOn(a) - crowdOn(b));
     for (const [target, arrival] of targets) {
       const found = ordered.find((one) => wasPlacedWithout(one, arrival));
-      if (found && nodes.on(target) <= nodes.on(found.node) - 2 && isOpen(this.state, target))
-        yield [found, target];
+      if (found && gains(found.node, target) && isOpen(this.state, target)) yield [found, target];
     }
   }
 }

@@ -13,6 +13,7 @@ import type { PlacingTerms, Room } from "../kit/placement";
 import type { Volumes } from "../kit/volume-places";
 import { stillValid, type Stops } from "./leaving";
 import { type MembersPlan, planMembers } from "./members";
+import { crowdNear } from "./near";
 import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
 import { planService } from "./plan";
@@ -51,6 +52,8 @@ export class SchedulerState {
   readonly everywhere = new Set<string>();
   /** Wanted services that try out a new version first. */
   readonly careful = new Set<string>();
+  /** Wanted services that have `problems`. */
+  readonly reporting = new Set<string>();
   /** By service: the members that are being asked to stop. */
   readonly stops = new Map<string, Stops>();
   private volumes: Volumes = new Map();
@@ -98,6 +101,8 @@ export class SchedulerState {
     else this.everywhere.delete(name);
     if (service.spec.update?.canary === undefined) this.careful.delete(name);
     else this.careful.add(name);
+    if (service.spec.problems) this.reporting.add(name);
+    else this.reporting.delete(name);
     const { instances } = this.counts(name);
     if (service.spec.provision?.pull === "always")
       for (const one of instances.values()) this.noteBuild(one);
@@ -109,6 +114,7 @@ export class SchedulerState {
     this.services.delete(name);
     this.everywhere.delete(name);
     this.careful.delete(name);
+    this.reporting.delete(name);
     this.seeking.delete(name);
     this.stops.delete(name);
     this.counts(name).setVersion(undefined);
@@ -338,14 +344,28 @@ export class SchedulerState {
     const drawn = new Map<string, number>();
     for (const { node } of predecessors) drawn.set(node, (drawn.get(node) ?? 1) + 1);
     const held = this.heldPorts(need);
+    const crowdOn = this.crowdOf(service);
+    // One failure must not drive an instance away from its data.
+    const blameWeight = need.near === undefined ? 1 : 1 / 3;
     return {
       need,
       rooms,
       tasks: own.filter((one) => !predecessors.has(one)),
       heldAgainst: (node) =>
-        counts.nodes.on(node) - (drawn.get(node) ?? 0) + (blamed.length === 0 ? 0 : blame(node)),
+        crowdOn(node) -
+        (drawn.get(node) ?? 0) +
+        (blamed.length === 0 ? 0 : blame(node) * blameWeight),
       explainHeldPort: (node) => held.get(node),
     };
+  }
+
+  /** How crowded each node is for the service. Instances go to the least crowded. */
+  crowdOf({ spec, version }: ServiceState): (node: string) => number {
+    const counts = this.counts(spec.name);
+    if (spec.near === undefined) return (node) => counts.nodes.on(node);
+    const isCurrent = (one: Instance): boolean => one.version === version && counts.isAlive(one);
+    const current = [...counts.instances.values()].filter(isCurrent).map(({ node }) => node);
+    return crowdNear(this.volumes.get(spec.near), current);
   }
 
   /** By node: why a shared port keeps instances of this service off it. */

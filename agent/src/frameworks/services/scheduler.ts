@@ -209,6 +209,19 @@ export class ServicesScheduler {
     return one ? [kill(this.state, one, "a person killed it", at), ...this.decide(at)] : [];
   }
 
+  get hasReporters(): boolean {
+    return this.state.reporting.size > 0;
+  }
+
+  /** The running instances of services that have `problems`. */
+  reporters(): Instance[] {
+    return [...this.state.reporting].flatMap((name) =>
+      [...this.state.counts(name).instances.values()].filter(
+        (one) => one.state === "TASK_RUNNING" && one.killAskedMs === undefined,
+      ),
+    );
+  }
+
   /** Instances of load balancers, which know how many requests to each server fail. */
   balancers(): Balancer[] {
     const { state } = this;

@@ -21,6 +21,7 @@ import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
 import { MemberStops } from "./member-stops";
 import { serviceProblems } from "./problems";
+import { Reports } from "./reports";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";
@@ -58,6 +59,7 @@ interface ServicesWorld {
 
 const onlyInMaster = "this works only in the master, not in an outside scheduler";
 const withoutJobs = (): StepState => ({ state: "failed", run: undefined, message: onlyInMaster });
+const withoutMembers: AskMember = () => Promise.reject(new Error(onlyInMaster));
 
 /** The services framework in the master: the scheduler, and the commands of its users. */
 export class ServicesFramework implements Framework<ServicesCommands> {
@@ -70,6 +72,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   private readonly volumes = storedVolumes();
   private readonly canaries: CanaryWatch;
   private readonly members: MemberStops;
+  private readonly reports: Reports;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
 
@@ -77,7 +80,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     private readonly host: FrameworkHost,
     private readonly world: ServicesWorld = {},
   ) {
-    const { step = withoutJobs } = world;
+    const { step = withoutJobs, askMember: ask = withoutMembers } = world;
     this.scheduler = new ServicesScheduler(
       host.random,
       (spec, version, at) =>
@@ -119,9 +122,10 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     });
     this.members = new MemberStops(host, {
       stops: this.scheduler.stops,
-      ask: world.askMember ?? (() => Promise.reject(new Error(onlyInMaster))),
+      ask,
       stop: (member) => host.run((at) => this.passOn(this.scheduler.stopMember(member, at))),
     });
+    this.reports = new Reports(host, { instances: () => this.scheduler.reporters(), ask });
     this.commands = this.commandsForUsers();
   }
 
@@ -184,6 +188,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     for (const verdict of this.scheduler.takeVerdicts()) this.versions.take(verdict);
     this.canaries.look();
     this.members.look();
+    if (this.scheduler.hasReporters) this.reports.look();
     return calls;
   }
 
@@ -370,6 +375,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     const certificate = stored && certificates?.view(stored);
     return {
       ...view,
+      ...this.reports.viewOf(name),
       spec: certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),

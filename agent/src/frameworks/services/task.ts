@@ -1,3 +1,4 @@
+import type { ServiceSpec } from "../../model/service";
 import { servicesRole } from "../../model/sharing/role";
 import { labelsOfTags, taskLabels } from "../../model/task/task-labels";
 import type { TaskPort, TaskSpec, TaskTerms, templateFields } from "../../model/task/task";
@@ -20,7 +21,8 @@ export function taskBuilder(
   const terms = termsBuilder(service);
   const prefix = `${spec.name}.${version}.`;
   const image = imageOf(service);
-  return ({ address, attributes }, ports, suffix) => {
+  return (room, ports, suffix) => {
+    const { attributes } = room;
     const { labels, health, readiness, killGraceMs } = terms((attribute) => attributes[attribute]);
     // Written out, because spreading the template makes each task slower to build and to read.
     return {
@@ -32,7 +34,7 @@ export function taskBuilder(
       image,
       imageBuild: spec.imageBuild,
       command: spec.command,
-      env: spec.keepsHost ? { HOST: address, ...spec.env } : spec.env,
+      env: envOf(spec, room),
       cpus: spec.cpus,
       memMiB: spec.memMiB,
       gpus: spec.gpus,
@@ -47,10 +49,22 @@ export function taskBuilder(
       dnsNames: spec.dnsNames,
       mayStop: spec.mayStop,
       beforeStop: spec.beforeStop,
+      problems: spec.problems,
       consulToken: spec.consulToken,
       provision: spec.provision,
     } satisfies TaskSpec & Record<keyof typeof templateFields, unknown>;
   };
+}
+
+function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {
+  const env = spec.keepsHost ? { HOST: address, ...spec.env } : spec.env;
+  if (!spec.nodeEnv) return env;
+  const valueOf = new Map(Object.entries(attributes));
+  const ofNode = Object.entries(spec.nodeEnv).flatMap(([variable, attribute]) => {
+    const value = valueOf.get(attribute);
+    return value === undefined ? [] : [[variable, value] as const];
+  });
+  return { ...env, ...Object.fromEntries(ofNode) };
 }
 
 /** The first instance's build of the image: the tag may name another build by now. */

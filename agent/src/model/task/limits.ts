@@ -10,6 +10,7 @@ export const taskLimits = {
   memoryMiB: 16 * 1024 * 1024,
   volumes: 8,
   dnsNames: 8,
+  problems: 8,
   labels: 64,
   labelBytes: 4096,
 } as const;

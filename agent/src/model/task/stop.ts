@@ -33,10 +33,13 @@ export function isAsked(spec: { readonly [K in StopCommand]?: object | undefined
 /** `timeoutMs`: the limit of the check or command that gives the answer. */
 export type MemberQuestion = { readonly taskId: string; readonly timeoutMs: number } & (
   | { readonly kind: "has-name"; readonly name: string }
+  | { readonly kind: "is-free-of"; readonly problem: string }
   | { readonly kind: StopCommand; readonly reason: StopReason }
 );
 
 export interface MemberAnswer {
   /** Why the answer is no. Absent: it is yes. */
   readonly refusal?: string | undefined;
+  /** For `is-free-of`: how the check has ended. `refusal` is then its output. */
+  readonly exitCode?: number | undefined;
 }

@@ -85,6 +85,15 @@ const dnsNameFields = {
   check: object({ wire: 2, fields: askedFields, says: "Decides which instances have the name." }),
 } as const;
 
+const problemFields = {
+  name: text({ ...dnsNameFields.name, says: "The `cause` of the standing problem." }),
+  check: object({
+    wire: 2,
+    fields: askedFields,
+    says: "A check of the kind `command`. It runs at most every 5 s. The exit code 2 makes the problem an error, and any other but 0 a warning.",
+  }),
+} as const;
+
 /** The image that a version of a service ran when it became good. */
 const imageBuildFields = {
   /** Docker's ids. They differ between platforms, and between nodes that build the image themselves. */
@@ -236,6 +245,14 @@ export const templateFields = {
     since: "0.3.0",
     fields: stopCommandFields,
     says: "With `volumes`: hands over the instance's work, as a switchover does, once it may stop. The instance stops when this command exits with 0. It must be safe to repeat.",
+  }),
+  problems: list({
+    optional: true,
+    wire: 50,
+    since: "0.3.0",
+    of: object({ fields: problemFields }),
+    max: taskLimits.problems,
+    says: "While one of these checks fails in an instance, its output is a standing problem of the service. They replace nothing and hold up no update.",
   }),
   consulToken: flag({
     optional: true,

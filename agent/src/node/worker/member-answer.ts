@@ -14,14 +14,33 @@ export async function answerFor(
 ): Promise<MemberAnswer> {
   if (task?.reported !== "TASK_RUNNING" || task.containerId === undefined)
     throw new Error("the task does not run there");
+  if (question.kind === "is-free-of") return report(task, task.containerId, question, world);
   const fault = await faultOf(task, task.containerId, question, world);
   return { refusal: typeof fault === "object" ? fault.late : fault };
+}
+
+type ProblemQuestion = Extract<MemberQuestion, { kind: "is-free-of" }>;
+
+/** A problem's check may take long, so it does not wait in line with the checks of health. */
+async function report(
+  { spec }: Task,
+  containerId: string,
+  { problem, timeoutMs }: ProblemQuestion,
+  { containers }: ProbeWorld,
+): Promise<MemberAnswer> {
+  const command = spec.problems?.find(({ name }) => name === problem)?.check.command;
+  if (!command) return {};
+  const { exitCode, output } = await containers.exec(containerId, command, timeoutMs);
+  if (exitCode === 0) return {};
+  const check = `its check '${problem}'`;
+  if (exitCode === undefined) return { refusal: `${check} has not ended in ${timeoutMs} ms` };
+  return { refusal: output || `${check} ended with exit code ${exitCode}`, exitCode };
 }
 
 async function faultOf(
   { spec }: Task,
   containerId: string,
-  question: MemberQuestion,
+  question: Exclude<MemberQuestion, ProblemQuestion>,
   world: ProbeWorld,
 ): Promise<ProbeFault | undefined> {
   if (question.kind === "has-name") {

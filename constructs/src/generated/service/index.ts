@@ -109,13 +109,25 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
+  * The name of a volume. Among nodes with equally many instances, a new instance prefers one that holds a member of this volume.
+  */
+  readonly near?: string;
+  /**
   * `"bridge"`: ports are published on the node. `"host"`: the container uses the node's own network.
   */
   readonly network?: string;
   /**
+  * Variables that get an attribute of the instance's node, as `RACK = "rack"`. If the node has no such attribute, the variable keeps its value in `env`.
+  */
+  readonly nodeEnv?: { [key: string]: string };
+  /**
   * The first is the service's port in DNS.
   */
   readonly ports?: ServicePorts[] | cdktf.IResolvable;
+  /**
+  * While one of these checks fails in an instance, its output is a standing problem of the service. They replace nothing and hold up no update.
+  */
+  readonly problems?: ServiceProblems[] | cdktf.IResolvable;
   /**
   * `"missing"`: a node pulls the image if it lacks it. `"always"`: a node asks the registry at each start of an instance, which fails if the registry does not answer.
   */
@@ -3919,6 +3931,537 @@ export class ServicePortsList extends cdktf.ComplexList {
     return new ServicePortsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
   }
 }
+export interface ServiceProblemsCheck {
+  /**
+  * This command runs in the container, as a list of words, and must exit with 0.
+  */
+  readonly command?: string[];
+  /**
+  * With `http`: headers of the request, such as `Host` for a server that answers to its domain only. Whoever may see the service sees them.
+  */
+  readonly headers?: { [key: string]: string };
+  /**
+  * Time from one check to the next.
+  */
+  readonly intervalMs?: number;
+  /**
+  * How the instance is asked.
+  */
+  readonly kind: string;
+  /**
+  * Failures in a row after which the instance leaves DNS; if its port refuses connections, one is enough. Default: 3.
+  */
+  readonly minFailures?: number;
+  /**
+  * Successes in a row after which the instance is healthy (again). Default: 1.
+  */
+  readonly minSuccesses?: number;
+  /**
+  * An HTTP GET of this path must answer 2xx or 3xx.
+  */
+  readonly path?: string;
+  /**
+  * Name of the port to check; needed by all but `command`.
+  */
+  readonly port?: string;
+  /**
+  * This service of `grpc.health.v1.Health` must be serving; `""` is the server as a whole.
+  */
+  readonly service?: string;
+  /**
+  * A check without an answer in this time has failed.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function serviceProblemsCheckToTerraform(struct?: ServiceProblemsCheck | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    headers: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.headers),
+    interval_ms: cdktf.numberToTerraform(struct!.intervalMs),
+    kind: cdktf.stringToTerraform(struct!.kind),
+    min_failures: cdktf.numberToTerraform(struct!.minFailures),
+    min_successes: cdktf.numberToTerraform(struct!.minSuccesses),
+    path: cdktf.stringToTerraform(struct!.path),
+    port: cdktf.stringToTerraform(struct!.port),
+    service: cdktf.stringToTerraform(struct!.service),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function serviceProblemsCheckToHclTerraform(struct?: ServiceProblemsCheck | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    headers: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.headers),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
+    },
+    interval_ms: {
+      value: cdktf.numberToHclTerraform(struct!.intervalMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    kind: {
+      value: cdktf.stringToHclTerraform(struct!.kind),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    min_failures: {
+      value: cdktf.numberToHclTerraform(struct!.minFailures),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    min_successes: {
+      value: cdktf.numberToHclTerraform(struct!.minSuccesses),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    path: {
+      value: cdktf.stringToHclTerraform(struct!.path),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    port: {
+      value: cdktf.stringToHclTerraform(struct!.port),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    service: {
+      value: cdktf.stringToHclTerraform(struct!.service),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceProblemsCheckOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceProblemsCheck | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._headers !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.headers = this._headers;
+    }
+    if (this._intervalMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.intervalMs = this._intervalMs;
+    }
+    if (this._kind !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.kind = this._kind;
+    }
+    if (this._minFailures !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minFailures = this._minFailures;
+    }
+    if (this._minSuccesses !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.minSuccesses = this._minSuccesses;
+    }
+    if (this._path !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.path = this._path;
+    }
+    if (this._port !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.port = this._port;
+    }
+    if (this._service !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.service = this._service;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceProblemsCheck | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._headers = undefined;
+      this._intervalMs = undefined;
+      this._kind = undefined;
+      this._minFailures = undefined;
+      this._minSuccesses = undefined;
+      this._path = undefined;
+      this._port = undefined;
+      this._service = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._headers = value.headers;
+      this._intervalMs = value.intervalMs;
+      this._kind = value.kind;
+      this._minFailures = value.minFailures;
+      this._minSuccesses = value.minSuccesses;
+      this._path = value.path;
+      this._port = value.port;
+      this._service = value.service;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: true, required: false
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  public resetCommand() {
+    this._command = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // headers - computed: false, optional: true, required: false
+  private _headers?: { [key: string]: string };
+  public get headers() {
+    return this.getStringMapAttribute('headers');
+  }
+  public set headers(value: { [key: string]: string }) {
+    this._headers = value;
+  }
+  public resetHeaders() {
+    this._headers = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get headersInput() {
+    return this._headers;
+  }
+
+  // interval_ms - computed: true, optional: true, required: false
+  private _intervalMs?: number;
+  public get intervalMs() {
+    return this.getNumberAttribute('interval_ms');
+  }
+  public set intervalMs(value: number) {
+    this._intervalMs = value;
+  }
+  public resetIntervalMs() {
+    this._intervalMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get intervalMsInput() {
+    return this._intervalMs;
+  }
+
+  // kind - computed: false, optional: false, required: true
+  private _kind?: string;
+  public get kind() {
+    return this.getStringAttribute('kind');
+  }
+  public set kind(value: string) {
+    this._kind = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get kindInput() {
+    return this._kind;
+  }
+
+  // min_failures - computed: false, optional: true, required: false
+  private _minFailures?: number;
+  public get minFailures() {
+    return this.getNumberAttribute('min_failures');
+  }
+  public set minFailures(value: number) {
+    this._minFailures = value;
+  }
+  public resetMinFailures() {
+    this._minFailures = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minFailuresInput() {
+    return this._minFailures;
+  }
+
+  // min_successes - computed: false, optional: true, required: false
+  private _minSuccesses?: number;
+  public get minSuccesses() {
+    return this.getNumberAttribute('min_successes');
+  }
+  public set minSuccesses(value: number) {
+    this._minSuccesses = value;
+  }
+  public resetMinSuccesses() {
+    this._minSuccesses = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minSuccessesInput() {
+    return this._minSuccesses;
+  }
+
+  // path - computed: true, optional: true, required: false
+  private _path?: string;
+  public get path() {
+    return this.getStringAttribute('path');
+  }
+  public set path(value: string) {
+    this._path = value;
+  }
+  public resetPath() {
+    this._path = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pathInput() {
+    return this._path;
+  }
+
+  // port - computed: true, optional: true, required: false
+  private _port?: string;
+  public get port() {
+    return this.getStringAttribute('port');
+  }
+  public set port(value: string) {
+    this._port = value;
+  }
+  public resetPort() {
+    this._port = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get portInput() {
+    return this._port;
+  }
+
+  // service - computed: false, optional: true, required: false
+  private _service?: string;
+  public get service() {
+    return this.getStringAttribute('service');
+  }
+  public set service(value: string) {
+    this._service = value;
+  }
+  public resetService() {
+    this._service = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get serviceInput() {
+    return this._service;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
+  }
+}
+export interface ServiceProblems {
+  /**
+  * A check of the kind `command`. It runs at most every 5 s. The exit code 2 makes the problem an error, and any other but 0 a warning.
+  */
+  readonly check: ServiceProblemsCheck;
+  /**
+  * The `cause` of the standing problem.
+  */
+  readonly name: string;
+}
+
+export function serviceProblemsToTerraform(struct?: ServiceProblems | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    check: serviceProblemsCheckToTerraform(struct!.check),
+    name: cdktf.stringToTerraform(struct!.name),
+  }
+}
+
+
+export function serviceProblemsToHclTerraform(struct?: ServiceProblems | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    check: {
+      value: serviceProblemsCheckToHclTerraform(struct!.check),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "ServiceProblemsCheck",
+    },
+    name: {
+      value: cdktf.stringToHclTerraform(struct!.name),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceProblemsOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param complexObjectIndex the index of this item in the list
+  * @param complexObjectIsFromSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string, complexObjectIndex: number, complexObjectIsFromSet: boolean) {
+    super(terraformResource, terraformAttribute, complexObjectIsFromSet, complexObjectIndex);
+  }
+
+  public get internalValue(): ServiceProblems | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._check?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.check = this._check?.internalValue;
+    }
+    if (this._name !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.name = this._name;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceProblems | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._check.internalValue = undefined;
+      this._name = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._check.internalValue = value.check;
+      this._name = value.name;
+    }
+  }
+
+  // check - computed: false, optional: false, required: true
+  private _check = new ServiceProblemsCheckOutputReference(this, "check");
+  public get check() {
+    return this._check;
+  }
+  public putCheck(value: ServiceProblemsCheck) {
+    this._check.internalValue = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get checkInput() {
+    return this._check.internalValue;
+  }
+
+  // name - computed: false, optional: false, required: true
+  private _name?: string;
+  public get name() {
+    return this.getStringAttribute('name');
+  }
+  public set name(value: string) {
+    this._name = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nameInput() {
+    return this._name;
+  }
+}
+
+export class ServiceProblemsList extends cdktf.ComplexList {
+  public internalValue? : ServiceProblems[] | cdktf.IResolvable
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  * @param wrapsSet whether the list is wrapping a set (will add tolist() to be able to access an item via an index)
+  */
+  constructor(protected terraformResource: cdktf.IInterpolatingParent, protected terraformAttribute: string, protected wrapsSet: boolean) {
+    super(terraformResource, terraformAttribute, wrapsSet)
+  }
+
+  /**
+  * @param index the index of the item to return
+  */
+  public get(index: number): ServiceProblemsOutputReference {
+    return new ServiceProblemsOutputReference(this.terraformResource, this.terraformAttribute, index, this.wrapsSet);
+  }
+}
 export interface ServiceReadiness {
   /**
   * This command runs in the container, as a list of words, and must exit with 0.
@@ -5230,8 +5773,11 @@ export class Service extends cdktf.TerraformResource {
     this._mayStop.internalValue = config.mayStop;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
+    this._near = config.near;
     this._network = config.network;
+    this._nodeEnv = config.nodeEnv;
     this._ports.internalValue = config.ports;
+    this._problems.internalValue = config.problems;
     this._pull = config.pull;
     this._readiness.internalValue = config.readiness;
     this._rebalance = config.rebalance;
@@ -5657,6 +6203,22 @@ export class Service extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // near - computed: false, optional: true, required: false
+  private _near?: string;
+  public get near() {
+    return this.getStringAttribute('near');
+  }
+  public set near(value: string) {
+    this._near = value;
+  }
+  public resetNear() {
+    this._near = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nearInput() {
+    return this._near;
+  }
+
   // network - computed: true, optional: true, required: false
   private _network?: string;
   public get network() {
@@ -5673,6 +6235,22 @@ export class Service extends cdktf.TerraformResource {
     return this._network;
   }
 
+  // node_env - computed: false, optional: true, required: false
+  private _nodeEnv?: { [key: string]: string };
+  public get nodeEnv() {
+    return this.getStringMapAttribute('node_env');
+  }
+  public set nodeEnv(value: { [key: string]: string }) {
+    this._nodeEnv = value;
+  }
+  public resetNodeEnv() {
+    this._nodeEnv = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nodeEnvInput() {
+    return this._nodeEnv;
+  }
+
   // ports - computed: false, optional: true, required: false
   private _ports = new ServicePortsList(this, "ports", false);
   public get ports() {
@@ -5687,6 +6265,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get portsInput() {
     return this._ports.internalValue;
+  }
+
+  // problems - computed: false, optional: true, required: false
+  private _problems = new ServiceProblemsList(this, "problems", false);
+  public get problems() {
+    return this._problems;
+  }
+  public putProblems(value: ServiceProblems[] | cdktf.IResolvable) {
+    this._problems.internalValue = value;
+  }
+  public resetProblems() {
+    this._problems.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get problemsInput() {
+    return this._problems.internalValue;
   }
 
   // pull - computed: true, optional: true, required: false
@@ -5933,8 +6527,11 @@ export class Service extends cdktf.TerraformResource {
       may_stop: serviceMayStopToTerraform(this._mayStop.internalValue),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
+      near: cdktf.stringToTerraform(this._near),
       network: cdktf.stringToTerraform(this._network),
+      node_env: cdktf.hashMapper(cdktf.stringToTerraform)(this._nodeEnv),
       ports: cdktf.listMapper(servicePortsToTerraform, false)(this._ports.internalValue),
+      problems: cdktf.listMapper(serviceProblemsToTerraform, false)(this._problems.internalValue),
       pull: cdktf.stringToTerraform(this._pull),
       readiness: serviceReadinessToTerraform(this._readiness.internalValue),
       rebalance: cdktf.booleanToTerraform(this._rebalance),
@@ -6103,17 +6700,35 @@ export class Service extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "string",
       },
+      near: {
+        value: cdktf.stringToHclTerraform(this._near),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
       network: {
         value: cdktf.stringToHclTerraform(this._network),
         isBlock: false,
         type: "simple",
         storageClassType: "string",
       },
+      node_env: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._nodeEnv),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
+      },
       ports: {
         value: cdktf.listMapperHcl(servicePortsToHclTerraform, false)(this._ports.internalValue),
         isBlock: true,
         type: "list",
         storageClassType: "ServicePortsList",
+      },
+      problems: {
+        value: cdktf.listMapperHcl(serviceProblemsToHclTerraform, false)(this._problems.internalValue),
+        isBlock: true,
+        type: "list",
+        storageClassType: "ServiceProblemsList",
       },
       pull: {
         value: cdktf.stringToHclTerraform(this._pull),
