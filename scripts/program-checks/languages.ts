@@ -4,6 +4,7 @@ import { extname, join } from "node:path";
 import { errorMessage } from "../../agent/src/model/error-message";
 import { attempt } from "../command";
 import { repository } from "../paths";
+import { classPathFor } from "./java-libraries";
 import { fromCondaForge, fromDebian } from "./tools";
 
 interface Command {
@@ -14,8 +15,6 @@ interface Command {
 }
 
 type Commands = (files: readonly string[]) => Promise<readonly Command[]>;
-
-const servletApi = "/usr/share/java/jakarta-servlet-api.jar";
 
 const commandsByExtension: Readonly<Record<string, Commands>> = {
   ".sh": async (files) => {
@@ -45,10 +44,10 @@ const commandsByExtension: Readonly<Record<string, Commands>> = {
   },
   ".java": async (files) => {
     const program = await fromDebian("javac", "default-jdk-headless");
-    const library = await fromDebian(servletApi, "libjakarta-servlet-api-java");
+    const libraries = await classPathFor(files);
     // This option stops javac after its last analysis, so that it writes no class files.
     const noClasses = "-XDshould-stop.ifNoError=FLOW";
-    return [{ program, args: ["-Xlint", "-Werror", noClasses, "-cp", library, ...files] }];
+    return [{ program, args: ["-Xlint", "-Werror", noClasses, "-cp", libraries, ...files] }];
   },
 };
 
