@@ -1,5 +1,5 @@
 import { App, TerraformStack, Testing } from "cdktf";
-import { Cluster, Host } from "../src/index";
+import { Cluster, type ClusterProps, Host } from "../src/index";
 
 /** A resource in Terraform's JSON. */
 export interface Resource {
@@ -16,9 +16,10 @@ export interface Resource {
  */
 export function synthesized(
   declare: (cluster: Cluster, stack: TerraformStack) => void,
+  props: ClusterProps = {},
 ): (type: string, name: string) => Resource {
   const stack = new TerraformStack(new App(), "stack");
-  const cluster = new Cluster(stack, "prod", { voters: 1 });
+  const cluster = new Cluster(stack, "prod", { voters: 1, ...props });
   cluster.addNode("a", Host.local());
   declare(cluster, stack);
   const { resource } = JSON.parse(Testing.synth(stack)) as {

@@ -1,0 +1,69 @@
+import { dependOn, nameForClients } from "../../../kit";
+import type { File, Ground, MemberSet } from "../../../kit";
+import type { ZooKeeper } from "../../zookeeper/zookeeper";
+import { confFiles, officialImage } from "../installation";
+import { confDir } from "../site-files";
+import { Layout } from "./layout";
+import { addDataNodes, addJournalNodes, addNameNodes, type Racks, racksOf } from "./members";
+import type { HdfsProps } from "./props";
+import { clientSettings } from "./settings";
+
+/** Hadoop's file system. Made by `Cluster.addHdfs`. */
+export class Hdfs {
+  readonly name: string;
+  /** `hdfs://NAME`. It works for clients that have `clientFiles()` or `clientSettings`. */
+  readonly uri: string;
+  readonly image: string;
+  /** undefined in the small form. */
+  readonly zookeeper: ZooKeeper | undefined;
+  /** undefined in the small form. */
+  readonly journalNodes: MemberSet | undefined;
+  readonly nameNodes: MemberSet;
+  readonly dataNodes: MemberSet;
+  /** Hadoop's keys and values for a client that has a configuration of its own. */
+  readonly clientSettings: Readonly<Record<string, string>>;
+  /** For a program that places work by rack. Both parts are empty without `rackAttribute`. */
+  readonly racks: Racks;
+  /** For `service` of a load balancer's listener: the active NameNode. Give the listener `users`. */
+  readonly webPage: string;
+  /** DNS names whose SRV records lead Prometheus to each member's `/prom`. */
+  readonly metrics: readonly string[];
+
+  /** @throws Error if the props cannot work, or the cluster is open to strangers */
+  constructor(cluster: Ground, name: string, props: HdfsProps) {
+    const layout = new Layout(name, props);
+    cluster.requireFirewall(layout.title);
+    this.name = name;
+    this.uri = `hdfs://${name}`;
+    this.image = props.image ?? officialImage;
+    this.zookeeper = props.zookeeper;
+    this.clientSettings = clientSettings(layout);
+    this.racks = racksOf(layout);
+    this.journalNodes = layout.hasFailover ? addJournalNodes(cluster, layout) : undefined;
+    this.nameNodes = addNameNodes(cluster, layout);
+    if (this.journalNodes) dependOn(this.nameNodes.service.resource, this.journalNodes.service);
+    this.dataNodes = addDataNodes(cluster, layout, this.nameNodes);
+    this.webPage = `${this.nameNodes.service.name}--active`;
+    const sets = [this.nameNodes, this.journalNodes ?? [], this.dataNodes].flat();
+    this.metrics = sets.map((set) => set.hostOf());
+  }
+
+  /**
+   * For `env` of a client, which Terraform then deploys when it can write.
+   * @param user HDFS takes the client for this user; `hadoop` may do everything
+   */
+  clientEnv(user = "app"): Record<string, string> {
+    return {
+      HADOOP_CONF_DIR: confDir,
+      HADOOP_USER_NAME: user,
+      HADOOP_LOGLEVEL: "WARN",
+      HDFS_URI: this.uri,
+      HDFS_DATANODES: `${nameForClients(this.dataNodes.service)}.service.consul`,
+    };
+  }
+
+  /** For `files` of a client: the content of its `HADOOP_CONF_DIR`. */
+  clientFiles(): Record<string, string | File> {
+    return confFiles(this.clientSettings);
+  }
+}
