@@ -25,11 +25,13 @@ export async function ensureHadoopImage(say: (line: string) => void): Promise<st
         [here("java.sh")]: "/usr/lib/jvm/jre/bin/java",
         [here("starter.sh")]: "/opt/starter.sh",
         [here("lay-out.sh")]: "/usr/local/bin/lay-out.sh",
+        [here("share-classes.sh")]: "/usr/local/bin/share-classes.sh",
       },
       instructions: [
         "RUN lay-out.sh && rm /usr/local/bin/lay-out.sh",
         `ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:${home}/bin`,
         `ENV JAVA_HOME=/usr/lib/jvm/jre/ HADOOP_LOG_DIR=/var/log/hadoop HADOOP_CONF_DIR=${home}/etc/hadoop`,
+        "RUN share-classes.sh && rm /usr/local/bin/share-classes.sh",
         `WORKDIR ${home}`,
         "USER hadoop",
         'ENTRYPOINT ["/usr/local/bin/dumb-init", "--", "/opt/starter.sh"]',
