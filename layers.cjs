@@ -40,6 +40,7 @@ module.exports = {
     },
     "node/worker": { may: ["model", "ports", "node/reconcile"] },
     "node/volume-keeper": { may: ["model", "ports"] },
+    "node/firewall": { may: ["model", "ports"] },
     "node/job-logs": { may: ["model", "ports"] },
     "frameworks/built-in.ts": {
       may: [
@@ -107,6 +108,7 @@ module.exports = {
     "adapters/consul": { may: ["model", "ports"], npm: ["consul"], node: true },
     "adapters/udp": { may: ["model", "ports"], npm: ["@msgpack/msgpack"], node: true },
     "adapters/volumes": { may: ["model", "ports"], node: true },
+    "adapters/firewall": { may: ["model", "ports"], node: true },
     "adapters/disk": { may: ["ports"], node: true },
     "adapters/system": { may: ["model", "ports"], node: true },
     "adapters/grpc": { may: ["ports"], npm: ["@grpc/grpc-js", "@grpc/proto-loader"] },
@@ -119,6 +121,7 @@ module.exports = {
       node: true,
     },
     "wiring/agent.ts": { may: ["*"], node: true },
+    "wiring/firewall.ts": { may: ["*"], node: true },
     "wiring/external-scheduler.ts": { may: ["*"], npm: ["commander"], node: true },
     "wiring/command-line.ts": { may: ["*"], npm: ["commander"], node: true },
     "main.ts": { may: ["*"], node: true },

@@ -20,6 +20,22 @@ function resources(stack: TerraformStack, type: string): Record<string, unknown>
 
 const three = [Host.local(), Host.local(), Host.local()];
 
+describe("a cluster's firewall", () => {
+  it.each([
+    [undefined, undefined],
+    [false, undefined],
+    [true, {}],
+    [{ allow: [] }, {}],
+    [{ allow: ["10.1.0.0/16"] }, { allow: ["10.1.0.0/16"] }],
+  ])("of %j is %j on every node", (firewall, expected) => {
+    const stack = newStack();
+    const props = { voters: 1, ...(firewall !== undefined && { firewall }) };
+    new Cluster(stack, "prod", props).addNodes("node", three);
+    const found = resources(stack, "covey_node").map((node) => node["firewall"]);
+    expect(found).toEqual([expected, expected, expected]);
+  });
+});
+
 describe("a system without passwords", () => {
   const requiring = (props: object) => () => {
     new Cluster(newStack(), "prod", { voters: 1, ...props }).requireFirewall("HDFS 'data'");

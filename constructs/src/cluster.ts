@@ -6,13 +6,13 @@ import type { FrameworkProps } from "./framework";
 import type { Host } from "./host";
 import { Job } from "./job";
 import type { JobProps } from "./job";
-import { checked, isLate } from "./late";
+import { checked, isLate, listOf } from "./late";
 import { readable } from "./literal";
 import { LoadBalancer } from "./load-balancer";
 import type { LoadBalancerProps } from "./load-balancer";
 import { checkedName } from "./names";
 import { Node } from "./node";
-import type { NodeOptions } from "./node";
+import type { Firewall, NodeOptions } from "./node";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
 import { declareProvider } from "./provider";
@@ -45,14 +45,6 @@ export interface ExternalConsul {
   readonly cert?: string;
   /** Private key of `cert`, PEM. @default none */
   readonly key?: string;
-}
-
-export interface Firewall {
-  /**
-   * Addresses and networks that reach every port, as the nodes do: `["10.1.0.0/16", "fd00::/8"]`.
-   * @default only the nodes and their containers
-   */
-  readonly allow?: readonly string[];
 }
 
 export interface ClusterProps {
@@ -102,7 +94,8 @@ export class Cluster extends Construct {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
-  private readonly keepsStrangersOut: boolean;
+  private readonly firewall: Firewall | undefined;
+  private readonly isNetworkTrusted: boolean;
   private readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
@@ -117,7 +110,8 @@ export class Cluster extends Construct {
     this.name = checkedName("cluster", props.name ?? id);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
-    this.keepsStrangersOut = Boolean(props.firewall) || props.trustedNetwork === true;
+    this.firewall = firewallOf(this.name, props.firewall);
+    this.isNetworkTrusted = props.trustedNetwork === true;
     declareProvider(this);
     const cluster = {
       name: this.name,
@@ -179,6 +173,7 @@ export class Cluster extends Construct {
       name,
       host,
       joinKey: this.resource.joinKey,
+      ...(this.firewall && { firewall: this.firewall }),
     });
     // A node can join only once the voters have elected a master.
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
@@ -279,7 +274,7 @@ export class Cluster extends Construct {
    * @throws Error unless the cluster has `firewall` or `trustedNetwork`
    */
   requireFirewall(title: string): void {
-    if (this.keepsStrangersOut) return;
+    if (this.firewall || this.isNetworkTrusted) return;
     throw new Error(
       `${title} has no passwords, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
     );
@@ -378,6 +373,16 @@ export class Cluster extends Construct {
       `cluster '${this.name}' has ${this.voters} voters but ${this.allNodes.length} nodes: add ${missing} more with addNode, or lower voters`,
     ];
   }
+}
+
+/** Systems ask at synth whether there is a firewall, so only `allow` may be a late value. */
+function firewallOf(cluster: string, firewall: boolean | Firewall = false): Firewall | undefined {
+  if (isLate(firewall))
+    throw new Error(
+      `cluster '${cluster}': firewall is known only at the deploy, but must be true, false or an object; its 'allow' may be known later`,
+    );
+  if (firewall === false) return undefined;
+  return firewall === true || !firewall.allow ? {} : { allow: listOf(firewall.allow) };
 }
 
 function checkedVoters(cluster: string, voters: number): number {

@@ -3,7 +3,7 @@
  * work.
  */
 export { Cluster } from "./cluster";
-export type { ClusterProps, ExternalConsul, Firewall } from "./cluster";
+export type { ClusterProps, ExternalConsul } from "./cluster";
 export { CoveyProvider } from "./generated/provider";
 export type { CoveyProviderConfig } from "./generated/provider";
 export type { ContainerOptions, Volume } from "./container";
@@ -29,6 +29,7 @@ export type {
 } from "./listener";
 export { LoadBalancer } from "./load-balancer";
 export type { Https, LoadBalancerProps, Stats } from "./load-balancer";
+export type { Firewall } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export { Role } from "./role";

@@ -182,13 +182,15 @@ describe("whatever Terraform knows only later", () => {
       cert: "",
       key: "",
     };
-    const sample: Required<ClusterProps> = {
+    // Systems ask at synth whether the cluster has a firewall or a trusted network.
+    const sample: Required<Omit<ClusterProps, "trustedNetwork">> = {
       name: "prod",
       voters: 1,
       datacenter: "dc2",
       mesh: "lan",
       commandImage: "sh",
       consul,
+      firewall: { allow: ["10.1.0.0/16"] },
     };
     expectAllMayBeLate(sample, (scope, props) => {
       new Cluster(scope, "c", props).addNode("n1", Host.local(own));
@@ -257,7 +259,7 @@ describe("whatever Terraform knows only later", () => {
       gpus: 1,
       network: "host",
       env: { A: "b" },
-      ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp" }],
+      ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp", public: true }],
       command: ["a", "b"],
       killGraceMs: 1,
       container,
@@ -294,6 +296,7 @@ describe("whatever Terraform knows only later", () => {
       nodeEnv: { RACK: "rack" },
       consulToken: true,
       sharedPorts: [5432],
+      publicSharedPorts: [5432],
       update: { atOnce: 2, pauseMs: 1, canary: 1, watchMs: 1, promote: "manual" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {

@@ -47,6 +47,14 @@ export interface NodeReservation {
   readonly sets?: ItemSets;
 }
 
+export interface Firewall {
+  /**
+   * Addresses and networks that reach every port, as the nodes do: `["10.1.0.0/16", "fd00::/8"]`.
+   * @default only the nodes and their containers
+   */
+  readonly allow?: readonly string[];
+}
+
 export interface NodeOptions {
   /** Resources that the node offers to tasks. @default all of the machine's */
   readonly resources?: NodeResources;
@@ -74,6 +82,8 @@ export interface NodeProps extends NodeOptions {
   readonly host: Host;
   /** Secrets with which the node joins the cluster. */
   readonly joinKey: string;
+  /** The cluster's firewall. @default none */
+  readonly firewall?: Firewall;
 }
 
 /** One machine of a cluster. Made by `Cluster.addNode`. */
@@ -101,6 +111,7 @@ export class Node extends Construct {
       address: this.address,
       ...props.host.connection,
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
+      ...firewallConfig(props),
       ...(dataDir === undefined ? {} : { dataDir }),
       ...(dockerSocket === undefined ? {} : { dockerSocket }),
       ...(consulBinary === undefined ? {} : { consulBinary }),
@@ -193,4 +204,10 @@ function copyOf(sets: ItemSets): Record<string, string[]> {
   return whenKnown(sets, (known) =>
     Object.fromEntries(Object.entries(known).map(([name, items]) => [name, listOf(items)])),
   );
+}
+
+function firewallConfig({ firewall }: NodeProps): { firewall?: { allow?: string[] } } {
+  if (!firewall) return {};
+  const { allow = [] } = firewall;
+  return { firewall: holdsAny(allow) ? { allow: listOf(allow) } : {} };
 }

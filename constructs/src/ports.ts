@@ -1,4 +1,5 @@
 import { checked, isLate, knownOf } from "./late";
+import type { Late } from "./late";
 
 export interface ServicePort {
   /** 1 to 15 characters of a-z, 0-9 and '-'. */
@@ -15,6 +16,8 @@ export interface ServicePort {
   readonly hostPort?: number;
   /** The transport protocol. @default "tcp" */
   readonly protocol?: "tcp" | "udp";
+  /** The cluster's firewall leaves this port open to every machine. @default false */
+  readonly public?: boolean | Late;
 }
 
 /**

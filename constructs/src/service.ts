@@ -150,6 +150,8 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly sharedPorts?: readonly number[];
+  /** Those of `sharedPorts` that the cluster's firewall leaves open to every machine. @default none */
+  readonly publicSharedPorts?: readonly number[];
 }
 
 /**
@@ -190,7 +192,8 @@ export class Service extends Workload {
     const service = {
       ...this.commonConfig(config.accessKey),
       ...(isCounted && { instances: this.instances }),
-      ...given(config, "rollback", "update", "rebalance", "consulToken", "sharedPorts", "last"),
+      ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
+      ...given(config, "sharedPorts", "publicSharedPorts"),
       ...this.ofSystems(config),
       ...this.optional(),
     };

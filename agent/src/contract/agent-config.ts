@@ -18,6 +18,25 @@ const key32 = z
   .string()
   .refine((text) => Buffer.from(text, "base64").length === 32, "must be 32 bytes in base64");
 
+const network = z.union([ipv4, z.ipv6(), z.cidrv4(), z.cidrv6()]);
+
+/** An entry of the firewall's `allow`. */
+export const allowedNetwork = {
+  rule: "an address or a network such as 10.1.0.0/16 or fd00::/8",
+  test: (text: string): boolean => network.safeParse(text).success,
+  atMost: 1000,
+} as const;
+
+const firewallSchema = z.strictObject({
+  /** These reach every port, as the nodes do. */
+  allow: z
+    .array(z.string().refine(allowedNetwork.test, `must be ${allowedNetwork.rule}`))
+    .max(allowedNetwork.atMost)
+    .default([]),
+  /** No rule closes this port, nor port 22. */
+  sshPort: port.optional(),
+});
+
 const portRange = z
   .strictObject({ begin: port, end: port })
   .refine((range) => range.begin <= range.end, "begin must not be above end");
@@ -172,6 +191,8 @@ export const agentConfigSchema = z
      */
     garbage: garbageSchema.default(garbageDefaults),
     consul: consulSchema,
+    /** Closes the ports of Covey and of its tasks to strangers. undefined: they are open. */
+    firewall: firewallSchema.optional(),
     mesos: z
       .strictObject({
         /**

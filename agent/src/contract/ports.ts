@@ -5,6 +5,7 @@ interface Published {
   readonly ports: readonly ServicePort[];
   readonly network: "bridge" | "host";
   readonly sharedPorts?: readonly number[] | undefined;
+  readonly publicSharedPorts?: readonly number[] | undefined;
   readonly container?: { readonly network?: string | undefined } | undefined;
 }
 
@@ -33,6 +34,7 @@ export function portProblems({ ports }: Pick<Published, "ports">): RuleProblem[]
 /** Some options belong to containers on the host's network, others to all but those. */
 export function networkProblems({
   sharedPorts = [],
+  publicSharedPorts = [],
   container,
   network,
   ports,
@@ -47,6 +49,11 @@ export function networkProblems({
   const twice = sharedPorts.find((port, index) => sharedPorts.indexOf(port) !== index);
   if (twice !== undefined)
     return [{ path: ["sharedPorts"], message: `${twice} is named twice: name each port once` }];
+  const stray = publicSharedPorts.find((port) => !sharedPorts.includes(port));
+  if (stray !== undefined) {
+    const message = `${stray} is not among sharedPorts: add it there, or mark one of the ports as public`;
+    return [{ path: ["publicSharedPorts"], message }];
+  }
   if (network === "host") return [];
   const chosen = ports.findIndex(({ containerPort }) => containerPort === 0);
   return [

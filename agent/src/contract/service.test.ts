@@ -157,6 +157,14 @@ describe("a service as the API takes it", () => {
     ]);
   });
 
+  it("may call only its own shared ports public", () => {
+    const sharing = { network: "host" } as const;
+    expect(refusals({ ...sharing, sharedPorts: [80, 443], publicSharedPorts: [443] })).toEqual([]);
+    expect(refusals({ ...sharing, sharedPorts: [80], publicSharedPorts: [443] })).toEqual([
+      expect.stringMatching(/^publicSharedPorts: 443 is not among sharedPorts/),
+    ]);
+  });
+
   it("has one instance at most where it is exclusive, and nothing to share with a successor", () => {
     expect(refusals({ exclusive: true, instances: 0 })).toEqual([]);
     expect(refusals({ exclusive: true, instances: 2 })).toEqual([

@@ -41,6 +41,12 @@ const portFields = {
     says: "The port on the node. Default: one of the node's range, a different one for each instance.",
   }),
   protocol: choice({ words: protocols, default: "tcp", says: "What is published." }),
+  public: flag({
+    optional: true,
+    unless: false,
+    since: "0.3.0",
+    says: "The nodes' firewall leaves this port open to every machine.",
+  }),
 } as const;
 
 /** Marathon's operators (docs/constraints.md of mesosphere/marathon). */
@@ -191,6 +197,13 @@ export const serviceFields = {
     of: whole({ min: 1, max: 65535 }),
     max: taskLimits.ports,
     says: "With `network = \"host\"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must lie outside the node's range. The first is the service's port in DNS.",
+  }),
+  publicSharedPorts: list({
+    optional: true,
+    since: "0.3.0",
+    of: whole({ min: 1, max: 65535 }),
+    max: taskLimits.ports,
+    says: "Those of the shared ports that the nodes' firewall leaves open to every machine.",
   }),
   tags: list({
     inPlace: true,

@@ -8,6 +8,7 @@ import type { Containers } from "../ports/containers";
 import type { RecoveryView } from "../contract/index";
 import type { AgentControl, Control, RecoveryOrder } from "../ports/control";
 import type { Disk } from "../ports/disk";
+import type { TaskFirewall } from "../ports/firewall";
 import type { BeginFrameworks } from "../ports/framework";
 import type { Log } from "../ports/log";
 import type { AgentGate, MasterDialer, MasterMessage } from "../ports/master-link";
@@ -19,6 +20,7 @@ import type { Resolver } from "../ports/resolver";
 import type { Store } from "../ports/store";
 import type { TaskVolumes } from "../ports/volumes";
 import type { MemberAnswer, MemberQuestion } from "../model/task/stop";
+import type { TaskRecord } from "../model/task/task";
 import { CountedContainers } from "../node/worker/counted-containers";
 import { Worker } from "../node/worker/worker";
 import { Attachment } from "./attachment";
@@ -48,6 +50,7 @@ export interface NodeWorld {
   readonly notifier: Notifier;
   readonly store: Store;
   readonly volumes?: TaskVolumes;
+  readonly firewall?: TaskFirewall | undefined;
   readonly frameworks: BeginFrameworks;
   readonly gate: AgentGate;
   readonly dialer: MasterDialer;
@@ -176,8 +179,18 @@ export class CoveyNode {
   }
 
   /** Takes no tasks while something is missing on this node. Undefined: nothing is. */
-  lacks(reason: string | undefined): void {
-    this.worker.lacks(reason);
+  lacks(what: "consul" | "firewall", reason: string | undefined): void {
+    this.worker.lacks(what, reason);
+  }
+
+  /** undefined: the node has not found its containers yet. */
+  tasks(): readonly TaskRecord[] | undefined {
+    return this.worker.adopted ? this.worker.records() : undefined;
+  }
+
+  /** The addresses or DNS names through which the node finds its cluster. */
+  seedHosts(): readonly string[] {
+    return this.voterRole.seedHosts();
   }
 
   /** Answers the master's question to one of this node's tasks. */

@@ -1,4 +1,5 @@
 /** Composition root of the agent's process: it lists the parts of an agent. */
+import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { PrincipalCache } from "../api/access/principal-cache";
@@ -14,6 +15,7 @@ import { connectDocker, type DockerOptions } from "../adapters/docker/docker";
 import { connectDockerSource } from "../adapters/docker/tasks/output-source";
 import { connectDockerOutput } from "../adapters/docker/tasks/task-output";
 import { connectDockerExec } from "../adapters/docker/tasks/task-exec";
+import { hearKnocks } from "../adapters/firewall/knock";
 import { followExits } from "../adapters/grpc/containerd-exits";
 import { probeGrpc } from "../adapters/grpc/probe-grpc";
 import { createLog } from "../adapters/log/log";
@@ -67,6 +69,8 @@ import type { TaskExec } from "../ports/task-exec";
 import type { TaskOutput } from "../ports/task-output";
 import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
+import type { Firewall } from "../node/firewall/firewall";
+import { closePorts } from "./firewall";
 
 const externalConsul =
   "Covey does not manage this Consul: if most of its servers are lost too, recover it as Consul's manual says (raft/peers.json)";
@@ -108,7 +112,9 @@ async function startAgent(
   log: RootLog,
 ): Promise<{ stop(): Promise<void> }> {
   const { address, ports, tls, token } = config;
+  const hasRunBefore = existsSync(join(config.dataDir, "state"));
   const disk = openDisk(join(config.dataDir, "state"));
+  const firewall = await closePorts(config, { disk, log, hasRunBefore });
   const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
   const transport = await openMesh(config, log);
   const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
@@ -122,14 +128,16 @@ async function startAgent(
   const principals = new PrincipalCache({ disk, log });
   const over = new AbortController();
   const world = { clock: systemClock, log };
-  const starting = consul && new ConsulStart(world, consul, (missing) => node.lacks(missing));
+  const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
   const known = { principals, frameworks, chronos: chronosApi(config), console: webConsole(disk) };
-  const shown = { ...doors, archive: copies.archive };
+  const greeted = firewall && hearKnocks(tls.ca, (from) => firewall.admit(from));
+  const shown = { ...doors, archive: copies.archive, greeted };
   const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {
     over.abort();
     starting?.stop();
+    firewall?.stop();
     copies.close();
     await api.close();
     await grpc.close();
@@ -137,23 +145,36 @@ async function startAgent(
     await (leave ? consul?.stop({ leave: true }) : consul?.detach());
   };
   const node: CoveyNode = new CoveyNode(
-    worldOf(config, log, { disk, transport, containers, gate: grpc.gate, ...volumes }),
+    worldOf(config, log, { disk, transport, containers, firewall, gate: grpc.gate, ...volumes }),
     {
       ...nodeOptions(config, configHash),
       reported: ({ spec, status }) => copies.copier.heard(spec, status),
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),
-      ...(config.consul.mode === "managed" && {
-        seen: followMembers(systemClock, actsOnConsul({ address, ...config.consul }, log)),
-      }),
+      seen: memberNews(config, log, firewall),
     },
   );
   await api.listen(address, ports.api);
+  await firewall?.follow(node);
   await starting?.begin();
   watchPrincipals(accessToStore(config, log), (...all) => principals.take(...all), over.signal);
   await node.start();
   void copies.copier.start();
   return { stop: () => node.stop().then(() => close(false)) };
+}
+
+/** Passes the mesh's news to the firewall and to a managed Consul. */
+function memberNews(
+  { address, consul }: PlacedConfig,
+  log: Log,
+  firewall: Firewall | undefined,
+): NonNullable<NodeOptions["seen"]> {
+  const acts = consul.mode === "managed" ? actsOnConsul({ address, ...consul }, log) : undefined;
+  const tellConsul = acts && followMembers(systemClock, acts);
+  return (member, status) => {
+    firewall?.seen(member);
+    tellConsul?.(member, status);
+  };
 }
 
 type VolumeParts = Pick<NodeWorld, "volumes"> &
@@ -162,7 +183,7 @@ type VolumeParts = Pick<NodeWorld, "volumes"> &
 function worldOf(
   config: PlacedConfig,
   log: Log,
-  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate"> & VolumeParts,
+  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate" | "firewall"> & VolumeParts,
 ): NodeWorld {
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;

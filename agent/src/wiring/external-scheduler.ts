@@ -206,6 +206,13 @@ function servicesIn(text: string, file: string, token: string): Services {
     throw new Error(
       `${file}: service '${everywhere.name}' has 'everywhere', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
     );
+  const open = result.data.find(
+    ({ ports, publicSharedPorts }) => publicSharedPorts ?? ports.some((port) => port.public),
+  );
+  if (open)
+    throw new Error(
+      `${file}: service '${open.name}' has public ports, which only the master's own scheduler can open: put it with covey_service, or behind a load balancer`,
+    );
   const specs = result.data.map((service) =>
     toServiceSpec(service, (what, value) =>
       createHmac("sha256", token)

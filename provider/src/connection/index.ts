@@ -11,6 +11,8 @@ export type { KeyPair, NodeCertificateRequest } from "./install/certificates";
 export type { Connection } from "./connection";
 export { findConsul } from "./install/consul";
 export type { ConsulSearch, FoundConsul } from "./install/consul";
+export { checkFirewall } from "./install/firewall";
+export type { FirewallPlace } from "./install/firewall";
 export { digestOf, fileDigest } from "./digest";
 export { fromHome } from "./home-path";
 export { InstallError, reasonOf } from "./install-error";

@@ -28,6 +28,7 @@ const fieldNames: Readonly<Record<string, string>> = {
   hostPort: "host_port",
   killGraceMs: "kill_grace_ms",
   sharedPorts: "shared_ports",
+  publicSharedPorts: "public_shared_ports",
   intervalMs: "interval_ms",
   timeoutMs: "timeout_ms",
   graceMs: "grace_ms",

@@ -44,6 +44,40 @@ describe("a node's plan", () => {
   });
 });
 
+describe("a node's firewall", () => {
+  // No plan reaches a machine whose host is unknown.
+  const remote = { ...base, local: null, ssh: { host: UNKNOWN } };
+  const hashOf = async (more: Model): Promise<unknown> => {
+    const { planned } = await terraform.plan({ ...remote, cluster: base.cluster, ...more });
+    return (planned as Model)["config_hash"];
+  };
+
+  test.each([
+    [{ local: {} }, "the machine that deploys"],
+    [{ local: null, docker: { image: "node" } }, "a container"],
+  ])("is refused with %j, with the way out", async (place, why) => {
+    expect(await problem({ ...base, ...place, firewall: {} })).toMatch(
+      new RegExp(`^\\[firewall\\] Node 'n1' cannot have a firewall: .*${why}.*trustedNetwork`),
+    );
+  });
+
+  test("is part of the agent's configuration, with its `allow` and the port of SSH", async () => {
+    const hashes = await Promise.all([
+      hashOf({}),
+      hashOf({ firewall: {} }),
+      hashOf({ firewall: { allow: ["10.1.0.0/16", "fd00::1"] } }),
+      hashOf({ firewall: {}, ssh: { host: UNKNOWN, port: 31_022 } }),
+    ]);
+    expect(new Set(hashes).size).toBe(4);
+    expect(await hashOf({ firewall: { allow: [UNKNOWN] } })).toBe(UNKNOWN);
+  });
+
+  test.each(["10.1.0.0/33", "example.org", "10.1.0.1 }", ""])("cannot allow '%s'", async (one) => {
+    const found = await terraform.validate({ ...remote, firewall: { allow: [one] } });
+    expect(JSON.stringify(found)).toContain("is not an address or a network such as");
+  });
+});
+
 test("a file of this machine may be named from the home directory", async () => {
   const files = { private_key_file: "~/.ssh/id_ed25519", known_hosts_file: "~/.ssh/known_hosts" };
   const found = (ssh: Model) =>

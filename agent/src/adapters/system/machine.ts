@@ -23,7 +23,7 @@ const diskHeadroomMiB = 5 * 1024;
  * Mesos' range. It lies below Linux' range for outgoing connections (32768-60999), so that no
  * client socket occupies one of these ports.
  */
-const taskPorts = { begin: 31_000, end: 32_000 } as const;
+export const taskPorts = { begin: 31_000, end: 32_000 } as const;
 
 /**
  * All CPUs, because they are shared by weight and idle ones would be lost. Memory and the disk that

@@ -34,6 +34,7 @@ export function taskMessages(): Messages {
       containerPort: ["uint32", 2],
       hostPort: ["uint32", 3],
       protocol: ["string", 4],
+      public: ["bool", 5, "optional"],
     }),
     TaskStatus: message({
       taskId: ["string", 1],
@@ -135,5 +136,6 @@ function decodeTaskPort(wire: WireMessage): TaskPort {
     containerPort: wire.port("containerPort"),
     hostPort: wire.port("hostPort"),
     protocol: wire.oneOf("protocol", protocols),
+    ...(wire.has("public") && { public: wire.flag("public") }),
   };
 }

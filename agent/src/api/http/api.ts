@@ -6,6 +6,7 @@ import fastify from "fastify";
 import { setMaxListeners } from "node:events";
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
 import { errorMessage } from "../../model/error-message";
 import { chronosPath, knownPath, limits, mesosLists } from "../../contract/index";
 import { everyRole } from "../../model/principal";
@@ -62,6 +63,8 @@ export interface ApiOptions {
   readonly chronos?: () => Promise<ChronosDoor>;
   /** The web console and its streams, loaded at the first request. undefined: there is none. */
   readonly console?: LoadConsole;
+  /** Called with each client after its handshake. */
+  readonly greeted?: ((socket: TLSSocket) => void) | undefined;
   readonly timeouts?: Partial<ApiTimeouts>;
 }
 
@@ -104,12 +107,7 @@ const openPaths: ReadonlySet<string> = new Set(
 /** The API of one agent, over HTTPS (TLS 1.2 or later). */
 export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
-  const sockets = new Set<Socket>();
-  app.server.maxConnections = maxConnections;
-  app.server.on("connection", (socket: Socket) => {
-    sockets.add(socket);
-    socket.once("close", () => sockets.delete(socket));
-  });
+  const sockets = watchClients(app, options);
   const { control, output = noOutput, archive = noArchive, log } = options;
   const { principals = nobody } = options;
   const guard = new Guard(options.token, principals, log);
@@ -158,6 +156,18 @@ export function createApi(options: ApiOptions): Api {
 }
 
 type App = ReturnType<typeof createServer>;
+
+/** Returns the open connections. */
+function watchClients({ server }: App, { greeted }: ApiOptions): ReadonlySet<Socket> {
+  const sockets = new Set<Socket>();
+  server.maxConnections = maxConnections;
+  server.on("connection", (socket: Socket) => {
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+  });
+  if (greeted) server.on("secureConnection", greeted);
+  return sockets;
+}
 
 function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
   const timeouts = { ...defaultTimeouts, ...chosen };

@@ -21,7 +21,8 @@ const app = new App();
 const stack = new TerraformStack(app, "my-shop");
 
 // 3 nodes elect the master: 1 of them may fail.
-const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan" });
+// Other machines reach only SSH, the API, load balancers and ports with \`public: true\`.
+const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan", firewall: true });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
   1: Host.ssh("root@10.0.0.1"),

@@ -17,6 +17,8 @@ export interface Wish {
 }
 
 const localNodes = 3;
+const firewallRemark =
+  "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
 
 /** The largest of 1, 3, 5 and 7 that is not above the number of nodes. */
 export function votersAmong(nodes: number): number {
@@ -56,9 +58,10 @@ function importsOf({ machines }: Wish): string {
 function clusterOf(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
-  const mesh = wish.machines.length === 0 ? "" : ', mesh: "lan"';
-  return `// ${survival(voters)}
-const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${mesh} });
+  const isLocal = wish.machines.length === 0;
+  const ofMachines = isLocal ? "" : ', mesh: "lan", firewall: true';
+  return `// ${survival(voters)}${isLocal ? "" : `\n// ${firewallRemark}`}
+const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
 ${hostsOf(wish)

@@ -52,7 +52,8 @@ export function choosePorts(
   const ports = spec.ports.map((port): TaskPort => {
     const hostPort = fixedPort(port, spec.network) ?? take();
     const containerPort = spec.network === "host" ? hostPort : port.containerPort;
-    return { name: port.name, containerPort, hostPort, protocol: port.protocol };
+    const given = { name: port.name, containerPort, hostPort, protocol: port.protocol };
+    return port.public ? { ...given, public: true } : given;
   });
   return { kind: "chosen", ports, nextPort: next };
 }

@@ -85,6 +85,9 @@ export function termsBuilder({
     [taskLabels.service]: spec.name,
     [taskLabels.version]: version,
     ...(spec.sharedPorts && { [taskLabels.sharedPorts]: spec.sharedPorts.join(",") }),
+    ...(spec.publicSharedPorts && {
+      [taskLabels.publicSharedPorts]: spec.publicSharedPorts.join(","),
+    }),
     ...labelsOfTags(spec.tags),
     ...(spec.exclusive && { [taskLabels.exclusive]: spec.name }),
   };

@@ -20,6 +20,8 @@ export const taskLabels = {
    * one.
    */
   sharedPorts: "covey.shared-ports",
+  /** Those of the shared ports that a firewall leaves open. */
+  publicSharedPorts: "covey.public-shared-ports",
   /** The digest of the container's image in its registry, `sha256:...`. Set by the agent. */
   digest: "covey.digest",
   /** Docker's id of the container's image. Set by the agent. */
@@ -66,7 +68,15 @@ function textsIn(json = "[]"): string[] {
 }
 
 export function sharedPortsOf(labels: Readonly<Record<string, string>>): number[] {
-  return (labels[taskLabels.sharedPorts] ?? "").split(",").map(Number).filter(isPort);
+  return portsIn(labels[taskLabels.sharedPorts]);
+}
+
+export function publicSharedPortsOf(labels: Readonly<Record<string, string>>): number[] {
+  return portsIn(labels[taskLabels.publicSharedPorts]);
+}
+
+function portsIn(label = ""): number[] {
+  return label.split(",").map(Number).filter(isPort);
 }
 
 function isPort(number: number): boolean {

@@ -280,6 +280,8 @@ export interface TaskPort {
   readonly containerPort: number;
   readonly hostPort: number;
   readonly protocol: (typeof protocols)[number];
+  /** A firewall leaves the port open. */
+  readonly public?: boolean | undefined;
 }
 
 /** One container, as a framework launches it: everything that the worker needs to know. */

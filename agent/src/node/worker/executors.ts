@@ -4,6 +4,7 @@ import { withinMs } from "../../ports/clock";
 import type { Clock } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Containers, ImageWant, Mount, PulledImage } from "../../ports/containers";
+import type { TaskFirewall } from "../../ports/firewall";
 import type { TaskVolumes } from "../../ports/volumes";
 import type { StepName, StepOf, TaskReport } from "../reconcile/step";
 import { isSentRequests } from "./catalog-entry";
@@ -14,6 +15,7 @@ import type { Task } from "./task";
 export interface TaskWorld {
   readonly containers: Containers;
   readonly volumes: TaskVolumes | undefined;
+  readonly firewall: TaskFirewall | undefined;
   readonly catalog: Pick<Catalog, "grantKeys">;
   readonly clock: Clock;
   /**
@@ -75,6 +77,10 @@ const executors: Executors = {
     task.createUnknown = false;
   },
   start: async (step, task, world) => {
+    if (world.firewall) {
+      await endingOn(task, "container-start-failed", world.firewall.beforeStart(task.spec));
+      if (task.ending) return;
+    }
     task.startUnknown = true;
     const started = withMounts(task, world, () => world.containers.start(step.containerId));
     await endingOn(task, "container-start-failed", started);

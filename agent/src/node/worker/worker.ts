@@ -8,6 +8,7 @@ import type { Catalog } from "../../ports/catalog";
 import type { Clock } from "../../ports/clock";
 import type { ContainerEvent, Containers, FoundContainer } from "../../ports/containers";
 import type { Disk } from "../../ports/disk";
+import type { TaskFirewall } from "../../ports/firewall";
 import type { Log } from "../../ports/log";
 import type { AgentMessage, WorkerCommand } from "../../ports/master-link";
 import type { Prober } from "../../ports/prober";
@@ -36,6 +37,8 @@ export interface WorkerDependencies {
   readonly disk: Disk;
   /** Absent: this node keeps no volumes. */
   readonly volumes?: TaskVolumes | undefined;
+  /** Absent: this node has no firewall. */
+  readonly firewall?: TaskFirewall | undefined;
   readonly log: Log;
 }
 
@@ -55,7 +58,7 @@ export class Worker {
   private term = 0;
   private adoptedNow = false;
   private leaving = false;
-  private missing: string | undefined;
+  private readonly missing = new Map<string, string>();
   private emptied: (() => void) | undefined;
 
   constructor(
@@ -83,6 +86,7 @@ export class Worker {
       {
         containers,
         volumes: deps.volumes,
+        firewall: deps.firewall,
         catalog: deps.catalog,
         clock,
         log,
@@ -106,12 +110,13 @@ export class Worker {
 
   /** Why the node cannot run tasks. undefined: it is healthy. */
   get unhealthy(): string | undefined {
-    return this.engine.unhealthy ?? this.missing;
+    return this.engine.unhealthy ?? this.missing.values().next().value;
   }
 
   /** Something that tasks need besides the engine is missing (a reason) or is back (undefined). */
-  lacks(reason: string | undefined): void {
-    this.missing = reason;
+  lacks(what: string, reason: string | undefined): void {
+    if (reason === undefined) this.missing.delete(what);
+    else this.missing.set(what, reason);
     this.emit({ kind: "health", unhealthy: this.unhealthy });
   }
 

@@ -2540,6 +2540,10 @@ export interface JobPorts {
   * What is published.
   */
   readonly protocol?: string;
+  /**
+  * The nodes' firewall leaves this port open to every machine.
+  */
+  readonly public?: boolean | cdktf.IResolvable;
 }
 
 export function jobPortsToTerraform(struct?: JobPorts | cdktf.IResolvable): any {
@@ -2552,6 +2556,7 @@ export function jobPortsToTerraform(struct?: JobPorts | cdktf.IResolvable): any 
     host_port: cdktf.numberToTerraform(struct!.hostPort),
     name: cdktf.stringToTerraform(struct!.name),
     protocol: cdktf.stringToTerraform(struct!.protocol),
+    public: cdktf.booleanToTerraform(struct!.public),
   }
 }
 
@@ -2585,6 +2590,12 @@ export function jobPortsToHclTerraform(struct?: JobPorts | cdktf.IResolvable): a
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    public: {
+      value: cdktf.booleanToHclTerraform(struct!.public),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
   };
 
@@ -2628,6 +2639,10 @@ export class JobPortsOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.protocol = this._protocol;
     }
+    if (this._public !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.public = this._public;
+    }
     return hasAnyValues ? internalValueResult : undefined;
   }
 
@@ -2639,6 +2654,7 @@ export class JobPortsOutputReference extends cdktf.ComplexObject {
       this._hostPort = undefined;
       this._name = undefined;
       this._protocol = undefined;
+      this._public = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
       this.isEmptyObject = false;
@@ -2651,6 +2667,7 @@ export class JobPortsOutputReference extends cdktf.ComplexObject {
       this._hostPort = value.hostPort;
       this._name = value.name;
       this._protocol = value.protocol;
+      this._public = value.public;
     }
   }
 
@@ -2710,6 +2727,22 @@ export class JobPortsOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get protocolInput() {
     return this._protocol;
+  }
+
+  // public - computed: false, optional: true, required: false
+  private _public?: boolean | cdktf.IResolvable;
+  public get public() {
+    return this.getBooleanAttribute('public');
+  }
+  public set public(value: boolean | cdktf.IResolvable) {
+    this._public = value;
+  }
+  public resetPublic() {
+    this._public = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get publicInput() {
+    return this._public;
   }
 }
 

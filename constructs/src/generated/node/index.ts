@@ -37,6 +37,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly dockerSocket?: string;
   /**
+  * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.
+  */
+  readonly firewall?: NodeFirewall;
+  /**
   * The node runs on the machine Terraform runs on.
   */
   readonly local?: NodeLocal;
@@ -1148,6 +1152,100 @@ export class NodeDockerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get subnetInput() {
     return this._subnet;
+  }
+}
+export interface NodeFirewall {
+  /**
+  * Addresses and networks, IPv4 or IPv6, that reach every port as nodes do.
+  */
+  readonly allow?: string[];
+}
+
+export function nodeFirewallToTerraform(struct?: NodeFirewall | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    allow: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.allow),
+  }
+}
+
+
+export function nodeFirewallToHclTerraform(struct?: NodeFirewall | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    allow: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.allow),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class NodeFirewallOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): NodeFirewall | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._allow !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.allow = this._allow;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: NodeFirewall | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._allow = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._allow = value.allow;
+    }
+  }
+
+  // allow - computed: false, optional: true, required: false
+  private _allow?: string[];
+  public get allow() {
+    return this.getListAttribute('allow');
+  }
+  public set allow(value: string[]) {
+    this._allow = value;
+  }
+  public resetAllow() {
+    this._allow = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get allowInput() {
+    return this._allow;
   }
 }
 export interface NodeLocal {
@@ -2697,6 +2795,7 @@ export class Node extends cdktf.TerraformResource {
     this._dataDir = config.dataDir;
     this._docker.internalValue = config.docker;
     this._dockerSocket = config.dockerSocket;
+    this._firewall.internalValue = config.firewall;
     this._local.internalValue = config.local;
     this._name = config.name;
     this._resources.internalValue = config.resources;
@@ -2833,6 +2932,22 @@ export class Node extends cdktf.TerraformResource {
     return this._dockerSocket;
   }
 
+  // firewall - computed: false, optional: true, required: false
+  private _firewall = new NodeFirewallOutputReference(this, "firewall");
+  public get firewall() {
+    return this._firewall;
+  }
+  public putFirewall(value: NodeFirewall) {
+    this._firewall.internalValue = value;
+  }
+  public resetFirewall() {
+    this._firewall.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get firewallInput() {
+    return this._firewall.internalValue;
+  }
+
   // id - computed: true, optional: false, required: false
   public get id() {
     return this.getStringAttribute('id');
@@ -2954,6 +3069,7 @@ export class Node extends cdktf.TerraformResource {
       data_dir: cdktf.stringToTerraform(this._dataDir),
       docker: nodeDockerToTerraform(this._docker.internalValue),
       docker_socket: cdktf.stringToTerraform(this._dockerSocket),
+      firewall: nodeFirewallToTerraform(this._firewall.internalValue),
       local: nodeLocalToTerraform(this._local.internalValue),
       name: cdktf.stringToTerraform(this._name),
       resources: nodeResourcesToTerraform(this._resources.internalValue),
@@ -3006,6 +3122,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      firewall: {
+        value: nodeFirewallToHclTerraform(this._firewall.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "NodeFirewall",
       },
       local: {
         value: nodeLocalToHclTerraform(this._local.internalValue),

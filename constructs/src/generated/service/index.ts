@@ -129,6 +129,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly problems?: ServiceProblems[] | cdktf.IResolvable;
   /**
+  * Those of the shared ports that the nodes' firewall leaves open to every machine.
+  */
+  readonly publicSharedPorts?: number[];
+  /**
   * `"missing"`: a node pulls the image if it lacks it. `"always"`: a node asks the registry at each start of an instance, which fails if the registry does not answer.
   */
   readonly pull?: string;
@@ -3739,6 +3743,10 @@ export interface ServicePorts {
   * What is published.
   */
   readonly protocol?: string;
+  /**
+  * The nodes' firewall leaves this port open to every machine.
+  */
+  readonly public?: boolean | cdktf.IResolvable;
 }
 
 export function servicePortsToTerraform(struct?: ServicePorts | cdktf.IResolvable): any {
@@ -3751,6 +3759,7 @@ export function servicePortsToTerraform(struct?: ServicePorts | cdktf.IResolvabl
     host_port: cdktf.numberToTerraform(struct!.hostPort),
     name: cdktf.stringToTerraform(struct!.name),
     protocol: cdktf.stringToTerraform(struct!.protocol),
+    public: cdktf.booleanToTerraform(struct!.public),
   }
 }
 
@@ -3784,6 +3793,12 @@ export function servicePortsToHclTerraform(struct?: ServicePorts | cdktf.IResolv
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    public: {
+      value: cdktf.booleanToHclTerraform(struct!.public),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
   };
 
@@ -3827,6 +3842,10 @@ export class ServicePortsOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.protocol = this._protocol;
     }
+    if (this._public !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.public = this._public;
+    }
     return hasAnyValues ? internalValueResult : undefined;
   }
 
@@ -3838,6 +3857,7 @@ export class ServicePortsOutputReference extends cdktf.ComplexObject {
       this._hostPort = undefined;
       this._name = undefined;
       this._protocol = undefined;
+      this._public = undefined;
     }
     else if (cdktf.Tokenization.isResolvable(value)) {
       this.isEmptyObject = false;
@@ -3850,6 +3870,7 @@ export class ServicePortsOutputReference extends cdktf.ComplexObject {
       this._hostPort = value.hostPort;
       this._name = value.name;
       this._protocol = value.protocol;
+      this._public = value.public;
     }
   }
 
@@ -3909,6 +3930,22 @@ export class ServicePortsOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get protocolInput() {
     return this._protocol;
+  }
+
+  // public - computed: false, optional: true, required: false
+  private _public?: boolean | cdktf.IResolvable;
+  public get public() {
+    return this.getBooleanAttribute('public');
+  }
+  public set public(value: boolean | cdktf.IResolvable) {
+    this._public = value;
+  }
+  public resetPublic() {
+    this._public = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get publicInput() {
+    return this._public;
   }
 }
 
@@ -5778,6 +5815,7 @@ export class Service extends cdktf.TerraformResource {
     this._nodeEnv = config.nodeEnv;
     this._ports.internalValue = config.ports;
     this._problems.internalValue = config.problems;
+    this._publicSharedPorts = config.publicSharedPorts;
     this._pull = config.pull;
     this._readiness.internalValue = config.readiness;
     this._rebalance = config.rebalance;
@@ -6283,6 +6321,22 @@ export class Service extends cdktf.TerraformResource {
     return this._problems.internalValue;
   }
 
+  // public_shared_ports - computed: false, optional: true, required: false
+  private _publicSharedPorts?: number[];
+  public get publicSharedPorts() {
+    return this.getNumberListAttribute('public_shared_ports');
+  }
+  public set publicSharedPorts(value: number[]) {
+    this._publicSharedPorts = value;
+  }
+  public resetPublicSharedPorts() {
+    this._publicSharedPorts = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get publicSharedPortsInput() {
+    return this._publicSharedPorts;
+  }
+
   // pull - computed: true, optional: true, required: false
   private _pull?: string;
   public get pull() {
@@ -6532,6 +6586,7 @@ export class Service extends cdktf.TerraformResource {
       node_env: cdktf.hashMapper(cdktf.stringToTerraform)(this._nodeEnv),
       ports: cdktf.listMapper(servicePortsToTerraform, false)(this._ports.internalValue),
       problems: cdktf.listMapper(serviceProblemsToTerraform, false)(this._problems.internalValue),
+      public_shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._publicSharedPorts),
       pull: cdktf.stringToTerraform(this._pull),
       readiness: serviceReadinessToTerraform(this._readiness.internalValue),
       rebalance: cdktf.booleanToTerraform(this._rebalance),
@@ -6729,6 +6784,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceProblemsList",
+      },
+      public_shared_ports: {
+        value: cdktf.listMapperHcl(cdktf.numberToHclTerraform, false)(this._publicSharedPorts),
+        isBlock: false,
+        type: "list",
+        storageClassType: "numberList",
       },
       pull: {
         value: cdktf.stringToHclTerraform(this._pull),

@@ -5,12 +5,16 @@ import { InstallError } from "../install-error";
 import { Keeper } from "../keep-running/keeper";
 import { networkName, nodeLabels } from "../network/node-network";
 import type { NodeName } from "../network/node-network";
+import { removeFirewall } from "./firewall";
+import type { FirewallPlace } from "./firewall";
 import type { NodePaths } from "./node-paths";
 
 export interface Remains {
   readonly name: NodeName;
   readonly paths: NodePaths;
   readonly dockerSocket: string;
+  /** undefined: the node has no packet rules. */
+  readonly firewall?: FirewallPlace | undefined;
 }
 
 const stopGraceMs = 10_000;
@@ -18,7 +22,7 @@ const stopGraceMs = 10_000;
 /**
  * Removes everything that a node left on its machine. The order prevents a later step from being
  * undone: the supervisor or unit, the
- * agent, its Consul, its containers, its network, its directory, and parent folders that are then
+ * agent, its Consul, its containers, its network, its packet rules, its directory, and parent folders that are then
  * empty. Missing parts are no error, so
  * the next removal finishes an interrupted one.
  */
@@ -31,6 +35,7 @@ export async function removeRemains(connection: Connection, remains: Remains): P
   await Promise.all(containers.map((id) => engine.removeContainer(id)));
   const own = (await engine.networks()).filter((network) => network.name === networkName(name));
   for (const network of own) await engine.removeNetwork(network.name);
+  if (remains.firewall) await removeFirewall(connection, remains.firewall);
   await connection.remove(paths.directory);
   await removeEmptyParents(connection, paths.directory, name.cluster);
 }

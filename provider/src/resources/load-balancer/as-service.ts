@@ -44,7 +44,9 @@ export function asService(
     memory_mib,
     timeouts,
     network: "host",
-    ports: [{ name: statusPort, container_port: 0, host_port: null, protocol: "tcp" }],
+    ports: [
+      { name: statusPort, container_port: 0, host_port: null, protocol: "tcp", public: null },
+    ],
     shared_ports: portsOf(model),
     env: {
       [variables.attributes]: keptText(model),

@@ -1,4 +1,4 @@
-import { balancerStatus } from "@covey/agent/contract";
+import { balancerAttributesVariable, balancerStatus } from "@covey/agent/contract";
 
 /** The settings of a load balancer that determine its HAProxy configuration. */
 export interface Balancing {
@@ -87,7 +87,7 @@ export const variables = {
   thumbprint: "COVEY_ACME_THUMBPRINT",
   issued: "COVEY_CERTIFICATE",
   /** The attributes without their secrets, for refreshes and imports. */
-  attributes: "COVEY_LOAD_BALANCER",
+  attributes: balancerAttributesVariable,
 } as const;
 
 /**

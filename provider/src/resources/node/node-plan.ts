@@ -5,7 +5,7 @@ import { apiOf, decodeJoinKey } from "../keys/join-key";
 import type { JoinKey } from "../keys/join-key";
 import { reasonOf } from "../../connection";
 import { machinePaths } from "../../connection/docker";
-import { agentConfig, configHash } from "./install/agent-config";
+import { agentConfig, configHash, firewallOf } from "./install/agent-config";
 import { isIpv4 } from "../validators";
 import { offeredResources } from "./offered-resources";
 import type { NodePlan, nodeSchema } from "./schema/schema";
@@ -146,14 +146,30 @@ function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unkn
     allKnown(plan.resources) &&
     allKnown(docker) &&
     allKnown(attributes);
-  if (!known || address === null || data_dir === null) return UNKNOWN;
+  const firewall = planFirewall(plan);
+  if (!known || address === null || data_dir === null || isUnknown(firewall)) return UNKNOWN;
   const resources = offeredResources(plan.resources, docker);
   return configHash(
     agentConfig(
-      { name, address, dataDir: data_dir, dockerSocket: docker_socket, resources, attributes, key },
+      {
+        name,
+        address,
+        dataDir: data_dir,
+        dockerSocket: docker_socket,
+        resources,
+        attributes,
+        key,
+        firewall,
+      },
       { certificate: { certificate: "", privateKey: "" }, network: undefined, consulBinary: "/" },
     ),
   );
+}
+
+function planFirewall({ firewall, ssh }: NodePlan): ReturnType<typeof firewallOf> | Unknown {
+  if (firewall === null) return undefined;
+  const port = isUnknown(ssh) ? UNKNOWN : ssh?.port;
+  return allKnown(firewall) && !isUnknown(port) ? firewallOf(firewall, port) : UNKNOWN;
 }
 
 function problem(

@@ -9,6 +9,8 @@ import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
+import { refuseImpossibleFirewall } from "./firewall";
+import { firewallOf } from "./install/agent-config";
 import type { NodeFacts } from "./install/agent-config";
 import { awaitNode } from "./install/await-node";
 import { awaitVote } from "./install/await-vote";
@@ -67,6 +69,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     }
     const { readMs } = context.providerData.nodeTiming;
     if (request.prior) await refuseHarmfulMove(planned.plan, request.prior, readMs);
+    await refuseImpossibleFirewall(context, planned.plan, request.prior);
     return planned.plan;
   },
 });
@@ -270,6 +273,7 @@ function factsOf(plan: NodeModel): NodeFacts {
     resources: offeredResources(plan.resources, plan.docker),
     attributes: plan.attributes,
     key: decodeJoinKey(plan.cluster),
+    firewall: firewallOf(plan.firewall, plan.ssh?.port),
   };
 }
 

@@ -11,6 +11,14 @@ function portBehind(dnsPort: number): number {
   return dnsPort === 8600 ? 8601 : 8600;
 }
 
+/** Consul's defaults: RPC between servers and clients, gossip, and gossip between datacenters. */
+const peerPorts = [8300, 8301, 8302];
+
+/** All ports on which the node's Consul and its name server listen. */
+export function consulPortsOf(ports: Pick<ManagedConsulOptions, "httpPort" | "dnsPort">): number[] {
+  return [ports.httpPort, ports.dnsPort, portBehind(ports.dnsPort), ...peerPorts];
+}
+
 /** The node's Consul and the name server in front of it. Both outlive the agent. */
 export class ManagedConsul {
   private readonly consul: ConsulProcess;

@@ -20,6 +20,15 @@ export interface NodeFacts {
   readonly resources: NodeModel["resources"];
   readonly attributes: NodeModel["attributes"];
   readonly key: JoinKey;
+  /** undefined: the node has no firewall. */
+  readonly firewall?: RawAgentConfig["firewall"];
+}
+
+export function firewallOf(
+  firewall: NodeModel["firewall"],
+  sshPort: number | undefined,
+): NodeFacts["firewall"] {
+  return firewall === null ? undefined : { allow: [...(firewall.allow ?? [])], sshPort };
 }
 
 /** Values that are found or created on the machine during the installation. */
@@ -56,6 +65,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     },
     consul: consulOf(key, machine.consulBinary ?? "/nonexistent"),
     ...(key.commandImage !== undefined && { mesos: { commandImage: key.commandImage } }),
+    ...(facts.firewall && { firewall: facts.firewall }),
     preset: key.mesh,
   };
 }

@@ -1,6 +1,7 @@
 import {
   checkDataDirectory,
   checkEngine,
+  checkFirewall,
   checkPorts,
   ensureAddress,
   findConsul,
@@ -26,7 +27,7 @@ import type {
   NodePaths,
   Program,
 } from "../../../connection";
-import { defaultPorts } from "@covey/agent/contract";
+import { defaultPorts, firewall } from "@covey/agent/contract";
 import { isObject } from "../../keys/key-text";
 import type { AgentBundle } from "../../provider-data";
 import { agentConfig, certificateRequest } from "./agent-config";
@@ -72,6 +73,7 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
   const { key, name } = facts;
   const paths = nodePaths(facts.dataDir);
   await checkEngine(connection, facts.dockerSocket);
+  if (facts.firewall) await checkFirewall(connection, firewall);
   const config = await checkDataDirectory(connection, paths, {
     cluster: key.cluster,
     node: name,

@@ -82,8 +82,15 @@ async function nodeModel(
     docker_socket: config.docker?.socket ?? "/var/run/docker.sock",
     resources: resourcesOf(config.resources ?? {}),
     attributes: isEmpty(config.attributes ?? {}) ? null : (config.attributes ?? null),
+    firewall: firewallModel(config),
     api: apiOf(config.address),
   };
+}
+
+function firewallModel({ firewall }: RawAgentConfig): NodeModel["firewall"] {
+  if (!firewall) return null;
+  const { allow = [] } = firewall;
+  return { allow: allow.length === 0 ? null : allow };
 }
 
 interface Place {

@@ -5,6 +5,7 @@ import { deadlineIn } from "../../waiting";
 import { withEngine } from "../engine-of";
 import type { Context, DockerModel } from "../engine-of";
 import { explained, operationOf } from "../explained";
+import { rulesLeftBy } from "../firewall";
 import { accessInState } from "../node-access";
 import { nameOf } from "../schema/schema";
 import type { NodeModel } from "../schema/schema";
@@ -91,7 +92,8 @@ async function attempt(
     await context.providerData.machines.use(targetOf(state), operationOf(heeding), (connection) => {
       const { name } = removal;
       const takeOff = async (): Promise<void> => {
-        await removeRemains(connection, { name, paths, dockerSocket });
+        const firewall = await rulesLeftBy(state, connection, paths);
+        await removeRemains(connection, { name, paths, dockerSocket, firewall });
         await warnOfKeptData(removal, connection, paths);
       };
       return removeNode({ ...options, connection, paths, takeOff });

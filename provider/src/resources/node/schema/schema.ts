@@ -1,5 +1,6 @@
 import {
   attributes,
+  custom,
   eachElement,
   exactlyOneOf,
   present,
@@ -9,7 +10,7 @@ import {
   types,
 } from "../../../plugin";
 import type { Model, PlanModel } from "../../../plugin";
-import { containerPatterns, limits } from "@covey/agent/contract";
+import { allowedNetwork, containerPatterns, limits } from "@covey/agent/contract";
 import type { Fields } from "@covey/agent/contract";
 import type { NodeName } from "../../../connection";
 import { attributesOf } from "../../defined/attributes";
@@ -23,6 +24,10 @@ import { sshAttribute } from "./ssh-schema";
 
 const { list, map, single, string } = attributes;
 const { gpu } = containerPatterns;
+
+const network = custom<string>(allowedNetwork.rule, (text) =>
+  allowedNetwork.test(text) ? undefined : `${JSON.stringify(text)} is not ${allowedNetwork.rule}`,
+);
 
 const mebibytes = { kind: "whole", optional: true, min: 16, max: 1_000_000_000 } as const;
 
@@ -100,6 +105,20 @@ export const nodeSchema = {
       optional: true,
       description: "Labels for constraints, such as rack or zone.",
     }),
+    firewall: single(
+      {
+        allow: list(types.string, {
+          optional: true,
+          validators: [sizeBetween(0, allowedNetwork.atMost), eachElement(network)],
+          description: "Addresses and networks, IPv4 or IPv6, that reach every port as nodes do.",
+        }),
+      },
+      {
+        optional: true,
+        description:
+          "Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.",
+      },
+    ),
     docker_socket: string({
       optional: true,
       default: "/var/run/docker.sock",

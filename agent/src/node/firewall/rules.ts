@@ -1,0 +1,116 @@
+import type { TaskPorts } from "./task-ports";
+
+/** The part of the rules that the node's configuration decides. */
+export interface FirewallTerms {
+  /** The node's IPv4 address. */
+  readonly address: string;
+  /** Addresses and networks, IPv4 or IPv6, that reach every port. */
+  readonly allow: readonly string[];
+  /** TCP ports that no rule may close: SSH and the API. */
+  readonly doors: readonly number[];
+  /** The ports of the agent, of its Consul and of its name server. */
+  readonly ownPorts: readonly number[];
+  /** The ports that the node offers to tasks. */
+  readonly ranges: readonly { readonly begin: number; readonly end: number }[];
+}
+
+/** The part of the rules that changes while the agent runs. */
+export interface FirewallFacts {
+  /** The IPv4 addresses of the nodes. */
+  readonly nodes: readonly string[];
+  readonly ports: TaskPorts;
+  /** The interfaces of Docker's networks. Packets from them come from this machine's containers. */
+  readonly bridges: readonly string[];
+  /** Those of the bridges on which tasks run. */
+  readonly taskBridges: readonly string[];
+}
+
+/** After connection tracking (-200), and before Docker's DNAT (-100) rewrites the port. */
+const beforeDnat = -110;
+
+/**
+ * The content of the node's table, in the language of nftables. `accept` only ends this table's
+ * verdict: Docker's and the administrator's rules still apply.
+ *
+ * - Only answers pass for their connection's sake. So a stranger's connection ends when the rules
+ *   come, or when its node is removed.
+ * - The node's own ports and its range are closed at its address alone, because another node, or
+ *   the machine's own DNS server, may have the same ports at another address.
+ * - A neighbour can route packets to a container's own address, which no port rule sees. The
+ *   forward chain stops those.
+ */
+export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
+  const { address, allow, doors, ownPorts, ranges } = terms;
+  const { open, published, hosted } = facts.ports;
+  const isOffered = (port: number): boolean =>
+    ranges.some(({ begin, end }) => begin <= port && port <= end);
+  // A task with a port from the range changes no rule, so its start waits for nothing.
+  const atAddress = [
+    ...ranges.map(({ begin, end }) => (begin === end ? begin : `${begin}-${end}`)),
+    ...published.filter((port) => !isOffered(port)),
+  ];
+  const allowed = (isV6: boolean): string[] => allow.filter((one) => one.includes(":") === isV6);
+  return [
+    set("nodes", "ipv4_addr", facts.nodes.filter(isIpv4)),
+    intervals("allow4", "ipv4_addr", allowed(false)),
+    intervals("allow6", "ipv6_addr", allowed(true)),
+    set("bridges", "ifname", devices(facts.bridges)),
+    set("task_bridges", "ifname", devices(facts.taskBridges)),
+    set("doors", "inet_service", doors),
+    set("own_ports", "inet_service", ownPorts),
+    set("public_ports", "inet_service", open),
+    intervals("task_ports", "inet_service", atAddress),
+    set("host_ports", "inet_service", hosted),
+    chains(address),
+  ].join("");
+}
+
+function chains(address: string): string {
+  return `chain members_only {
+  ct direction reply accept
+  iifname "lo" accept
+  iifname @bridges accept
+  ip saddr @nodes accept
+  ip saddr @allow4 accept
+  ip6 saddr @allow6 accept
+  counter drop
+}
+chain ports {
+  type filter hook prerouting priority ${beforeDnat}; policy accept;
+  meta l4proto != { tcp, udp } accept
+  tcp dport @doors accept
+  ip daddr ${address} th dport @own_ports goto members_only
+  th dport @public_ports accept
+  ip daddr ${address} th dport @task_ports goto members_only
+  th dport @host_ports fib daddr type { local, broadcast, multicast } goto members_only
+}
+chain containers {
+  type filter hook forward priority 0; policy accept;
+  ct status dnat accept
+  oifname @task_bridges goto members_only
+}
+`;
+}
+
+type Elements = readonly (string | number)[];
+
+function set(name: string, type: string, elements: Elements, flags = ""): string {
+  const all = [...new Set(elements)];
+  const listed = all.length === 0 ? "" : ` elements = { ${all.join(", ")} };`;
+  return `set ${name} { type ${type};${flags}${listed} }\n`;
+}
+
+/** nftables refuses intervals that overlap, unless it may merge them. */
+function intervals(name: string, type: string, elements: Elements): string {
+  return set(name, type, elements, " flags interval; auto-merge;");
+}
+
+/** Addresses come from other nodes, and one malformed element would fail the whole table. */
+function isIpv4(text: string): boolean {
+  const parts = text.split(".");
+  return parts.length === 4 && parts.every((part) => /^(0|[1-9]\d*)$/.test(part) && +part < 256);
+}
+
+function devices(names: readonly string[]): string[] {
+  return names.filter((name) => /^[\w.@-]{1,15}$/.test(name)).map((name) => `"${name}"`);
+}

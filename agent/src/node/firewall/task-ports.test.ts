@@ -1,0 +1,52 @@
+import { taskSpec, taskStatus } from "../../../test/samples/specs";
+import type { TaskPort, TaskRecord, TaskSpec, TaskState } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
+import { taskPortsOf } from "./task-ports";
+
+function task(changes: Partial<TaskSpec>, state: TaskState = "TASK_RUNNING"): TaskRecord {
+  return { spec: taskSpec("t", changes), status: taskStatus("t", "n1", state) };
+}
+
+function port(hostPort: number, changes: Partial<TaskPort> = {}): TaskPort {
+  return { name: `p${hostPort}`, containerPort: 80, hostPort, protocol: "tcp", ...changes };
+}
+
+function sharing(ports: string, open?: string): Partial<TaskSpec> {
+  const marked = open === undefined ? {} : { [taskLabels.publicSharedPorts]: open };
+  return { network: "host", labels: { [taskLabels.sharedPorts]: ports, ...marked } };
+}
+
+function balancer(attributes: string): TaskRecord {
+  const env = { COVEY_LOAD_BALANCER: attributes };
+  return task({ ...sharing("443,80,8404"), ports: [port(31_005)], env });
+}
+
+it("sorts ports by the task's network, and opens only the marked ones", () => {
+  const bridged = task({ ports: [port(31_002, { public: true }), port(31_001)] });
+  const hosted = task({ ...sharing("7000,7001", "7001"), ports: [port(31_003)] });
+  expect(taskPortsOf([bridged, hosted])).toEqual({
+    open: [7001, 31_002],
+    published: [31_001, 31_002],
+    hosted: [7000, 7001, 31_003],
+  });
+});
+
+it("opens a load balancer's listeners, but not its statistics or its status", () => {
+  expect(taskPortsOf([balancer('{"stats":{"port":8404}}')]).open).toEqual([80, 443]);
+  expect(taskPortsOf([balancer('{"stats":null}')]).open).toEqual([80, 443, 8404]);
+});
+
+it.each(["", "null", "{"])("opens nothing for the unreadable attributes '%s'", (attributes) => {
+  expect(taskPortsOf([balancer(attributes)]).open).toEqual([]);
+});
+
+it("keeps a shared port closed while one of its live holders wants that", () => {
+  const open = task(sharing("7000", "7000"));
+  expect(taskPortsOf([open, task(sharing("7000"), "TASK_KILLING")]).open).toEqual([]);
+  expect(taskPortsOf([open, task(sharing("7000"), "TASK_KILLED")]).open).toEqual([7000]);
+});
+
+it("closes the public port of a task that has ended", () => {
+  const ended = task(sharing("7000", "7000"), "TASK_FAILED");
+  expect(taskPortsOf([ended])).toEqual({ open: [], published: [], hosted: [7000] });
+});

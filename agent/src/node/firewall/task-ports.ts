@@ -1,0 +1,62 @@
+import { balancerAttributesVariable } from "../../model/node/firewall";
+import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
+import { publicSharedPortsOf, sharedPortsOf } from "../../model/task/task-labels";
+
+/** The ports of a node's tasks. Each list is sorted. */
+export interface TaskPorts {
+  /** Strangers may reach these. */
+  readonly open: readonly number[];
+  /** Docker publishes these on the node's address. */
+  readonly published: readonly number[];
+  /** Tasks on the host's network may listen on these at any address of the machine. */
+  readonly hosted: readonly number[];
+}
+
+/**
+ * A port is open only if all live tasks that have it call it public: an instance shares ports with
+ * its successor. An ended task's ports stay closed, because its container may still run.
+ */
+export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
+  const live = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec);
+  const closed = new Set(
+    live.flatMap((spec) => {
+      const open = publicPortsOf(spec);
+      return portsOf(spec).filter((port) => !open.includes(port));
+    }),
+  );
+  const on = (network: TaskSpec["network"]): number[] =>
+    sorted(tasks.flatMap(({ spec }) => (spec.network === network ? portsOf(spec) : [])));
+  return {
+    open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
+    published: on("bridge"),
+    hosted: on("host"),
+  };
+}
+
+function portsOf({ ports, labels }: TaskSpec): number[] {
+  return [...ports.map(({ hostPort }) => hostPort), ...sharedPortsOf(labels)];
+}
+
+function publicPortsOf(spec: TaskSpec): number[] {
+  const marked = spec.ports.filter((port) => port.public).map(({ hostPort }) => hostPort);
+  return [...marked, ...publicSharedPortsOf(spec.labels), ...listenersOf(spec)];
+}
+
+/**
+ * A load balancer shares the ports of its listeners and of its statistics. The containers of every
+ * release tell which is which, so a firewall that is switched on needs no new ones.
+ */
+function listenersOf({ env, labels }: TaskSpec): number[] {
+  const attributes = env[balancerAttributesVariable];
+  if (attributes === undefined) return [];
+  try {
+    const { stats } = JSON.parse(attributes) as { readonly stats?: { port?: unknown } | null };
+    return sharedPortsOf(labels).filter((port) => port !== stats?.port);
+  } catch {
+    return [];
+  }
+}
+
+function sorted(ports: readonly number[]): number[] {
+  return [...new Set(ports)].sort((a, b) => a - b);
+}

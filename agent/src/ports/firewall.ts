@@ -1,0 +1,30 @@
+import type { TaskSpec } from "../model/task/task";
+
+/** This node's table in the kernel's packet filter. Each call rejects with the reason. */
+export interface PacketTable {
+  /** Replaces the table's sets and chains in one transaction. After a failure the old ones hold. */
+  replace(rules: string): Promise<void>;
+  /** The table as the kernel has it. The text stays the same while nobody changes the table. */
+  list(): Promise<string>;
+  /** Succeeds if there is no table. */
+  remove(): Promise<void>;
+}
+
+/** A Docker network whose containers reach the outside only through this machine. */
+export interface Bridge {
+  readonly network: string;
+  readonly id: string;
+  /** The name of its network interface. */
+  readonly device: string;
+}
+
+/**
+ * Shows this node's certificate at another node's API, and resolves with that node's address if it
+ * has shown one too.
+ */
+export type Knock = (host: string) => Promise<string>;
+
+export interface TaskFirewall {
+  /** Resolves when the task's ports are closed to strangers. Throws ContainerError `refused`. */
+  beforeStart(spec: TaskSpec): Promise<void>;
+}

@@ -1,0 +1,67 @@
+import type { CommandResult, Connection } from "../connection";
+import { InstallError } from "../install-error";
+
+/** The node's table, and where to find `nft`. */
+export interface FirewallPlace {
+  readonly table: string;
+  readonly path: string;
+}
+
+const noProgram = 127;
+
+/** Uses each part of the kernel that the agent's rules need. */
+const trial = [
+  "add table inet covey_trial",
+  "add chain inet covey_trial ports { type filter hook prerouting priority -110; }",
+  "add rule inet covey_trial ports ct direction reply th dport 1 fib daddr type local counter",
+].join("; ");
+
+/**
+ * Lets the kernel check some rules, and sets none.
+ * @throws InstallError if the machine cannot have the node's rules
+ */
+export async function checkFirewall(
+  connection: Connection,
+  place: Pick<FirewallPlace, "path">,
+): Promise<void> {
+  const result = await nft(connection, place, "--check", trial);
+  if (result.code === 0) return;
+  throw new InstallError(
+    "prepare the firewall",
+    `${obstacleOf(result, connection.description)}. Or switch the firewall off; if only trusted machines can reach the nodes, say so by 'trustedNetwork: true' on the cluster`,
+    "firewall",
+  );
+}
+
+/** Removes the node's table if it is there. A machine that cannot list tables has none. */
+export async function removeFirewall(connection: Connection, place: FirewallPlace): Promise<void> {
+  const table = ["table", "inet", place.table];
+  if ((await nft(connection, place, "list", ...table)).code !== 0) return;
+  const result = await nft(connection, place, "delete", ...table);
+  if (result.code !== 0)
+    throw new InstallError(
+      "remove the firewall's rules",
+      `nft says '${firstLine(result)}' on ${connection.description}: run 'nft delete ${table.join(" ")}' there`,
+    );
+}
+
+function obstacleOf(result: CommandResult, machine: string): string {
+  if (result.code === noProgram)
+    return `${machine} has no program 'nft': install the package nftables there`;
+  const wayOut = result.stderr.includes("not permitted")
+    ? "packet rules need root with the capability NET_ADMIN, so log in as root or set 'sudo: true'"
+    : "the firewall needs nft 0.9.3 or newer, and a kernel with nftables";
+  return `nft says '${firstLine(result)}' on ${machine}: ${wayOut}`;
+}
+
+function firstLine({ stderr }: CommandResult): string {
+  return stderr.trim().split("\n")[0] ?? "";
+}
+
+function nft(
+  connection: Connection,
+  { path }: Pick<FirewallPlace, "path">,
+  ...words: readonly string[]
+): Promise<CommandResult> {
+  return connection.run("env", [`PATH=${path}`, "nft", ...words]);
+}

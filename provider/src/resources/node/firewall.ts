@@ -1,0 +1,60 @@
+import { firewall, firewallTable } from "@covey/agent/contract";
+import { checkFirewall, InstallError } from "../../connection";
+import type { Connection, FirewallPlace, NodePaths } from "../../connection";
+import { isUnknown, PluginError } from "../../plugin";
+import { allKnown } from "../known";
+import type { Context } from "./engine-of";
+import { explained, operationOf } from "./explained";
+import { nameOf } from "./schema/schema";
+import type { NodeModel, NodePlan } from "./schema/schema";
+import { isOnSameMachine, targetOf } from "./target";
+
+/**
+ * undefined: the node never had rules. The agent's file tells of rules that Terraform's state does
+ * not know, as after an interrupted apply.
+ */
+export async function rulesLeftBy(
+  state: NodeModel,
+  connection: Connection,
+  { directory }: NodePaths,
+): Promise<FirewallPlace | undefined> {
+  const file = `${directory}/state/${firewall.file}.json`;
+  if (state.firewall === null && (await connection.readFile(file)) === undefined) return undefined;
+  const { cluster, node } = nameOf(state);
+  return { table: firewallTable(cluster, node), path: firewall.path };
+}
+
+/**
+ * Refuses a plan that gives a firewall to a machine that cannot have one. A machine that is not
+ * known or not reached yet is checked by the apply, before anything is installed.
+ */
+export async function refuseImpossibleFirewall(
+  context: Context,
+  plan: NodePlan,
+  prior: NodeModel | undefined,
+): Promise<void> {
+  const { ssh, name } = plan;
+  if (plan.firewall === null || isUnknown(plan.firewall)) return;
+  if (ssh === null) throw withoutOwnMachine(plan);
+  if (!allKnown(ssh) || isUnknown(name)) return;
+  if (prior?.firewall && isOnSameMachine({ ssh, docker: null }, prior)) return;
+  await explained(name, () =>
+    context.providerData.machines
+      .use(targetOf({ ssh }), operationOf(context), (machine) => checkFirewall(machine, firewall))
+      .catch((error: unknown) => {
+        if (!(error instanceof InstallError) || error.field === "firewall") throw error;
+      }),
+  );
+}
+
+function withoutOwnMachine({ name, docker }: NodePlan): PluginError {
+  const why =
+    docker === null
+      ? "It runs on the machine that deploys, whose packet rules Covey leaves alone"
+      : "It runs in a container, and strangers arrive through the rules of the container's machine";
+  return new PluginError(
+    `Node '${String(name)}' cannot have a firewall`,
+    `${why}. Reach the node's machine over SSH (Host.ssh), or switch the firewall off; if only trusted machines can reach the nodes, say so by 'trustedNetwork: true' on the cluster.`,
+    ["firewall"],
+  );
+}
