@@ -8,6 +8,7 @@ const needed = {
   ip: "iproute2",
   tc: "iproute2",
   iptables: "iptables",
+  nft: "nftables",
   nsenter: "util-linux",
   unshare: "util-linux",
   "mkfs.ext4": "e2fsprogs",

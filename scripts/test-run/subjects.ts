@@ -72,6 +72,13 @@ export const subjects: readonly Subject[] = [
     sources: provider("resources/load-balancer/"),
     tests: "load-balancer-streams bad-versions https",
   },
+  {
+    sources: [
+      ...agent("node/firewall/ adapters/firewall/ adapters/docker/bridges.ts wiring/firewall.ts"),
+      ...provider("resources/node/firewall.ts connection/install/firewall.ts"),
+    ],
+    tests: "firewall",
+  },
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   { sources: system("zookeeper"), tests: "zookeeper" },
