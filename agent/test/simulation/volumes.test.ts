@@ -244,6 +244,19 @@ describe("members", () => {
     expect(engine.journal.slice(before).filter((one) => one.startsWith("start"))).toEqual([]);
   });
 
+  it("of a pair are replaced only on a person's word, and while the other is healthy", async () => {
+    await deployed({ members: 2, replaceAfterMs: 10_000 });
+    const [lost = "", other] = nodes();
+    world.powerOff(lost);
+    await cluster.pass(60_000);
+    expect(nodes()).toEqual([lost, other]);
+    const replace = (member: number) => cluster.act("data", { action: "replace", member });
+    await expect(replace(1)).rejects.toThrow("healthy majority");
+    await replace(0);
+    await cluster.settled();
+    expect(nodes()).not.toContain(lost);
+  });
+
   it("are replaced only while the others are a majority", async () => {
     const constraints = [{ attribute: "node", operator: "LIKE", value: "n[345]" }] as const;
     const trio = { members: 3, replaceAfterMs: 10_000 };

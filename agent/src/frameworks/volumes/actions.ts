@@ -89,7 +89,7 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
   },
   replace(subject) {
     const { registry, volume, number, member } = subject;
-    if (registry.canSpare(volume, number)) return renewed(member);
+    if (registry.canSpare(volume, number, true)) return renewed(member);
     throw refusal(
       subject,
       "would start empty, so the other members must be a healthy majority, and they are not: bring them back, or see 'covey volumes restore --help'",

@@ -122,12 +122,15 @@ export class Registry {
     });
   }
 
-  /** Whether the other members alone are a healthy majority. */
-  canSpare({ members, states }: Volume, number: number): boolean {
+  /**
+   * Whether the other members alone are a healthy majority. One of two never is, so there a person's
+   * word and a healthy other member are enough.
+   */
+  canSpare({ members, states }: Volume, number: number, isOrdered = false): boolean {
     const others = states.filter(
       (one, index) => index !== number && index < members && this.isServed(one),
     );
-    return others.length > members / 2;
+    return others.length > members / 2 || (isOrdered && members === 2 && others.length > 0);
   }
 
   /** Names the agents that could not read this record, or a part of one. undefined: all can. */

@@ -113,7 +113,9 @@ function awayState(seen: Seen, { node }: Copy): Said {
 }
 
 function waysOut({ volume: { name, members, replaceAfterMs }, number }: Seen): string {
-  if (members < 3)
+  if (members === 2)
+    return `let it start empty elsewhere while the other member is healthy, by 'covey volumes replace ${name} --member ${number}'`;
+  if (members < 2)
     return `give up its present data by 'covey volumes restore ${name}', from a backup or an old copy`;
   return `let it start empty elsewhere while most members are healthy, after ${replaceAfterMs / 1000} s or by 'covey volumes replace ${name} --member ${number}'`;
 }
