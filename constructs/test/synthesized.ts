@@ -16,7 +16,7 @@ export interface Resource {
  */
 export function synthesized(
   declare: (cluster: Cluster, stack: TerraformStack) => void,
-  props: ClusterProps = {},
+  props: Partial<ClusterProps> = {},
 ): (type: string, name: string) => Resource {
   const stack = new TerraformStack(new App(), "stack");
   const cluster = new Cluster(stack, "prod", { voters: 1, ...props });

@@ -62,8 +62,15 @@ export class Hdfs {
     };
   }
 
-  /** For `files` of a client: the content of its `HADOOP_CONF_DIR`. */
-  clientFiles(): Record<string, string | File> {
-    return confFiles(this.clientSettings);
+  /**
+   * For `files` of a client: the content of its `HADOOP_CONF_DIR`. Hadoop refuses to run under a uid
+   * that has no name, so for a `uid` that the image does not know, they replace `/etc/passwd`.
+   */
+  clientFiles({ uid }: { readonly uid?: number } = {}): Record<string, string | File> {
+    const users = `root:x:0:0::/root:/bin/sh\napp:x:${uid}:${uid}::/tmp:/bin/sh\n`;
+    return {
+      ...confFiles(this.clientSettings),
+      ...(uid !== undefined && { "/etc/passwd": users }),
+    };
   }
 }

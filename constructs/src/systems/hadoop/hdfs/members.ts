@@ -59,9 +59,9 @@ export function addNameNodes(cluster: Ground, layout: Layout): MemberSet {
     members: { default: count, least: count, most: count },
     cpus: 1,
     memory,
-    volume: { size: Size.gibibytes(5), names: true, ...backupOf(layout) },
+    volume: { size: Size.gibibytes(5), names: true, ...given(props, "backup", "restoreFrom") },
     sharedPorts: [ports.nameNodeWeb, ports.nameNode, ...(hasFailover ? [ports.failover] : [])],
-    dnsNames: { active: check("is_active", { intervalMs: 2000, minFailures: 2 }) },
+    dnsNames: { active: check("is_active", { intervalMs: 5000, minFailures: 1 }) },
     problems: {
       blocks: problem("report_blocks"),
       space: problem("report_space"),
@@ -85,14 +85,6 @@ function failoverOf({ props }: Layout, env: Record<string, string>): Partial<Mem
     mayStop: { command: step("may_stop") },
     beforeStop: { command: step("hand_over"), timeoutMs: 120_000 },
     last: "active",
-  };
-}
-
-function backupOf({ props }: Layout): Partial<MemberDefinition["volume"]> {
-  const { backup, restoreFrom } = props;
-  return {
-    ...(backup && { backup: { before: step("checkpoint"), ...backup } }),
-    ...(restoreFrom && { restoreFrom }),
   };
 }
 
@@ -183,7 +175,7 @@ function addMembers(cluster: Ground, layout: Layout, kind: Kind, parts: Definiti
     },
     ...(kind === "namenode" && { labels: { [formLabel]: formOf(layout) } }),
     // An update stops members that are not ready all at once, so a busy one must stay ready.
-    readiness: check("is_ready", { intervalMs: 3000, minFailures: 10 }),
+    readiness: check("is_ready", { intervalMs: 5000, minFailures: 6 }),
     ...definition,
   });
 }
@@ -199,5 +191,5 @@ function check(name: string, options: CommandHealthOptions): Health {
 
 /** A failover or a restart ends before it counts as a problem. */
 function problem(name: string): Health {
-  return check(name, { intervalMs: 10_000, minFailures: 3 });
+  return check(name, { intervalMs: 25_000, minFailures: 2 });
 }

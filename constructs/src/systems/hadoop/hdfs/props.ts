@@ -1,4 +1,4 @@
-import type { DataVolumeProps, Duration, MemberProps } from "../../../kit";
+import type { Backup, DataVolumeProps, Duration, MemberProps } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 
 /** The props that `HdfsProps` has for all three kinds of members. */
@@ -13,10 +13,7 @@ export const commonProps = [
   "deleteAfter",
 ] as const;
 
-export interface HdfsProps
-  extends
-    Pick<MemberProps, (typeof commonProps)[number]>,
-    Pick<DataVolumeProps, "backup" | "restoreFrom"> {
+export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number]> {
   /**
    * With a ZooKeeper, two NameNodes and three JournalNodes run, and the standby takes over by itself.
    * @default the small form: one NameNode
@@ -26,7 +23,7 @@ export interface HdfsProps
   readonly image?: string;
   /** They hold the blocks. @default 3 members, each with 1 processor, 1 GiB and a volume of 20 GiB */
   readonly dataNodes?: MemberProps;
-  /** They hold the names of files. @default each has 1 processor, 2 GiB and a volume of 5 GiB */
+  /** They hold the names of files, and are not replaced without a person. @default each has 1 processor, 2 GiB and a volume of 5 GiB */
   readonly nameNodes?: Omit<MemberProps, "members">;
   /** They hold the NameNodes' log. @default each has 0.5 processors, 512 MiB and a volume of 2 GiB */
   readonly journalNodes?: Omit<MemberProps, "members">;
@@ -44,7 +41,7 @@ export interface HdfsProps
   /** Further keys for members and clients, such as `dfs.blocksize`. @default none */
   readonly settings?: Readonly<Record<string, string>>;
   /** The small form only: saves the NameNode's volume, which has no blocks. @default none */
-  readonly backup?: DataVolumeProps["backup"];
+  readonly backup?: Backup;
   /** The small form only: a new NameNode starts with this backup. @default it starts empty */
-  readonly restoreFrom?: DataVolumeProps["restoreFrom"];
+  readonly restoreFrom?: NonNullable<DataVolumeProps["restoreFrom"]>;
 }

@@ -51,6 +51,8 @@ hand_over() {
   state=$(state_at "$active")
   [ "$state" = Decommissioned ] ||
     refuse "HDFS copies this DataNode's blocks to others, which need room for them; its state is '$state'"
+  # Decommissioning overlooks the blocks that are being written (HDFS-17658).
+  ! is_written_to || refuse "a client still writes a block here; 'hdfs dfsadmin -listOpenFiles' names the open files"
 }
 
 "$1"

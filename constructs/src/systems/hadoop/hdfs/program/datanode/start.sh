@@ -14,7 +14,7 @@ bytes_of_others() {
 # A writer never returns to a DataNode that failed in its present block, so an update of all DataNodes
 # would leave it none. It does return to one that announced its restart.
 stop() {
-  if compgen -G '/data/blocks/current/*/current/rbw/blk_*' >/dev/null; then
+  if is_written_to; then
     timeout 20 hdfs dfsadmin -shutdownDatanode "$HOST:$DATANODE_ADMIN_PORT" upgrade &&
       timeout 10 tail --pid="$datanode" --follow /dev/null
   fi

@@ -6,7 +6,7 @@
 
 # Without an active NameNode at its start, this JournalNode is part of the next one's first segment.
 if ! active_namenode >/dev/null; then
-  until active_namenode >/dev/null; do sleep 3; done
+  until active_namenode >/dev/null; do sleep 5; done
   sleep 15
 fi
 if ! is_formatted; then

@@ -9,6 +9,7 @@ answers() { [[ $(of_namenode "$HOST" NameNodeStatus State) =~ ^(active|standby)$
 
 # Only DataNodes end the safe mode, and a deploy starts them after the NameNodes.
 has_started() {
+  [ ! -e /tmp/waiting ] || refuse "$(cat /tmp/waiting)"
   answers && [ ! -e /data/needs-folders ] && active_namenode >/dev/null || return
   if has_failover; then (: <>"/dev/tcp/$HOST/$FAILOVER_PORT") 2>/dev/null || return; fi
   is_out_of_safe_mode "$HOST" || ! any_datanode ""
@@ -38,6 +39,8 @@ hand_over() {
 
 # The texts of problems have no counts, so that each stays one problem. The exit code 2 is an error.
 report_writes() {
+  # The first deploy has not come to the DataNodes yet.
+  any_datanode at- || return 0
   [ ! -e /tmp/waiting ] || refuse "$(cat /tmp/waiting)" 2
   active_namenode >/dev/null ||
     refuse "No NameNode of HDFS '$HDFS' is active, so nobody can read or write. 'covey logs $COVEY_SERVICE' says why." 2

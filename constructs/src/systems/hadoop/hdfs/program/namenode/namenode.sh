@@ -18,16 +18,3 @@ any_datanode() {
   done
   return 1
 }
-
-# Merges the small form's log into a new image, as the standby does in the other form. The copy in
-# /data/checkpoint may be of other data after a restore, so each run begins without it.
-checkpoint() {
-  (
-    flock 9
-    rm -rf /data/checkpoint
-    HADOOP_HEAPSIZE_MAX=${HEAP_MIB%.*}m hdfs secondarynamenode -checkpoint force
-    code=$?
-    rm -rf /data/checkpoint
-    exit "$code"
-  ) 9>/tmp/checkpoint.lock
-}

@@ -10,6 +10,13 @@ control_failover() {
   [ $? != 3 ] || hdfs zkfc -formatZK -nonInteractive
 }
 
+# Merges the small form's log into a new image, as the standby does in the other form. A copy in
+# /data/checkpoint may be of other data after a restore, so each run begins without it.
+checkpoint() {
+  rm -rf /data/checkpoint
+  HADOOP_HEAPSIZE_MAX=${HEAP_MIB%.*}m hdfs secondarynamenode -checkpoint force && rm -rf /data/checkpoint
+}
+
 # A start reads the whole log since the last checkpoint.
 keep_checkpoints() {
   local changes
@@ -38,7 +45,7 @@ follow_leaving() {
   local active page wanted applied
   applied=$(cat /data/leaving)
   [ ! -e /tmp/refreshing ] || applied=unknown
-  while sleep 3; do
+  while sleep 5; do
     active=$(active_namenode) || continue
     page=$(webhdfs "$active" GET "$leaving?op=LISTSTATUS") || continue
     wanted=$(jq -r '.FileStatuses.FileStatus[].pathSuffix' <<<"$page") || continue
