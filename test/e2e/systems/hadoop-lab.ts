@@ -85,7 +85,7 @@ export class HadoopLab extends LabCluster {
   async shellIn(service: string, script: string): Promise<string> {
     const [task] = await this.running(service);
     if (!task) throw new Error(`no task of '${service}' runs`);
-    return this.covey("exec", task.id, "--", "bash", "-e", "-o", "pipefail", "-c", script);
+    return this.covey("exec", task.id, "bash", "-e", "-o", "pipefail", "-c", script);
   }
 
   /** Runs `hdfs dfs` as the super user. */
