@@ -264,8 +264,9 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
 
     it("sets its rules again that somebody has removed", async () => {
       await host("h1").shell(`nft flush chain ${tableOf("h1")} members_only`);
-      await host("h2").shell(`nft delete table ${tableOf("h2")}`);
-      await host("h3").shell(`nft add element ${tableOf("h3")} public_ports { ${ports.bridged} }`);
+      await host("h2").shell(`nft add element ${tableOf("h2")} public_ports { ${ports.bridged} }`);
+      // A restart of nftables.service does this. Docker's own rules return in a later step.
+      await host("h3").shell("nft flush ruleset");
       await until("the rules to be back", async () => {
         expect(await openToStrangers(cluster.lab)).toEqual(publicPorts());
         return true;

@@ -2,7 +2,8 @@ import { execFile } from "node:child_process";
 import { firewall } from "../../model/node/firewall";
 import type { PacketTable } from "../../ports/firewall";
 
-const deadlineMs = 10_000;
+/** A failure makes the node refuse tasks, so a machine that is merely busy must not cause one. */
+const deadlineMs = 30_000;
 const maxListingBytes = 4 * 1024 * 1024;
 
 /** The table of this name, for IPv4 and IPv6, through the program `nft`. */
