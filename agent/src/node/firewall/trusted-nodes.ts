@@ -27,7 +27,8 @@ export class TrustedNodes {
 
   /** These were nodes when the last agent ran. Their containers still talk to this node's. */
   remember(addresses: readonly string[]): void {
-    for (const address of addresses) this.remembered.set(address, this.clock.nowMs() + rememberedMs);
+    for (const address of addresses)
+      this.remembered.set(address, this.clock.nowMs() + rememberedMs);
   }
 
   /** A dead member counts, because it may only be cut off. The list is sorted. */
