@@ -11,6 +11,7 @@ import { ensureRabbitMQImage } from "./rabbitmq-image";
 import { ensureRedisImage } from "./redis-image";
 import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
+import { ensureStormImage } from "./storm-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
 import { ensurePostgresImage } from "./postgres-image";
 
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
     ensureSparkImage,
     ensureZooKeeperImage,
     ensureHadoopImage,
+    ensureStormImage,
     ensureExampleShopImage,
     ensureRedisImage,
   ])
