@@ -26,6 +26,8 @@ import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
 import type { RabbitMQProps } from "./systems/rabbitmq/rabbitmq";
 import { Spark } from "./systems/spark/spark";
 import type { SparkProps } from "./systems/spark/props";
+import type { StormProps } from "./systems/storm/props";
+import { Storm } from "./systems/storm/storm";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { DataVolume } from "./volume";
@@ -257,6 +259,11 @@ export class Cluster extends Construct {
   /** Adds Spark's masters and workers. */
   addSpark(name: string, props: SparkProps = {}): Spark {
     return new Spark(this, name, props);
+  }
+
+  /** Adds Storm's nimbuses and supervisors. */
+  addStorm(name: string, props: StormProps): Storm {
+    return new Storm(this, name, props);
   }
 
   /** Adds an ensemble of ZooKeeper servers. */

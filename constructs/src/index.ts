@@ -47,5 +47,8 @@ export type { RabbitMQProps } from "./systems/rabbitmq/rabbitmq";
 export type { SparkApplication } from "./systems/spark/application";
 export type { SparkProps } from "./systems/spark/props";
 export { Spark } from "./systems/spark/spark";
+export type { StormProps, TopologyProps } from "./systems/storm/props";
+export type { StormSetting, StormSettings } from "./systems/storm/settings";
+export { Storm } from "./systems/storm/storm";
 export { ZooKeeper } from "./systems/zookeeper/zookeeper";
 export type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
