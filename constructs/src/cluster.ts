@@ -20,6 +20,10 @@ import { Role } from "./role";
 import type { RoleProps } from "./role";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
+import { Hdfs } from "./systems/hadoop/hdfs/hdfs";
+import type { HdfsProps } from "./systems/hadoop/hdfs/props";
+import type { YarnProps } from "./systems/hadoop/yarn/props";
+import { Yarn } from "./systems/hadoop/yarn/yarn";
 import { Postgres } from "./systems/postgres/postgres";
 import type { PostgresProps } from "./systems/postgres/postgres";
 import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
@@ -264,6 +268,16 @@ export class Cluster extends Construct {
   /** Adds Storm's nimbuses and supervisors. */
   addStorm(name: string, props: StormProps): Storm {
     return new Storm(this, name, props);
+  }
+
+  /** Adds Hadoop's file system: NameNodes and DataNodes, and with a ZooKeeper also JournalNodes. */
+  addHdfs(name: string, props: HdfsProps = {}): Hdfs {
+    return new Hdfs(this, name, props);
+  }
+
+  /** Adds Hadoop's ResourceManagers and NodeManagers, which run MapReduce on an HDFS. */
+  addYarn(name: string, props: YarnProps): Yarn {
+    return new Yarn(this, name, props);
   }
 
   /** Adds an ensemble of ZooKeeper servers. */

@@ -40,6 +40,14 @@ export type { SshOptions } from "./ssh";
 export { Hdfs } from "./systems/hadoop/hdfs/hdfs";
 export type { Racks } from "./systems/hadoop/hdfs/members";
 export type { HdfsProps } from "./systems/hadoop/hdfs/props";
+export type {
+  YarnApplication,
+  YarnJar,
+  YarnJob,
+  YarnStreaming,
+} from "./systems/hadoop/yarn/application";
+export type { ContainerSizes, YarnProps } from "./systems/hadoop/yarn/props";
+export { Yarn } from "./systems/hadoop/yarn/yarn";
 export { Postgres } from "./systems/postgres/postgres";
 export type { PostgresProps } from "./systems/postgres/postgres";
 export { RabbitMQ } from "./systems/rabbitmq/rabbitmq";

@@ -1,0 +1,39 @@
+import type { Constraint, Duration, ServiceProps, Size } from "../../../kit";
+import type { ZooKeeper } from "../../zookeeper/zookeeper";
+import type { Hdfs } from "../hdfs/hdfs";
+
+/** The memory of a MapReduce job's containers. Java's heap gets 70 % of each. */
+export interface ContainerSizes {
+  /** The memory of each map task and reduce task. At least 256 MiB. @default 1 GiB */
+  readonly taskMemory?: Size;
+  /** The memory of a job's application master. At least 512 MiB. @default 1 GiB */
+  readonly applicationMasterMemory?: Size;
+}
+
+export interface YarnProps
+  extends ContainerSizes, Pick<ServiceProps, "constraints" | "registryAuth"> {
+  /** It holds the jobs' files, history and logs. */
+  readonly storage: Hdfs;
+  /** With it, two ResourceManagers run, and the standby takes over. @default that of `storage` */
+  readonly zookeeper?: ZooKeeper;
+  /** A number, or one on every node that meets the constraints. @default as many as DataNodes */
+  readonly nodeManagers?: number | "everywhere";
+  /** Hadoop 3.4 in the official image's layout, with all that tasks run. @default that of `storage` */
+  readonly image?: string;
+  /** The processors of each NodeManager. It runs a container for each, and one more. @default 2 */
+  readonly cpus?: number;
+  /** The memory of each NodeManager. Its containers get all but 512 MiB. @default 4 GiB */
+  readonly memory?: Size;
+  /** The memory of each ResourceManager, with the history server. At least 1 GiB. @default 2 GiB */
+  readonly masterMemory?: Size;
+  /** Where ResourceManagers may run. @default `constraints` */
+  readonly masterConstraints?: readonly Constraint[];
+  /** Makes the image's files read-only in each ResourceManager. @default false */
+  readonly masterReadOnlyRoot?: boolean;
+  /** How long a job waits for a node that has its data, and then for its rack. @default 15 s */
+  readonly localityWait?: Duration;
+  /** How long a NodeManager that is stopped may serve its present applications. @default 5 minutes */
+  readonly decommissionWithin?: Duration;
+  /** Further keys of Hadoop for daemons and jobs. They are not kept secret. @default none */
+  readonly settings?: Readonly<Record<string, string>>;
+}
