@@ -25,6 +25,7 @@ export class Redis extends MemberSet {
       readiness: Health.command(step("is_ready"), { timeoutMs: 5000 }),
       health: Health.command(step("follows"), { intervalMs: 20_000, timeoutMs: 15_000 }),
       dnsNames: { primary: Health.command(step("leads"), { timeoutMs: 5000, minFailures: 1 }) },
+      problems: { copies: Health.command(step("may_stop"), { timeoutMs: 30_000 }) },
       mayStop: { command: step("may_stop") },
       beforeStop: { command: step("hand_over") },
       last: "primary",
