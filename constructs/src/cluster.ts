@@ -34,6 +34,7 @@ import type { StormProps } from "./systems/storm/props";
 import { Storm } from "./systems/storm/storm";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
+import { checkNodesFor } from "./too-few-nodes";
 import { DataVolume } from "./volume";
 import type { DataVolumeProps } from "./volume";
 
@@ -246,6 +247,7 @@ export class Cluster extends Construct {
     const config = { ...props, name, accessKey: this.accessKey };
     const volume = new DataVolume(this, idOf("volume", name, this.allVolumes), config);
     this.allVolumes.push(volume);
+    checkNodesFor(volume, props, this);
     for (const node of this.allNodes) volume.dependOn(node);
     return volume;
   }
