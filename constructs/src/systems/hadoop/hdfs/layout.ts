@@ -17,6 +17,9 @@ const usualPorts = {
 /** A higher offset would lead into the range from which nodes give ports to tasks. */
 const portOffsetMost = 20_000;
 
+/** A NameNode enters safe mode with less than 100 MiB free, and a DataNode needs room for a block. */
+const sizeLeastMib = 256;
+
 /** The NameNode waits for ten heartbeats of 3 s, and for two of its own checks. */
 export const tenHeartbeatsMs = 30_000;
 
@@ -48,6 +51,7 @@ export class Layout {
     this.title = title;
     this.hasFailover = props.zookeeper !== undefined;
     refuseOtherForm(title, props);
+    checkSizes(title, props);
     this.ports = portsOf(title, props.portOffset ?? 0);
     this.nameNodes = this.#addresses("namenode", this.hasFailover ? 2 : 1);
     this.journalNodes = this.#addresses("journalnode", this.hasFailover ? 3 : 0);
@@ -77,6 +81,18 @@ function refuseOtherForm(title: string, props: HdfsProps): void {
     throw new Error(
       `${title}: backup and restoreFrom are for the small form, because a NameNode with a standby keeps its newest changes in the JournalNodes; leave them out, and copy files to another cluster instead`,
     );
+}
+
+function checkSizes(title: string, props: HdfsProps): void {
+  for (const prop of ["nameNodes", "journalNodes", "dataNodes"] as const) {
+    const mebibytes = props[prop]?.size?.toMebibytes() ?? sizeLeastMib;
+    const text = `${title}: ${prop}.size is ${mebibytes} MiB, must be ${sizeLeastMib} MiB or more`;
+    checked(
+      mebibytes,
+      () => mebibytes >= sizeLeastMib,
+      () => new RangeError(text),
+    );
+  }
 }
 
 function known(title: string, prop: string, value: number): number {

@@ -48,7 +48,7 @@ export function nameNodeSettings(layout: Layout): Settings {
     "dfs.namenode.replication.max-streams": "20",
     "dfs.namenode.replication.max-streams-hard-limit": "40",
     "dfs.namenode.reconstruction.pending.timeout-sec": "60",
-    ...(layout.hasFailover && failoverDefaults),
+    ...(layout.hasFailover ? failoverDefaults : smallDefaults),
   };
   return memberSettings(layout, defaults, {
     ...replication(layout),
@@ -67,6 +67,9 @@ export function nameNodeSettings(layout: Layout): Settings {
     }),
   });
 }
+
+/** The NameNode would drop a checkpoint that comes within this period, and not say so. */
+const smallDefaults: Settings = { "dfs.namenode.checkpoint.period": "1" };
 
 const failoverDefaults: Settings = {
   "ha.zookeeper.session-timeout.ms": "10000",

@@ -7,7 +7,10 @@ say() { echo "covey: $*"; }
 
 # Runs a command with the daemon's heap and log level. "exec_daemon" puts it in place of the shell.
 daemon() { (exec_daemon "$@"); }
-exec_daemon() { HADOOP_HEAPSIZE_MAX=${HEAP_MIB%.*}m HADOOP_LOGLEVEL=INFO exec "$@"; }
+exec_daemon() {
+  # A daemon that has run out of memory may still answer its checks, so it must end.
+  HADOOP_OPTS="$HADOOP_OPTS -XX:+ExitOnOutOfMemoryError" HADOOP_HEAPSIZE_MAX=${HEAP_MIB%.*}m HADOOP_LOGLEVEL=INFO exec "$@"
+}
 
 # Prints the page at the URL $1. Further arguments go to curl. It gives up on a dead host after 1 s.
 http() { curl --silent --fail --noproxy '*' --connect-timeout 1 --max-time 4 "$@"; }

@@ -30,6 +30,8 @@ may_stop() {
   # Decommissioning itself waits for the copies.
   [ "$COVEY_STOP_REASON" != shrink ] || return 0
   is_out_of_safe_mode "$active" || refuse "HDFS is in safe mode, in which it does not count copies"
+  # No wait gives the only DataNode's blocks a second copy.
+  [ "$(of_namenode "$active" FSNamesystemState NumLiveDataNodes)" != 1 ] || return 0
   silent=$(of_namenode "$active" NameNodeInfo LiveNodes |
     jq -r '[.[] | select(.lastContact > 9 and .adminState == "In Service") | .xferaddr] | join(", ")') ||
     refuse "the active NameNode does not answer"

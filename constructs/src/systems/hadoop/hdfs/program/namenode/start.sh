@@ -75,7 +75,10 @@ fill_volume() {
   if has_failover; then way_out="It copies from the other NameNode when that is active"; fi
   if has_failover && active_namenode >/dev/null; then
     copy || exit
-  elif reason=$(why_not_format) && [ -z "$reason" ]; then
+  elif [ "$COVEY_MEMBER" != 0 ] && ! any_datanode at-; then
+    wait_because "NameNode $COVEY_MEMBER waits until NameNode 0 has made the file system and is active."
+  # One lost answer of DNS must not decide this.
+  elif reason=$(why_not_format) && [ -z "$reason" ] && sleep 1 && reason=$(why_not_format) && [ -z "$reason" ]; then
     format || exit
   else
     wait_because "NameNode $COVEY_MEMBER has no data, and does not format: $reason. $way_out. To give up all files, remove HDFS '$HDFS' and its volumes."
