@@ -5,7 +5,8 @@ import { Cluster, type DataVolumeProps, Host, Size } from "./index";
 function said(nodes: readonly string[], props: Partial<DataVolumeProps>) {
   const cluster = new Cluster(new TerraformStack(new App(), "stack"), "prod", { voters: 1 });
   const { node } = cluster.addVolume("db", { size: Size.gibibytes(1), ...props });
-  for (const [at, name] of nodes.entries()) cluster.addNode(name, Host.ssh(`root@10.0.0.${at + 1}`));
+  for (const [at, name] of nodes.entries())
+    cluster.addNode(name, Host.ssh(`root@10.0.0.${at + 1}`));
   return { errors: node.validate(), warnings: node.metadata.map(({ data }): unknown => data) };
 }
 

@@ -10,6 +10,7 @@ const servletApi = "/usr/share/java/jakarta-servlet-api.jar";
 
 /** Files that import a package need these artifacts of Maven Central, without their dependencies. */
 const artifactsByPackage: Readonly<Record<string, readonly string[]>> = {
+  "org.apache.hadoop": ["org.apache.hadoop:hadoop-client-api:3.4.2"],
   "org.apache.spark": [
     ...["core", "common-utils", "common-utils-java"].map(
       (part) => `org.apache.spark:spark-${part}_2.13:4.1.2`,

@@ -82,7 +82,7 @@ export const subjects: readonly Subject[] = [
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   { sources: system("zookeeper"), tests: "zookeeper" },
-  { sources: [...system("hadoop"), "scripts/images/hadoop"], tests: "yarn" },
+  { sources: [...system("hadoop"), "scripts/images/hadoop"], tests: "hdfs hdfs-small yarn" },
   {
     sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
     tests: "own-system",

@@ -2,8 +2,8 @@
 import { appendFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Duration, Hdfs, Size } from "@covey/constructs";
-import type { Cluster, HdfsProps, ZooKeeper, ZooKeeperProps } from "@covey/constructs";
+import { Duration, Size } from "@covey/constructs";
+import type { Cluster, Hdfs, HdfsProps, ZooKeeper, ZooKeeperProps } from "@covey/constructs";
 import type { TaskView } from "../../../agent/src/contract/views";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
@@ -63,7 +63,7 @@ export class HadoopLab extends LabCluster {
       memory: Size.mebibytes(memoryMib),
       size: Size.mebibytes(sizeMib),
     });
-    return new Hdfs(cluster, "data", {
+    return cluster.addHdfs("data", {
       image: this.hadoopImage,
       readOnlyRoot: true,
       ...disposable,
