@@ -70,6 +70,11 @@ describe("covey exec", () => {
     ]);
   });
 
+  it("drops a -- before the command, and keeps one inside it", async () => {
+    await covey(["-i", "web.1", "--", "ls", "--", "-x"], {});
+    expect(agents.at("n2").exec.requests).toMatchObject([{ command: ["ls", "--", "-x"] }]);
+  });
+
   it("gives a terminal its size, and has it back as it was", async () => {
     const raw: boolean[] = [];
     const terminal: InteractiveTerminal = {

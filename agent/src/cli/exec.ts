@@ -26,12 +26,17 @@ export function registerExec(command: Command, world: World): void {
     .action(async (task: string, words: string[], options: ExecOptions) => {
       let code: number;
       try {
-        code = await exec(task, words, options, { terminal, screen });
+        code = await exec(task, withoutSeparator(words), options, { terminal, screen });
       } catch (error) {
         return fail(error, terminal);
       }
       return terminal.exit(code);
     });
+}
+
+/** People type `--` before the command, because kubectl demands it. */
+function withoutSeparator(words: readonly string[]): readonly string[] {
+  return words[0] === "--" && words.length > 1 ? words.slice(1) : words;
 }
 
 async function exec(
