@@ -18,6 +18,7 @@ const artifactsByPackage: Readonly<Record<string, readonly string[]>> = {
     ...["client", "framework", "recipes"].map((part) => `org.apache.curator:curator-${part}:5.9.0`),
     "org.apache.zookeeper:zookeeper:3.9.4",
     "org.apache.yetus:audience-annotations:0.12.0",
+    "com.google.code.findbugs:jsr305:3.0.0",
     "org.scala-lang:scala-library:2.13.17",
     "io.dropwizard.metrics:metrics-core:4.2.37",
     "org.slf4j:slf4j-api:2.0.17",

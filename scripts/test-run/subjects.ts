@@ -87,7 +87,7 @@ export const subjects: readonly Subject[] = [
     sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
     tests: "own-system",
   },
-  { sources: system("spark"), tests: "spark" },
+  { sources: system("spark"), tests: "spark spark-recovery" },
   {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
     tests: "data-platform",

@@ -28,5 +28,8 @@ export const announced: Readonly<Record<"0.1.0" | "0.2.0", readonly RegExp[]>> =
     /^covey_\w+\.shop_\w+-(own-)?zk(-resize)?_\w+\.(command|readiness\.command|update|env\.(EXPORTER|MEMBERS_MOST))\b/,
     /^covey_\w+\.shop_\w+-((own-)?spark(-worker)?|report)_\w+\.(health\.command|env\.SPARK_WEB_USER)$/,
     /^covey_service\.shop_service-(own-)?spark_\w+\.kill_grace_ms$/,
+    // Spark: the settings for its recovery, and the ports of drivers and executors.
+    /^covey_\w+\.shop_\w+-((own-)?spark|report)_\w+\.env\.SPARK_SETTINGS$/,
+    /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
   ],
 };

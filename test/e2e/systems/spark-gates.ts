@@ -2,9 +2,10 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { Server, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { eventually } from "./spark-lab";
 
 /** The gates of spark-squares.py, in the order in which it reaches them. */
-export type Gate = "squaring" | "between" | "first-shuffle" | "second-shuffle";
+type Gate = "squaring" | "between" | "first-shuffle" | "second-shuffle";
 
 /** Holds an application at places of the test's choice: `GET /GATE/NODE` ends when the gate is open. */
 export class Gates {
@@ -45,6 +46,12 @@ export class Gates {
   /** For each task that has reached the gate, its node. */
   arrivals(gate: Gate): string[] {
     return this.#arrivals.filter((one) => one.gate === gate).map(({ node }) => node);
+  }
+
+  reached(gate: Gate, nodes = 1): Promise<true> {
+    return eventually(`tasks of ${nodes} nodes at the gate '${gate}'`, () =>
+      Promise.resolve(new Set(this.arrivals(gate)).size >= nodes || undefined),
+    );
   }
 
   stop(): void {

@@ -1,49 +1,43 @@
-/**
- * Spark on five hosts: alone and with ZooKeeper, updated under a job, and with the hosts of a worker
- * and of the leading master killed in the middle of one.
- */
+/** Spark on five hosts: alone and with ZooKeeper, its pages and secrets, and an update under a job. */
 import { Resolver } from "node:dns/promises";
-import { join } from "node:path";
-import { Constraint, Duration, File, Size } from "@covey/constructs";
+import { Duration, Size } from "@covey/constructs";
 import type { Cluster, Spark, SparkProps } from "@covey/constructs";
-import type { TaskView } from "../../../agent/src/contract/views";
-import { attempt } from "../../../scripts/command";
 import type { CommandResult } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
-import { projectEnvironment } from "../../../scripts/project-environment";
-import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { Gates } from "./spark-gates";
-import type { Gate } from "./spark-gates";
+import {
+  eventually,
+  expectSums,
+  frontPlacement,
+  mapTasks,
+  report,
+  sparkIn,
+  squaresOn,
+} from "./spark-lab";
 
 jest.setTimeout(900_000);
 
-const place = new LabCluster({ voters: 5, memory: Size.gibibytes(8) });
+const place = new LabCluster({ memory: Size.gibibytes(8) });
 const { lab } = place;
 const gates = new Gates();
+const webPassword = 'it\'s "a" pass:word ü';
+const { runJob, runningTasks, get, front, masterPage, aliveWorkers } = sparkIn(place, webPassword);
 const images = { spark: "", zookeeper: "", haproxy: "" };
-const count = 200_000;
-const mapTasks = 10;
-
-/** This host has a worker and nothing else, so its death and the leader's cost ZooKeeper one member. */
-const workerHost = "h4";
-const notOnWorkerHost = [Constraint.unlike("node", workerHost)];
 
 /** The program's present settings. Each test changes a part of them. */
 const wanted = {
-  spark: { workers: 1, webPassword: 'it\'s "a" pass:word ü' } as SparkProps,
+  spark: { workers: 1, webPassword } as SparkProps,
   hasZooKeeper: false,
-  driverHost: "h5",
 };
 
 function program(cluster: Cluster): void {
   const zookeeper = wanted.hasZooKeeper && {
     zookeeper: cluster.addZooKeeper("zk", {
       image: place.image(images.zookeeper),
-      constraints: notOnWorkerHost,
       readOnlyRoot: true,
       size: Size.mebibytes(300),
       form: "directory",
@@ -53,33 +47,21 @@ function program(cluster: Cluster): void {
   };
   const spark = cluster.addSpark("spark", {
     image: place.image(images.spark),
-    masterConstraints: notOnWorkerHost,
     masterReadOnlyRoot: true,
-    replaceAfter: Duration.seconds(5),
     ...zookeeper,
     ...wanted.spark,
   });
   cluster.addLoadBalancer("front", {
     image: place.image(images.haproxy),
-    instances: 2,
-    constraints: notOnWorkerHost,
+    ...frontPlacement,
     listeners: [{ port: 80, service: spark.webPage }],
   });
   addJobs(cluster, spark);
 }
 
 function addJobs(cluster: Cluster, spark: Spark): void {
-  const squares = {
-    application: "/opt/jobs/squares.py",
-    args: [`${count}`],
-    files: { "/opt/jobs/squares.py": File.from(join(__dirname, "spark-squares.py")) },
-    constraints: [Constraint.cluster("node", wanted.driverHost)],
-    // Two drivers must fit beside all else that their host may have.
-    cpus: 0.5,
-    container: { cpuHardLimit: false },
-  };
+  const squares = squaresOn("h5");
   cluster.addJob("squares", spark.submit(squares));
-  cluster.addJob("late", spark.submit(squares));
   cluster.addJob(
     "pi",
     spark.submit({
@@ -98,31 +80,6 @@ async function deploy(change: SparkProps = {}): Promise<void> {
   expectDone(await place.project.start("apply", "-auto-approve").ended);
 }
 
-function runJob(...words: string[]): Promise<CommandResult> {
-  const options = { cwd: place.project.dir, env: projectEnvironment(), deadlineMs: 850_000 };
-  return attempt("covey", ["run", ...words], options);
-}
-
-/** Expects the sums of spark-squares.py, computed here without Spark. */
-function expectSums({ code, stdout, stderr }: CommandResult, exitCode = 0): void {
-  const sums = Array.from({ length: 10 }, () => 0n);
-  for (let number = 1; number <= count; number++)
-    sums[number % 10] = (sums[number % 10] ?? 0n) + BigInt(number) ** 2n;
-  expect(stdout + stderr).toContain(`sums: ["${sums.join('", "')}"]`);
-  expect(code).toBe(exitCode);
-}
-
-/** Spark gives up on a dead executor only after its network timeout of two minutes. */
-function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 420_000, everyMs: 1000 }, look);
-}
-
-function reached(gate: Gate, nodes = 1): Promise<true> {
-  return eventually(`tasks of ${nodes} nodes at the gate '${gate}'`, () =>
-    Promise.resolve(new Set(gates.arrivals(gate)).size >= nodes || undefined),
-  );
-}
-
 function resolver(): Resolver {
   const dns = new Resolver({ timeout: 500, tries: 1 });
   dns.setServers(lab.hosts.filter(({ isUp }) => isUp).map(({ address }) => address));
@@ -134,56 +91,8 @@ async function hostsOf(service: string): Promise<string[]> {
   return lab.hosts.filter((one) => addresses.includes(one.address)).map(({ name }) => name);
 }
 
-function leaderHost(): Promise<string> {
-  return eventually("a leader on a host that is up", async () =>
-    (await hostsOf("spark--leader")).find((name) => lab.host(name).isUp),
-  );
-}
-
-async function runningTasks(service: string): Promise<TaskView[]> {
-  const tasks = JSON.parse(await place.covey("tasks", service, "--json")) as TaskView[];
-  return tasks.filter(({ state }) => state === "TASK_RUNNING");
-}
-
-function get(url: string, password = wanted.spark.webPassword): Promise<Response> {
-  const authorization = `Basic ${Buffer.from(`spark:${password}`).toString("base64")}`;
-  return fetch(url, { headers: { authorization }, signal: AbortSignal.timeout(20_000) });
-}
-
-async function front(): Promise<string> {
-  const name = (await hostsOf("front")).find((one) => lab.host(one).isUp);
-  return `http://${lab.host(name ?? "").address}`;
-}
-
-interface MasterPage {
-  readonly workers: readonly { id: string; host: string; state: string }[];
-  readonly activeapps: readonly { id: string; name: string }[];
-  readonly completedapps: readonly { name: string }[];
-}
-
-/** The leader's page, through the load balancer. */
-function masterPage(): Promise<MasterPage> {
-  return eventually("the leader's page", async () => {
-    const answer = await get(`${await front()}/json/`);
-    return answer.ok ? ((await answer.json()) as MasterPage) : undefined;
-  });
-}
-
-function aliveWorkers(number: number): Promise<MasterPage["workers"]> {
-  return eventually(`${number} workers that the leader knows`, async () => {
-    const alive = (await masterPage()).workers.filter(({ state }) => state === "ALIVE");
-    return alive.length === number ? alive : undefined;
-  });
-}
-
 async function expectEmptyPlan(): Promise<void> {
   expectDone(await place.project.plan());
-}
-
-function report(what: string, sinceMs: number): void {
-  process.stderr.write(
-    `spark: ${what} after ${((performance.now() - sinceMs) / 1000).toFixed(1)} s\n`,
-  );
 }
 
 beforeAll(async () => {
@@ -217,7 +126,7 @@ describe("without ZooKeeper", () => {
     beforeAll(async () => {
       gates.reset("squaring");
       running = runJob("squares", "--env", "EXIT_CODE=7", "--", gates.url);
-      await reached("squaring");
+      await gates.reached("squaring");
     });
 
     it("shows the pages of master, worker and application through one listener", async () => {
@@ -228,7 +137,7 @@ describe("without ZooKeeper", () => {
         [`/proxy/${activeapps[0]?.id}/jobs/`]: "Active Jobs",
       };
       for (const [path, text] of Object.entries(pages))
-        expect(await (await get((await front()) + path)).text()).toContain(text);
+        expect(await (await get(front() + path)).text()).toContain(text);
     });
 
     it("serves metrics at the addresses that DNS gives to Prometheus", async () => {
@@ -244,7 +153,7 @@ describe("without ZooKeeper", () => {
       }
       const [application] = (await masterPage()).activeapps;
       const path = `/proxy/${application?.id}/metrics/executors/prometheus/`;
-      expect(await (await get((await front()) + path)).text()).toContain("executor_activeTasks");
+      expect(await (await get(front() + path)).text()).toContain("executor_activeTasks");
     });
 
     it("answers HTTP on no port without the password", async () => {
@@ -265,7 +174,7 @@ describe("without ZooKeeper", () => {
       // The stranger's driver has a page, too, until it gives up.
       expect(statuses.length).toBeGreaterThanOrEqual(3);
       expect(new Set(statuses)).toEqual(new Set([401]));
-      expect((await fetch(await front())).status).toBe(401);
+      expect((await fetch(front())).status).toBe(401);
     });
 
     it("has its credentials in no command line and no log", async () => {
@@ -282,7 +191,7 @@ describe("without ZooKeeper", () => {
       const seen = [...commands, ...(await Promise.all(logs))].join("\n");
       expect(seen).toContain("CoarseGrainedExecutorBackend");
       expect(seen).not.toContain(secret);
-      expect(seen).not.toContain(wanted.spark.webPassword);
+      expect(seen).not.toContain(webPassword);
     });
 
     it("refuses an application without the secret", async () => {
@@ -323,7 +232,7 @@ describe("with ZooKeeper", () => {
   it("replaces all masters and workers under an application, which computes nothing twice", async () => {
     gates.reset("between");
     const running = runJob("squares", "--", gates.url);
-    await reached("between");
+    await gates.reached("between");
     const services = ["spark", "spark-worker"];
     const tasks = async () => (await Promise.all(services.map(runningTasks))).flat();
     const before = (await tasks()).map(({ id }) => id);
@@ -338,57 +247,9 @@ describe("with ZooKeeper", () => {
 
   it("grows to a worker on every node, without a restart of the others", async () => {
     const before = await aliveWorkers(2);
-    const leader = await leaderHost();
-    wanted.driverHost = leader === "h5" ? "h1" : "h5";
     await deploy({ workers: "everywhere" });
     const after = await aliveWorkers(5);
     expect(after.map(({ id }) => id)).toEqual(expect.arrayContaining(before.map(({ id }) => id)));
-  });
-
-  it("ends a job rightly whose worker's host dies, and then the leader's; and the next job", async () => {
-    gates.reset("squaring", "first-shuffle", "second-shuffle");
-    const first = runJob("squares", "--", gates.url);
-    await reached("squaring", 5);
-    gates.open("squaring");
-    await reached("first-shuffle", 5);
-
-    let killedMs = performance.now();
-    await lab.host(workerHost).kill();
-    gates.open("first-shuffle");
-    await reached("second-shuffle", 4);
-    report("a worker's host killed, its part computed again", killedMs);
-    expect(gates.arrivals("squaring").length).toBeGreaterThan(mapTasks);
-
-    const oldLeader = await leaderHost();
-    killedMs = performance.now();
-    await lab.host(oldLeader).kill();
-    const second = runJob("late");
-    await leaderHost();
-    report("the leader's host killed, another master leads", killedMs);
-    expect((await masterPage()).activeapps.map(({ name }) => name)).toContain("squares");
-    gates.open("second-shuffle");
-    expectSums(await first);
-    expectSums(await second);
-    report("the leader's host killed, both jobs done", killedMs);
-  });
-
-  it("replaces the lost master on another host", async () => {
-    const hosts = await eventually("three masters on hosts that are up", async () => {
-      const up = (await hostsOf("spark")).filter((name) => lab.host(name).isUp);
-      return up.length === 3 ? up : undefined;
-    });
-    const tasks = await runningTasks("spark");
-    expect(tasks.map(({ node }) => node).sort()).toEqual(hosts);
-    await aliveWorkers(3);
-  });
-
-  it("gets the workers of hosts that return", async () => {
-    for (const { name, isUp } of lab.hosts) if (!isUp) await lab.boot(name);
-    await aliveWorkers(5);
-    await eventually("an empty plan", async () => {
-      await expectEmptyPlan();
-      return true;
-    });
   });
 
   it("shrinks to one master and one worker", async () => {

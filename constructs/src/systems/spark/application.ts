@@ -1,5 +1,6 @@
 import { atLeast, isLate, Job, Size } from "../../kit";
 import type { JobProps } from "../../kit";
+import { applicationFiles } from "./installation";
 import type { Installation } from "./installation";
 import { checkedConf, driverSettings, packageSettings } from "./settings";
 import type { Settings } from "./settings";
@@ -77,7 +78,7 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     "spark.executor.memory": `${executor.heapMib}m`,
     ...(cores !== undefined && { "spark.cores.max": `${cores}` }),
   };
-  const driver = spark.container(["driver.sh", "find-masters.sh"], settings, ownConf);
+  const driver = spark.container(["driver.sh", ...applicationFiles], settings, ownConf);
   return {
     ...driver,
     cpus: 1,
@@ -86,6 +87,7 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     killGraceMs: 30_000,
     ...job,
     command: [...(mainClass === undefined ? [] : ["--class", mainClass]), application, ...args],
+    ports: ["driver", "blocks", "web"].map((name) => ({ name, port: 0 })),
     env: { ...job.env, ...driver.env },
     secrets: { ...job.secrets, ...driver.secrets },
     files: { ...job.files, ...driver.files },

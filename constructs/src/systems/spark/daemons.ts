@@ -1,18 +1,21 @@
 /** The services of Spark's masters and workers. */
 import { join } from "node:path";
-import { atLeast, checked, dependOn, Duration, given, Health, MemberSet, Size } from "../../kit";
+import { atLeast, checked, dependOn, Duration, given, Health, isLate, MemberSet, Size } from "../../kit";
 import type { Ground, Service } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Installation } from "./installation";
-import { programFolder } from "./installation";
+import { applicationFiles, programFolder } from "./installation";
 import { daemonSettings, masterSettings } from "./settings";
 import type { Settings } from "./settings";
-import { heapMibOf } from "./shares";
+import { heapMibOf, leastHeapMib } from "./shares";
+import type { Share } from "./shares";
 
 const statePath = "/var/lib/spark";
 /** A volume has no more members. */
 const mastersMost = 32;
 const workerHeapMib = 192;
+/** A task has 32 ports at most, and the worker itself takes two. */
+const executorPortsMost = 30;
 
 /** Masters and workers compute little. With these options they start faster and stay smaller. */
 const javaOptions = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"];
@@ -31,10 +34,7 @@ interface Recovery {
 }
 
 const inVolume: Recovery = {
-  settings: {
-    "spark.deploy.recoveryMode": "FILESYSTEM",
-    "spark.deploy.recoveryDirectory": `${statePath}/recovery`,
-  },
+  settings: { "spark.deploy.recoveryDirectory": `${statePath}/recovery` },
   javaOptions: [],
   secrets: {},
 };
@@ -42,7 +42,6 @@ const inVolume: Recovery = {
 function inZooKeeper(name: string, zookeeper: ZooKeeper): Recovery {
   return {
     settings: {
-      "spark.deploy.recoveryMode": "ZOOKEEPER",
       "spark.deploy.zookeeper.url": zookeeper.connectString,
       "spark.deploy.zookeeper.dir": `/spark/${name}`,
     },
@@ -60,7 +59,7 @@ export function addMasters(cluster: Ground, spark: Installation): Service {
   const { zookeeper, masterMemory = Size.mebibytes(768), replaceAfter = "1m" } = props;
   const heapMib = heapMibOf("master", masterMemory, `${title}: masterMemory`);
   const recovery = zookeeper ? inZooKeeper(name, zookeeper) : inVolume;
-  const master = spark.container([], {
+  const master = spark.container(["DeadHosts.java"], {
     ...daemonSettings,
     ...masterSettings,
     ...recovery.settings,
@@ -119,7 +118,7 @@ export function addWorkers(cluster: Ground, spark: Installation, masters: Servic
   const { name, props, offer } = spark;
   const { decommissionWithin = Duration.minutes(1) } = props;
   const worker = spark.container(
-    ["worker.sh", "worker-health.sh", "find-masters.sh"],
+    ["worker.sh", "worker-health.sh", "executor/bin/java", ...applicationFiles],
     daemonSettings,
   );
   const service = cluster.addService(`${name}-worker`, {
@@ -131,6 +130,7 @@ export function addWorkers(cluster: Ground, spark: Installation, masters: Servic
     ports: [
       { name: "web", port: 0 },
       { name: "rpc", port: 0 },
+      ...executorPorts(offer),
     ],
     env: {
       ...worker.env,
@@ -151,6 +151,16 @@ export function addWorkers(cluster: Ground, spark: Installation, masters: Servic
   service.resource.putTimeouts({ create: "15m", update: "2h" });
   dependOn(service.resource, masters);
   return service;
+}
+
+/** A port for each executor that a worker can have at a time. */
+function executorPorts({ cores, heapMib }: Share) {
+  const length = Math.min(
+    isLate(cores) ? Infinity : cores,
+    isLate(heapMib) ? Infinity : Math.floor(heapMib / leastHeapMib),
+    executorPortsMost,
+  );
+  return Array.from({ length }, (_, index) => ({ name: `executor-${index}`, port: 0 }));
 }
 
 function numberOfWorkers({ title, props }: Installation) {

@@ -14,6 +14,9 @@ export const programFolder = join(__dirname, "program");
 /** Every container reads these files of `programFolder`. */
 const commonFiles = ["common.sh", "prepare.sh", "WebLogin.java"];
 
+/** Drivers and workers read these, too. */
+export const applicationFiles = ["find-masters.sh", "DeadHosts.java", "ApplicationWatch.java"];
+
 /** The settings that the masters, workers and drivers of one Spark have in common. */
 export class Installation {
   /** In messages: `Spark 'analytics'`. */
@@ -75,7 +78,8 @@ export class Installation {
       files: Object.fromEntries(
         [...commonFiles, ...files].map((file) => [
           `/program/${file}`,
-          File.program(join(programFolder, file)),
+          // npm does not keep the mode of a package's files.
+          File.program(join(programFolder, file), file.includes("bin/") ? { mode: "755" } : {}),
         ]),
       ),
     };

@@ -26,22 +26,27 @@ export const commonSettings: Settings = {
 export const daemonSettings: Settings = {
   // Spark would move on to the next port, where nobody looks for it.
   "spark.port.maxRetries": "0",
-  // Half of Spark's default. A new leader also waits this long for the workers of a dead host.
+  // Half of Spark's default. It applies to a worker that hangs on a host that lives.
   "spark.worker.timeout": "30",
 };
 
 export const masterSettings: Settings = {
+  // The class of program/master/Recovery.java.
+  "spark.deploy.recoveryMode": "CUSTOM",
+  "spark.deploy.recoveryMode.factory": "Recovery",
   // The REST server starts any program for anybody: it does not know the shared secret.
   "spark.master.rest.enabled": "false",
   "spark.master.ui.decommission.allow.mode": "DENY",
 };
 
 export const driverSettings: Settings = {
-  "spark.ui.port": "0",
   "spark.log.level": "WARN",
   "spark.storage.decommission.enabled": "true",
-  // A task tries a dead host four times. Behind a router, each try would last two minutes.
-  "spark.shuffle.io.connectionCreationTimeout": "15s",
+  // The class of program/ApplicationWatch.java, for the driver and its executors.
+  "spark.metrics.conf.*.source.covey.class": "ApplicationWatch",
+  // The kernel accepts a connection even for a paused executor, and a task tries four times. After
+  // each try it asks the driver whether the executor is lost.
+  "spark.shuffle.io.connectionCreationTimeout": "5s",
   "spark.executor.logs.rolling.strategy": "size",
   "spark.executor.logs.rolling.maxSize": `${10 * 1024 * 1024}`,
   "spark.executor.logs.rolling.maxRetainedFiles": "3",

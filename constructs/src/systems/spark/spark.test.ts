@@ -30,7 +30,10 @@ describe("Spark", () => {
   it("has one master that recovers from its volume, unless it has ZooKeeper", () => {
     const { masters, workers } = withJob({});
     expect(masters).toMatchObject({ instances: 1, shared_ports: [8080, 7077] });
-    expect(settingsOf(masters)).toContain("spark.deploy.recoveryMode=FILESYSTEM");
+    expect(settingsOf(masters)).toContain(
+      "spark.deploy.recoveryDirectory=/var/lib/spark/recovery",
+    );
+    expect(settingsOf(masters).join()).not.toContain("zookeeper");
     expect(workers).toMatchObject({ instances: 2, update: { at_once: 1 } });
   });
 
@@ -115,13 +118,31 @@ describe("Spark", () => {
 
   it("gives each container only the programs that it runs", () => {
     const { masters, workers, job } = withJob({});
-    const common = ["WebLogin.java", "common.sh", "prepare.sh"];
+    const common = ["DeadHosts.java", "WebLogin.java", "common.sh", "prepare.sh"];
     const only = (...own: string[]) => [...common, ...own].map((name) => `/program/${name}`).sort();
     expect(pathsOf(masters)).toEqual(
-      only("start.sh", "health.sh", "leads.sh", "may-stop.sh", "supervise"),
+      only("start.sh", "health.sh", "leads.sh", "may-stop.sh", "Recovery.java", "supervise"),
     );
-    expect(pathsOf(workers)).toEqual(only("worker.sh", "worker-health.sh", "find-masters.sh"));
-    expect(pathsOf(job)).toEqual(only("driver.sh", "find-masters.sh"));
+    const ofApplications = ["find-masters.sh", "ApplicationWatch.java"];
+    expect(pathsOf(workers)).toEqual(
+      only("worker.sh", "worker-health.sh", "executor/bin/java", ...ofApplications),
+    );
+    expect(workers.files).toContainEqual(
+      expect.objectContaining({ path: "/program/executor/bin/java", mode: "755" }),
+    );
+    expect(pathsOf(job)).toEqual(only("driver.sh", ...ofApplications));
+  });
+
+  it.each([
+    { cpus: 1, gibibytes: 8, executors: 1 },
+    { cpus: 4, gibibytes: 2, executors: 2 },
+    { cpus: 64, gibibytes: 256, executors: 30 },
+  ])("declares the ports of drivers, and of the executors that fit in %j", (size) => {
+    const { workers, job } = withJob({ cpus: size.cpus, memory: Size.gibibytes(size.gibibytes) });
+    const namesOf = ({ ports }: Resource) => (ports as { name: string }[]).map(({ name }) => name);
+    expect(namesOf(job)).toEqual(["driver", "blocks", "web"]);
+    const executors = Array.from({ length: size.executors }, (_, index) => `executor-${index}`);
+    expect(namesOf(workers)).toEqual(["web", "rpc", ...executors]);
   });
 
   it("asks a master before it stops, and updates the leader last", () => {

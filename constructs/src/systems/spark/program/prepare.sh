@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Writes Spark's settings, and compiles the login for its pages. Secrets pass only through pipes and
+# Writes Spark's settings, and compiles the container's Java files. Secrets pass only through pipes and
 # the shell's own printf, which has no command line.
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
@@ -10,6 +10,6 @@ mkdir -m 700 "$folder"
 printf '%s\n' "$SPARK_SETTINGS" "spark.authenticate.secret=$(</run/secrets/spark-secret)" >"$folder/spark-defaults.conf"
 printf 'Basic %s' "$(printf %s: "$SPARK_WEB_USER" | cat - /run/secrets/spark-web-password | base64 -w 0)" >"$folder/authorization"
 printf '%s\n' "header=Authorization: $(<"$folder/authorization")" use_proxy=off timeout=4 tries=1 >"$folder/wgetrc"
-libraries=$(printf %s: "$SPARK_HOME"/jars/{janino,commons-compiler,jakarta.servlet-api}-*.jar)
-java -XX:TieredStopAtLevel=1 -cp "$libraries" org.codehaus.commons.compiler.samples.CompilerDemo \
-  -classpath "$libraries" -d "$folder" /program/WebLogin.java
+janino=$(printf %s: "$SPARK_HOME"/jars/{janino,commons-compiler}-*.jar)
+java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$janino" org.codehaus.commons.compiler.samples.CompilerDemo \
+  -classpath "$(printf %s: "$SPARK_HOME"/jars/*.jar)" -d "$folder" /program/*.java

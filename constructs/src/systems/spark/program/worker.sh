@@ -6,7 +6,9 @@
 # shellcheck source-path=SCRIPTDIR source=find-masters.sh
 . /program/find-masters.sh
 
-"$SPARK_HOME/bin/spark-class" org.apache.spark.deploy.worker.Worker \
+# The worker starts its executors by the program "bin/java" of this folder.
+export IMAGE_JAVA_HOME=${JAVA_HOME-}
+JAVA_HOME=/program/executor "$SPARK_HOME/bin/spark-class" org.apache.spark.deploy.worker.Worker \
   --host "$HOST" --port "$PORT_RPC" --webui-port "$PORT_WEB" \
   --work-dir "$SPARK_HOME/work-dir" "$masters" &
 worker=$!
