@@ -82,12 +82,15 @@ export const subjects: readonly Subject[] = [
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   { sources: system("zookeeper"), tests: "zookeeper" },
-  { sources: [...system("hadoop"), "scripts/images/hadoop"], tests: "hdfs hdfs-small yarn" },
+  {
+    sources: [...system("hadoop"), "scripts/images/hadoop"],
+    tests: "hdfs hdfs-small yarn spark-hdfs",
+  },
   {
     sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
     tests: "own-system",
   },
-  { sources: system("spark"), tests: "spark spark-recovery" },
+  { sources: system("spark"), tests: "spark spark-recovery spark-hdfs" },
   {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
     tests: "data-platform",

@@ -2,7 +2,7 @@ import { atLeast, isLate, Job, Size } from "../../kit";
 import type { JobProps } from "../../kit";
 import { applicationFiles } from "./installation";
 import type { Installation } from "./installation";
-import { checkedConf, driverSettings, packageSettings } from "./settings";
+import { checkedConf, driverSettings, eventLogSettings, packageSettings } from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf, leastHeapMib } from "./shares";
 import type { Share } from "./shares";
@@ -15,8 +15,8 @@ type Fixed = "command" | "network" | "port" | "ports" | "everywhere" | "parallel
 /** An application of Spark. The props that every job has describe its driver. */
 export interface SparkApplication extends Omit<JobProps, Fixed | "image"> {
   /**
-   * A Python file or a jar: a path in the driver's container, or `local:///PATH` for a file that
-   * the workers have, too.
+   * A Python file or a jar: a path in the driver's container, `local:///PATH` for a file that the
+   * workers have, too, or `hdfs:///PATH` in the Spark's `storage`.
    */
   readonly application: string;
   /** The class of a jar that has `main`. @default the one in the jar's manifest */
@@ -72,6 +72,7 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
   const ownConf = checkedConf(where, conf);
   const settings = {
     ...driverSettings,
+    ...(spark.eventLogs !== undefined && eventLogSettings(spark.eventLogs)),
     ...packageSettings({ ...spark.props.conf, ...ownConf }),
     "spark.driver.memory": `${heapMibOf("driver", memory, `${where}: memory`)}m`,
     "spark.executor.cores": `${executor.cores}`,
@@ -79,6 +80,8 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     ...(cores !== undefined && { "spark.cores.max": `${cores}` }),
   };
   const driver = spark.container(["driver.sh", ...applicationFiles], settings, ownConf);
+  // The job's own `env` may name another user of HDFS.
+  const client = spark.withStorage(job);
   return {
     ...driver,
     cpus: 1,
@@ -88,9 +91,9 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
     ...job,
     command: [...(mainClass === undefined ? [] : ["--class", mainClass]), application, ...args],
     ports: ["driver", "blocks", "web"].map((name) => ({ name, port: 0 })),
-    env: { ...job.env, ...driver.env },
+    env: { ...client.env, ...driver.env },
     secrets: { ...job.secrets, ...driver.secrets },
-    files: { ...job.files, ...driver.files },
+    files: { ...client.files, ...driver.files },
     container: { ...job.container, entrypoint: ["bash", driverPath] },
   };
 }

@@ -1,11 +1,22 @@
-/** The services of Spark's masters and workers. */
+/** The services of Spark's masters, workers and history server. */
 import { join } from "node:path";
-import { atLeast, checked, dependOn, Duration, given, Health, isLate, MemberSet, Size } from "../../kit";
+import {
+  atLeast,
+  checked,
+  dependOn,
+  Duration,
+  given,
+  Health,
+  isLate,
+  MemberSet,
+  Size,
+} from "../../kit";
 import type { Ground, Service } from "../../kit";
+import { superUser } from "../hadoop/installation";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Installation } from "./installation";
 import { applicationFiles, programFolder } from "./installation";
-import { daemonSettings, masterSettings } from "./settings";
+import { daemonSettings, historySettings, masterSettings } from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf, leastHeapMib } from "./shares";
 import type { Share } from "./shares";
@@ -117,21 +128,16 @@ function numberOfMasters({ title, props }: Installation): number {
 export function addWorkers(cluster: Ground, spark: Installation, masters: Service): Service {
   const { name, props, offer } = spark;
   const { decommissionWithin = Duration.minutes(1) } = props;
-  const worker = spark.container(
-    ["worker.sh", "worker-health.sh", "executor/bin/java", ...applicationFiles],
-    daemonSettings,
-  );
+  const files = ["worker.sh", "worker-health.sh", "executor/bin/java", ...applicationFiles];
+  const worker = spark.withStorage(spark.container(files, daemonSettings));
   const service = cluster.addService(`${name}-worker`, {
     ...worker,
+    ...(props.storage && { near: props.storage.dataNodes.volume }),
     ...numberOfWorkers(spark),
     ...spark.workerSize,
     ...given(props, "constraints"),
     container: { entrypoint: run("worker.sh") },
-    ports: [
-      { name: "web", port: 0 },
-      { name: "rpc", port: 0 },
-      ...executorPorts(offer),
-    ],
+    ports: [{ name: "web", port: 0 }, { name: "rpc", port: 0 }, ...executorPorts(offer)],
     env: {
       ...worker.env,
       ...javaEnv(workerHeapMib),
@@ -164,11 +170,36 @@ function executorPorts({ cores, heapMib }: Share) {
 }
 
 function numberOfWorkers({ title, props }: Installation) {
-  const { workers = 2 } = props;
+  const { workers = props.storage?.dataNodes.members ?? 2 } = props;
   if (workers === "everywhere") return { everywhere: true };
   if (typeof workers !== "number")
     throw new Error(`${title}: workers is '${String(workers)}', must be a number or "everywhere"`);
   return { instances: atLeast(title, "workers", workers, 0) };
+}
+
+/** It keeps nothing but what it reads from the folder `eventLogs`, so it may start on any node. */
+export function addHistory(cluster: Ground, spark: Installation, eventLogs: string): Service {
+  const { name, props, title } = spark;
+  const { historyMemory: memory = Size.gibibytes(1) } = props;
+  const heapMib = heapMibOf("history server", memory, `${title}: historyMemory`);
+  const own = spark.container(["history.sh", "history-health.sh"], historySettings(eventLogs));
+  // Only its owner may read an event log, and applications run as any user.
+  const history = spark.withStorage(own, superUser);
+  const service = cluster.addService(`${name}-history`, {
+    ...history,
+    cpus: 0.25,
+    memory,
+    constraints: props.masterConstraints ?? props.constraints ?? [],
+    container: {
+      entrypoint: run("history.sh"),
+      cpuHardLimit: false,
+    },
+    ports: [{ name: "web", port: 0 }],
+    env: { ...history.env, ...javaEnv(heapMib), SPARK_EVENT_LOGS: eventLogs },
+    health: Health.command(run("history-health.sh"), { ...patient, intervalMs: 10_000 }),
+  });
+  service.resource.putTimeouts({ create: "15m" });
+  return service;
 }
 
 function run(file: string): string[] {

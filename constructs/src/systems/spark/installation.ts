@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { checked, File, given, Size } from "../../kit";
 import type { Ground, WorkloadProps } from "../../kit";
+import { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { SparkProps } from "./props";
 import { checkedConf, commonSettings, propertiesOf } from "./settings";
 import type { Settings } from "./settings";
@@ -29,6 +30,8 @@ export class Installation {
   readonly workerSize: { readonly cpus: number; readonly memory: Size };
   /** The cores and heap that each worker has for executors. */
   readonly offer: Share;
+  /** With `storage`: the folder of the applications' event logs. */
+  readonly eventLogs: string | undefined;
   readonly #secret: string;
   readonly #conf: Settings;
 
@@ -52,6 +55,11 @@ export class Installation {
       cores: coresOf(cpus),
       heapMib: heapMibOf("worker", memory, `${this.title}: memory`),
     };
+    if (props.storage !== undefined && !(props.storage instanceof Hdfs))
+      throw new Error(
+        `${this.title}: storage must be the result of addHdfs; for another file system, set spark.hadoop.fs.defaultFS in conf`,
+      );
+    this.eventLogs = props.storage && `${props.storage.uri}/spark-events/${name}`;
     this.#secret = cluster.secretFor(`spark/${name}`);
     this.#conf = checkedConf(this.title, props.conf);
   }
@@ -82,6 +90,19 @@ export class Installation {
           File.program(join(programFolder, file), file.includes("bin/") ? { mode: "755" } : {}),
         ]),
       ),
+    };
+  }
+
+  /**
+   * Makes a container a client of `storage`, if there is one. It gets Hadoop's own files, and not
+   * properties of Spark, because libraries that make their own configuration read only those.
+   */
+  withStorage<T extends Pick<WorkloadProps, "env" | "files">>(container: T, user?: string): T {
+    const { storage } = this.props;
+    return {
+      ...container,
+      env: { ...storage?.clientEnv(user), ...container.env },
+      files: { ...storage?.clientFiles(), ...container.files },
     };
   }
 }

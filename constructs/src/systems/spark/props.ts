@@ -1,10 +1,22 @@
 import type { Constraint, Duration, Interval, ServiceProps, Size } from "../../kit";
+import type { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Settings } from "./settings";
 
 export interface SparkProps extends Pick<ServiceProps, "constraints" | "registryAuth"> {
-  /** A number, or one on every node that meets the constraints. @default 2 */
+  /**
+   * A number, or one on every node that meets the constraints.
+   * @default as many as `storage` has DataNodes, else 2
+   */
   readonly workers?: number | "everywhere";
+  /**
+   * The file system for applications, data and event logs. Workers prefer the nodes of its DataNodes,
+   * and a history server shows the applications that have ended.
+   * @default none
+   */
+  readonly storage?: Hdfs;
+  /** The memory of the history server, which runs only with `storage`. @default 1 GiB */
+  readonly historyMemory?: Size;
   /** With it, masters elect a leader, and Spark outlives any one host. @default one master alone */
   readonly zookeeper?: ZooKeeper;
   /** From three on, a lost master is replaced. @default 3 with `zookeeper`, else 1 */
@@ -17,7 +29,7 @@ export interface SparkProps extends Pick<ServiceProps, "constraints" | "registry
   readonly memory?: Size;
   /** The memory of each master. @default 768 MiB */
   readonly masterMemory?: Size;
-  /** Where masters may run. @default `constraints` */
+  /** Where masters and the history server may run. @default `constraints` */
   readonly masterConstraints?: readonly Constraint[];
   /** Makes the image's files read-only in each master. @default false */
   readonly masterReadOnlyRoot?: boolean;

@@ -52,6 +52,22 @@ export const driverSettings: Settings = {
   "spark.executor.logs.rolling.maxRetainedFiles": "3",
 };
 
+/** Drivers write their events into this folder of HDFS. */
+export function eventLogSettings(folder: string): Settings {
+  return { "spark.eventLog.enabled": "true", "spark.eventLog.dir": folder };
+}
+
+export function historySettings(folder: string): Settings {
+  return {
+    "spark.port.maxRetries": "0",
+    "spark.history.fs.logDirectory": folder,
+    "spark.history.fs.cleaner.enabled": "true",
+    "spark.history.fs.cleaner.maxAge": "30d",
+    // The pages of these applications lie in the heap. Others are read again when somebody asks.
+    "spark.history.retainedApplications": "10",
+  };
+}
+
 /** Spark fetches packages into the home folder, which the official image's user does not have. */
 export function packageSettings(conf: Settings): Settings {
   return "spark.jars.packages" in conf ? { "spark.jars.ivy": "/tmp/ivy" } : {};

@@ -21,12 +21,13 @@ export const leastHeapMib = 512;
 /** A worker's container holds two Java processes: the worker itself, and an executor. */
 const needs = {
   master: { reservedMib: jvmMib, leastMib: 512 },
+  "history server": { reservedMib: jvmMib, leastMib: 512 },
   driver: { reservedMib: jvmMib, leastMib: 1024 },
   worker: { reservedMib: 2 * jvmMib, leastMib: 1280 },
 } as const;
 
 /**
- * The heap of a master or driver, or of all executors of a worker.
+ * The heap of a master, driver or history server, or of all executors of a worker.
  * @throws RangeError that begins with `prop` if the memory is too small
  */
 export function heapMibOf(role: keyof typeof needs, memory: Size, prop: string): number {

@@ -1,7 +1,7 @@
 import { TerraformVariable, type TerraformStack } from "cdktf";
 import { synthesized, type Resource } from "../../../test/synthesized";
 import { Constraint, Schedule, Size } from "../../index";
-import type { SparkApplication, SparkProps } from "../../index";
+import type { Cluster, SparkApplication, SparkProps } from "../../index";
 
 function withJob(props: SparkProps, application: Partial<SparkApplication> = {}) {
   const find = synthesized((cluster) => {
@@ -30,9 +30,7 @@ describe("Spark", () => {
   it("has one master that recovers from its volume, unless it has ZooKeeper", () => {
     const { masters, workers } = withJob({});
     expect(masters).toMatchObject({ instances: 1, shared_ports: [8080, 7077] });
-    expect(settingsOf(masters)).toContain(
-      "spark.deploy.recoveryDirectory=/var/lib/spark/recovery",
-    );
+    expect(settingsOf(masters)).toContain("spark.deploy.recoveryDirectory=/var/lib/spark/recovery");
     expect(settingsOf(masters).join()).not.toContain("zookeeper");
     expect(workers).toMatchObject({ instances: 2, update: { at_once: 1 } });
   });
@@ -127,7 +125,7 @@ describe("Spark", () => {
     expect(pathsOf(workers)).toEqual(
       only("worker.sh", "worker-health.sh", "executor/bin/java", ...ofApplications),
     );
-    expect(workers.files).toContainEqual(
+    expect(workers["files"]).toContainEqual(
       expect.objectContaining({ path: "/program/executor/bin/java", mode: "755" }),
     );
     expect(pathsOf(job)).toEqual(only("driver.sh", ...ofApplications));
@@ -233,5 +231,71 @@ describe("an application of Spark", () => {
     [{ conf: { "spark.executor.memory": "8g" } }, "set executorMemory of submit"],
   ])("is refused with %j", (application, message) => {
     expect(() => withJob({ cpus: 2 }, application)).toThrow(message);
+  });
+});
+
+describe("Spark with storage", () => {
+  function onHdfs(props: SparkProps = {}, application: Partial<SparkApplication> = {}) {
+    const declare = (cluster: Cluster): void => {
+      const storage = cluster.addHdfs("data", { dataNodes: { members: 5 } });
+      const spark = cluster.addSpark("spark", { storage, ...props });
+      cluster.addJob("count", spark.submit({ application: "hdfs:///count.py", ...application }));
+    };
+    const find = synthesized(declare, { firewall: true });
+    return {
+      masters: find("service", "spark"),
+      workers: find("service", "spark-worker"),
+      history: find("service", "spark-history"),
+      job: find("job", "count"),
+    };
+  }
+
+  it("has a worker for each DataNode, near it and deployed after it", () => {
+    const { workers } = onHdfs();
+    expect(workers).toMatchObject({
+      instances: 5,
+      near: expect.stringContaining("volume-data-datanode") as string,
+      env: { HDFS_DATANODES: expect.stringContaining("service-data-datanode") as string },
+    });
+    expect(onHdfs({ workers: 2 }).workers).toMatchObject({ instances: 2 });
+  });
+
+  it("gives Hadoop's files to all but the masters, which stay as they are", () => {
+    const { masters, ...clients } = onHdfs();
+    for (const client of Object.values(clients)) {
+      expect(client.env).toMatchObject({ HADOOP_CONF_DIR: "/etc/hadoop" });
+      expect(pathsOf(client)).toContain("/etc/hadoop/hdfs-site.xml");
+    }
+    expect(masters).toEqual(withJob({}).masters);
+  });
+
+  it("lets the history server read the event logs of any user, behind the login", () => {
+    const { history, job } = onHdfs({}, { env: { HADOOP_USER_NAME: "ada" } });
+    const folder = "hdfs://data/spark-events/spark";
+    expect(settingsOf(job)).toContain(`spark.eventLog.dir=${folder}`);
+    expect(job.env).toMatchObject({
+      HADOOP_USER_NAME: "ada",
+      SPARK_HISTORY: expect.stringContaining("service-spark-history") as string,
+    });
+    expect(history.env).toMatchObject({ HADOOP_USER_NAME: "hadoop", SPARK_EVENT_LOGS: folder });
+    expect(settingsOf(history)).toEqual(
+      expect.arrayContaining([
+        `spark.history.fs.logDirectory=${folder}`,
+        "spark.ui.filters=WebLogin",
+      ]),
+    );
+  });
+
+  it.each<[SparkProps, string]>([
+    [{ storage: "hdfs://data" as never }, "storage must be the result of addHdfs"],
+    [{ historyMemory: Size.mebibytes(256) }, "historyMemory is 256 MiB, but a history server"],
+  ])("refuses %j", (props, message) => {
+    expect(() => onHdfs(props)).toThrow(`Spark 'spark': ${message}`);
+  });
+
+  it("has no history page without storage", () => {
+    expect(() => synthesized((cluster) => cluster.addSpark("spark").historyPage)).toThrow(
+      "Spark 'spark': there is no historyPage",
+    );
   });
 });

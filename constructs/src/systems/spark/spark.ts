@@ -2,7 +2,7 @@ import { nameForClients } from "../../kit";
 import type { Ground, JobProps, Service } from "../../kit";
 import { driverJob, lostDrivers } from "./application";
 import type { SparkApplication } from "./application";
-import { addMasters, addWorkers } from "./daemons";
+import { addHistory, addMasters, addWorkers } from "./daemons";
 import { Installation, webUser } from "./installation";
 import type { SparkProps } from "./props";
 
@@ -12,6 +12,8 @@ export class Spark {
   readonly masters: Service;
   /** The service `NAME-worker`. */
   readonly workers: Service;
+  /** The service `NAME-history`, or undefined without `storage`. */
+  readonly history: Service | undefined;
   /** For `service` of a load balancer's listener: the web page of the master that leads. */
   readonly webPage: string;
   /** With `webPassword`, the login for all pages and metrics. */
@@ -23,6 +25,9 @@ export class Spark {
     this.#installation = new Installation(cluster, name, props);
     this.masters = addMasters(cluster, this.#installation);
     this.workers = addWorkers(cluster, this.#installation, this.masters);
+    const { eventLogs } = this.#installation;
+    this.history =
+      eventLogs === undefined ? undefined : addHistory(cluster, this.#installation, eventLogs);
     this.webPage = this.#installation.leader;
     this.webPassword = this.#installation.webPassword;
     // A job is declared after `submit` has returned, so only the synthesis can check it.
@@ -33,12 +38,28 @@ export class Spark {
   }
 
   /**
+   * For `service` of a load balancer's listener: the history server.
+   * @throws Error without `storage`
+   */
+  get historyPage(): string {
+    if (this.history) return this.history.name;
+    throw new Error(
+      `${this.#installation.title}: there is no historyPage, because the history server reads event logs from HDFS; set storage to the result of addHdfs`,
+    );
+  }
+
+  /**
    * The props of a job that runs this application. Its container is the driver, and ends with the
    * application's exit code.
    * @throws Error if the application's executors would fit on no worker
    */
   submit(application: SparkApplication): JobProps {
     const job = driverJob(this.#installation, application);
-    return { ...job, env: { ...job.env, SPARK_WORKERS: nameForClients(this.workers) } };
+    // The references deploy the job last. The history server makes the folder for its event log.
+    const references = {
+      SPARK_WORKERS: nameForClients(this.workers),
+      ...(this.history && { SPARK_HISTORY: nameForClients(this.history) }),
+    };
+    return { ...job, env: { ...job.env, ...references } };
   }
 }
