@@ -16,6 +16,8 @@ const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform", {
   voters: 5,
   mesh: "lan",
+  // HDFS has no passwords. Strangers reach only SSH, the API and the load balancer's listeners.
+  firewall: true,
 });
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
@@ -23,17 +25,30 @@ const hosts = lab.hosts.map(({ address, hostKey }) =>
 cluster.addNodes("node", hosts, { resources: { cpus: 8, memory: Size.gibibytes(10) } });
 
 // In production, keep the default: a destroy leaves the data on the nodes.
-const disposable = {
-  size: Size.mebibytes(600),
-  onDestroy: "delete",
-  deleteAfter: Duration.seconds(0),
-} as const;
+const disposable = { onDestroy: "delete", deleteAfter: Duration.seconds(0) } as const;
+const size = Size.mebibytes(600);
 
 // Each has three members. Without `image`, each runs a public image.
-const db = cluster.addPostgres("db", { image: image("covey-postgres:2"), ...disposable });
-const bus = cluster.addRabbitMQ("bus", { image: image("covey-rabbitmq:2"), ...disposable });
-const zookeeper = cluster.addZooKeeper("zk", { image: image("covey-zookeeper:1"), ...disposable });
-const spark = cluster.addSpark("spark", { image: image("covey-spark:1"), workers: 2, zookeeper });
+const db = cluster.addPostgres("db", { image: image("covey-postgres:2"), size, ...disposable });
+const bus = cluster.addRabbitMQ("bus", { image: image("covey-rabbitmq:2"), size, ...disposable });
+const zookeeper = cluster.addZooKeeper("zk", {
+  image: image("covey-zookeeper:1"),
+  size,
+  ...disposable,
+});
+const hdfs = cluster.addHdfs("data", {
+  image: image("covey-hadoop:1"),
+  zookeeper,
+  nameNodes: { size, memory: Size.gibibytes(1) },
+  journalNodes: { size },
+  dataNodes: { size },
+  ...disposable,
+});
+const spark = cluster.addSpark("spark", {
+  image: image("covey-spark:1"),
+  zookeeper,
+  storage: hdfs,
+});
 
 const shop = cluster.addService("shop", {
   image: image("covey-example-shop:1"),
@@ -44,17 +59,27 @@ const shop = cluster.addService("shop", {
   secrets: { ...db.clientSecrets(), ...bus.clientSecrets() },
   readiness: Health.http("/ready", { timeoutMs: 5000 }),
 });
-const front = cluster.addLoadBalancer("front", {
+cluster.addLoadBalancer("front", {
   image: image("covey-haproxy:2"),
-  instances: 2,
+  instances: hosts.length,
   listeners: [{ port: 80, service: shop }],
 });
 
+const orders = "/user/app/orders";
+cluster.addJob("archive", {
+  image: image("covey-example-shop:1"),
+  command: ["python3", "/archive.py", `http://${hdfs.webPage}:9870/webhdfs/v1${orders}`],
+  files: { "/archive.py": File.from(join(__dirname, "archive.py")) },
+  env: { ...db.clientEnv(), ...hdfs.clientEnv() },
+  secrets: db.clientSecrets(),
+  schedule: Schedule.cron("45 * * * *", "Asia/Shanghai"),
+  retries: 2,
+});
 cluster.addJob(
   "report",
   spark.submit({
     application: "/opt/jobs/report.py",
-    args: [`${front.url()}/orders`],
+    args: [`${hdfs.uri}${orders}`],
     files: { "/opt/jobs/report.py": File.from(join(__dirname, "report.py")) },
     schedule: Schedule.cron("0 3 * * *", "Asia/Shanghai"),
     retries: 2,

@@ -20,7 +20,9 @@ import psycopg2
 from psycopg2.extras import RealDictCursor
 
 QUEUE = "orders"
-TABLE = "create table if not exists orders (id uuid primary key, item text, cents integer)"
+TABLE = """create table if not exists orders (
+    id uuid primary key, item text, cents integer, is_archived boolean not null default false
+)"""
 UNAVAILABLE = (pika.exceptions.AMQPError, psycopg2.Error, OSError)
 
 consuming = threading.Event()
@@ -122,6 +124,7 @@ class Shop(BaseHTTPRequestHandler):
         self.wfile.write(body)
 
 
-server = ThreadingHTTPServer(("", 8000), Shop)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-store_orders()
+if __name__ == "__main__":
+    server = ThreadingHTTPServer(("", 8000), Shop)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    store_orders()

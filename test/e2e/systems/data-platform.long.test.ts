@@ -1,10 +1,11 @@
-/** examples/data-platform on five hosts, as its page says: deploy, order, report, plan, destroy. */
-import { Resolver } from "node:dns/promises";
+/** examples/data-platform on five hosts, as its page says: deploy, order, archive, report, plan, destroy. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { TaskView } from "../../../agent/src/contract/views";
 import { run } from "../../../scripts/command";
 import { ensureExampleShopImage } from "../../../scripts/images/example-shop-image";
+import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
@@ -15,6 +16,7 @@ import { stateFile } from "../../../scripts/lab/lab-state";
 import { repository } from "../../../scripts/paths";
 import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
+import { openToStrangers } from "../open-ports";
 
 const deadlineMs = 1_200_000;
 jest.setTimeout(deadlineMs + 60_000);
@@ -33,11 +35,25 @@ function inProject(program: string, ...words: string[]): Promise<string> {
   return run(program, words, { cwd: folder, env, deadlineMs });
 }
 
-async function ordersUrl(): Promise<string> {
-  const resolver = new Resolver();
-  resolver.setServers([lab.host("h1").address]);
-  const [address] = await resolver.resolve4("front.service.consul");
-  return `http://${address}/orders`;
+const ordersUrl = (): string => `http://${lab.host("h1").address}/orders`;
+
+function post(order: unknown): Promise<Response> {
+  return fetch(ordersUrl(), { method: "POST", body: JSON.stringify(order) });
+}
+
+function storedOrders(least: number): Promise<typeof orders> {
+  return waitFor({ what: `${least} orders`, deadlineMs: 120_000, everyMs: 500 }, async () => {
+    const found = (await (await fetch(ordersUrl())).json()) as typeof orders;
+    return found.length >= least ? found : undefined;
+  });
+}
+
+/** Runs a statement in the shop's database, as the shop does. */
+async function execute(statement: string): Promise<void> {
+  const tasks = JSON.parse(await inProject("covey", "tasks", "shop", "--json")) as TaskView[];
+  const id = tasks.find(({ state }) => state === "TASK_RUNNING")?.id ?? "";
+  const program = "import sys, shop\nwith shop.transaction() as sql: sql.execute(sys.argv[1])";
+  await inProject("covey", "exec", id, "python3", "-c", program, statement);
 }
 
 beforeAll(async () => {
@@ -46,6 +62,7 @@ beforeAll(async () => {
     ensurePostgresImage,
     ensureRabbitMQImage,
     ensureZooKeeperImage,
+    ensureHadoopImage,
     ensureSparkImage,
     ensureHaproxyImage,
     ensureExampleShopImage,
@@ -71,35 +88,41 @@ it("is deployed by one command", async () => {
   }[];
   const running = services.filter(({ phase }) => phase === "running").map(({ spec }) => spec.name);
   expect(running).toEqual(
-    expect.arrayContaining(["db", "bus", "zk", "spark", "spark-worker", "shop", "front"]),
+    expect.arrayContaining(["db", "bus", "zk", "data-datanode", "spark-worker", "shop", "front"]),
   );
+  expect(await openToStrangers(lab)).toEqual(lab.hosts.map(({ name }) => `${name}:80`));
 });
 
 it("takes orders through the load balancer and the queue into the database", async () => {
-  const url = await ordersUrl();
-  const post = (order: unknown) => fetch(url, { method: "POST", body: JSON.stringify(order) });
+  // The hourly run would take the orders that the next test counts.
+  await inProject("covey", "jobs", "pause", "archive");
   for (const order of orders) expect((await post(order)).status).toBe(202);
   expect((await post({ item: "tea", cents: "many" })).status).toBe(400);
-  const stored = await waitFor(
-    { what: "all orders", deadlineMs: 120_000, everyMs: 500 },
-    async () => {
-      const found = (await (await fetch(url)).json()) as typeof orders;
-      return found.length >= orders.length ? found : undefined;
-    },
-  );
+  const stored = await storedOrders(orders.length);
   expect(stored).toHaveLength(orders.length);
   expect(stored.map(({ item, cents }) => ({ item, cents }))).toEqual(
     expect.arrayContaining(orders),
   );
 });
 
-it("reports the revenue by its nightly job on Spark", async () => {
+it("archives each order in HDFS, and again if a run died before its commit", async () => {
+  expect(await inProject("covey", "run", "archive")).toContain("archived 3 orders");
+  expect(await inProject("covey", "run", "archive")).toContain("archived 0 orders");
+  await execute("update orders set is_archived = false where cents = 450");
+  expect((await post({ item: "tea", cents: 70 })).status).toBe(202);
+  await storedOrders(orders.length + 1);
+  expect(await inProject("covey", "run", "archive")).toContain("archived 2 orders");
+});
+
+it("reports the revenue from HDFS alone, and counts each order once", async () => {
+  await execute("delete from orders");
   const output = await inProject("covey", "run", "report");
-  expect(output).toContain("revenue of tea: 830 cents");
+  expect(output).toContain("revenue of tea: 900 cents");
   expect(output).toContain('revenue of o\'clock "cake": 1200 cents');
 });
 
 it("has an empty second plan", async () => {
+  await inProject("covey", "jobs", "resume", "archive");
   expect(await inProject("cdktf", "diff")).toContain("No changes.");
 });
 
@@ -108,5 +131,6 @@ it("leaves nothing behind", async () => {
   for (const host of lab.hosts) {
     expect(await host.shell("find /var/lib/covey -mindepth 1")).toBe("");
     expect(await host.shell("docker ps --all --quiet; docker volume ls --quiet")).toBe("");
+    expect(await host.shell("nft list tables")).not.toContain("covey");
   }
 });
