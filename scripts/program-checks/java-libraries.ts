@@ -23,6 +23,9 @@ const artifactsByPackage: Readonly<Record<string, readonly string[]>> = {
     "io.dropwizard.metrics:metrics-core:4.2.37",
     "org.slf4j:slf4j-api:2.0.17",
   ],
+  "org.apache.storm": ["client", "shaded-deps"].map(
+    (part) => `org.apache.storm:storm-${part}:2.8.3`,
+  ),
 };
 
 /** The class path for these files. It installs and fetches what the machine lacks. */

@@ -81,6 +81,7 @@ export const subjects: readonly Subject[] = [
   },
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
+  { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },
   {
     sources: [...system("hadoop"), "scripts/images/hadoop"],

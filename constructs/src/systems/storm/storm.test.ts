@@ -85,11 +85,11 @@ describe("Storm", () => {
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([
-      "storm eb8b63f63f13",
-      "storm-supervisor b113f774e6d8",
-      "storm-keeper 82c0be205bc6",
-      "storm-ui e9b2b648b3e5",
-      "storm-clicks 4a5f81b9ecd8",
+      "storm cc05f64412ac",
+      "storm-supervisor 1804f4d8a7c4",
+      "storm-keeper dab5af77bd1c",
+      "storm-ui d42a9e4a1547",
+      "storm-clicks a0352d5fc18a",
     ]);
   });
 });

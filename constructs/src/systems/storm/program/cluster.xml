@@ -8,6 +8,7 @@
   <Loggers>
     <Logger name="org.apache.storm.shade" level="warn" />
     <Logger name="org.apache.storm.daemon.supervisor.timer.SupervisorHealthCheck" level="warn" />
+    <Logger name="org.apache.storm.scheduler.blacklist.BlacklistScheduler" level="warn" />
     <Logger name="org.apache.storm.healthcheck" level="warn" />
     <Logger name="org.apache.storm.localizer" level="warn" />
     <Logger name="org.apache.storm.StormSubmitter" level="warn" />
