@@ -21,7 +21,7 @@ server=$!
 close() {
   local id
   id=$(ask_node info | jq --raw-output .nodeInfo.id) || return
-  ask_cluster nodes?states=RUNNING | jq --exit-status --arg id "$id" \
+  ask_cluster 'nodes?states=RUNNING' | jq --exit-status --arg id "$id" \
     '[.nodes.node[] | select(.totalResource.memory > 0) | .id == $id] | any and any(not)' >/dev/null || return
   ask_cluster "nodes/$id/resource" --data '{"resource":{"memory":0,"vCores":0},"overCommitTimeout":-1}' >/dev/null
 }
