@@ -1,6 +1,7 @@
 /** The image, and the files and variables that all of Hadoop's daemons and clients share. */
 import { join } from "node:path";
 import { checked, File, Size } from "../../kit";
+import type { ZooKeeper } from "../zookeeper/zookeeper";
 import { confDir, type Settings, siteFiles } from "./site-files";
 
 /** It has Java 8 and bash 4.2, and runs as `superUser`. */
@@ -14,6 +15,12 @@ export const scratch = { "/tmp": Size.mebibytes(64) };
 
 /** A name leads to another node once its member is replaced, so Java must not remember it for long. */
 export const javaOptions = "-Djava.net.preferIPv4Stack=true -Dsun.net.inetaddr.ttl=2";
+
+/** Java's options for a daemon that logs in to ZooKeeper. */
+export function zooKeeperOptions(zookeeper: ZooKeeper): string {
+  // The client would refuse a server whose name is missing from DNS while it looks for the canonical one.
+  return `${zookeeper.javaOptions} -Dzookeeper.sasl.client.canonicalize.hostname=false`;
+}
 
 const program = join(__dirname, "program");
 

@@ -2,7 +2,14 @@
 import { join } from "node:path";
 import { dependOn, File, given, Health, MemberSet, product, Size } from "../../../kit";
 import type { CommandHealthOptions, Ground, MemberDefinition, MemberProps } from "../../../kit";
-import { checkedMemory, daemonEnv, daemonFiles, officialImage, scratch } from "../installation";
+import {
+  checkedMemory,
+  daemonEnv,
+  daemonFiles,
+  officialImage,
+  scratch,
+  zooKeeperOptions,
+} from "../installation";
 import { confDir, type Settings } from "../site-files";
 import type { Kind, Layout } from "./layout";
 import { commonProps } from "./props";
@@ -77,8 +84,7 @@ function failoverOf({ props }: Layout, env: Record<string, string>): Partial<Mem
   const { zookeeper } = props;
   if (!zookeeper) return { env };
   const { ZOOKEEPER_CONNECT = "" } = zookeeper.clientEnv();
-  // The client would refuse a server whose name is missing from DNS while it looks for the canonical one.
-  const options = `${zookeeper.javaOptions} -Dzookeeper.sasl.client.canonicalize.hostname=false`;
+  const options = zooKeeperOptions(zookeeper);
   return {
     env: { ...env, ZOOKEEPER_CONNECT, HDFS_ZKFC_OPTS: options },
     secrets: zookeeper.clientSecrets(),

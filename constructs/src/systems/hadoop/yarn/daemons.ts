@@ -12,7 +12,7 @@ import {
   Size,
 } from "../../../kit";
 import type { CommandHealthOptions, Ground, Service, ServiceProps } from "../../../kit";
-import { checkedMemory, daemonEnv, daemonFiles, scratch } from "../installation";
+import { checkedMemory, daemonEnv, daemonFiles, scratch, zooKeeperOptions } from "../installation";
 import type { Settings } from "../site-files";
 import { type Layout, nodeManagerMib, ports } from "./layout";
 import { nodeManagerSettings, resourceManagerSettings, statePath } from "./settings";
@@ -97,8 +97,7 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
 
 function zooKeeperLogin({ zookeeper }: Layout): Required<Pick<ServiceProps, "env" | "secrets">> {
   if (!zookeeper) return { env: {}, secrets: {} };
-  // The client would refuse a server whose name is missing from DNS while it looks for the canonical one.
-  const options = `${zookeeper.javaOptions} -Dzookeeper.sasl.client.canonicalize.hostname=false`;
+  const options = zooKeeperOptions(zookeeper);
   return {
     env: { ZOOKEEPER_CONNECT: zookeeper.connectString, YARN_RESOURCEMANAGER_OPTS: options },
     secrets: zookeeper.clientSecrets(),

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { TerraformVariable, type TerraformStack } from "cdktf";
 import { type Resource, synthesized } from "../../../../test/synthesized";
 import { Duration, Size, type YarnApplication, type YarnProps } from "../../../index";
@@ -94,6 +95,21 @@ describe("YARN", () => {
     expect(grown.workers).toEqual({ ...before.workers, instances: 9 });
     expect(declared({ localityWait: Duration.seconds(0) }).workers).toEqual(before.workers);
     expect(declared({ memory: mib(9000) }).masters).toEqual(before.masters);
+  });
+
+  it("synthesizes what is pinned here: a change restarts daemons, and needs a changeset", () => {
+    const digestsOf = (form: "small" | "failover"): string[] => {
+      const { masters, workers } = declared({}, jar, form);
+      return [masters, workers].map((service) =>
+        createHash("sha256").update(JSON.stringify(service)).digest("hex").slice(0, 12),
+      );
+    };
+    expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
+      "ce48ef5e5fa3",
+      "4bf535f206ac",
+      "3754b5914b04",
+      "b3b61602ad51",
+    ]);
   });
 
   it("takes late sizes and numbers", () => {
