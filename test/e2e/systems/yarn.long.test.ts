@@ -20,7 +20,7 @@ jest.setTimeout(900_000);
 const place = new HadoopLab({ attributes: (host) => ({ rack: host < "h3" ? "left" : "right" }) });
 const { lab } = place;
 const examples = "/opt/hadoop/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.4.2.jar";
-const filesPerHost = 12;
+const filesPerHost = 8;
 const files = 5 * filesPerHost;
 const rows = 200_000;
 
@@ -29,7 +29,11 @@ const safeHost = "h1";
 const onSafeHost = [Constraint.cluster("node", safeHost)];
 
 let haproxy = "";
-let wanted: Partial<YarnProps> = {};
+/**
+ * Twenty JVMs share the test's processors, so tasks take long and at an uneven pace. A wait that
+ * outlasts the job shows where tasks go however busy the machine is.
+ */
+let wanted: Partial<YarnProps> = { localityWait: Duration.minutes(10) };
 
 function program(cluster: Cluster): void {
   const storage = place.addHdfs(cluster, {
@@ -60,7 +64,7 @@ function program(cluster: Cluster): void {
 }
 
 function addJobs(cluster: Cluster, yarn: Yarn): void {
-  const client = { constraints: onSafeHost, cpus: 0.1 };
+  const client = { constraints: onSafeHost };
   cluster.addJob("example", yarn.submit({ ...client, jar: examples }));
   cluster.addJob("from-hdfs", yarn.submit({ ...client, jar: "hdfs:///examples.jar" }));
   const streaming = (name: string, mapper: string, settings = {}) => ({
@@ -271,6 +275,18 @@ it(
 );
 
 it(
+  "updates only the ResourceManagers to switch the wait for locality off",
+  logged(async () => {
+    const [masters, workers] = [await taskIds("yarn"), await taskIds("yarn-nodemanager")];
+    await deploy({ localityWait: Duration.seconds(0) });
+    expect((await taskIds("yarn")).filter((id) => masters.includes(id))).toEqual([]);
+    expect(await taskIds("yarn-nodemanager")).toEqual(workers);
+    await oneOnEachHost();
+    await countWords("/tmp/without-wait");
+  }),
+);
+
+it(
   "sorts rightly although the active ResourceManager's host dies",
   logged(async () => {
     await place.dfs(`-put ${examples} /examples.jar`);
@@ -301,18 +317,6 @@ it(
       await lab.boot(host);
     }
     await oneOnEachHost();
-  }),
-);
-
-it(
-  "updates only the ResourceManagers to switch the wait for locality off",
-  logged(async () => {
-    const [masters, workers] = [await taskIds("yarn"), await taskIds("yarn-nodemanager")];
-    await deploy({ localityWait: Duration.seconds(0) });
-    expect((await taskIds("yarn")).filter((id) => masters.includes(id))).toEqual([]);
-    expect(await taskIds("yarn-nodemanager")).toEqual(workers);
-    await oneOnEachHost();
-    await countWords("/tmp/without-wait");
   }),
 );
 

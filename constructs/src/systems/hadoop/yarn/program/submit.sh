@@ -5,7 +5,7 @@
 . /program/api.sh
 
 active_within_seconds=300
-logs_within_seconds=40
+logs_within_seconds=60
 # If this container is lost, YARN ends its applications after this time.
 lease_seconds=600
 
@@ -89,6 +89,9 @@ failed_container() {
   fi
 }
 
+# Prints up to $3 bytes from the end of the log $2 of the container $1. The server reads it from HDFS.
+container_log() { ask_history "containerlogs/$1/$2?size=-$3" --location --max-time 30 --header 'Accept: text/plain'; }
+
 # NodeManagers copy the logs to HDFS some seconds after the application's end.
 show_failure() {
   local id cause master container log file since=$SECONDS
@@ -97,13 +100,12 @@ show_failure() {
   say "$id did not succeed: $cause"
   [[ -n $master ]] || return
   until container=$(failed_container "$id" "$cause" "$master") &&
-    [[ $(ask_history "containerlogs/$container/stderr?size=0" --location --header 'Accept: text/plain') == *LogLength* ]]; do
+    [[ $(container_log "$container" stderr 1) == *LogLength* ]]; do
     ((SECONDS - since < logs_within_seconds)) || break
     sleep 2
   done
   for file in syslog stdout stderr; do
-    log=$(ask_history "containerlogs/$container/$file?size=-4000" --location --header 'Accept: text/plain' |
-      sed -n '/^LogContents:/,/^End of LogType/{//!p}')
+    log=$(container_log "$container" "$file" 4000 | sed -n '/^LogContents:/,/^End of LogType/{//!p}')
     [[ -z $log ]] || { say "the end of $file of $container:" && echo "$log" >&2; }
   done
   say "'yarn logs -applicationId $id' shows all logs"
