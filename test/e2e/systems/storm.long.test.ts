@@ -359,12 +359,10 @@ it(
     const before = await running("count");
     const nimbuses = await readyNimbuses();
     // The nimbuses stand still first, so that neither copies the code back from the other.
-    const container = (id: string): string =>
-      `$(docker ps --quiet --filter label=covey.task=${id})`;
+    for (const command of ["kill -STOP $(ps -o pid= --ppid 1)", "rm -r /data/blobs"])
+      for (const { id } of nimbuses) await place.covey("exec", id, "sh", "-c", command);
     for (const { id, node } of nimbuses)
-      await lab.host(node).shell(`docker exec ${container(id)} pkill -STOP --exact java`);
-    for (const { id } of nimbuses) await place.covey("exec", id, "rm", "-r", "/data/blobs");
-    for (const { id, node } of nimbuses) await lab.host(node).shell(`docker kill ${container(id)}`);
+      await lab.host(node).shell(`docker kill $(docker ps -q --filter label=covey.task=${id})`);
     await problem(/^storm-keeper: .*no nimbus leads/);
     await readyNimbuses(nimbuses);
     expect(await running("count")).not.toBe(before);
