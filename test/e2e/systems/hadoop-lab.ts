@@ -11,7 +11,7 @@ import { LabCluster, type LabClusterOptions, type Program } from "../lab-cluster
 import type { Outcome } from "../terraform-project";
 
 /** A destroy leaves nothing of such a volume. */
-export const disposable = {
+const disposable = {
   form: "directory",
   onDestroy: "delete",
   deleteAfter: Duration.seconds(0),
