@@ -1,9 +1,12 @@
 import type { Job, JobProps } from "../job";
+import type { Node } from "../node";
 import type { Service, ServiceProps } from "../service";
 import type { DataVolume, DataVolumeProps } from "../volume";
 
 /** The cluster's methods that a system is built with. A user's own system can use them, too. */
 export interface Ground {
+  /** The nodes that were added so far. Count them in a validation, when all are there. */
+  readonly nodes: readonly Node[];
   addVolume(name: string, props: DataVolumeProps): DataVolume;
   addService(name: string, props: ServiceProps): Service;
   addJob(name: string, props: JobProps): Job;

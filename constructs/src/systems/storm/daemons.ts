@@ -1,6 +1,6 @@
 /** The services of Storm's nimbuses, supervisors, keeper and UI. */
 import { Lazy } from "../../engine";
-import { atLeast, checked, dependOn, given, Health, MemberSet, Size } from "../../kit";
+import { atLeast, checked, dependOn, given, Health, isLate, MemberSet, Size } from "../../kit";
 import type { Ground, Service } from "../../kit";
 import { run } from "./installation";
 import type { Installation } from "./installation";
@@ -57,6 +57,13 @@ export function addNimbuses(cluster: Ground, storm: Installation): MemberSet {
     mayStop: { command: run("member.py", "may_stop") },
     last: "leader",
   });
+}
+
+export function tooFewNodes({ title }: Installation, nimbuses: number, nodes: number): string[] {
+  if (isLate(nimbuses) || nimbuses <= nodes) return [];
+  return [
+    `${title}: nimbuses is ${nimbuses}, and each needs a node of its own, but the cluster has ${nodes}; add nodes, or lower nimbuses`,
+  ];
 }
 
 export function addSupervisors(cluster: Ground, storm: Installation, nimbuses: Service): Service {

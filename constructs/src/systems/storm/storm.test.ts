@@ -78,6 +78,15 @@ describe("Storm", () => {
     expect(() => withStorm(props)).toThrow(message);
   });
 
+  it.each([
+    [1, []],
+    [2, [expect.stringContaining("nimbuses is 2, and each needs a node of its own")]],
+  ])("checks at synth whether %i nimbuses fit on one node", (nimbuses, expected) => {
+    let errors: string[] | undefined;
+    withStorm({ nimbuses }, (storm) => (errors = storm.nimbuses.node.validate()));
+    expect(errors).toEqual(expected);
+  });
+
   it("synthesizes what is pinned here: a change restarts containers, and needs a changeset", () => {
     const find = withStorm({ ui: true }, (storm) => storm.addTopology("clicks", clicks));
     const digests = ["", "-supervisor", "-keeper", "-ui", "-clicks"].map((part) => {

@@ -1,6 +1,6 @@
 import { checked, dependOn, isLate } from "../../kit";
 import type { DataVolume, Ground, Service } from "../../kit";
-import { addKeeper, addNimbuses, addSupervisors, addUi, webUser } from "./daemons";
+import { addKeeper, addNimbuses, addSupervisors, addUi, tooFewNodes, webUser } from "./daemons";
 import { Installation } from "./installation";
 import type { StormProps, TopologyProps } from "./props";
 import { topologyService } from "./topology";
@@ -37,6 +37,9 @@ export class Storm {
     this.#cluster = cluster;
     this.#installation = storm;
     ({ service: this.nimbuses, volume: this.volume } = addNimbuses(cluster, storm));
+    this.nimbuses.node.addValidation({
+      validate: () => tooFewNodes(storm, this.nimbuses.instances, cluster.nodes.length),
+    });
     this.supervisors = addSupervisors(cluster, storm, this.nimbuses);
     this.keeper = addKeeper(cluster, storm, () => [...this.#workers.keys()].sort());
     dependOn(this.keeper.resource, this.nimbuses);
