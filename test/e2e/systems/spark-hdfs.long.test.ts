@@ -111,8 +111,11 @@ interface SparkEvent {
 /** Runs a job of SparkLines, and returns the share of its input tasks that ran on their block's node. */
 async function localShareOf(name: string): Promise<number> {
   await expectJobDone(name);
-  expect(await place.dfs(`-cat /user/app/${name}/part-00000`)).toBe(`lines: ${lines}`);
-  const events = (await eventLogOf(name)).split("\n").map((line) => JSON.parse(line) as SparkEvent);
+  expect(await place.dfs(`-cat /user/app/${name}/part-00000`)).toBe(`lines: ${lines}\n`);
+  const events = (await eventLogOf(name))
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line) as SparkEvent);
   const tasks = events
     .filter((one) => one.Event === "SparkListenerTaskEnd" && one["Stage ID"] === 0)
     .flatMap((one) => one["Task Info"] ?? []);
@@ -166,7 +169,7 @@ it("gives the same result without waiting for a block's node", async () => {
 it("runs a Python file from HDFS, whose executors write as the job's user", async () => {
   expect(await expectJobDone("sum")).toContain("sum: 500500");
   const owners = await place.dfs("-stat %u '/tmp/few.parquet/part-*'");
-  expect(new Set(owners.split("\n"))).toEqual(new Set(["ada"]));
+  expect(new Set(owners.trim().split("\n"))).toEqual(new Set(["ada"]));
 });
 
 it("shows the application of any user on the history server, only with the password", async () => {
