@@ -53,11 +53,7 @@ function program(cluster: Cluster): void {
   };
   const count = { application: "hdfs:///apps/lines.jar", mainClass: "SparkLines" };
   addJob("near", { ...count, args: ["/numbers", "near"] });
-  addJob("anywhere", {
-    ...count,
-    args: ["/numbers", "anywhere"],
-    conf: { "spark.locality.wait": "0" },
-  });
+  addJob("blind", { ...count, args: ["/numbers", "blind"] });
   addJob("sum", {
     application: "hdfs://data/apps/sum.py",
     args: ["/few", "/tmp/few.parquet"],
@@ -105,12 +101,21 @@ async function eventLogOf(name: string): Promise<string> {
 interface SparkEvent {
   readonly Event: string;
   readonly "Stage ID"?: number;
-  readonly "Task Info"?: { readonly Locality: string; readonly Host: string };
+  readonly "Task Info"?: {
+    readonly Index: number;
+    readonly Locality: string;
+    readonly Host: string;
+  };
 }
 
-/** Runs a job of SparkLines, and returns the share of its input tasks that ran on their block's node. */
-async function localShareOf(name: string): Promise<number> {
-  await expectJobDone(name);
+/**
+ * Runs a job of SparkLines. Returns the shares of its input tasks that ran on a host of their block,
+ * and that Spark calls NODE_LOCAL.
+ */
+async function localSharesOf(name: string): Promise<{ onBlock: number; nodeLocal: number }> {
+  const printed = [...(await expectJobDone(name)).matchAll(/^block \d+ on (.+)$/gm)];
+  const hostsOfBlocks = printed.map(([, hosts = ""]) => hosts.split(" "));
+  expect(hostsOfBlocks.map(({ length }) => length)).toEqual(Array(blocks).fill(2));
   expect(await place.dfs(`-cat /user/app/${name}/part-00000`)).toBe(`lines: ${lines}\n`);
   const events = (await eventLogOf(name))
     .trim()
@@ -120,12 +125,12 @@ async function localShareOf(name: string): Promise<number> {
     .filter((one) => one.Event === "SparkListenerTaskEnd" && one["Stage ID"] === 0)
     .flatMap((one) => one["Task Info"] ?? []);
   expect(tasks).toHaveLength(blocks);
-  const local = tasks.filter(({ Locality }) => Locality === "NODE_LOCAL").length;
-  const hosts = new Set(tasks.map(({ Host }) => Host)).size;
+  const nodeLocal = tasks.filter(({ Locality }) => Locality === "NODE_LOCAL").length;
+  const onBlock = tasks.filter(({ Index, Host }) => hostsOfBlocks[Index]?.includes(Host)).length;
   process.stderr.write(
-    `spark-hdfs: '${name}' ran ${local} of ${blocks} input tasks on their block's node, on ${hosts} hosts\n`,
+    `spark-hdfs: of ${blocks} input tasks of '${name}', ${onBlock} ran on a host of their block, and ${nodeLocal} are NODE_LOCAL\n`,
   );
-  return local / blocks;
+  return { onBlock: onBlock / blocks, nodeLocal: nodeLocal / blocks };
 }
 
 beforeAll(async () => {
@@ -159,11 +164,14 @@ it("has a worker on the node of each DataNode", async () => {
 });
 
 it("runs a jar from HDFS, and at least 95 % of its input tasks on their block's node", async () => {
-  expect(await localShareOf("near")).toBeGreaterThanOrEqual(0.95);
+  const { onBlock, nodeLocal } = await localSharesOf("near");
+  expect(nodeLocal).toBeGreaterThanOrEqual(0.95);
+  expect(onBlock).toBe(nodeLocal);
 });
 
-it("gives the same result without waiting for a block's node", async () => {
-  expect(await localShareOf("anywhere")).toBeGreaterThan(0);
+it("reads far less from its own node if it does not know where the blocks are", async () => {
+  // Two of five hosts have a block, so chance gives 40 %.
+  expect((await localSharesOf("blind")).onBlock).toBeLessThan(0.7);
 });
 
 it("runs a Python file from HDFS, whose executors write as the job's user", async () => {
