@@ -390,7 +390,10 @@ it(
       await lab.host(host).shell("docker kill $(docker ps --quiet --filter name=nodemanager)");
     else await lab.host(host).kill();
     try {
-      await place.shellIn("data-namenode", "hdfs dfs -touchz /go-surviving");
+      // The host may have had Covey's master, whose successor lists no tasks for some seconds.
+      await eventually("the task's release", () =>
+        place.shellIn("data-namenode", "hdfs dfs -touchz /go-surviving"),
+      );
       await outputOf(running);
       report(`the job has ended ${secondsSince(killedMs)} after its master's death on ${host}`);
       expect(await place.dfs("-cat '/tmp/surviving/part-*'")).toContain("to be or not to be h1");
