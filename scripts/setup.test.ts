@@ -125,6 +125,7 @@ function readyMachine(tools: Tools): Machine {
     "rsync",
     "mkfs.btrfs",
     "ip",
+    "nft",
     "gpg",
     "sshd",
     "protoc",

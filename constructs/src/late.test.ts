@@ -350,7 +350,7 @@ describe("whatever Terraform knows only later", () => {
       members: 3,
       adopt: "old",
       owner: "999:999",
-      names: true,
+      names: false,
       renamedFrom: "former",
       replaceAfter: hour,
       deleteAfter: hour,
