@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { allowedNetwork } from "../model/node/firewall";
 import { garbageDefaults } from "../model/node/garbage";
 import { containerPatterns } from "../model/task/container";
 import { itemSetsSchema } from "./item-sets";
@@ -17,15 +18,6 @@ const port = z.number().int().min(1).max(65535);
 const key32 = z
   .string()
   .refine((text) => Buffer.from(text, "base64").length === 32, "must be 32 bytes in base64");
-
-const network = z.union([ipv4, z.ipv6(), z.cidrv4(), z.cidrv6()]);
-
-/** An entry of the firewall's `allow`. */
-export const allowedNetwork = {
-  rule: "an address or a network such as 10.1.0.0/16 or fd00::/8",
-  test: (text: string): boolean => network.safeParse(text).success,
-  atMost: 1000,
-} as const;
 
 const firewallSchema = z.strictObject({
   /** These reach every port, as the nodes do. */

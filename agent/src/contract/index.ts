@@ -1,11 +1,16 @@
 /** The API's types, schemas and limits, which agent, CLI and provider share. */
 export type { ZodType as Schema } from "zod";
-export { agentConfigSchema, allowedNetwork } from "./agent-config";
+export { agentConfigSchema } from "./agent-config";
 export type { AgentConfig, RawAgentConfig } from "./agent-config";
 export { ApiClient } from "./client/api-client";
 export type { ApiClientOptions, CallOptions } from "./client/route-calls";
 export { Endpoints, followRedirects, redirectTarget } from "./client/endpoints";
-export { balancerAttributesVariable, firewall, firewallTable } from "../model/node/firewall";
+export {
+  allowedNetwork,
+  balancerAttributesVariable,
+  firewall,
+  firewallTable,
+} from "../model/node/firewall";
 export { findCycle } from "../model/cycle";
 export { errorMessage } from "../model/error-message";
 export { ApiError, explainFault, isMissing, UnreachableError } from "./client/errors";

@@ -6,6 +6,18 @@ export const firewall = {
   file: "firewall",
 } as const;
 
+const octet = /(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)/.source;
+const ipv4Network = new RegExp(`^(${octet}\\.){3}${octet}(/(3[0-2]|[12]?\\d))?$`);
+const ipv6Network = /^([\da-f:.]+)(\/(12[0-8]|1[01]\d|[1-9]?\d))?$/i;
+
+/** An entry of the firewall's `allow`. The provider checks it too, and does not load zod. */
+export const allowedNetwork = {
+  rule: "an address or a network such as 10.1.0.0/16 or fd00::/8",
+  test: (text: string): boolean =>
+    ipv4Network.test(text) || URL.canParse(`http://[${ipv6Network.exec(text)?.[1] ?? ""}]`),
+  atMost: 1000,
+} as const;
+
 /**
  * Each node has a table of its own, because several agents can share a machine. The names of
  * clusters and nodes have no underscore, so no two nodes get the same table.
