@@ -16,7 +16,7 @@ export function checkNodesFor(
     const { length } = cluster.nodes;
     if (isLate(members) || members <= Math.max(length, 1)) return [];
     const text = `volume '${volume.name}' has ${members} members, each of which needs a node of its own, but cluster '${cluster.name}' has ${length}: add ${members - length} more with addNode, or lower members`;
-    if (names) return [text];
+    if (names && !isLate(names)) return [text];
     Annotations.of(volume).addWarning(text);
     return [];
   };
