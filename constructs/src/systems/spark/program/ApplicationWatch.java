@@ -17,7 +17,18 @@ public class ApplicationWatch implements Source {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   public ApplicationWatch() {
+    exitUnlessRegistered();
     if (!STARTED.getAndSet(true)) new Watch().start();
+  }
+
+  // When no master has answered, Spark makes up an id and stops the context in another thread. A job
+  // that the application submits in that moment is dropped, and the driver waits for it for ever.
+  private static void exitUnlessRegistered() {
+    SparkConf conf = SparkEnv.get().conf();
+    if (!conf.get("spark.master", "").startsWith("spark://")) return;
+    if (!conf.get("spark.app.id", "").startsWith("spark-application-")) return;
+    DeadHosts.LOG.error("No master has accepted the application, so its driver exits");
+    System.exit(1);
   }
 
   public String sourceName() {
