@@ -92,7 +92,9 @@ class Run {
 
   input(instances: number): PlanInput {
     const { counts, version, draining, nowMs } = this;
-    return { spec: { name: "web", instances }, version, counts, draining, nowMs };
+    // The pause for new instances has tests of its own, and the naive plan leaves it out.
+    const spec = { name: "web", instances, update: { pauseMs: 0 } };
+    return { spec, version, counts, draining, nowMs };
   }
 }
 
