@@ -150,7 +150,7 @@ export interface ServiceProps extends WorkloadProps {
    * @default none
    */
   readonly sharedPorts?: readonly number[];
-  /** Those of `sharedPorts` that the cluster's firewall leaves open to every machine. @default none */
+  /** The cluster's firewall leaves these entries of `sharedPorts` open to every machine. @default none */
   readonly publicSharedPorts?: readonly number[];
 }
 

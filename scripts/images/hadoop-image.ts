@@ -7,7 +7,7 @@ const here = (name: string): string => join(__dirname, "hadoop", name);
 
 /**
  * Replaces Docker Hub's `apache/hadoop:3.4.2`, with its layout, user, variables and entrypoint.
- * That image is CentOS 7 with Java 8, Bash 4.2, curl 7.29 and jq. It has neither Perl nor Python 3.
+ * The official image is CentOS 7 with Java 8, Bash 4.2, curl 7.29 and jq. It has neither Perl nor Python 3.
  */
 export async function ensureHadoopImage(say: (line: string) => void): Promise<string> {
   const jars = await ensureHadoopJars(say);

@@ -89,7 +89,7 @@ function deploy(firewall?: ClusterProps["firewall"]): Promise<Outcome> {
   return cluster.project.apply();
 }
 
-/** Those of the ports at which the address accepts a connection from this host. */
+/** Returns the ports at which the address accepts a connection from this host. */
 async function reached(from: string, address: string, all: readonly number[]): Promise<number[]> {
   const tries = all.map((port) =>
     host(from).exec(["timeout", "2", "bash", "-c", `</dev/tcp/${address}/${port}`]),

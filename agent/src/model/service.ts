@@ -203,7 +203,7 @@ export const serviceFields = {
     since: "0.3.0",
     of: whole({ min: 1, max: 65535 }),
     max: taskLimits.ports,
-    says: "Those of the shared ports that the nodes' firewall leaves open to every machine.",
+    says: "The nodes' firewall leaves these shared ports open to every machine.",
   }),
   tags: list({
     inPlace: true,

@@ -20,7 +20,7 @@ export const taskLabels = {
    * one.
    */
   sharedPorts: "covey.shared-ports",
-  /** Those of the shared ports that a firewall leaves open. */
+  /** A firewall leaves these shared ports open. */
   publicSharedPorts: "covey.public-shared-ports",
   /** The digest of the container's image in its registry, `sha256:...`. Set by the agent. */
   digest: "covey.digest",

@@ -21,7 +21,7 @@ export interface FirewallFacts {
   readonly ports: TaskPorts;
   /** The interfaces of Docker's networks. Packets from them come from this machine's containers. */
   readonly bridges: readonly string[];
-  /** Those of the bridges on which tasks run. */
+  /** Tasks run on these bridges. */
   readonly taskBridges: readonly string[];
 }
 

@@ -129,7 +129,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly problems?: ServiceProblems[] | cdktf.IResolvable;
   /**
-  * Those of the shared ports that the nodes' firewall leaves open to every machine.
+  * The nodes' firewall leaves these shared ports open to every machine.
   */
   readonly publicSharedPorts?: number[];
   /**

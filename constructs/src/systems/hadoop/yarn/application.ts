@@ -58,7 +58,7 @@ export interface YarnStreaming extends YarnJob {
   readonly output: string;
   /**
    * Text files. Each task has those with a plain name, such as `map.sh`, in its working directory.
-   * Those with an absolute path are the client's.
+   * Only the client gets a file with an absolute path.
    * @default none
    */
   readonly files?: NonNullable<JobProps["files"]>;
