@@ -12,6 +12,13 @@ afterEach(() => {
   for (const one of opened.splice(0)) one.close();
 });
 
+/**
+ * A port that the kernel picks for UDP may belong to another test's TCP connection. The kernel picks
+ * none below 32768.
+ */
+let lastPort = 15_300;
+const freePort = (): number => (lastPort += 1);
+
 /** Answers every name it knows with its address, and others with `otherwise`; by UDP and TCP. */
 async function nameServer(
   names: Record<string, string>,
@@ -30,9 +37,9 @@ async function nameServer(
   const address = family === 4 ? "127.0.0.1" : "::1";
   const udp = createSocket(family === 4 ? "udp4" : "udp6");
   udp.on("message", (message, from) => udp.send(answer(message), from.port, from.address));
-  udp.bind(0, address);
+  const port = freePort();
+  udp.bind(port, address);
   await once(udp, "listening");
-  const { port } = udp.address();
   const tcp = createServer((socket) => {
     void (async () => {
       for await (const message of framesOf(socket)) socket.write(framed(answer(message)));
@@ -44,21 +51,12 @@ async function nameServer(
   return { address, port };
 }
 
-/** A port that was free a moment ago. */
-async function freePort(): Promise<number> {
-  const socket = createSocket("udp4").bind(0, "127.0.0.1");
-  await once(socket, "listening");
-  const { port } = socket.address();
-  socket.close();
-  return port;
-}
-
 async function serve(options: {
   readonly consul?: Server;
   readonly resolvers?: () => readonly Server[];
   readonly isKnown?: boolean;
 }): Promise<{ readonly ask: Resolver; readonly at: Server }> {
-  const at = { address: "127.0.0.1", port: await freePort() };
+  const at = { address: "127.0.0.1", port: freePort() };
   let nowMs = 0;
   const server = new NameServer({
     time: { nowMs: () => nowMs, pause: (ms) => Promise.resolve(void (nowMs += ms)) },
@@ -99,7 +97,7 @@ describe("the name server of a node", () => {
     const failing = await nameServer({}, 2);
     const denying = await nameServer({});
     const knowing = await nameServer({ "example.org": "192.0.2.1" });
-    const dead = { address: "127.0.0.1", port: await freePort() };
+    const dead = { address: "127.0.0.1", port: freePort() };
     const { ask } = await serve({ resolvers: () => [dead, failing, knowing] });
     expect(await ask.resolve4("example.org")).toEqual(["192.0.2.1"]);
     const believing = await serve({ resolvers: () => [denying, knowing] });
@@ -109,7 +107,7 @@ describe("the name server of a node", () => {
   });
 
   test("says that it failed while Consul is away", async () => {
-    const { ask } = await serve({ consul: { address: "127.0.0.1", port: await freePort() } });
+    const { ask } = await serve({ consul: { address: "127.0.0.1", port: freePort() } });
     await expect(ask.resolve4("web.service.consul")).rejects.toMatchObject({ code: "ESERVFAIL" });
   });
 
