@@ -152,13 +152,15 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     const events: ContainerEvent[] = [];
     containers.watch((event) => void events.push(event), watching.signal);
     await eventually("the stream", 20_000, () => events[0]);
-    await started(spec);
-    const ended = await eventually("the end", 20_000, async () => {
-      const found = await containers.look(spec.id);
-      return found?.state === "exited" ? found : undefined;
+    // The engine itself sometimes misses the kernel's notice (containerd/containerd#8893).
+    await eventually("an end that the engine has flagged", 40_000, async () => {
+      engine.cleanUp();
+      docker("wait", await started(spec));
+      return engine.inspect(spec, ".State.OOMKilled") === true || undefined;
     });
+    const ended = await containers.look(spec.id);
     watching.abort();
-    expect(ended).toMatchObject({ oomKilled: true, exitCode });
+    expect(ended).toMatchObject({ state: "exited", oomKilled: true, exitCode });
     // A client that connects only now has missed the event, and asks the engine.
     expect(await engine.connect().list()).toMatchObject([{ oomKilled: true, exitCode }]);
   });

@@ -54,6 +54,9 @@ function describeExit(exitCode: number | undefined): string {
   if (exitCode === undefined) return "ended; the container engine did not say how";
   if (exitCode === 126) return "ended with exit code 126: its command is not executable";
   if (exitCode === 127) return "ended with exit code 127: its command was not found in the image";
+  // The engine sometimes misses a kill for memory (containerd/containerd#8893).
+  if (exitCode === 137)
+    return "ended with exit code 137: signal KILL, from a person, a program, or the kernel for lack of memory";
   const signal = signals[exitCode - 129];
   return signal === undefined
     ? `ended with exit code ${exitCode}`
