@@ -1,6 +1,6 @@
 /**
- * YARN on five hosts behind a firewall: Hadoop's examples and streaming jobs, locality with and without
- * the scheduler's wait, runs that fail or are stopped, and hosts that die in the middle of a job.
+ * YARN on five hosts behind a firewall: Hadoop's examples and streaming jobs, locality switched on and
+ * off, runs that fail or are stopped, and hosts that die in the middle of a job.
  */
 import { loadavg } from "node:os";
 import { join } from "node:path";
@@ -29,11 +29,7 @@ const safeHost = "h1";
 const onSafeHost = [Constraint.cluster("node", safeHost)];
 
 let haproxy = "";
-/**
- * Twenty JVMs share the test's processors, so tasks take long and at an uneven pace. A wait that
- * outlasts the job shows where tasks go however busy the machine is.
- */
-let wanted: Partial<YarnProps> = { localityWait: Duration.minutes(10) };
+let wanted: Partial<YarnProps> = {};
 
 function program(cluster: Cluster): void {
   const storage = place.addHdfs(cluster, {
@@ -231,19 +227,30 @@ function logged(body: () => Promise<void>): () => Promise<void> {
   };
 }
 
-/** Counts the words of all files, and returns the share of map tasks that ran beside their data. */
-async function countWords(output: string): Promise<number> {
-  const text = await outputOf(runJob("example", "wordcount", "/words", output));
+/** Counts the words of all files, and returns the job's output. */
+async function countWords(output: string, ...options: string[]): Promise<string> {
+  const text = await outputOf(runJob("example", "wordcount", ...options, "/words", output));
   expect(text).toContain("map 100% reduce 100%");
   const ofHosts = lab.hosts.map(({ name }) => `${name}\t${filesPerHost}\n`).join("");
   expect(await place.dfs(`-cat '${output}/part-*'`)).toBe(
     `be\t${2 * files}\n${ofHosts}not\t${files}\nor\t${files}\nto\t${2 * files}\n`,
   );
-  const local = Number(counter(text, "Data-local map tasks"));
-  const launched = Number(counter(text, "Launched map tasks"));
-  expect(launched).toBeGreaterThanOrEqual(files);
-  report(`${output}: ${local} of ${launched} map tasks ran on a node with their block`);
-  return local / launched;
+  return text;
+}
+
+/** Hadoop's counter needs the blocks' hosts, so this compares the tasks' logs with HDFS' own list. */
+async function tasksBesideTheirFile(output: string): Promise<boolean[]> {
+  const blocks = await place.shellIn("data-namenode", "hdfs fsck /words -files -blocks -locations");
+  const holds = (host: string, file: string): boolean =>
+    new RegExp(`^${file} .*\\n.*\\[${lab.host(host).address}:`, "m").test(blocks);
+  const id = /application_\d+_\d+/.exec(output)?.[0] ?? "";
+  const logs = `yarn logs -applicationId ${id} -log_files syslog | grep -E '^Container: |Processing split: '`;
+  return eventually("the logs of all map tasks", async () => {
+    const text = await place.shellIn("yarn", logs);
+    const tasks = [...text.matchAll(/^Container: \S+ on (\S+)_\d+\n.*(\/words\/[\w-]+):/gm)];
+    if (tasks.length < files) return undefined;
+    return tasks.map(([, node, file = ""]) => holds(hostOf(node), file));
+  });
 }
 
 beforeAll(async () => {
@@ -270,7 +277,25 @@ it(
 it(
   "runs wordcount with 95 % of its map tasks beside their data",
   logged(async () => {
-    expect(await countWords("/tmp/with-wait")).toBeGreaterThanOrEqual(0.95);
+    const output = await countWords("/tmp/locality-on");
+    const local = Number(counter(output, "Data-local map tasks"));
+    const launched = Number(counter(output, "Launched map tasks"));
+    report(`locality on: ${local} of ${launched} map tasks ran on a node with their block`);
+    expect(launched).toBeGreaterThanOrEqual(files);
+    expect(local / launched).toBeGreaterThanOrEqual(0.95);
+  }),
+);
+
+it(
+  "runs far fewer map tasks beside their data if the job names no hosts",
+  logged(async () => {
+    const output = await countWords("/tmp/locality-off", "-Dmapreduce.job.max.split.locations=0");
+    const tasks = await tasksBesideTheirFile(output);
+    const local = tasks.filter(Boolean).length;
+    report(`locality off: ${local} of ${tasks.length} map tasks ran on a node with their block`);
+    // Two of five nodes have each block, so chance gives 40 %.
+    expect(local / tasks.length).toBeGreaterThan(0.1);
+    expect(local / tasks.length).toBeLessThan(0.75);
   }),
 );
 
@@ -282,7 +307,6 @@ it(
     expect((await taskIds("yarn")).filter((id) => masters.includes(id))).toEqual([]);
     expect(await taskIds("yarn-nodemanager")).toEqual(workers);
     await oneOnEachHost();
-    await countWords("/tmp/without-wait");
   }),
 );
 

@@ -30,7 +30,10 @@ export interface YarnProps
   readonly masterConstraints?: readonly Constraint[];
   /** Makes the image's files read-only in each ResourceManager. @default false */
   readonly masterReadOnlyRoot?: boolean;
-  /** The longest that a job waits for a node with its data, and then for its rack. @default 15 s */
+  /**
+   * The longest that a job waits for a node with its data.
+   * @default 3 minutes, or 15 s with fewer NodeManagers than DataNodes
+   */
   readonly localityWait?: Duration;
   /** How long a NodeManager that is stopped may serve its present applications. @default 5 minutes */
   readonly decommissionWithin?: Duration;

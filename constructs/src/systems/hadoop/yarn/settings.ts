@@ -1,5 +1,5 @@
 /** Hadoop's settings for the clients and the daemons of one YARN. */
-import { product } from "../../../kit";
+import { isLate, product } from "../../../kit";
 import type { Settings } from "../site-files";
 import { type Containers, type Layout, ports } from "./layout";
 
@@ -73,8 +73,29 @@ export function clientSettings(layout: Layout, sizes: Containers, own: Settings 
   return { ...settingsWith(layout, defaults), ...own };
 }
 
+const shortWaitMs = 15_000;
+const longWaitMs = 180_000;
+
+/**
+ * The scheduler does not count its wait anew after a local task, so only a wait that outlasts several
+ * tasks keeps a job's last ones with their data. A block without a NodeManager would wait that long.
+ */
+function localityWaits({ props, nodeManagers }: Layout): Settings {
+  const { members } = props.storage.dataNodes;
+  const isKnown = !isLate(members) && !isLate(nodeManagers);
+  const isBesideAll =
+    nodeManagers === "everywhere" ||
+    nodeManagers === members ||
+    (isKnown && nodeManagers > members);
+  const nodeMs = props.localityWait?.toMilliseconds() ?? (isBesideAll ? longWaitMs : shortWaitMs);
+  const rackMs = isLate(nodeMs) ? shortWaitMs : Math.min(nodeMs, shortWaitMs);
+  return {
+    "yarn.scheduler.fair.locality-delay-node-ms": `${nodeMs}`,
+    "yarn.scheduler.fair.locality-delay-rack-ms": `${rackMs}`,
+  };
+}
+
 export function resourceManagerSettings(layout: Layout): Settings {
-  const waitMs = `${layout.props.localityWait?.toMilliseconds() ?? 15_000}`;
   const defaults = {
     ...ofAllDaemons,
     "yarn.nm.liveness-monitor.expiry-interval-ms": "20000",
@@ -90,8 +111,7 @@ export function resourceManagerSettings(layout: Layout): Settings {
     // The scheduler counts the wait in time only with this. Heartbeats still do the scheduling.
     "yarn.scheduler.fair.continuous-scheduling-enabled": "true",
     "yarn.scheduler.fair.continuous-scheduling-sleep-ms": "60000",
-    "yarn.scheduler.fair.locality-delay-node-ms": waitMs,
-    "yarn.scheduler.fair.locality-delay-rack-ms": waitMs,
+    ...localityWaits(layout),
     "yarn.scheduler.minimum-allocation-mb": "128",
     "yarn.resource-types.memory-mb.increment-allocation": "1",
     // YARN lowers these two to the size of its largest NodeManager.

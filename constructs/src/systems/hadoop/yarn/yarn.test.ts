@@ -97,6 +97,18 @@ describe("YARN", () => {
     expect(declared({ memory: mib(9000) }).masters).toEqual(before.masters);
   });
 
+  it.each([
+    [{}, "180000", "15000"],
+    [{ nodeManagers: "everywhere" as const }, "180000", "15000"],
+    [{ nodeManagers: 2 }, "15000", "15000"],
+    [{ localityWait: Duration.seconds(0) }, "0", "0"],
+  ])("with %j waits %s ms for a block's node, and %s ms for its rack", (props, node, rack) => {
+    expect(settingsOf(declared(props).masters)).toMatchObject({
+      "yarn.scheduler.fair.locality-delay-node-ms": node,
+      "yarn.scheduler.fair.locality-delay-rack-ms": rack,
+    });
+  });
+
   it("synthesizes what is pinned here: a change restarts daemons, and needs a changeset", () => {
     const digestsOf = (form: "small" | "failover"): string[] => {
       const { masters, workers } = declared({}, jar, form);
@@ -105,9 +117,9 @@ describe("YARN", () => {
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
-      "ce48ef5e5fa3",
+      "ed987c24f20b",
       "4bf535f206ac",
-      "3754b5914b04",
+      "ef45419b0551",
       "b3b61602ad51",
     ]);
   });
