@@ -33,7 +33,8 @@ const rulesOfCovey = `
 key_prefix "covey/ext/" { policy = "write" }
 key_prefix "covey/ext.records/" { policy = "write" }
 service_prefix "" { policy = "write" }
-node_prefix "" { policy = "read" }`;
+node_prefix "" { policy = "read" }
+node "covey-names--ext" { policy = "write" }`;
 const rulesOfAll = `
 service_prefix "" { policy = "read" }
 node_prefix "" { policy = "read" }`;
@@ -67,7 +68,20 @@ beforeAll(async () => {
   project.write({
     covey_cluster: { c: place.cluster({ consul: external }) },
     covey_node: { n1: place.node() },
-    covey_service: { web: place.service(), asking: place.service(findWeb) },
+    covey_volume: {
+      data: {
+        name: "data",
+        cluster: "${covey_cluster.c.access_key}",
+        size_mib: 16,
+        form: "directory",
+        names: true,
+        depends_on: ["covey_node.n1"],
+      },
+    },
+    covey_service: {
+      web: place.service({ volumes: [{ volume: "${covey_volume.data.name}", target: "/data" }] }),
+      asking: place.service(findWeb),
+    },
   });
   await project.init();
 }, 60_000);
@@ -92,9 +106,17 @@ describe("with an existing Consul", () => {
     expectDone(await project.plan());
   }, 120_000);
 
+  it("a volume's member has its name there", async () => {
+    const found = await waitFor({ what: "the member's name", deadlineMs: 20_000 }, () =>
+      resolver.resolve4("data--at-0.service.consul"),
+    );
+    expect(found).toEqual([nodeAddress]);
+  }, 30_000);
+
   it("a destroyed cluster leaves nothing in its catalogue", async () => {
     expectDone(await project.destroy());
     await expect(resolver.resolve4("web.service.consul")).rejects.toThrow("ENOTFOUND");
+    await expect(resolver.resolve4("data--at-0.service.consul")).rejects.toThrow("ENOTFOUND");
     await expect(resolver.resolve4("covey.service.consul")).rejects.toThrow("ENOTFOUND");
     expect(await resolver.resolve4("consul.service.consul")).toEqual([consulAddress]);
   }, 120_000);

@@ -55,6 +55,17 @@ describe("names of members", () => {
     expect(entered()).not.toEqual(before);
   });
 
+  it("are a problem of their volume while Consul does not take them", async () => {
+    await deploy(1);
+    const catalog = world.catalog(world.master() ?? "");
+    catalog.down = true;
+    await cluster.until("the problem", () =>
+      Boolean(cluster.member("data").problem?.includes("its name is not in DNS")),
+    );
+    catalog.down = false;
+    await cluster.settled();
+  });
+
   it("return after Consul has lost them, and end with the volume", async () => {
     await deploy(1);
     world.catalog("n1").wipe();

@@ -1,3 +1,4 @@
+import { errorMessage } from "../../model/error-message";
 import { memberName } from "../../model/volume/volume";
 import type { Timer } from "../../ports/clock";
 import { afterInTerm } from "../kit/term-timer";
@@ -12,6 +13,8 @@ const againMs = 30_000;
  * while one of their peers' names does not resolve, so these names outlive tasks and nodes.
  */
 export class MemberNames {
+  /** Why the names are not in DNS. undefined: the last write has succeeded. */
+  problem: string | undefined;
   private timer: Timer | undefined;
   private isWriting = false;
   /** The wish that was last written. undefined: none was in this term. */
@@ -42,10 +45,12 @@ export class MemberNames {
     this.timer?.cancel();
     this.isWriting = true;
     const wanted = this.wanted();
-    const pauseMs = await this.enter(wanted).then(
-      () => (wanted.size > 0 ? againMs : undefined),
-      () => retryMs,
+    this.problem = await this.enter(wanted).then(
+      () => undefined,
+      (error: unknown) =>
+        `its name is not in DNS (${errorMessage(error)}): an external Consul's token needs the rules in docs/catalog.md`,
     );
+    const pauseMs = this.problem ? retryMs : wanted.size > 0 ? againMs : undefined;
     this.isWriting = false;
     this.entered = textOf(wanted);
     const { host } = this.registry;

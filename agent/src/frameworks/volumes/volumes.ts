@@ -186,6 +186,11 @@ export class VolumesFramework implements Framework<VolumesCommands> {
 
   private view(name: string): VolumeView {
     const memories = (this.loops.get(name) ?? []).map(({ memory }) => memory);
-    return viewVolume(this.registry, this.read().get(name), memories);
+    const view = viewVolume(this.registry, this.read().get(name), memories);
+    const unnamed = view.spec.names && view.declared ? this.names.problem : undefined;
+    return {
+      ...view,
+      members: view.members.map((one) => ({ ...one, problem: one.problem ?? unnamed })),
+    };
   }
 }
