@@ -145,8 +145,8 @@ describe("HDFS", () => {
       small: ["namenode", "datanode"].map((kind) => digestOf("small", kind)),
       failover: ["journalnode", "namenode", "datanode"].map((kind) => digestOf("failover", kind)),
     }).toEqual({
-      small: ["e2c6cd699f2d", "64bd370d9594"],
-      failover: ["1a2c16c8c7ea", "8b878586fc31", "7b2bc556960e"],
+      small: ["40ef81586d31", "64bd370d9594"],
+      failover: ["1a2c16c8c7ea", "7fc0ec6074b8", "7b2bc556960e"],
     });
   });
 

@@ -56,4 +56,28 @@ follow_leaving() {
   done
 }
 
+is_stuck() {
+  is_active_at "$HOST" && [ "$(of_namenode "$HOST" FSNamesystem PendingReconstructionBlocks)" = 0 ] &&
+    [[ $(of_namenode "$HOST" FSNamesystem LowRedundancyBlocks) == [1-9]* ]] &&
+    [[ $(of_namenode "$HOST" FSNamesystem CorruptBlocks) == [1-9]* ]]
+}
+
+# A DataNode that drops out of a write keeps an outdated copy, and cannot take a good one. If it reports
+# that copy while the file is open, HDFS deletes it only at the next full report, up to six hours later.
+ask_for_reports() {
+  local address pause=60
+  while sleep 10; do
+    if is_stuck && sleep 10 && is_stuck; then
+      for address in $(of_namenode "$HOST" NameNodeInfo LiveNodes | jq -r '.[].xferaddr'); do
+        timeout 60 hdfs dfsadmin -triggerBlockReport "${address%:*}:$DATANODE_ADMIN_PORT"
+      done
+      # No report mends a block that has no good copy.
+      sleep "$pause"
+      ((pause > 3600)) || pause=$((pause * 2))
+    else
+      pause=60
+    fi
+  done
+}
+
 "$1"

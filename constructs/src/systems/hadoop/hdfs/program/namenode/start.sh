@@ -130,4 +130,5 @@ else
 fi
 /program/supervise bash /program/side.sh make_folders
 /program/supervise bash /program/side.sh follow_leaving
+/program/supervise bash /program/side.sh ask_for_reports
 RACK_SEEN=/tmp/rack-seen exec_daemon hdfs namenode
