@@ -1,10 +1,12 @@
 import { readFileSync } from "node:fs";
+import { constants } from "node:os";
 import { processes, signalProcess } from "../demo/processes";
 import { waitFor } from "../wait";
 import type { NetworkNamespace } from "./network-namespace";
 
 const stoppedWithinMs = 5000;
 const endedWithinMs = 10_000;
+const stopBit = 1n << BigInt(constants.signals.SIGSTOP - 1);
 
 /**
  * All processes of a host: its first one and its descendants, containers included. They share a
@@ -73,7 +75,10 @@ function isStopped(pid: number): boolean {
   const stat = read(`/proc/${pid}/stat`);
   const state = stat.slice(stat.lastIndexOf(")") + 2, stat.lastIndexOf(")") + 3);
   // A process that has ended is not running either.
-  return ["T", "t", "Z", "X", ""].includes(state);
+  if (["T", "t", "Z", "X", ""].includes(state)) return true;
+  // One that waits for a stopped FUSE server stops as soon as it leaves the kernel.
+  const [, pending = "0"] = /^ShdPnd:\s*(\w+)/m.exec(read(`/proc/${pid}/status`)) ?? [];
+  return state !== "R" && (BigInt(`0x${pending}`) & stopBit) !== 0n;
 }
 
 function read(file: string): string {
