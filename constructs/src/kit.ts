@@ -23,6 +23,6 @@ export { Service } from "./service";
 export type { ServiceProps, StopCommand, Update } from "./service";
 export { Size } from "./size";
 export { DataVolume } from "./volume";
-export type { Backup, DataVolumeProps, Interval, Repository } from "./volume";
+export type { Backup, DataVolumeProps, Interval, Repository, VolumeStorage } from "./volume";
 export { atLeast } from "./workload";
 export type { Artifact, VolumeMount, WorkloadProps } from "./workload";

@@ -345,6 +345,7 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<DataVolumeProps> = {
       name: "data",
       size: MiB,
+      storage: { storageName: "store-client", constraintsFor: (own) => own },
       form: "image",
       access: "shared",
       members: 3,

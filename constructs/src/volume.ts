@@ -50,9 +50,23 @@ export interface Backup extends Repository, Pick<JobProps, "notify"> {
   readonly after?: readonly string[];
 }
 
+/** A storage that several nodes reach, such as the result of `addCeph`. */
+export interface VolumeStorage {
+  /** The name of the service that connects each node to it. */
+  readonly storageName: string;
+  /** Adds that service's constraints to a volume's own. */
+  constraintsFor(own: readonly Constraint[]): readonly Constraint[];
+}
+
 export interface DataVolumeProps {
   /** The size of each member. It can grow, but not shrink. */
   readonly size: Size;
+  /**
+   * The data lies there, and follows its tasks to any node. A change applies from the next
+   * `covey volumes move`.
+   * @default the disk of its first task's node
+   */
+  readonly storage?: VolumeStorage;
   /**
    * How the node stores the data. A directory does not enforce its size.
    * @default the first that works of btrfs, image, directory
@@ -69,7 +83,7 @@ export interface DataVolumeProps {
   readonly replaceAfter?: Interval;
   /** Which nodes may hold it. @default all; its first task decides */
   readonly constraints?: readonly Constraint[];
-  /** The name of a Docker volume that a new volume takes over without copying. @default none */
+  /** The Docker volume, or the subvolume of `storage`, that a new volume takes over without copying. @default none */
   readonly adopt?: string;
   /** `UID` or `UID:GID` for the folder of a new volume. @default the agent's user, and all may write */
   readonly owner?: string;
@@ -116,6 +130,7 @@ export class DataVolume extends Construct {
       snapshots,
       backup,
       restoreFrom,
+      storage,
       constraints = [],
     } = config;
     const volume = {
@@ -124,7 +139,8 @@ export class DataVolume extends Construct {
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
       ...given(config, "renamedFrom", "names"),
-      ...constraintsConfig(constraints),
+      ...(storage && { storage: storage.storageName }),
+      ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
       ...(deleteAfter && { deleteAfterMs: durationOf(deleteAfter).toMilliseconds() }),
       ...(snapshots && {

@@ -18,6 +18,11 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
       "members",
       "members get their data from each other: adopt with one member and add the others afterwards, and leave a gone node to the other members",
     ),
+    ...problemIf(
+      volume.storage && members > 1,
+      "storage",
+      "keeps copies itself, and so do members: leave out one of the two",
+    ),
     ...problemIf(adopt && restoreFrom, "adopt", "contradicts a restore: leave out one of the two"),
     ...problemIf(
       volume.renamedFrom === volume.name,
@@ -66,7 +71,7 @@ export function mountProblems(task: {
     ...problemIf(
       task.everywhere && names.length > 0,
       "volumes",
-      "contradict everywhere, because a volume lies on one node: use container.volumes",
+      "contradict everywhere, because instances with volumes have numbers: use instances, or container.volumes",
     ),
   ];
 }

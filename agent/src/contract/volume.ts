@@ -4,6 +4,7 @@ import type { Copy, Move, OldCopy } from "../model/volume/record";
 import { backupPattern, volumeInputFields, type VolumeSpec } from "../model/volume/volume";
 import { type ParsedOf, schemaOf } from "./from-definition";
 import { withRule } from "./rule";
+import type { Report } from "./service";
 import { volumeProblems } from "./volume-rules";
 
 export type ParsedVolume = ParsedOf<typeof volumeInputFields>;
@@ -45,6 +46,8 @@ export interface VolumeMemberView {
   readonly node: string | undefined;
   readonly epoch: number;
   readonly form: Copy["form"];
+  /** The data lies on the shared storage of this service. `node` is then where it is mounted. */
+  readonly storage?: string | undefined;
   readonly usedMiB: number | undefined;
   /** Its file system has no bytes or no inodes left: one sentence, with the way out. */
   readonly full?: string | undefined;
@@ -57,7 +60,7 @@ export interface VolumeMemberView {
   /** Why the last move, snapshot or restore was given up. */
   readonly givenUp: string | undefined;
   readonly snapshots: Copy["snapshots"];
-  readonly oldCopies: readonly Pick<OldCopy, "id" | "node" | "foreign" | "doomed">[];
+  readonly oldCopies: readonly Pick<OldCopy, "id" | "node" | "storage" | "foreign" | "doomed">[];
 }
 
 /** `GET /v1/volumes`, `GET /v1/volumes/NAME`. */
@@ -67,6 +70,8 @@ export interface VolumeView {
   /** false: it was destroyed, but its data is still there. */
   readonly declared: boolean;
   readonly members: readonly VolumeMemberView[];
+  /** What its shared storage reports about its own health. */
+  readonly storageProblems?: readonly Report[];
   /** When the last backup was read back, calendar time. */
   readonly lastBackupMs: number | undefined;
   /** undefined: no backup has failed since then. */

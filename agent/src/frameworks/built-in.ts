@@ -48,6 +48,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
       catalog: adapters.catalog,
+      reportsOf: (name) => services.reportsOf(name),
       jobs: jobs.commands,
     });
     return new Map<string, Framework>([

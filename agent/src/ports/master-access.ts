@@ -14,6 +14,8 @@ export interface MasterAccess {
   kill(task: LiveTask, reason: string): void;
   /** Whether the node's agent is connected, so that all of its tasks are known. */
   isAttached(node: string): boolean;
+  /** Whether the master has given up waiting for the node's agent. One that restarts is not lost. */
+  isLost(node: string): boolean;
   /** As an operator does it. Throws ControlError. */
   reserve(node: string, change: ReservationChange): Promise<void>;
 }

@@ -21,7 +21,8 @@ export type AskMember = (node: string, question: MemberQuestion) => Promise<Memb
  * Makes, mounts and copies the data of volumes on one node. Every call may be repeated, has a
  * deadline, and rejects with an Error that names the cause.
  */
-export interface VolumeDriver {
+export interface VolumeDriver extends CopyDriver {
+  readonly shared: SharedStorages;
   /** The records of all copies on this node. */
   list(): Promise<LocalCopy[]>;
   /** The record is durable when this resolves. */
@@ -29,6 +30,28 @@ export interface VolumeDriver {
   /** Whether the node has a Docker volume of the cluster with this name. */
   canAdopt(name: string): Promise<boolean>;
   make(id: string, order: MakeOrder): Promise<VolumeForm>;
+  /** Removes the record, and the data and snapshots that lie on the node. */
+  remove(id: string): Promise<void>;
+}
+
+/** The storages that all nodes reach. Each has a service on the node, by whose name it is known. */
+export interface SharedStorages extends CopyDriver {
+  /** Resolves to the storage's name for the data. */
+  make(storage: string, id: string, order: MakeOrder): Promise<string>;
+  /** Replaces the node's mount, if it has one, with a new one. */
+  attach(copy: LocalCopy): Promise<{ readonly client: string; readonly sizeMiB: number }>;
+  /** The node's mount. undefined: it has none that works. */
+  clientOf(copy: LocalCopy): Promise<string | undefined>;
+  /** Ends the mount without waiting for its writes. `unmount` waits for them. */
+  abandon(id: string): Promise<void>;
+  /** Resolves only when the storage has confirmed that this mount cannot write any more. */
+  fence(storage: string, client: string): Promise<void>;
+  /** Deletes the data and its snapshots. */
+  remove(storage: string, id: string): Promise<void>;
+}
+
+/** The work on one copy's data, wherever that lies. */
+export interface CopyDriver {
   /** Resolves to the source for a container's mount. Rejects if the data is missing. */
   mount(copy: LocalCopy, snapshot?: string): Promise<string>;
   unmount(copy: LocalCopy): Promise<void>;
@@ -54,8 +77,10 @@ export interface VolumeDriver {
     from: DataSource,
     pass: { readonly last: boolean; readonly signal: AbortSignal },
   ): Promise<void>;
-  /** Removes data, snapshots and record. */
-  remove(id: string): Promise<void>;
+}
+
+export function driverFor(driver: VolumeDriver, { storage }: LocalCopy): CopyDriver {
+  return storage === undefined ? driver : driver.shared;
 }
 
 /** The worker's questions about the volumes of its tasks. Throws ContainerError `refused`. */

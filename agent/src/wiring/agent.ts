@@ -30,6 +30,7 @@ import { systemResolver } from "../adapters/system/resolver";
 import { openMeshSockets } from "../adapters/udp/transport";
 import { LocalDriver } from "../adapters/volumes/local-driver";
 import { findNamedVolume } from "../adapters/docker/volumes/named-volumes";
+import { StorageContainers } from "../adapters/docker/volumes/storage-containers";
 import { VolumeClient } from "../api/grpc/volume-service";
 import { CopyClient } from "../api/grpc/copy-client";
 import { createMasterDialer } from "../api/grpc/dialer";
@@ -285,13 +286,15 @@ function volumesOf(
     if (!record) throw new Error(`the mesh does not know node '${name}'`);
     return [record.host ?? record.mesh.address, record.grpcPort];
   };
+  const { containers } = parts;
   const driver = new LocalDriver({
+    cluster: config.cluster,
+    services: new StorageContainers(dockerOptions(config, log), containers),
     // Beside the data directory, which is removed with the node.
     root: `${resolve(config.dataDir)}.volumes`,
     findNamed: (name) => findNamedVolume(dockerOptions(config, log), name),
     dial: (from) => client.read(...endpointOf(from.node), from),
   });
-  const { containers } = parts;
   const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
   keeper.start();
   const forMaster = async <T>(from: string, work: () => Promise<T>): Promise<T> => {

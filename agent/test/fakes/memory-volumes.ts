@@ -1,13 +1,15 @@
 import type { DataSource, LocalCopy, MakeOrder } from "../../src/model/volume/order";
 import type { Shortage } from "../../src/model/volume/shortage";
 import type { Clock } from "../../src/ports/clock";
-import type { VolumeDriver } from "../../src/ports/volumes";
+import type { SharedStorages, VolumeDriver } from "../../src/ports/volumes";
 
 /** The volumes on one machine's disk. Data is a number: how many rows were written. */
 export class MemoryVolumes {
   readonly records = new Map<string, LocalCopy>();
   /** By `COPY` or `COPY/SNAPSHOT`. NaN: half copied. */
   readonly data = new Map<string, number>();
+  /** By copy: the machine's mount of a shared storage. A power cut ends them all. */
+  readonly clients = new Map<string, string>();
   /** Rows of Docker volumes, by name. */
   readonly named = new Map<string, number>();
   readonly mounted = new Set<string>();
@@ -20,6 +22,7 @@ interface Around {
   /** Belongs to the agent's process, so that its work ends with it. */
   readonly clock: Clock;
   readonly disk: MemoryVolumes;
+  readonly shared: SharedStorages;
   isFull(): boolean;
   /** Rejects if the source cannot be reached. */
   read(from: DataSource): Promise<number>;
@@ -28,11 +31,12 @@ interface Around {
 
 /** The driver of one agent's process. */
 export class MemoryDriver implements VolumeDriver {
+  readonly shared: SharedStorages;
   private readonly disk: MemoryVolumes;
   private readonly busy = new Set<string>();
 
   constructor(private readonly around: Around) {
-    this.disk = around.disk;
+    ({ disk: this.disk, shared: this.shared } = around);
   }
 
   list = (): Promise<LocalCopy[]> => Promise.resolve([...this.disk.records.values()]);
@@ -95,7 +99,7 @@ export class MemoryDriver implements VolumeDriver {
 
   remove(id: string): Promise<void> {
     return this.alone(id, async () => {
-      this.disk.touching("removed", id);
+      if (this.disk.data.has(id)) this.disk.touching("removed", id);
       for (const key of this.disk.data.keys()) if (key.startsWith(id)) this.disk.data.delete(key);
       await this.write(300);
       this.disk.records.delete(id);

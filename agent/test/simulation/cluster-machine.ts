@@ -50,6 +50,7 @@ export class Machine {
     this.disk.losePower();
     this.engine.losePower();
     this.volumes.mounted.clear();
+    this.volumes.clients.clear();
     this.clock.cut();
   }
 

@@ -6,8 +6,18 @@ import { mounting, VolumeCluster } from "./volume-cluster";
 const rounds = 4;
 const faultsPerRound = 12;
 
-/** One with two volumes, one with members. Two jobs take turns with a fourth volume. */
-const services = [mounting("db", ["data", "log"]), mounting("trio", ["trio"], { instances: 3 })];
+/**
+ * One has two volumes, one has members, and two have volumes on a shared storage. Two jobs take turns
+ * with a further volume.
+ */
+const services = [
+  mounting("db", ["data", "log"]),
+  mounting("trio", ["trio"], { instances: 3 }),
+  mounting("site", ["site"]),
+  mounting("web", ["uploads"], { instances: 2 }),
+];
+const backup = { repository: "/backups", password: "p", memMiB: 64 };
+const storage = "store";
 
 /** The simulated engine lets every command succeed. */
 const agreeing = { command: ["true"], timeoutMs: 1000 };
@@ -29,8 +39,18 @@ const wishes: readonly Wish[] = [
   ({ volumes }, { side }) =>
     volumes.actOnVolume("trio", { action: "move", member: side.length % 3 }),
   ({ volumes }) => volumes.actOnVolume("log", { action: "snapshot" }),
-  ...["data", "trio"].map(restoring),
-  ...["backup-data", "fill", "empty"].map(
+  ({ volumes }) => volumes.actOnVolume("site", { action: "snapshot" }),
+  // The volume goes onto the storage, or back to a node.
+  async ({ volumes }) => {
+    const { spec } = volumes.volume("spool");
+    await volumes.putVolume({ ...spec, storage: spec.storage ? undefined : storage }, []);
+    return volumes.actOnVolume("spool", { action: "move" });
+  },
+  ({ world }, { node }) =>
+    Promise.resolve(world.machine(node)).then(({ volumes }) => volumes.clients.clear()),
+  ({ rules }) => Promise.resolve((rules.storage.isDown = !rules.storage.isDown)),
+  ...["data", "trio", "site"].map(restoring),
+  ...["backup-data", "backup-site", "fill", "empty"].map(
     (job): Wish =>
       ({ jobs }) =>
         jobs.startRun(job, { args: [], env: {} }),
@@ -65,11 +85,12 @@ export async function runVolumeChaos(
 }
 
 async function deploy(cluster: VolumeCluster): Promise<void> {
-  const backup = { repository: "/backups", password: "p", memMiB: 64 };
   cluster.rules.backups.set("trio", 5000);
   await cluster.declare("data", { backup });
   await cluster.declare("log");
   await cluster.declare("spool");
+  await cluster.declare("site", { storage, backup });
+  await cluster.declare("uploads", { storage, access: "shared" });
   await cluster.declare("trio", { members: 3, replaceAfterMs: 10_000, backup });
   for (const name of ["fill", "empty"])
     await cluster.putJob({
@@ -94,6 +115,7 @@ async function troubles(cluster: VolumeCluster, seed: string): Promise<void> {
     if (random.chance(0.3)) mend(world);
   }
   mend(world);
+  cluster.rules.storage.isDown = false;
   await cluster.until("the end of all drains", () => {
     const drained = world
       .masterControl()

@@ -20,6 +20,8 @@ import type { MoreParts } from "./cluster-agent";
 import type { Clock } from "../../src/ports/clock";
 import type { Containers } from "../../src/ports/containers";
 import { VolumeKeeper } from "../../src/node/volume-keeper/volume-keeper";
+import type { DataSource } from "../../src/model/volume/order";
+import { MemoryStorageDriver } from "../fakes/memory-storage";
 import { MemoryDriver } from "../fakes/memory-volumes";
 import { serviceSpec } from "../samples/specs";
 import type { Life } from "./cluster-process";
@@ -153,18 +155,19 @@ export class VolumeCluster {
     const { world } = this;
     const machine = world.machine(name);
     const { call } = life.guard({ call: this.call.bind(this) });
+    const { storage } = this.rules;
+    const read = async (from: DataSource): Promise<number> => {
+      const { id } = await call(name, from.node, { ask: (keeper) => keeper.source(from) });
+      const source = [id, from.snapshot ?? []].flat().join("/");
+      return this.rules.dataOf(world.machine(from.node), source).get(source) ?? NaN;
+    };
     const driver = new MemoryDriver({
       clock,
       disk: machine.volumes,
+      shared: new MemoryStorageDriver({ clock, disk: machine.volumes, storage, read }),
       isFull: () => machine.disk.failing,
       broken: (rule) => this.rules.broken.push(rule),
-      read: async (from) => {
-        const { id } = await call(name, from.node, { ask: (keeper) => keeper.source(from) });
-        return (
-          world.machine(from.node).volumes.data.get([id, from.snapshot ?? []].flat().join("/")) ??
-          NaN
-        );
-      },
+      read,
     });
     const random = world.random.fork(`volumes of ${name} at ${world.clock.nowMs()}`);
     const keeper = new VolumeKeeper({

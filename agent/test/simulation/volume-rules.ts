@@ -5,7 +5,8 @@
 import { storedVolumes } from "../../src/frameworks/kit/volume-places";
 import { taskLabels } from "../../src/model/task/task-labels";
 import type { VolumeOrder } from "../../src/model/volume/order";
-import { copiesOf } from "../../src/model/volume/record";
+import { copiesOf, recordedCopies } from "../../src/model/volume/record";
+import { MemoryStorage } from "../fakes/memory-storage";
 import type { Machine } from "./cluster-machine";
 import type { ClusterWorld } from "./cluster-world";
 import { RestoreRules } from "./restore-rules";
@@ -35,6 +36,9 @@ export class VolumeRules {
   /** Volumes whose present data an operator has given up. */
   readonly givenUp = new Set<string>();
   readonly restores = new RestoreRules(this.broken, (name) => this.volumes().get(name));
+  readonly storage = new MemoryStorage();
+  /** By task and copy: the mount of the shared storage with which its container started. */
+  private readonly clients = new Map<string, string | undefined>();
   /** By task: the copies that its container writes. */
   private readonly writing = new Map<string, Use[]>();
   private readonly claimed = new Set<string>();
@@ -50,7 +54,7 @@ export class VolumeRules {
         if (verb === "stop") this.stopped(task);
         if (verb === "start" || verb === "stop") this.write();
       };
-      machine.volumes.touching = (what, id) => this.touching(what, id);
+      machine.volumes.touching = (what, id) => this.touching(what, id, machine);
     }
     const tick = (): void => {
       this.write();
@@ -61,6 +65,11 @@ export class VolumeRules {
 
   check(): void {
     if (this.broken.length > 0) throw new Error(this.broken[0]);
+  }
+
+  /** Where the rows of this copy or snapshot lie. */
+  dataOf(machine: Machine, source: string): Map<string, number> {
+    return this.storage.data.has(source) ? this.storage.data : machine.volumes.data;
   }
 
   /** A late order of an earlier epoch is no new act. */
@@ -83,10 +92,12 @@ export class VolumeRules {
       .flatMap(({ claims }) => claims)
       .filter(({ task }) => !uses.some((one) => one.task === task));
     const ofNodes = [...this.world.machines.values()].flatMap(({ name, up, engine, volumes }) => {
-      const copies = members.flatMap(copiesOf).filter(({ node }) => node === name);
+      const all = members.flatMap(copiesOf);
+      const copies = all.filter(({ node, storage }) => node === name && storage === undefined);
+      const mounted = all.filter(({ mounts }) => mounts?.some(({ node }) => node === name));
       const reservedMiB = this.world.store.state.reserved?.[name]?.portions[0]?.diskMiB ?? 0;
       const stray = [...volumes.records.keys()].filter(
-        (id) => !copies.some((one) => one.id === id),
+        (id) => ![...copies, ...mounted].some((one) => one.id === id),
       );
       const found = [
         ...stray.map((id) => `the unknown copy ${id}`),
@@ -100,15 +111,27 @@ export class VolumeRules {
     const discarded = members
       .flatMap(({ old }) => old)
       .filter(({ discard, node }) => discard && this.world.machine(node).up);
+    const known = recordedCopies(this.volumes().values());
     return [
+      ...[...this.storage.volumes.keys()].filter((id) => !known.has(id)),
       ...stuck.map(({ task }) => `the claim of ${task}`),
       ...ofNodes,
       ...discarded.map(({ id }) => `the discarded ${id}`),
     ];
   }
 
-  /** The mounts of all running containers. */
+  /** The mounts through which running containers can read and write. */
   uses(): Use[] {
+    return this.mounts().filter(({ machine, task, source }) => {
+      const [id = ""] = source.split("/");
+      if (!this.storage.volumes.has(id) && !this.clients.has(`${task} ${id}`)) return true;
+      const client = this.clients.get(`${task} ${id}`);
+      const isAlive = client !== undefined && client === machine.volumes.clients.get(id);
+      return isAlive && !this.storage.fenced.has(client);
+    });
+  }
+
+  private mounts(): Use[] {
     return [...this.world.machines.values()].flatMap((machine) =>
       (machine.up ? machine.running() : []).flatMap(({ id, spec }) =>
         (spec.volumes ?? []).map(({ volume, member, snapshot }, index) => ({
@@ -135,6 +158,11 @@ export class VolumeRules {
   }
 
   private started(machine: Machine, task: string): void {
+    for (const { source } of this.mounts().filter((one) => one.task === task)) {
+      const [id = ""] = source.split("/");
+      if (this.storage.volumes.has(id))
+        this.clients.set(`${task} ${id}`, machine.volumes.clients.get(id));
+    }
     const own = this.uses().filter((one) => one.task === task);
     for (const use of own) {
       if (!machine.volumes.mounted.has(use.source))
@@ -147,7 +175,7 @@ export class VolumeRules {
       task,
       own.filter((use) => !use.snapshot && !isFilling(use)),
     );
-    const [first] = own;
+    const first = this.mounts().find((one) => one.task === task);
     if (first?.job) this.world.clock.after(jobTakesMs, () => this.jobEnds(first));
   }
 
@@ -161,7 +189,10 @@ export class VolumeRules {
     this.refuseSecondWriter(use);
     if (isFilling(use)) return;
     const { machine, task, volume, key, source } = use;
-    const [rows = NaN, before] = [machine.volumes.data.get(source), this.confirmed.get(key)];
+    const [rows = NaN, before] = [
+      this.dataOf(machine, source).get(source),
+      this.confirmed.get(key),
+    ];
     const isRestored = this.restores.writerStarts(use, rows);
     if (before && rows !== before.rows && !isRestored && !this.mayLose(volume, before.source))
       this.broken.push(
@@ -205,8 +236,9 @@ export class VolumeRules {
   private write(): void {
     for (const { machine, source, key, snapshot, isPaused } of this.uses()) {
       if (snapshot ?? isPaused) continue;
-      const rows = (machine.volumes.data.get(source) ?? NaN) + 1;
-      machine.volumes.data.set(source, rows);
+      const data = this.dataOf(machine, source);
+      const rows = (data.get(source) ?? NaN) + 1;
+      data.set(source, rows);
       if (this.confirmed.get(key)?.source === source) this.confirmed.set(key, { rows, source });
     }
   }
@@ -214,30 +246,44 @@ export class VolumeRules {
   /** Stands in for restic. */
   private jobEnds(use: Use): void {
     const { machine, task, job = "", volume, source, key } = use;
-    if (!this.uses().some((one) => one.task === task)) return;
+    if (!this.mounts().some((one) => one.task === task)) return;
+    if (!this.uses().some((one) => one.task === task)) {
+      machine.engine.exit(task, { exitCode: 1 });
+      return;
+    }
     if (job.startsWith("backup-")) {
-      const saved = machine.volumes.data.get(source) ?? NaN;
+      const saved = this.dataOf(machine, source).get(source) ?? NaN;
       this.restores.backedUp(use, saved, this.confirmed.has(key));
       this.backups.set(volume, saved);
     }
     const rows = isFilling(use) ? this.backups.get(volume) : null;
     if (typeof rows === "number") {
-      machine.volumes.data.set(source, rows);
+      this.dataOf(machine, source).set(source, rows);
       this.restores.jobFilled(task, rows);
     }
     machine.engine.exit(task, { exitCode: rows === undefined ? 1 : 0 });
   }
 
-  private touching(what: string, id: string): void {
-    const user = this.uses().find(({ source }) => source === id);
+  private touching(what: string, id: string, on: Machine): void {
+    const user = this.uses().find(
+      ({ source, machine }) => source === id && (what !== "detached" || machine === on),
+    );
     if (user) this.broken.push(`rules 4 and 11: copy ${id} is ${what} while ${user.task} uses it`);
     if (what === "removed") this.restores.removed(id);
     const [key = "", last] = [...this.confirmed].find(([, { source }]) => source === id) ?? [];
-    if (what === "unmounted" || !last || this.givenUp.has(key.split("/")[0] ?? "")) return;
-    const isElsewhere = [...this.world.machines.values()].some(({ volumes: { records, data } }) =>
-      [...records.values()].some(
+    if (
+      what === "unmounted" ||
+      what === "detached" ||
+      !last ||
+      this.givenUp.has(key.split("/")[0] ?? "")
+    )
+      return;
+    const isElsewhere = [...this.world.machines.values()].some((machine) =>
+      [...machine.volumes.records.values()].some(
         (one) =>
-          one.id !== id && `${one.volume}/${one.member}` === key && data.get(one.id) === last.rows,
+          one.id !== id &&
+          `${one.volume}/${one.member}` === key &&
+          this.dataOf(machine, one.id).get(one.id) === last.rows,
       ),
     );
     if (!isElsewhere) this.broken.push(`rules 11 and 13: the only copy of ${key} is ${what}`);

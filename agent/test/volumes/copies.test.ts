@@ -64,6 +64,8 @@ beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), "covey-copies-"));
   [made, isSourceOld] = [[], false];
   driver = new LocalDriver({
+    cluster: "copies",
+    services: {} as never,
     root: join(root, "volumes"),
     findNamed: () => Promise.resolve(undefined),
     dial: (request) => client.read(address, server.port, request),

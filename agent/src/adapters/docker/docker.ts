@@ -112,7 +112,7 @@ class DockerContainers implements Containers {
         abortSignal,
       }),
     );
-    const all = labelled.filter((one) => !isEnded(one));
+    const all = labelled.filter((one) => !isEnded(one) && !(label.mount in one.Labels));
     await sweep(all.map(({ Labels: labels }) => labels[label.task] ?? ""));
     const found: FoundContainer[] = [];
     for (let first = 0; first < all.length; first += inspectsAtOnce) {

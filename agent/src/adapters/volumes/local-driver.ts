@@ -4,30 +4,26 @@ import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { readStored } from "../../model/definition/read";
 import { Semaphore } from "../../model/semaphore";
-import {
-  type DataSource,
-  type LocalCopy,
-  localFields,
-  type MakeOrder,
-} from "../../model/volume/order";
+import { type LocalCopy, localFields, type MakeOrder } from "../../model/volume/order";
 import type { Shortage } from "../../model/volume/shortage";
 import type { VolumeForm } from "../../model/volume/volume";
+import type { StorageServices } from "../../ports/storage-services";
 import type { VolumeDriver } from "../../ports/volumes";
 import { forms, giveTo, removeSubvolumes, unmount } from "./forms";
 import { removeTree, succeeds } from "./program";
 import { countMiB, needRoom, needRoomFor, shortageOf } from "./room";
 import { flush } from "./rsync";
-import { answer, copyStill, pullFirst, pullLast, type Question } from "./transfer";
+import { SharedDriver } from "./shared-driver";
+import { answer, copyStill, pullFirst, pullLast, type Question, type Request } from "./transfer";
 
 const recordFile = "copy.json";
 const idRule = /^[0-9a-f]{16}$/;
 /** Counting files reads all folders of a volume. */
 const countEveryMs = 300_000;
 
-/** A target's request to the node of its source. */
-type Request = DataSource & { readonly question?: Question };
-
 interface Options {
+  readonly cluster: string;
+  readonly services: StorageServices;
   /** Each copy has a folder here. It exists only while there are copies. */
   readonly root: string;
   /** The folder of a Docker volume of the cluster. undefined: there is none. */
@@ -38,10 +34,13 @@ interface Options {
 
 /** Volumes on the node's own disk: directories, image files and btrfs subvolumes. */
 export class LocalDriver implements VolumeDriver {
+  readonly shared: SharedDriver;
   private readonly turns = new Map<string, Semaphore>();
   private readonly counted = new Map<string, { atMs: number; usedMiB?: number | undefined }>();
 
-  constructor(private readonly options: Options) {}
+  constructor(private readonly options: Options) {
+    this.shared = new SharedDriver({ ...options, folderOf: (id) => this.folderOf(id) });
+  }
 
   async list(): Promise<LocalCopy[]> {
     const ids = (await readdir(this.options.root).catch(unlessMissing)) ?? [];
@@ -61,6 +60,7 @@ export class LocalDriver implements VolumeDriver {
   async save(copy: LocalCopy): Promise<void> {
     const folder = this.folderOf(copy.id);
     const next = join(folder, `${recordFile}.new`);
+    if (copy.storage !== undefined) await mkdir(folder, { recursive: true, mode: 0o700 });
     await synced(next, JSON.stringify(copy));
     await rename(next, join(folder, recordFile));
     await synced(folder);
@@ -154,7 +154,9 @@ export class LocalDriver implements VolumeDriver {
 
   /** The other end of `pull`. */
   async send(copy: LocalCopy, { snapshot, question }: Request, peer: Duplex): Promise<void> {
-    const folder = await this.pathOf(copy, snapshot);
+    const folder = await (copy.storage === undefined
+      ? this.pathOf(copy, snapshot)
+      : this.shared.mount(copy, snapshot));
     await answer(
       question,
       { folder, configFile: join(this.folderOf(copy.id), "rsync.conf") },

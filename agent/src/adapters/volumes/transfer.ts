@@ -3,6 +3,7 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import type { Duplex } from "node:stream";
 import { finished } from "node:stream/promises";
+import type { DataSource } from "../../model/volume/order";
 import { firstDifference } from "./comparison";
 import { readLines, writeLines } from "./json-lines";
 import { type Entry, type Listing, Tree } from "./listing";
@@ -15,6 +16,9 @@ const stillMs = 300_000;
 
 /** The target's question to the source. undefined: it asks rsync's daemon for the files. */
 export type Question = "usage" | "listing" | undefined;
+
+/** A target's request to the node of its source. */
+export type Request = DataSource & { readonly question?: Question };
 
 interface Target {
   readonly folder: string;
@@ -55,12 +59,15 @@ export async function pullFirst(
 /**
  * Copies the rest of a source that stands still, and rejects unless both are equal then. The quick
  * pass can leave old bytes or fail over them (see `passes`), and one thorough pass follows then.
+ * `settle` runs before each comparison.
  */
-export async function pullLast(target: Target): Promise<void> {
-  const compare = (): Promise<string | undefined> =>
-    asking(target, "listing", (peer, signal) =>
+export async function pullLast(target: Target, settle?: () => Promise<unknown>): Promise<void> {
+  const compare = async (): Promise<string | undefined> => {
+    await settle?.();
+    return asking(target, "listing", (peer, signal) =>
       firstDifference(readLines<Entry[]>(peer), new Tree(target.folder).list(signal)),
     );
+  };
   if ((await succeeds(receive(target, "quick"))) && (await compare()) === undefined) return;
   await receive(target, "thorough");
   assertEqual(await compare());

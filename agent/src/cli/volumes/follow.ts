@@ -75,7 +75,9 @@ export async function leaveNode(
       return [];
     });
     const here = volumes.flatMap((volume) =>
-      volume.members.filter((one) => one.node === node).map(({ member }) => ({ volume, member })),
+      volume.members
+        .filter((one) => one.node === node && one.storage === undefined)
+        .map(({ member }) => ({ volume, member })),
     );
     const [first] = here;
     if (!first) return;

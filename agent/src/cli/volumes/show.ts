@@ -8,14 +8,22 @@ export function nameOf({ spec, members }: VolumeView, member: number): string {
 
 export function showVolumes(volumes: readonly VolumeView[]): string {
   const rows = volumes.flatMap((volume) =>
-    volume.members.map(({ member, state, node, form, usedMiB, problem, full, oldCopies }) => [
-      ...[nameOf(volume, member), state, cell(node), cell(form), `${volume.spec.sizeMiB} MiB`],
-      ...[
-        usedMiB === undefined ? "-" : `${usedMiB} MiB`,
-        backupWords(volume),
-        cell(problem ?? full ?? otherData(oldCopies)),
+    volume.members.map(
+      ({ member, state, node, form, storage, usedMiB, problem, full, oldCopies }) => [
+        ...[
+          nameOf(volume, member),
+          state,
+          cell(node),
+          cell(storage ?? form),
+          `${volume.spec.sizeMiB} MiB`,
+        ],
+        ...[
+          usedMiB === undefined ? "-" : `${usedMiB} MiB`,
+          backupWords(volume),
+          cell(problem ?? full ?? otherData(oldCopies)),
+        ],
       ],
-    ]),
+    ),
   );
   return table(["VOLUME", "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"], rows);
 }
@@ -39,7 +47,10 @@ export function showWhy(volume: VolumeView): string {
     sentenceOf(volume, one),
     ...detailsOf(one).map((line) => `  ${cell(line)}`),
   ]);
-  return [...lines, ...(spec.backup ? [backup] : []), ""].join("\n");
+  const ofStorage = (volume.storageProblems ?? []).map(
+    (one) => `its storage: ${cell(one.message)}`,
+  );
+  return [...lines, ...ofStorage, ...(spec.backup ? [backup] : []), ""].join("\n");
 }
 
 export function sentenceOf(
@@ -58,7 +69,7 @@ function detailsOf(member: VolumeMemberView): string[] {
       ({ id, atMs, taken }) =>
         `snapshot ${id}: ${taken ? formatRelative(atMs, Date.now()) : "being taken"}`,
     ),
-    ...oldCopies.map((one) => `old copy ${one.id} on ${one.node}${fateOf(one)}`),
+    ...oldCopies.map((one) => `old copy ${one.id} on ${one.storage ?? one.node}${fateOf(one)}`),
   ];
 }
 

@@ -36,10 +36,10 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
   );
   registerBackups(add, inquire, tell);
   acting(
-    add("move <name>", "move a volume with its tasks, and wait until they are healthy").option(
-      "--to <node>",
-      "default: the node with the most free disk; its own node ends a move",
-    ),
+    add(
+      "move <name>",
+      "move a volume with its tasks, or to its new storage, and wait until they are healthy",
+    ).option("--to <node>", "default: the node with the most free disk; its own node ends a move"),
     ({ to }) => ({ action: "move", to }),
   );
   acting(add("snapshot <name>", "take a snapshot on the volume's node"), () => ({

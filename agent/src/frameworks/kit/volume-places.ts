@@ -5,8 +5,10 @@ import {
   awaitsStop,
   follows,
   isStopped,
+  localMiB,
   type Member,
   recordFields,
+  roams,
   titleOf,
   type Volume,
 } from "../../model/volume/record";
@@ -32,8 +34,15 @@ export function explainHome(
       index !== number && [copy?.node, move?.other.node].includes(candidate.node),
   );
   if (sibling !== -1) return `${titleOf(volume, sibling)} lies here`;
-  const refused = explainNode(volume.constraints, candidate);
-  return refused && `volume '${volume.name}' has the constraint ${refused}`;
+  return explainConstraints(volume, candidate);
+}
+
+function explainConstraints(
+  { name, constraints }: Volume,
+  candidate: Pick<Candidate, "node" | "attributes">,
+): string | undefined {
+  const refused = explainNode(constraints, candidate);
+  return refused && `volume '${name}' has the constraint ${refused}`;
 }
 
 /** Tells an instance that its data was restored, and by which restore. */
@@ -94,6 +103,11 @@ export class VolumeNeed {
     return this.uses.some(({ volume }) => volume.members > 1);
   }
 
+  /** Whether all its volumes follow it to any node. */
+  get roams(): boolean {
+    return this.uses.length > 0 && this.uses.every(({ member }) => roams(member));
+  }
+
   /** Whether a move or a restore keeps the task from starting for the moment. */
   get isStopped(): boolean {
     return this.uses.some(
@@ -145,7 +159,7 @@ export class VolumeNeed {
       this.missing ?? this.uses.map((use) => explainUse(use, candidate)).find(Boolean);
     if (refused !== undefined) return refused;
     const newMiB = this.uses.reduce(
-      (sum, { volume, member }) => sum + (member.copy ? 0 : volume.sizeMiB),
+      (sum, { volume, member }) => sum + (member.copy ? 0 : localMiB(volume)),
       0,
     );
     const freeMiB = Math.floor(candidate.free.diskMiB);
@@ -154,11 +168,15 @@ export class VolumeNeed {
 }
 
 function explainUse(
-  { volume, number, member: { copy, fresh }, mount }: Use,
+  { volume, number, member, mount }: Use,
   candidate: Candidate,
 ): string | undefined {
+  const { copy, fresh } = member;
   const title = titleOf(volume, number);
   if (follows(volume, number)) return `${title} waits for the restored member`;
+  // A restore fills a copy on that copy's node, and a snapshot is taken there.
+  if (copy?.storage && !member.restore && !mount.snapshot)
+    return explainConstraints(volume, candidate);
   if (copy) return copy.node === candidate.node ? undefined : `${title} lies on node ${copy.node}`;
   if (!fresh) return `${title} is lost`;
   return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);

@@ -104,15 +104,18 @@ function leavingOf(
       ? !isWrong
       : one.spec.member >= spec.instances &&
         (canShrink || one.state !== "TASK_RUNNING" || one === handsOver);
+  const isDrained = (node: string): boolean => nodes.deadlineMsOf(node) - drainsWithinMs < nowMs;
   return seen.flatMap((instance): Leaving | [] => {
     const { node, spec: task } = instance;
     if (isSurplus(instance)) return { instance, why: "shrink", reason: shrink };
-    // If two instances have one number, the volume's claim ends the wrong one.
-    if (!staying.includes(instance)) return [];
+    const { roams, awaitsStop } = needs[task.member ?? 0] ?? {};
+    // If two instances have one number, the claim of a volume on one node ends the wrong one.
+    if (!staying.includes(instance))
+      return roams ? { instance, why: "shrink", reason: "it has a successor" } : [];
     // The master stops the others at the drain's deadline, and for a move at once.
-    if (isAsked(task) && nodes.deadlineMsOf(node) - drainsWithinMs < nowMs)
+    if (isDrained(node) && [isAsked(task), roams].includes(true))
       return { instance, why: "drain", reason: `node '${node}' is being drained` };
-    if (isAsked(task) && needs[task.member ?? 0]?.awaitsStop)
+    if (isAsked(task) && awaitsStop)
       return { instance, why: "move", reason: "its volume is moving" };
     if (isWrong || instance.version === version) return [];
     return { instance, why: "update", reason: `replaced by version ${version}` };

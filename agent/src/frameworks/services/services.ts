@@ -1,6 +1,7 @@
 import type {
   CertificateView,
   DryRunView,
+  Report,
   ServiceVersionView,
   ServiceView,
   WhyView,
@@ -363,6 +364,11 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     this.refuseUnread();
     const kernel = this.kernelView();
     return this.scheduler.names().map((name) => this.view(name, kernel));
+  }
+
+  /** What the service's own checks report. */
+  reportsOf(name: string): readonly Report[] {
+    return this.reports.viewOf(name).reports ?? [];
   }
 
   private view(name: string, kernel = this.kernelView()): ServiceView {

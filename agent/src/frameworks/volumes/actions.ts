@@ -3,6 +3,7 @@ import type { VolumeAction } from "../../contract/index";
 import {
   advanced,
   type Copy,
+  localMiB,
   type Member,
   titleOf,
   type Volume,
@@ -104,7 +105,7 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
       snapshots.filter(({ taken }) => taken),
       id,
     );
-    if (account.free().some((one) => one.node === node && one.free.diskMiB < volume.sizeMiB))
+    if (account.free().some((one) => one.node === node && one.free.diskMiB < localMiB(volume)))
       throw refusal(
         subject,
         `needs ${volume.sizeMiB} MiB more on node ${node}, because its present data is kept: make room`,
@@ -143,7 +144,7 @@ function restoreCopy(subject: Subject, id: string): Volume {
   const rest = withoutCopy(subject.member);
   const all = rest.old.filter(({ discard }) => !discard);
   const copy = named(subject, "old copy", all, id);
-  if (!registry.master.isAttached(copy.node))
+  if (copy.storage === undefined && !registry.master.isAttached(copy.node))
     throw refusal(
       subject,
       `has that copy on node ${copy.node}, which is away: bring it back first`,

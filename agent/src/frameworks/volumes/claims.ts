@@ -1,8 +1,16 @@
 /** Which tasks may mount a member. No timer ends a claim: only the node's report does. */
 import { taskLabels } from "../../model/task/task-labels";
 import { mountOf } from "../../model/volume/mount";
-import type { HoldOrder } from "../../model/volume/order";
-import { advanced, follows, isStopped, titleOf } from "../../model/volume/record";
+import type { CopyReport, HoldOrder } from "../../model/volume/order";
+import {
+  advanced,
+  type Copy,
+  follows,
+  isMountedOn,
+  isStopped,
+  roams,
+  titleOf,
+} from "../../model/volume/record";
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { LiveTask } from "../../ports/master-access";
 import { explainHome, restoreIdOf, restoreVariable } from "../kit/volume-places";
@@ -11,24 +19,53 @@ import { isInstance } from "./registry";
 import { outgoingTasks } from "./restore";
 import { newerOnNodes } from "./search";
 
-/** Tells the node the claims, and hears which containers use the copy. */
+/** A mount of a shared storage can fail without an event. */
+const mountsEveryMs = 10_000;
+
+/** Tells the nodes the claims, and hears which containers use the copy. */
 export const hold: Step = async (pass) => {
   const { member, memory } = pass;
-  if (!member.copy?.mark || !pass.isThere(member.copy)) return undefined;
+  const { copy } = member;
+  if (!copy?.mark || !(roams(member) || pass.isThere(copy))) return undefined;
   const order = holdOrder(pass);
   try {
-    pass.report = await pass.order(member.copy, order);
+    pass.report = await (roams(member) ? holdAll(pass, copy, order) : pass.order(copy, order));
   } catch (error) {
     const newer = await newerOnNodes(pass);
     if (newer) return newer;
     throw error;
   }
   const { usedMiB, shortage } = pass.report ?? {};
-  Object.assign(memory, { usedMiB, shortage, isClosed: order.close });
-  return undefined;
+  Object.assign(memory, { usedMiB, shortage, isClosed: order.close && !roams(member) });
+  return pass.failedMounts.size > 0 ? newerOnNodes(pass) : undefined;
 };
 
-function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder {
+/** One report for all mounts. undefined: a mount through which a task may write has not answered. */
+async function holdAll(pass: Pass, copy: Copy, order: HoldOrder): Promise<CopyReport | undefined> {
+  pass.dueInMs = Math.min(pass.dueInMs, mountsEveryMs);
+  const mounts = (copy.mounts ?? []).filter((one) => one.client && one.ending !== "leaving");
+  const answers = await Promise.allSettled(
+    mounts.map(async ({ node, client, ending }) => {
+      const there = { ...copy, node };
+      if (ending || !pass.isThere(there)) return undefined;
+      const report = await pass.order(there, { ...order, client, close: false });
+      if (report?.users?.length === 0) pass.idleMounts.add(node);
+      if (report?.client === client) return report;
+      pass.failedMounts.add(node);
+      return undefined;
+    }),
+  );
+  const reports = answers.flatMap((one) => {
+    if (one.status === "rejected") throw one.reason;
+    return one.value ?? [];
+  });
+  // A node that still has the former name must hold up the next claim.
+  const first = reports.find((one) => one.copy?.volume !== pass.volume.name) ?? reports[0];
+  if (!first || reports.length < mounts.length) return undefined;
+  return { ...first, users: reports.flatMap(({ users = [] }) => users) };
+}
+
+function holdOrder({ volume, member: { claims, fresh, move }, isClosing }: Pass): HoldOrder {
   const { check, before, after } = volume.backup ?? {};
   return {
     kind: "hold",
@@ -38,7 +75,7 @@ function holdOrder({ volume, member: { claims, fresh, move } }: Pass): HoldOrder
     uid: volume.states[0]?.restoreId && volume.uid,
     role: fresh ? "partial" : move?.phase === "finishing" ? "sealed" : "current",
     readOnly: volume.access === "read_only" && !fresh,
-    close: volume.removed !== undefined && claims.length === 0 && !move,
+    close: isClosing,
   };
 }
 
@@ -51,14 +88,23 @@ export const evict: Step = (pass) => {
   return undefined;
 };
 
-function misplaced({ volume, number, member }: Pass, { node, spec }: LiveTask): string | undefined {
+function misplaced(pass: Pass, task: LiveTask): string | undefined {
+  const { volume, number, member } = pass;
+  const { node, spec } = task;
   const { copy, old } = member;
   if (isStopped(member)) return "is moving";
   if (old.some(({ evicted }) => evicted.includes(spec.id))) return "was replaced";
   if (follows(volume, number)) return "waits for the restored member";
+  if (mayBeAnywhere(pass, task)) return undefined;
   if (copy) return copy.node === node ? undefined : `lies on node ${copy.node}`;
   const isTaken = explainHome({ ...volume, constraints: [] }, number, { node, attributes: {} });
   return isTaken && "needs a node of its own";
+}
+
+/** A restore fills a copy on that copy's node, and a snapshot is taken there. */
+function mayBeAnywhere(pass: Pass, task: LiveTask): boolean {
+  if (pass.member.copy?.storage === undefined || pass.isRestoring(task)) return false;
+  return pass.holds(task) || !readsSnapshot(pass, task);
 }
 
 function unentitled(pass: Pass, task: LiveTask): string | undefined {
@@ -72,7 +118,8 @@ function unentitled(pass: Pass, task: LiveTask): string | undefined {
   if ((job === restore || job === seed) && ownerVariable in spec.env && !pass.isRestoring(task))
     return "is not being restored: use 'covey volumes restore'";
   if (isBeforeRestore(pass, task)) return "was restored";
-  return report && status.state !== "TASK_STAGING" ? "is not claimed for this task" : undefined;
+  const isKnown = report !== undefined || (roams(member) && !reaches(member, task.node));
+  return isKnown && status.state !== "TASK_STAGING" ? "is not claimed for this task" : undefined;
 }
 
 /** An instance that was launched before a restore would take the data for what it was then. */
@@ -84,16 +131,26 @@ function isBeforeRestore({ registry }: Pass, task: LiveTask): boolean {
 export const release: Step = (pass) => {
   const { member, registry } = pass;
   const { users } = pass.report ?? {};
-  if (!users) return undefined;
-  const kept = member.claims.filter(({ task, releasing }) => !releasing || users.includes(task));
+  const kept = member.claims.filter(
+    ({ task, releasing }) => !releasing || users?.includes(task) !== false,
+  );
   if (kept.length < member.claims.length) return advanced(member, { claims: kept });
-  pass.isBusy ||= kept.some(({ releasing }) => releasing);
-  const ended = kept.filter(({ task, releasing }) => !releasing && !registry.master.task(task));
+  pass.isBusy ||= users !== undefined && kept.some(({ releasing }) => releasing);
+  const isOver = (id: string): boolean => {
+    const task = registry.master.task(id);
+    // A task that the storage locks out may still run, but not with the volume.
+    return task ? !reaches(member, task.node) : users !== undefined;
+  };
+  const ended = kept.filter(({ task, releasing }) => !releasing && isOver(task));
   if (ended.length === 0) return undefined;
   return advanced(member, {
     claims: kept.map((one) => (ended.includes(one) ? { ...one, releasing: true } : one)),
   });
 };
+
+function reaches(member: Pass["member"], node: string): boolean {
+  return !member.copy || !roams(member) || isMountedOn(member.copy, node);
+}
 
 export const claim: Step = (pass) => {
   const { member, report } = pass;
@@ -116,20 +173,20 @@ export function waitingTasks(pass: Pass): LiveTask[] {
     (task) =>
       task.status.state === "TASK_STAGING" &&
       !task.isBeingKilled &&
-      !pass.member.claims.some((one) => one.task === task.spec.id) &&
+      !pass.holds(task) &&
       !misplaced(pass, task) &&
       !unentitled(pass, task),
   );
 }
 
-function readsSnapshot({ volume, number }: Pass, { spec }: LiveTask): boolean {
+export function readsSnapshot({ volume, number }: Pass, { spec }: LiveTask): boolean {
   return mountOf(spec, volume.name, number)?.snapshot === true;
 }
 
 function mayClaim(pass: Pass, task: LiveTask): boolean {
   const { volume, member, report } = pass;
   const { claims, fresh } = member;
-  if (fresh && !pass.isRestoring(task)) return false;
+  if ((fresh && !pass.isRestoring(task)) || !reaches(member, task.node)) return false;
   if (!holdsEarlierVolumes(pass, task) || !isHandedOver(pass)) return false;
   if (readsSnapshot(pass, task) || volume.access !== "single") return true;
   const isClaimed = (user: string): boolean => claims.some((one) => one.task === user);

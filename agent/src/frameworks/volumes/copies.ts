@@ -1,6 +1,7 @@
 /** The life of a member's copies: made, filled, grown, replaced, and removed. */
-import { advanced, type Member, type OldCopy, withoutCopy } from "../../model/volume/record";
+import { advanced, type Member, type OldCopy, roams, withoutCopy } from "../../model/volume/record";
 import { waitingTasks } from "./claims";
+import { anyNode, liveMounts, nextUnmounted } from "./mounts";
 import type { Pass, Step } from "./pass";
 import { restoredInPlace } from "./restore";
 import { findOn } from "./search";
@@ -38,7 +39,7 @@ export const grow: Step = async (pass) => {
     return { ...member, copy: { ...copy, sizeMiB: volume.sizeMiB } };
   if (report.copy.sizeMiB >= copy.sizeMiB || copy.snapshots.some(({ taken }) => !taken))
     return undefined;
-  await pass.account.settle(copy.node);
+  if (copy.storage === undefined) await pass.account.settle(copy.node);
   await pass.order(copy, {
     kind: "grow",
     sizeMiB: copy.sizeMiB,
@@ -56,7 +57,7 @@ export function renewed(member: Member): Member {
 export const replace: Step = (pass) => {
   const { member, volume, number, registry } = pass;
   const { copy, fresh } = member;
-  const isAway = !fresh && !(copy && pass.isThere(copy));
+  const isAway = !fresh && !roams(member) && !(copy && pass.isThere(copy));
   const isOverdue = pass.hasLasted("away", isAway, volume.replaceAfterMs);
   if (!isAway || !isWanted(pass)) return undefined;
   const isGone = copy !== undefined && registry.isGone(copy.node);
@@ -85,8 +86,10 @@ export const clearOld: Step = async (pass) => {
   const { member } = pass;
   for (const [index, one] of member.old.entries()) {
     const next = await nextOld(pass, one);
-    if (next !== one)
-      return { ...member, old: member.old.toSpliced(index, 1, ...(next ? [next] : [])) };
+    if (next === one) continue;
+    const old = member.old.toSpliced(index, 1, ...(next ? [next] : []));
+    // An order from before a change of mounts must not undo that.
+    return one.storage === undefined ? { ...member, old } : advanced(member, { old });
   }
   return undefined;
 };
@@ -96,10 +99,26 @@ async function nextOld(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
   const isDoomed = old.doomed === true && !old.discard;
   if (pass.hasLasted(`doomed ${old.id}`, isDoomed, pass.volume.deleteAfterMs))
     return { ...old, discard: true };
+  return old.storage === undefined ? nextOnNode(pass, old) : nextOnStorage(pass, old);
+}
+
+/** Any node can delete the data, once no other has a record by which it would be found again. */
+async function nextOnStorage(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
+  const unmounted = await nextUnmounted(pass, old);
+  if (unmounted) return { ...old, ...unmounted };
+  if (liveMounts(old).length > 0) return old;
+  if (!old.discard) return nextOnNode(pass, old);
+  if (pass.registry.isGone(old.node)) return { ...old, node: anyNode(pass, old) };
+  return old.mounts?.some(({ node }) => node !== old.node) ? old : nextOnNode(pass, old);
+}
+
+async function nextOnNode(pass: Pass, old: OldCopy): Promise<OldCopy | undefined> {
   if (!pass.isThere(old)) return old.discard && pass.registry.isGone(old.node) ? undefined : old;
   if (old.mark && !old.sealed)
     return (await seal(pass, old)) ? { ...old, sealed: true, evicted: [] } : old;
-  return old.discard && (await pass.order(old, { kind: "remove" })) ? undefined : old;
+  return old.discard && (await pass.order(old, { kind: "remove", storage: old.storage }))
+    ? undefined
+    : old;
 }
 
 async function seal(pass: Pass, old: OldCopy): Promise<boolean> {

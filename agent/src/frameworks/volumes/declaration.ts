@@ -145,7 +145,7 @@ function refuseSize(account: DiskAccount, { states }: Volume, { name, sizeMiB }:
         `volume '${name}' has ${copy.sizeMiB} MiB and cannot shrink to ${sizeMiB}: keep its size, or restore a backup into a new volume`,
       );
     const freeMiB = nodes.find(({ node }) => node === copy.node)?.free.diskMiB ?? Infinity;
-    if (sizeMiB - copy.sizeMiB > freeMiB)
+    if (copy.storage === undefined && sizeMiB - copy.sizeMiB > freeMiB)
       throw new ControlError(
         "conflict",
         `volume '${name}' cannot grow to ${sizeMiB} MiB, because node ${copy.node} has ${Math.floor(freeMiB)} MiB free: move it first`,

@@ -38,7 +38,8 @@ export class DiskAccount {
     const add = (node: string, mib: number): void =>
       void lacks.set(node, (lacks.get(node) ?? 0) + mib);
     for (const { states } of volumes.values())
-      for (const { node, sizeMiB } of states.flatMap(copiesOf)) add(node, sizeMiB);
+      for (const { node, sizeMiB, storage } of states.flatMap(copiesOf))
+        if (storage === undefined) add(node, sizeMiB);
     for (const { node, portions } of Object.values(host.desired().reserved ?? {}))
       for (const one of portions)
         if (one.reservations[0]?.principal === principal) add(node, -one.diskMiB);

@@ -6,8 +6,10 @@ import {
   type Member,
   runKeyOf,
   type Staged,
+  withoutCopy,
   withoutStaged,
 } from "../../model/volume/record";
+import { isFlushed } from "./mounts";
 import { hasService } from "./move";
 import type { Pass, Step } from "./pass";
 import { switched } from "./restore";
@@ -23,13 +25,24 @@ export const fill: Step = async (pass) => {
   const { restore } = member;
   if (!restore || !pass.report || pass.volume.removed) return undefined;
   const run = await runOf(pass, restore);
-  if (run.state === "succeeded") return advanced(member, { fresh: false, restore: undefined });
+  if (run.state === "succeeded") return filled(pass);
   if (pass.hasLasted("restore failed", hasFailed(run), againMs))
     return { ...member, restore: { ...restore, key: registry.host.random.hex(8) } };
   if (hasFailed(run)) throw new Error(failureOf(run) + wayBack(pass));
   pass.isBusy = true;
   return undefined;
 };
+
+/** A copy whose mount has lost the last writes is discarded, and the next one is filled anew. */
+async function filled(pass: Pass): Promise<Member | undefined> {
+  const { member } = pass;
+  try {
+    if (member.copy && !(await isFlushed(pass, member.copy))) return undefined;
+    return advanced(member, { fresh: false, restore: undefined });
+  } catch (error) {
+    return { ...withoutCopy(member), givenUp: `its restore is repeated: ${errorMessage(error)}` };
+  }
+}
 
 /** Fills another copy beside the running tasks. They are stopped only when that has succeeded. */
 export const stage: Step = async (pass) => {
@@ -69,7 +82,8 @@ async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> 
   const isFree = claims.every(({ task }) => report?.users?.includes(task) === false);
   if (run.state !== "succeeded") return isFree ? claimed(pass, staged, run) : undefined;
   insist(claims.length > 0, `no task of job '${run.job}' has filled copy ${copy.id}`);
-  if (isFree) await pass.store(switched(registry, pass.volume, staged));
+  if (isFree && (await isFlushed(pass, copy)))
+    await pass.store(switched(registry, pass.volume, staged));
   return undefined;
 }
 

@@ -5,12 +5,13 @@ import {
   freshMember,
   type Member,
   type OldCopy,
+  recordedCopies,
   retired,
   type Volume,
   withoutCopy,
 } from "../../model/volume/record";
 import type { Registry } from "./registry";
-import { copyOf, type Found, recordedCopies } from "./search";
+import { copyOf, type Found } from "./search";
 
 /** Older agents list only the copies of one volume, so they are searched after their upgrade. */
 const listsAllSince = "0.3.0";

@@ -6,6 +6,7 @@ import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place, replace } from "./copies";
 import type { DiskAccount } from "./disk-account";
 import { fill, lead, stage } from "./fill";
+import { attach, detach, fence, follow } from "./mounts";
 import { move } from "./move";
 import { type Memory, Pass, type Step } from "./pass";
 import { type Registry, withMember } from "./registry";
@@ -14,8 +15,8 @@ import { snapshot } from "./snapshots";
 
 /** The first step that has something to store ends the pass. One that fails does not stop the others. */
 const steps: readonly Step[] = [
-  ...[replace, destroy, place, make, hold, evict, release, grow, claim],
-  ...[fill, stage, lead, move, snapshot, clearOld],
+  ...[replace, destroy, place, make, hold, fence, attach, follow, evict, release, grow, claim],
+  ...[fill, stage, lead, move, snapshot, detach, clearOld],
 ];
 
 const busyPause = { firstMs: 25, maxMs: 500 };

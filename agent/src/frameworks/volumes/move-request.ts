@@ -1,7 +1,14 @@
 /** Chooses where a member moves, and which other volumes must move along. */
 import { isOlder } from "../../model/node/version-order";
 import { explainShortage, noResources } from "../../model/sharing/resources";
-import { advanced, isSwitched, titleOf, type Volume, withoutMove } from "../../model/volume/record";
+import {
+  advanced,
+  isSwitched,
+  localMiB,
+  titleOf,
+  type Volume,
+  withoutMove,
+} from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
 import { explainNode } from "../kit/constraints";
 import { listRefusals } from "../kit/refusals";
@@ -24,6 +31,7 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
   const { volume, number, from, to } = request;
   const { move } = volume.states[number] ?? {};
   if (move && !isSwitched(move) && (to ?? move.other.node) === move.other.node) return [];
+  if (isConversion(request)) return [converted(registry, account, request)];
   const { volumes, services } = companionsOf(registry, volume);
   const target =
     to === from ? undefined : chooseTarget({ registry, account }, request, { volumes, services });
@@ -42,6 +50,38 @@ export function requestMove(registry: Registry, account: DiskAccount, request: R
       advanced(withoutMove(before), { move: next, givenUp: undefined }),
     );
   });
+}
+
+/** Whether the data changes its storage, and not its node. Throws ControlError if it can change neither. */
+function isConversion({ volume, number, from, to = from }: Request): boolean {
+  if (staysOnStorage(volume))
+    throw new ControlError(
+      "conflict",
+      `volume '${volume.name}' lies on storage '${volume.storage ?? ""}' and follows its tasks: drain their node or change their constraints; to move it to a node's disk, first deploy it without 'storage'`,
+    );
+  const isChanged = volume.states[number]?.copy?.storage !== volume.storage;
+  return isChanged && (volume.storage !== undefined || to === from);
+}
+
+function staysOnStorage({ storage, states }: Volume): boolean {
+  return storage !== undefined && states[0]?.copy?.storage === storage;
+}
+
+/** Moves the data onto a shared storage, or off it. It is copied on the node where its task runs. */
+function converted(registry: Registry, account: DiskAccount, request: Request): Volume {
+  const { volume, number, from } = request;
+  const member = volume.states[number];
+  const freeMiB = account.free().find(({ node }) => node === from)?.free.diskMiB ?? 0;
+  if (!member || member.move)
+    throw new ControlError("conflict", `volume '${volume.name}' is moving: try again afterwards`);
+  if (volume.storage === undefined && freeMiB < volume.sizeMiB)
+    throw new ControlError(
+      "conflict",
+      `volume '${volume.name}' needs ${volume.sizeMiB} MiB on node ${from}, which has ${Math.floor(freeMiB)} free: name another with --to`,
+    );
+  const other = registry.newCopy(volume, from);
+  const move = { phase: "copying", group: other.id, other } as const;
+  return withMember(volume, number, advanced(member, { move, givenUp: undefined }));
 }
 
 /**
@@ -71,7 +111,9 @@ function companionsOf(registry: Registry, { name }: Volume) {
     for (const { volumes = [] } of mounting()) for (const { volume } of volumes) names.add(volume);
   }
   return {
-    volumes: [...names].flatMap((one) => registry.volumes.get(one) ?? []),
+    volumes: [...names]
+      .flatMap((one) => registry.volumes.get(one) ?? [])
+      .filter((one) => !staysOnStorage(one)),
     services: mounting(),
   };
 }
@@ -98,7 +140,7 @@ function chooseTarget(
     ...noResources,
     cpus: sum(services.map(({ cpus }) => cpus)),
     memMiB: sum(services.map(({ memMiB }) => memMiB)),
-    diskMiB: sum(volumes.map(({ sizeMiB }) => sizeMiB)),
+    diskMiB: sum(volumes.map(localMiB)),
   };
   const judged = account
     .free()

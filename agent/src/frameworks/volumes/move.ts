@@ -27,7 +27,7 @@ export const move: Step = async (pass) => {
   const { member, memory } = pass;
   const { move, copy } = member;
   if (!move || !copy) return undefined;
-  const refusal = !isSwitched(move) && explainUncompared(pass.registry, copy.node, move.other.node);
+  const refusal = !isSwitched(move) && explainPointless(pass, move, copy);
   if (refusal) return givenUp(member, refusal);
   pass.isBusy = true;
   try {
@@ -44,6 +44,11 @@ export const move: Step = async (pass) => {
     return givenUp(member, errorMessage(error));
   }
 };
+
+function explainPointless({ registry, volume }: Pass, { other }: Move, copy: Copy) {
+  if (other.storage !== volume.storage) return "the volume's 'storage' has changed";
+  return explainUncompared(registry, copy.node, other.node);
+}
 
 function givenUp(member: Member, why: string): Member {
   return {
@@ -123,7 +128,8 @@ function isUnused({ member, report }: Pass): boolean {
  */
 function finished({ member, report }: Pass, { other, snapshot }: Move): Member | undefined {
   if (!report) return undefined;
-  const isProven = snapshot === undefined && report.copy?.compared === true;
+  const isCompared = report.copy?.compared === true || member.copy?.storage !== undefined;
+  const isProven = snapshot === undefined && isCompared;
   return advanced(member, { move: undefined, old: [...member.old, retired(other, isProven)] });
 }
 
@@ -140,7 +146,7 @@ export function hasService({ registry, volume, number }: Pass): boolean {
  */
 function mayStop(pass: Pass): boolean {
   const { tasks, member } = pass;
-  const holders = tasks.filter(({ spec }) => member.claims.some(({ task }) => task === spec.id));
+  const holders = tasks.filter((task) => pass.holds(task));
   const mustAgree = ({ spec, isBeingKilled }: LiveTask): boolean =>
     awaitsStop(pass.volume, member) && isAsked(spec) && !isBeingKilled;
   return holders.every(isInstance) && !holders.some(mustAgree) && !isAnyIn(pass, "copying");

@@ -1,6 +1,12 @@
 import { taskLabels } from "../../model/task/task-labels";
-import type { CopyOrder, CopyReport } from "../../model/volume/order";
-import { type Copy, type Member, runKeyOf, type Volume } from "../../model/volume/record";
+import type { CopyOrder, CopyReport, MakeOrder } from "../../model/volume/order";
+import {
+  type Copy,
+  type Member,
+  recordedCopies,
+  runKeyOf,
+  type Volume,
+} from "../../model/volume/record";
 import type { LiveTask } from "../../ports/master-access";
 import type { DiskAccount } from "./disk-account";
 import type { Registry } from "./registry";
@@ -28,6 +34,12 @@ export class Pass {
   readonly fillers: readonly LiveTask[];
   /** The node's answer to `hold` in this pass. undefined: it has not confirmed the record. */
   report: CopyReport | undefined;
+  /** The nodes whose mount of a shared storage has failed, as they have said in this pass. */
+  readonly failedMounts = new Set<string>();
+  /** The nodes that have said in this pass that no container uses their mount. */
+  readonly idleMounts = new Set<string>();
+  /** The nodes that are making a mount. */
+  readonly attaching = new Set<string>();
   /** Something is under way, so the next pass comes soon. */
   isBusy = false;
   /** A node is still working on an order. */
@@ -45,6 +57,16 @@ export class Pass {
     const all = registry.tasksOf(this.volume.name, this.number);
     this.fillers = this.member.staged ? all.filter((task) => this.isRestoring(task)) : [];
     this.tasks = all.filter((task) => !this.fillers.includes(task));
+  }
+
+  /** Whether the copy is unmounted, because nobody declares or uses the volume. */
+  get isClosing(): boolean {
+    const { claims, move } = this.member;
+    return this.volume.removed !== undefined && claims.length === 0 && !move;
+  }
+
+  holds({ spec }: LiveTask): boolean {
+    return this.member.claims.some(({ task }) => task === spec.id);
   }
 
   /** Whether the task belongs to the run that fills the member's copy, or its staged one. */
@@ -91,7 +113,8 @@ export class Pass {
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
   async make(copy: Copy): Promise<Copy | undefined> {
     const { name: volume, uid, form, owner } = this.volume;
-    await this.account.settle(copy.node);
+    const { storage, node } = copy;
+    if (storage === undefined) await this.account.settle(node);
     const wish = {
       volume,
       uid,
@@ -100,8 +123,25 @@ export class Pass {
       adopted: copy.adopted,
       member: this.number,
       sizeMiB: copy.sizeMiB,
+      ...(storage !== undefined && { storage, ...this.firstData(copy) }),
     };
     const made = (await this.order(copy, { kind: "make", ...wish }))?.copy;
-    return made && { ...copy, mark: made.mark, form: made.form };
+    if (!made) return undefined;
+    const { mark, handle } = made;
+    return storage === undefined
+      ? { ...copy, mark, form: made.form }
+      : { ...copy, mark, handle, mounts: [{ node }] };
+  }
+
+  /** A storage may outlive all nodes and their records, so only it knows whether the volume had data. */
+  private firstData({ id }: Copy): Pick<MakeOrder, "adopted" | "known"> {
+    const { volume, member, registry } = this;
+    const isFirst =
+      member.copy?.id === id && !member.restore && member.old.every((one) => one.discard);
+    if (!isFirst) return {};
+    const namesakes = [...registry.volumes.values()].filter(({ name, formerNames = [] }) =>
+      [name, ...formerNames].includes(volume.name),
+    );
+    return { adopted: volume.adopt, known: [...recordedCopies(namesakes)] };
   }
 }

@@ -2,6 +2,7 @@ import {
   type JobView,
   newestPart,
   olderAgents,
+  type Report,
   type RunRequest,
   type RunView,
 } from "../../contract/index";
@@ -27,6 +28,8 @@ import { checkChange } from "./rules";
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
   readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
+  /** What the checks of this service report. */
+  reportsOf(service: string): readonly Report[];
   /** Backups and restores are jobs. Throws ControlError. */
   readonly jobs: {
     job(name: string): JobView;
@@ -150,8 +153,8 @@ export class Registry {
     return this.host.desired().gone?.[node] !== undefined;
   }
 
-  newCopy({ sizeMiB }: Volume, node: string): Copy {
-    return { id: this.host.random.hex(8), node, sizeMiB, snapshots: [] };
+  newCopy({ sizeMiB, storage }: Volume, node: string): Copy {
+    return { id: this.host.random.hex(8), node, sizeMiB, storage, snapshots: [] };
   }
 
   /** Throws ControlError `conflict` if the node refuses, and `unanswered` if it gives no answer. */

@@ -5,6 +5,7 @@
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import {
   advanced,
+  localMiB,
   type Member,
   type OldCopy,
   type Staged,
@@ -123,7 +124,8 @@ export function outgoingTasks({ master }: Registry, { states }: Volume): string[
  * undefined: no member's node is there, and the volume's next task must decide.
  */
 function chooseNode(registry: Registry, account: DiskAccount, volume: Volume): string | undefined {
-  const { states, members, sizeMiB, backup } = volume;
+  const { states, members, backup } = volume;
+  const sizeMiB = localMiB(volume);
   const homes = states
     .slice(0, members)
     .flatMap(({ copy }) => (copy && registry.master.isAttached(copy.node) ? copy.node : []));

@@ -2,7 +2,14 @@
  * The last guard of users' data. The steps are written so that these rules hold; if one has a bug,
  * the step is refused and the member shows the reason as its problem.
  */
-import { isSwitched, type Member, titleOf, type Volume } from "../../model/volume/record";
+import {
+  copiesOf,
+  isSwitched,
+  type Member,
+  type NodeMount,
+  titleOf,
+  type Volume,
+} from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
 
 /** Refuses the present step unless the rule holds. `harm` completes "a step is refused, because". */
@@ -22,6 +29,7 @@ export function checkChange(before: Volume, after: Volume): void {
     insist(next !== undefined, `it would forget ${title}`);
     if (before.removed !== "delete") checkCopies(title, member, next, after);
     checkClaims(title, member, next, after);
+    checkMounts(title, member, next);
     const startsEmpty = member.fresh && hasData(next) && member.copy?.id === next.copy?.id;
     insist(
       number === 0 || !startsEmpty || !after.states[0]?.leads,
@@ -70,4 +78,12 @@ function checkClaims(title: string, member: Member, next: Member, after: Volume)
     hasData(next) || next.restore !== undefined,
     `it would give ${title} to a task before its data is there`,
   );
+}
+
+/** A mount through which a task may write is forgotten only after it was ended or locked out. */
+function checkMounts(title: string, member: Member, next: Member): void {
+  const clientsOf = (one: Member) => copiesOf(one).flatMap(({ mounts = [] }) => mounts);
+  const isKept = ({ node }: NodeMount): boolean => clientsOf(next).some((one) => one.node === node);
+  const inUse = clientsOf(member).filter(({ client, ending }) => client !== undefined && !ending);
+  insist(inUse.every(isKept), `it would forget a node that can write to ${title}`);
 }

@@ -1,10 +1,11 @@
 /** Data that the nodes know and the store does not: after a destroy, or a loss of the store. */
 import type { LocalCopy } from "../../model/volume/order";
 import {
-  copiesOf,
   type Copy,
   freshMember,
   type Member,
+  type NodeMount,
+  recordedCopies,
   retired,
   type Volume,
   withoutCopy,
@@ -15,15 +16,9 @@ import { explainNode } from "../kit/constraints";
 import type { Pass } from "./pass";
 import type { Registry } from "./registry";
 
-export type Found = LocalCopy & { readonly node: string };
+export type Found = LocalCopy & { readonly node: string; readonly mounts?: readonly NodeMount[] };
 
 type Sought = Pick<Volume, "name" | "adopt" | "formerNames">;
-
-export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
-  return new Set(
-    [...volumes].flatMap(({ states }) => states.flatMap(copiesOf).map(({ id }) => id)),
-  );
-}
 
 /** The node's copies of the volume, under any of its names. Throws as `Registry.order`. */
 export async function findOn(
@@ -57,16 +52,29 @@ async function search(registry: Registry, sought: Sought) {
     [...registry.volumes.values()].filter(({ name }) => name !== sought.name),
   );
   const copies = found.filter(({ id }) => !taken.has(id));
-  return { copies: copies.sort((a, b) => b.epoch - a.epoch), adoptable };
+  return { copies: merged(copies.sort((a, b) => b.epoch - a.epoch)), adoptable };
 }
 
-export function copyOf({ id, node, sizeMiB, mark, form }: Found): Copy {
-  return { id, node, sizeMiB, mark, form, snapshots: [] };
+/** Several nodes may have a record of one copy on a shared storage. The newest counts. */
+function merged(copies: readonly Found[]): Found[] {
+  return copies.flatMap((one) => {
+    const same = copies.filter(({ id }) => id === one.id);
+    const mounts = same.map(({ node, client }) => ({ node, client }));
+    return same[0] === one ? { ...one, mounts } : [];
+  });
+}
+
+export function copyOf(found: Found): Copy {
+  const { id, node, sizeMiB, mark, form, storage, handle, client } = found;
+  const { mounts = [{ node, client }] } = found;
+  const place = storage === undefined ? { form } : { storage, handle, mounts };
+  return { id, node, sizeMiB, mark, ...place, snapshots: [] };
 }
 
 /** The record of a volume that no store and no node knows. */
 export async function newRecord(registry: Registry, spec: VolumeSpec): Promise<Volume> {
-  const { adoptable = [] } = spec.adopt === undefined ? {} : await search(registry, spec);
+  const { adoptable = [] } =
+    spec.adopt === undefined || spec.storage ? {} : await search(registry, spec);
   const volume = { ...spec, uid: registry.host.random.hex(8), states: [] };
   return { ...volume, states: [firstMember(registry, volume, adoptable)] };
 }
@@ -99,8 +107,8 @@ export async function foundRecord(
 }
 
 function firstMember(registry: Registry, volume: Volume, adoptable: readonly string[]): Member {
-  const { name, adopt, constraints } = volume;
-  if (adopt === undefined) return { ...freshMember, ...seedOf(registry, volume) };
+  const { name, adopt, storage, constraints } = volume;
+  if (adopt === undefined || storage) return { ...freshMember, ...seedOf(registry, volume) };
   const nodes = registry.host
     .supply()
     .nodes.filter((one) => adoptable.includes(one.node) && !explainNode(constraints, one))
@@ -143,7 +151,16 @@ export async function newerOnNodes({
   const newer = own.find(({ role, epoch }) => role === "current" && epoch > member.epoch);
   if (!newer) return undefined;
   const old = withoutCopy({ ...member, fresh: false }).old.filter(({ id }) => id !== newer.id);
-  const copy = member.copy?.id === newer.id ? member.copy : copyOf(newer);
+  const found = copyOf(newer);
+  const copy =
+    member.copy?.id === found.id ? { ...member.copy, ...mountsOfBoth(member.copy, found) } : found;
   const epoch = Math.max(...own.map((one) => one.epoch)) + 1;
   return { epoch, copy, claims: newer.claims, old, restoreId: member.restoreId };
+}
+
+/** A stored mount that no node has named may still write, so it stays until it is locked out. */
+function mountsOfBoth(stored: Copy, { node, mounts }: Copy): Partial<Copy> {
+  if (!mounts) return {};
+  const unnamed = stored.mounts?.filter((one) => mounts.every((other) => other.node !== one.node));
+  return { node, mounts: [...(unnamed ?? []), ...mounts] };
 }

@@ -7,11 +7,13 @@ import {
   type Member,
   type Move,
   retired,
+  roams,
   type Volume,
 } from "../../model/volume/record";
 import { explainFull } from "../../model/volume/shortage";
 import { jobsOf, volumeFields } from "../../model/volume/volume";
 import { findJob } from "./declaration";
+import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
 import type { Registry } from "./registry";
 import { outgoingTasks } from "./restore";
@@ -40,9 +42,23 @@ export function viewVolume(
     members: states.map((member, number) =>
       viewMember({ registry, volume, number, member, memory: memories[number] }),
     ),
+    ...storageProblemsOf(registry, volume),
     lastBackupMs: lastSuccessMs,
     backupError: failures > 0 ? lastEnded?.message : undefined,
   };
+}
+
+/** A storage's service names in this label the service whose checks report the storage's health. */
+const healthLabel = "storage.health";
+
+function storageProblemsOf(
+  { host, world }: Registry,
+  { storage, states }: Volume,
+): Pick<VolumeView, "storageProblems"> {
+  const service = host.desired().services[states[0]?.copy?.storage ?? storage ?? ""];
+  const name = service?.containerLabels?.[healthLabel];
+  const reports = name === undefined ? [] : world.reportsOf(name);
+  return reports.length > 0 ? { storageProblems: reports } : {};
 }
 
 function viewMember(seen: Seen): VolumeMemberView {
@@ -57,6 +73,7 @@ function viewMember(seen: Seen): VolumeMemberView {
     givenUp,
     node: copy?.node,
     form: copy?.form,
+    storage: copy?.storage,
     snapshots: copy?.snapshots ?? [],
     ...usageOf(seen),
     tasks: claims.map(({ task }) => task),
@@ -70,7 +87,7 @@ function oldCopiesOf({ old, move }: Member): VolumeMemberView["oldCopies"] {
   const source = move && isSwitched(move) ? [retired(move.other, false)] : [];
   return [...old, ...source]
     .filter(({ discard }) => !discard)
-    .map(({ id, node, foreign, doomed }) => ({ id, node, foreign, doomed }));
+    .map(({ id, node, storage, foreign, doomed }) => ({ id, node, storage, foreign, doomed }));
 }
 
 function usageOf({ member: { copy }, memory }: Seen): Pick<VolumeMemberView, "usedMiB" | "full"> {
@@ -93,20 +110,42 @@ function restoreState({ registry, volume, number, member }: Seen): Said | undefi
 }
 
 function stateOf(seen: Seen): Said {
-  const { registry, volume, member } = seen;
+  const { volume, member } = seen;
   const { copy, fresh, restore, move } = member;
   if (!copy && volume.removed === "delete") return ["removing", "its data is being deleted"];
   if (!copy)
     return fresh
       ? ["pending", "it is made where its first task starts"]
       : ["lost", `no node has its current data: ${waysOut(seen)}`];
-  if (!registry.master.isAttached(copy.node)) return awayState(seen, copy);
+  const away = roams(member) ? lockOutState(seen, copy) : awayState(seen, copy);
+  if (away) return away;
   if (!copy.mark) return ["making", `it is being made on node ${copy.node}`];
   if (restore && !volume.removed) return ["restoring", `job '${restore.job}' fills it`];
-  return move ? ["moving", moveSentences[move.phase](move.other.node)] : useState(seen);
+  return move ? ["moving", moveSentences[move.phase](placeOf(move.other))] : useState(seen);
 }
 
-function awayState(seen: Seen, { node }: Copy): Said {
+function placeOf({ node, storage }: Copy): string {
+  return storage === undefined ? `node ${node}` : `storage '${storage}'`;
+}
+
+function lockOutState({ registry, volume, number }: Seen, copy: Copy): Said | undefined {
+  const mounts = liveMounts(copy);
+  const fenced = mounts.find(({ ending }) => ending === "fencing");
+  if (fenced)
+    return ["releasing", `it waits until ${placeOf(copy)} has locked out node ${fenced.node}`];
+  const [waiting] = mounts.length === 0 ? registry.tasksOf(volume.name, number) : [];
+  if (waiting)
+    return ["making", `it waits until ${placeOf(copy)} is mounted on node ${waiting.node}`];
+  const { node } = mounts.find((one) => registry.master.isLost(one.node)) ?? {};
+  if (node === undefined) return undefined;
+  return [
+    "unreachable",
+    `a task on the lost node ${node} may still write; that node is locked out when another task needs the volume, or by 'covey forget ${node}'`,
+  ];
+}
+
+function awayState(seen: Seen, { node }: Copy): Said | undefined {
+  if (seen.registry.master.isAttached(node)) return undefined;
   return seen.registry.isGone(node)
     ? ["lost", `node ${node} was declared gone: bring it back, or ${waysOut(seen)}`]
     : ["unreachable", `it waits for node ${node}: bring that back, or ${waysOut(seen)}`];
@@ -121,13 +160,13 @@ function waysOut({ volume: { name, members, replaceAfterMs }, number }: Seen): s
 }
 
 const moveSentences: Record<Move["phase"], (other: string) => string> = {
-  copying: (to) => `it is copied to node ${to} while its tasks run`,
+  copying: (to) => `it is copied to ${to} while its tasks run`,
   copied: (to) =>
-    `it is copied to node ${to}, and waits for running jobs and for volumes that move along`,
+    `it is copied to ${to}, and waits for running jobs and for volumes that move along`,
   stopping: () => "its tasks are stopping",
-  finishing: (to) => `the rest is copied to node ${to} and compared`,
-  switched: (from) => `its service starts; the data on node ${from} is kept meanwhile`,
-  started: (from) => `the data on node ${from} is kept until its service has proved healthy`,
+  finishing: (to) => `the rest is copied to ${to} and compared`,
+  switched: (from) => `its service starts; the data on ${from} is kept meanwhile`,
+  started: (from) => `the data on ${from} is kept until its service has proved healthy`,
 };
 
 function useState({ registry, volume, number, member: { claims }, memory }: Seen): Said {

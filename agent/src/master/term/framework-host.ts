@@ -69,6 +69,10 @@ function accessOf(term: Term): MasterAccess {
     kill: ({ spec }, reason) =>
       term.run(spec.framework, () => [{ kind: "kill", taskId: spec.id, reason, silent: true }]),
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
+    isLost: (name) => {
+      const node = kernel.nodes().get(name);
+      return !node?.attached && node?.lostAtMs === undefined;
+    },
     reserve: (node, change) => term.reservations.change(node, change),
   };
 }

@@ -16,6 +16,11 @@ export const localFields = {
   sizeMiB: count,
   /** The data is in this Docker volume. */
   adopted: text({ optional: true }),
+  /** The data is on the shared storage of this service, which calls it `handle`. */
+  storage: text({ optional: true }),
+  handle: text({ optional: true }),
+  /** The mount that the master has stored. Tasks get no other, unless the copy is `partial`. */
+  client: text({ optional: true }),
   /** The highest that an order has named. */
   epoch: count,
   /** partial: it is being filled. sealed: another copy takes its place. */
@@ -35,11 +40,30 @@ export type LocalCopy = StoredOf<typeof localFields>;
 
 export interface MakeOrder extends Pick<
   LocalCopy,
-  "volume" | "uid" | "member" | "sizeMiB" | "adopted"
+  "volume" | "uid" | "member" | "sizeMiB" | "adopted" | "storage"
 > {
   readonly kind: "make";
   readonly form: VolumeSpec["form"];
   readonly owner?: string | undefined;
+  /** For a volume's first data: the storage refuses if it has other copies of that name than these. */
+  readonly known?: readonly string[] | undefined;
+}
+
+/** Mounts a copy of a shared storage anew. The node may have no record of it yet. */
+export interface AttachOrder extends Pick<
+  LocalCopy,
+  "volume" | "uid" | "member" | "storage" | "handle"
+> {
+  readonly kind: "attach";
+}
+
+/** Ends the node's mount of a shared storage, once the containers that have it have ended. */
+export interface DetachOrder {
+  readonly kind: "detach";
+  /** Fails unless all that was written has reached the storage. */
+  readonly flush: boolean;
+  /** The node keeps its record, by which a new cluster finds the data. */
+  readonly keep: boolean;
 }
 
 /** Says which tasks may mount the copy. */
@@ -49,6 +73,7 @@ export interface HoldOrder {
   readonly claims: readonly Claim[];
   readonly readOnly?: boolean;
   readonly hooks?: Hooks;
+  readonly client?: string | undefined;
   /** Unmount it as soon as the tasks in `claims` have ended. */
   readonly close?: boolean;
   /** The volume was renamed. The copy takes this name as soon as no task has it under its old one. */
@@ -68,11 +93,15 @@ export interface DataSource {
 export type CopyOrder =
   | MakeOrder
   | HoldOrder
+  | AttachOrder
+  | DetachOrder
+  /** Any node can ask the storage to lock out a mount. */
+  | { readonly kind: "fence"; readonly storage: string; readonly client: string }
   | { readonly kind: "grow"; readonly sizeMiB: number; readonly isIdle: boolean }
   /** `last`: the source does not change any more. */
   | { readonly kind: "pull"; readonly from: DataSource; readonly last: boolean }
   | { readonly kind: "snapshot" | "drop-snapshot"; readonly snapshot: string }
-  | { readonly kind: "remove" };
+  | { readonly kind: "remove"; readonly storage?: string | undefined };
 
 export interface Addressed {
   readonly copy: string;
@@ -95,6 +124,8 @@ export interface CopyReport {
   readonly copy?: LocalCopy | undefined;
   /** After `hold`: tasks whose containers mount it, as the engine says. */
   readonly users?: readonly string[];
+  /** After `attach` and `hold`: the node's mount of a shared storage, if that works. */
+  readonly client?: string | undefined;
   readonly usedMiB?: number | undefined;
   readonly shortage?: Shortage | undefined;
 }

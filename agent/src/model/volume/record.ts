@@ -8,12 +8,29 @@ const maybe = flag({ optional: true, unless: false });
 const newer = { optional: true, since: "0.3.0" } as const;
 const many = { default: [], max: Infinity } as const;
 
-/** A member's data on one node. */
+/** A node that has a record of a copy on a shared storage. */
+const mountFields = {
+  node: text({}),
+  /**
+   * The storage's name for this node's mount. Tasks use only a mount that is stored here, so locking
+   * it out stops them all. undefined: no task there can write.
+   */
+  client: text({ optional: true }),
+  /** leaving: no task has it, and the node unmounts it. fencing: the storage locks it out. */
+  ending: choice({ optional: true, words: ["leaving", "fencing"] }),
+} as const;
+
+/** A member's data on one node, or on a shared storage. */
 const copyFields = {
   /** Never reused. It names the folder on the node. */
   id: text({}),
+  /** On a shared storage: the node that takes its snapshots and sends its data. It may change. */
   node: text({}),
   sizeMiB: count,
+  storage: text(newer),
+  /** The storage's own name for the data. */
+  handle: text(newer),
+  mounts: list({ ...newer, max: Infinity, of: object({ fields: mountFields }) }),
   /**
    * The node chose it when it made the copy, so a copy that is made again, empty, has another.
    * undefined: the copy is not made yet.
@@ -117,6 +134,7 @@ export const recordFields = {
 export type Volume = StoredOf<typeof recordFields>;
 export type Member = StoredOf<typeof memberFields>;
 export type Copy = StoredOf<typeof copyFields>;
+export type NodeMount = StoredOf<typeof mountFields>;
 export type OldCopy = StoredOf<typeof oldFields>;
 export type Staged = StoredOf<typeof stagedFields>;
 export type Move = StoredOf<typeof moveFields>;
@@ -126,6 +144,27 @@ export const freshMember: Member = { epoch: 0, fresh: true, claims: [], old: [] 
 
 export function copiesOf({ copy, move, staged, old }: Member): Copy[] {
   return [copy ?? [], move?.other ?? [], staged?.copy ?? [], old].flat();
+}
+
+export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
+  return new Set(
+    [...volumes].flatMap(({ states }) => states.flatMap(copiesOf).map(({ id }) => id)),
+  );
+}
+
+/** Whether the member's data lies on a shared storage, and its tasks may run on any node. */
+export function roams({ copy, fresh }: Member): boolean {
+  return copy?.storage !== undefined && !fresh;
+}
+
+/** How much of a node's disk a new copy takes. */
+export function localMiB({ sizeMiB, storage }: Volume): number {
+  return storage === undefined ? sizeMiB : 0;
+}
+
+/** Whether tasks on this node may be given the copy. */
+export function isMountedOn({ mounts = [] }: Copy, node: string): boolean {
+  return mounts.some((one) => one.node === node && one.client !== undefined && !one.ending);
 }
 
 /** Whether a move keeps all tasks away at present. */

@@ -111,6 +111,12 @@ export const volumeFields = {
     max: 16 * 1024 * 1024,
     says: "Reserved on its node, for each member. It can grow, but not shrink.",
   }),
+  storage: text({
+    optional: true,
+    since: "0.3.0",
+    pattern: serviceFields.name.pattern,
+    says: "The service that connects the nodes to a shared storage such as Ceph. The data lies there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.",
+  }),
   form: choice({
     words: ["auto", ...volumeForms],
     default: "auto",
@@ -119,7 +125,7 @@ export const volumeFields = {
   access: choice({
     words: ["single", "shared", "read_only"],
     default: "single",
-    says: "`single`: one task at a time. `shared`: several tasks, all on its node. `read_only`: the same, and none writes.",
+    says: "`single`: one task at a time. `shared`: several tasks, all on its node unless it has a `storage`. `read_only`: the same, and none writes.",
   }),
   members: whole({
     default: 1,
@@ -146,7 +152,7 @@ export const volumeFields = {
   adopt: text({
     optional: true,
     pattern: { regex: /^[A-Za-z0-9][A-Za-z0-9_.-]{1,127}$/, rule: "the name of a Docker volume" },
-    says: "A new volume takes over this Docker volume of the cluster, without copying it.",
+    says: "A new volume takes over this Docker volume of the cluster, or with `storage` this subvolume, without copying it.",
   }),
   renamedFrom: text({
     optional: true,

@@ -17,6 +17,8 @@ export interface VolumeWorld {
 export class LocalCopies {
   private readonly known = new Map<string, LocalCopy>();
   private readonly confirmed = new Set<string>();
+  /** A late order must not bring these records back. Such an order does not outlive the process. */
+  private readonly left = new Map<string, number>();
   private readonly writing = new Semaphore(1);
   private readonly pausing = new Semaphore(1);
   private readonly waiting: (() => void)[] = [];
@@ -84,8 +86,14 @@ export class LocalCopies {
     });
   }
 
+  /** The epoch in which the node gave up its record of the copy. undefined: it never has. */
+  leftAt(id: string): number | undefined {
+    return this.left.get(id);
+  }
+
   /** Before a removal. No later change is written, because it would bring the record back. */
-  forget(id: string): Promise<void> {
+  forget(id: string, epoch: number): Promise<void> {
+    this.left.set(id, Math.max(epoch, this.left.get(id) ?? 0));
     return this.writing.run(async () => {
       const copy = this.known.get(id);
       // If the removal is interrupted, nobody may take the remains for the volume's data.

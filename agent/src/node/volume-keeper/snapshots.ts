@@ -3,6 +3,7 @@ import { mountOf } from "../../model/volume/mount";
 import type { LocalCopy } from "../../model/volume/order";
 import type { Hooks } from "../../model/volume/volume";
 import type { FoundContainer } from "../../ports/containers";
+import { driverFor } from "../../ports/volumes";
 import type { LocalCopies, VolumeWorld } from "./local-copies";
 
 const hour = { ms: 3_600_000, words: "an hour" };
@@ -36,7 +37,7 @@ export class Snapshots {
     return this.inTurn(copy, name, () =>
       this.betweenHooks(copy, name).catch(async (error: unknown) => {
         // It exists if only the command after it has failed.
-        await this.world.driver.dropSnapshot(copy, name);
+        await driverFor(this.world.driver, copy).dropSnapshot(copy, name);
         throw error;
       }),
     );
@@ -77,7 +78,9 @@ export class Snapshots {
     const [writer] = await this.writers(copy);
     try {
       await this.hook(copy, "before", writer);
-      await this.world.driver.snapshot(copy, name, (work) => this.still(copy, work));
+      await driverFor(this.world.driver, copy).snapshot(copy, name, (work) =>
+        this.still(copy, work),
+      );
     } finally {
       if (writer) await this.hook(copy, "after", writer);
     }

@@ -4,7 +4,7 @@ import { taskLabels } from "../../model/task/task-labels";
 import type { LocalCopy } from "../../model/volume/order";
 import { jobsOf } from "../../model/volume/volume";
 import { ContainerError, type Mount } from "../../ports/containers";
-import type { TaskVolumes, VolumeDriver } from "../../ports/volumes";
+import { driverFor, type TaskVolumes, type VolumeDriver } from "../../ports/volumes";
 import type { LocalCopies } from "./local-copies";
 import { snapshotFor, type Snapshots } from "./snapshots";
 
@@ -45,7 +45,8 @@ export class TaskMounts implements TaskVolumes {
         const copy = this.claimed(task, volume);
         if (!copy)
           throw new ContainerError("refused", `the task has lost its claim on volume '${volume}'`);
-        const source = this.driver.mount(copy, snapshot ? snapshotFor(task.id) : undefined);
+        const name = snapshot ? snapshotFor(task.id) : undefined;
+        const source = driverFor(this.driver, copy).mount(copy, name);
         const mayWrite = !readOnly && !snapshot && !copy.readOnly;
         if (mayWrite) this.snapshots.writerStarts(copy);
         return { source: await refusing(volume, source), target, readOnly: !mayWrite };

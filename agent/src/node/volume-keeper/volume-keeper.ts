@@ -10,13 +10,14 @@ import type {
   VolumeAnswer,
   VolumeOrder,
 } from "../../model/volume/order";
-import type { TaskVolumes } from "../../ports/volumes";
+import { driverFor, type TaskVolumes } from "../../ports/volumes";
 import { LocalCopies, type VolumeWorld } from "./local-copies";
 import { Operations } from "./operations";
+import { sharedForm, SharedMounts } from "./shared-mounts";
 import { snapshotFor, Snapshots } from "./snapshots";
 import { TaskMounts } from "./task-mounts";
 
-type LongOrder = Exclude<CopyOrder, HoldOrder> & Addressed;
+type LongOrder = Exclude<CopyOrder, { kind: "hold" | "attach" | "detach" | "fence" }> & Addressed;
 
 /** Carries out the master's orders for the volumes on this node. It decides nothing by itself. */
 export class VolumeKeeper {
@@ -24,13 +25,13 @@ export class VolumeKeeper {
   private readonly copies: LocalCopies;
   private readonly snapshots: Snapshots;
   private readonly operations: Operations;
-  /** A late order must not make these copies again. Such an order does not outlive the process. */
-  private readonly removed = new Set<string>();
+  private readonly shared: SharedMounts;
 
   constructor(private readonly world: VolumeWorld) {
     this.copies = new LocalCopies(world);
     this.snapshots = new Snapshots(world, this.copies);
     this.operations = new Operations(world.clock);
+    this.shared = new SharedMounts(world.driver, this.copies, this.operations);
     this.tasks = new TaskMounts(world.driver, this.copies, this.snapshots);
   }
 
@@ -44,6 +45,8 @@ export class VolumeKeeper {
       await this.copies.load();
       if (order.kind === "find") return await this.find(order.volume, order.adopt);
       if (order.kind === "hold") return await this.hold(order);
+      if (order.kind === "attach" || order.kind === "detach" || order.kind === "fence")
+        return await this.shared.obey(order);
       const { epoch, ...key } = order;
       const known = this.copies.get(order.copy);
       if (known) await this.copies.change(known, { epoch });
@@ -72,18 +75,20 @@ export class VolumeKeeper {
   }
 
   private async hold(order: HoldOrder & Addressed): Promise<CopyReport> {
-    const { driver } = this.world;
-    const { epoch, role, claims, readOnly, hooks = {} } = order;
+    const { epoch, role, claims, readOnly, hooks = {}, client } = order;
+    // A node that has lost its record of a shared storage's copy has lost no data.
+    if (client !== undefined && !this.copies.get(order.copy)) return { kind: "done" };
     const known = this.copies.marked(order.copy, order.mark);
-    const uid = order.uid ?? known.uid;
-    const held = await this.copies.change(known, { epoch, uid, role, claims, readOnly, hooks });
-    const copy = await this.renamed(held, order);
+    const changes = { epoch, uid: order.uid ?? known.uid, role, claims, readOnly, hooks, client };
+    const copy = await this.renamed(await this.copies.change(known, changes), order);
+    const driver = driverFor(this.world.driver, copy);
     this.copies.confirm(copy.id);
     await this.snapshots.resumeForgotten(copy);
     const users = await this.usersOf(copy);
     if (!order.close) {
       const [usedMiB, shortage] = [await driver.usedMiB(copy), await driver.shortage(copy)];
-      return { kind: "done", copy, users, usedMiB, shortage };
+      const mounted = client && (await this.world.driver.shared.clientOf(copy));
+      return { kind: "done", copy, users, usedMiB, shortage, client: mounted };
     }
     // The others use its successor on this node.
     const own = users.filter((user) => claims.some(({ task }) => task === user));
@@ -104,7 +109,7 @@ export class VolumeKeeper {
     for (const { task, snapshot, releasing } of copy.claims) {
       if (!snapshot || !releasing || users.includes(task)) continue;
       const name = snapshotFor(task);
-      const drop = (): Promise<void> => this.world.driver.dropSnapshot(copy, name);
+      const drop = (): Promise<void> => driverFor(this.world.driver, copy).dropSnapshot(copy, name);
       const isTaken = !this.snapshots.underWay(copy).has(name);
       if (!isTaken || !(await this.operations.run(`${copy.id}/${name}`, "drop", drop)))
         users.push(task);
@@ -113,10 +118,10 @@ export class VolumeKeeper {
   }
 
   private async perform(order: LongOrder, signal: AbortSignal): Promise<unknown> {
-    const { driver } = this.world;
     if (order.kind === "make") return this.copies.get(order.copy) ?? this.make(order);
-    if (order.kind === "remove") return this.remove(order.copy);
+    if (order.kind === "remove") return this.remove(order.copy, order.storage);
     const copy = this.copies.marked(order.copy, order.mark);
+    const driver = driverFor(this.world.driver, copy);
     switch (order.kind) {
       case "grow":
         await driver.grow(copy, order.sizeMiB, order.isIdle);
@@ -136,18 +141,21 @@ export class VolumeKeeper {
   }
 
   private async make(order: MakeOrder & Addressed): Promise<LocalCopy> {
-    const { copy: id, volume, uid, member, sizeMiB, adopted, epoch } = order;
-    if (this.removed.has(id)) throw new Error(`copy ${id} was removed`);
-    const form = await this.world.driver.make(id, order);
+    const { copy: id, volume, uid, member, sizeMiB, adopted, storage, epoch } = order;
+    const { driver } = this.world;
+    if (this.copies.leftAt(id) !== undefined) throw new Error(`copy ${id} was removed`);
+    const place =
+      storage === undefined
+        ? { form: await driver.make(id, order), adopted }
+        : { form: sharedForm, storage, handle: await driver.shared.make(storage, id, order) };
     return this.copies.put({
       id,
       volume,
       uid,
       member,
       sizeMiB,
-      adopted,
       epoch,
-      form,
+      ...place,
       mark: this.world.random.hex(8),
       role: "partial",
       claims: [],
@@ -156,9 +164,13 @@ export class VolumeKeeper {
     });
   }
 
-  private async remove(id: string): Promise<void> {
-    this.removed.add(id);
-    await this.copies.forget(id);
-    await this.world.driver.remove(id);
+  private async remove(id: string, storage: string | undefined): Promise<void> {
+    const { driver } = this.world;
+    await this.copies.forget(id, Infinity);
+    if (storage !== undefined) {
+      await driver.shared.abandon(id);
+      await driver.shared.remove(storage, id);
+    }
+    await driver.remove(id);
   }
 }

@@ -9,11 +9,11 @@ import * as cdktf from '../../engine';
 
 export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   /**
-  * `single`: one task at a time. `shared`: several tasks, all on its node. `read_only`: the same, and none writes.
+  * `single`: one task at a time. `shared`: several tasks, all on its node unless it has a `storage`. `read_only`: the same, and none writes.
   */
   readonly access?: string;
   /**
-  * A new volume takes over this Docker volume of the cluster, without copying it.
+  * A new volume takes over this Docker volume of the cluster, or with `storage` this subvolume, without copying it.
   */
   readonly adopt?: string;
   /**
@@ -80,6 +80,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   * Regular snapshots on the volume's own node. They undo mistakes, but are lost with the node.
   */
   readonly snapshots?: VolumeSnapshots;
+  /**
+  * The service that connects the nodes to a shared storage such as Ceph. The data lies there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.
+  */
+  readonly storage?: string;
 }
 export interface VolumeBackupNotify {
   /**
@@ -1309,6 +1313,7 @@ export class Volume extends cdktf.TerraformResource {
     this._restoreFrom.internalValue = config.restoreFrom;
     this._sizeMib = config.sizeMib;
     this._snapshots.internalValue = config.snapshots;
+    this._storage = config.storage;
   }
 
   // ==========
@@ -1604,6 +1609,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._snapshots.internalValue;
   }
 
+  // storage - computed: false, optional: true, required: false
+  private _storage?: string;
+  public get storage() {
+    return this.getStringAttribute('storage');
+  }
+  public set storage(value: string) {
+    this._storage = value;
+  }
+  public resetStorage() {
+    this._storage = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get storageInput() {
+    return this._storage;
+  }
+
   // uid - computed: true, optional: false, required: false
   public get uid() {
     return this.getStringAttribute('uid');
@@ -1633,6 +1654,7 @@ export class Volume extends cdktf.TerraformResource {
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
       snapshots: volumeSnapshotsToTerraform(this._snapshots.internalValue),
+      storage: cdktf.stringToTerraform(this._storage),
     };
   }
 
@@ -1745,6 +1767,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "VolumeSnapshots",
+      },
+      storage: {
+        value: cdktf.stringToHclTerraform(this._storage),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
     };
 

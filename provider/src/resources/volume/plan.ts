@@ -64,13 +64,22 @@ function check(context: Context, volume: VolumeModel, prior: VolumeModel | undef
       `Volume '${name}' cannot shrink`,
       `size_mib is ${sizeMiB}, but the volume has ${prior.size_mib}: keep that, or restore a backup into a new volume.`,
     );
-  if (!prior && (form === "directory" || volume.adopt !== null))
+  if (!prior && volume.storage === null && (form === "directory" || volume.adopt !== null))
     diagnostics.warn(
       `The size of volume '${name}' is not enforced`,
       "It is a directory, so its tasks can fill the node's disk. The forms 'image' and 'btrfs' prevent that.",
     );
+  warnOfStorage(context, volume, prior);
   warnOfLateSeed(context, volume, prior);
   warnOfImage(context, volume, prior);
+}
+
+function warnOfStorage({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {
+  if (prior?.nodes?.length && volume.storage !== prior.storage)
+    diagnostics.warn(
+      `The data of volume '${volume.name}' stays where it is`,
+      `It lies on ${prior.nodes.join(", ")}. After this apply, 'covey volumes move ${volume.name}' takes it to ${volume.storage ?? "a node's disk"}. Keep its present storage until then.`,
+    );
 }
 
 function warnOfLateSeed({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {

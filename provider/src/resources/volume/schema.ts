@@ -10,7 +10,7 @@ const defined = attributesOf(volumeInputFields);
 
 export const volumeSchema = {
   description:
-    "Storage that outlives the tasks which mount it. It is made on the node of its first task, and later tasks run there. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+    "Storage that outlives the tasks which mount it. It is made on the node of its first task, and later tasks run there, unless it has a `storage`. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
   attributes: {
     id: serviceSchema.attributes.id,
     cluster: serviceSchema.attributes.cluster,
@@ -21,7 +21,7 @@ export const volumeSchema = {
     nodes: list(types.string, {
       computed: true,
       description:
-        "Where its members lie, as of the last refresh. `covey volumes` shows state, usage and backups.",
+        "The nodes or the storage where its members lie, as of the last refresh. `covey volumes` shows state, usage and backups.",
     }),
   },
 } as const;

@@ -92,7 +92,7 @@ function computedOf(view: VolumeView, cluster: string): Pick<VolumeModel, "id" |
 }
 
 function nodesOf({ members }: VolumeView): string[] {
-  return members.flatMap(({ node }) => node ?? []);
+  return members.flatMap(({ node, storage }) => storage ?? node ?? []);
 }
 
 /** The rest of the volume, once its nodes have done all they can. */

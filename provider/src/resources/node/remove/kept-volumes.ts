@@ -29,7 +29,9 @@ export function volumesOn(node: string, volumes: readonly VolumeView[]): string[
     .filter(
       ({ declared, spec, members }) =>
         declared &&
-        members.slice(0, spec.members).some((one) => one.node === node && one.state !== "lost"),
+        members
+          .slice(0, spec.members)
+          .some((one) => one.node === node && one.storage === undefined && one.state !== "lost"),
     )
     .map(({ spec }) => spec.name);
 }
