@@ -34,11 +34,22 @@ export function memberStanding(member: VolumeMemberView, sizeMiB: number): Volum
   return { tone: "warn", label: "Nearly full", summary: full };
 }
 
-/** That of its most troubled member, unless a failed backup matters more. */
-export function volumeStanding({ members, spec, backupError }: VolumeView): VolumeStanding {
+/** That of its most troubled member, unless a failed backup or its storage matters more. */
+export function volumeStanding(volume: VolumeView): VolumeStanding {
+  const { members, spec, backupError } = volume;
   const all = members.map((member) => memberStanding(member, spec.sizeMiB));
   if (backupError !== undefined)
     all.push({ tone: "bad", label: "Backup fails", summary: `its backup failed: ${backupError}` });
+  all.push(...storageStandings(volume));
   const [worst] = all.sort((a, b) => compareTones(a.tone, b.tone));
   return worst ?? { ...byState.pending, summary: "it has no member yet" };
+}
+
+/** One for each problem that the volume's shared storage reports. */
+export function storageStandings({ storageProblems = [] }: VolumeView): VolumeStanding[] {
+  return storageProblems.map(({ severity, message }) => ({
+    tone: severity === "error" ? "bad" : "warn",
+    label: "Storage in trouble",
+    summary: `its storage: ${message}`,
+  }));
 }

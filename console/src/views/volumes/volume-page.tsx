@@ -17,7 +17,7 @@ import { RelativeTime } from "../../ui/time";
 import { RunNow } from "../jobs/job-actions";
 import { Dots, NextTime } from "../jobs/job-parts";
 import { NodeLink } from "../tasks/task-links";
-import { memberStanding, nearlyFull, volumeStanding } from "./standing";
+import { memberStanding, nearlyFull, storageStandings, volumeStanding } from "./standing";
 import { Fullness, LastBackup, type MemberProps, Users } from "./volume-parts";
 
 const list = { label: "Volumes", href: links.volumes };
@@ -29,7 +29,7 @@ const columns: readonly Column<MemberProps>[] = [
     cell: ({ volume, member }) => <Status {...memberStanding(member, volume.spec.sizeMiB)} />,
   },
   { title: "Node", cell: ({ member }) => <NodeLink name={member.node} /> },
-  { title: "Form", cell: ({ member }) => member.form ?? "–" },
+  { title: "Form", cell: ({ member }) => member.storage ?? member.form ?? "–" },
   { title: "Used", cell: (row) => <Fullness {...row} /> },
   { title: "Mounted by", cell: (row) => <Users {...row} /> },
   { title: "Snapshots", kind: "prose", cell: (row) => <Snapshots {...row} /> },
@@ -60,6 +60,11 @@ export function VolumePage({ name }: { readonly name: string }): VNode {
       {standing.tone !== "good" && (
         <Callout tone={standing.tone} title={sentence(standing.summary)} />
       )}
+      {storageStandings(volume)
+        .filter(({ summary }) => summary !== standing.summary)
+        .map(({ tone, summary }) => (
+          <Callout tone={tone} title={sentence(summary)} />
+        ))}
       <Section title="Where it is">
         <Table
           label="Members"
@@ -108,7 +113,7 @@ function TakeSnapshot({ volume: { spec, declared }, member }: MemberProps): VNod
       perform={take}
     >
       <p>
-        The snapshot stays on the volume's node, and may take the place of the oldest. Except on
+        The snapshot stays beside the volume's data, and may take the place of the oldest. Except on
         btrfs, the task is paused while the last changed files are copied.
       </p>
     </Action>
