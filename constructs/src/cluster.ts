@@ -20,6 +20,9 @@ import { Role } from "./role";
 import type { RoleProps } from "./role";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
+import { Ceph } from "./systems/ceph/ceph";
+import { CephStorage } from "./systems/ceph/ceph-storage";
+import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
 import { Hdfs } from "./systems/hadoop/hdfs/hdfs";
 import type { HdfsProps } from "./systems/hadoop/hdfs/props";
 import type { YarnProps } from "./systems/hadoop/yarn/props";
@@ -250,6 +253,16 @@ export class Cluster extends Construct {
     checkNodesFor(volume, props, this);
     for (const node of this.allNodes) volume.dependOn(node);
     return volume;
+  }
+
+  /** Adds Ceph on the nodes' own disks, as the `storage` of volumes and for buckets of S3. */
+  addCeph(name: string, props: CephProps = {}): Ceph {
+    return new Ceph(this, name, props);
+  }
+
+  /** Connects the nodes to a Ceph that you run yourself, as the `storage` of volumes. */
+  addExternalCeph(name: string, props: ExternalCephProps): CephStorage {
+    return CephStorage.external(this, name, props);
   }
 
   /** Adds a replicated PostgreSQL: a volume and a service, both with this name. */

@@ -36,7 +36,7 @@ export class File {
   /**
    * As `from`, but without the lines that are empty or hold only a comment, so that editing a comment
    * replaces no instance. It goes by lines, also within a string. It knows the comments of shell,
-   * Python, Perl, awk, Erlang and Java, and skips Python's tests and caches.
+   * Python, Perl, awk, Erlang, Java and TypeScript, and skips Python's tests and caches.
    * @throws Error if a file is missing, binary or too large
    */
   static program(path: string, options: FileOptions = {}): File {

@@ -13,6 +13,7 @@ const commentLines: Readonly<Record<string, RegExp>> = {
   erl: percent,
   hrl: percent,
   java: /^\s*(\/\/|$)/,
+  ts: /^\s*(\/\/|\/\*\*((?!\*\/).)*\*\/$|$)/,
 };
 
 /** A file without a known extension stays as it is, unless it begins with a shell's `#!`. */

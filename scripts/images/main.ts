@@ -3,6 +3,7 @@
  * engine.
  */
 import { errorMessage } from "../../agent/src/model/error-message";
+import { ensureCephImage, ensureNodeJsImage } from "./ceph-image";
 import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
@@ -29,6 +30,8 @@ async function main(): Promise<void> {
     ensureZooKeeperImage,
     ensureHadoopImage,
     ensureStormImage,
+    ensureCephImage,
+    ensureNodeJsImage,
     ensureExampleShopImage,
     ensureRedisImage,
   ])

@@ -1,0 +1,84 @@
+import { Lazy } from "../../engine";
+import { dependOn, isLate } from "../../kit";
+import type { Ground, MemberSet, Service } from "../../kit";
+import { Bucket } from "./bucket";
+import { CephStorage } from "./ceph-storage";
+import { addCoordinators, addGateways, addMonitors, addOsds, addServers } from "./daemons";
+import { Layout, ports } from "./layout";
+import type { CephProps } from "./props";
+
+/** Storage on the cluster's own disks that survives any node. Made by `Cluster.addCeph`. */
+export class Ceph extends CephStorage {
+  /** The service `NAME-coordinator`, which founds the Ceph, and admits and retires its parts. */
+  readonly coordinators: Service;
+  readonly monitors: MemberSet;
+  /** `NAME-osd`, or with `disks` a set `NAME-osd-NODE` for each node. */
+  readonly osds: readonly MemberSet[];
+  readonly managers: Service;
+  readonly metadataServers: Service;
+  /** A DNS name whose SRV records lead Prometheus to the managers' `/metrics`. */
+  readonly metrics: string;
+
+  readonly #cluster: Ground;
+  readonly #layout: Layout;
+  readonly #buckets: string[] = [];
+  #gateways: MemberSet | undefined;
+
+  /** @throws Error if the props cannot work */
+  constructor(cluster: Ground, name: string, props: CephProps) {
+    const layout = new Layout(cluster, name, props);
+    super(cluster, layout.ceph, { ofVolumes: layout.ofVolumes, ofPeople: layout.admin });
+    this.#cluster = cluster;
+    this.#layout = layout;
+    this.coordinators = addCoordinators(cluster, layout);
+    this.monitors = addMonitors(cluster, layout, this.coordinators);
+    this.managers = addServers(cluster, layout, "mgr", [this.monitors]);
+    // Each node's OSDs change after those of the one before.
+    this.osds = layout.osdSets.reduce<MemberSet[]>(
+      (before, set) => [
+        ...before,
+        addOsds(cluster, layout, set, [this.monitors, ...before.slice(-1)]),
+      ],
+      [],
+    );
+    this.metadataServers = addServers(cluster, layout, "mds", this.osds);
+    for (const one of [this.managers, this.metadataServers]) dependOn(this.service.resource, one);
+    this.metrics = `${name}-mgr.service.consul`;
+    this.service.node.addValidation({ validate: () => this.#unknownNodes() });
+  }
+
+  /**
+   * Adds a bucket of S3. The first one starts the gateways. A bucket that is removed from the program
+   * keeps its objects, and its key stops working.
+   * @throws Error if the name is taken, or S3 does not allow it
+   */
+  addBucket(name: string): Bucket {
+    const { ceph } = this.#layout;
+    if (isLate(name) || !/^[a-z0-9][a-z0-9-]{1,61}[a-z0-9]$/.test(name))
+      throw new Error(
+        `${ceph.title}: the bucket's name '${name}' must be written out with 3 to 63 of a-z, 0-9 and '-', which is neither the first nor the last`,
+      );
+    if (this.#buckets.includes(name))
+      throw new Error(`${ceph.title} already has a bucket '${name}'; names must differ`);
+    this.#buckets.push(name);
+    const keyOf = (bucket: string): string =>
+      this.#cluster.secretFor(`ceph/${ceph.name}/bucket/${bucket}`);
+    const lines = (): string[] => this.#buckets.toSorted().map((one) => `${one} ${keyOf(one)}`);
+    const all = Lazy.stringValue({ produce: () => lines().join("\n") });
+    this.#gateways ??= addGateways(this.#cluster, this.#layout, all);
+    dependOn(this.#gateways.service.resource, this.metadataServers);
+    const endpoint = `http://${this.#gateways.hostForClients()}:${ports.s3}`;
+    return new Bucket(name, endpoint, keyOf(name));
+  }
+
+  #unknownNodes(): string[] {
+    const names = this.#cluster.nodes.map(({ name }) => name);
+    if (names.some(isLate)) return [];
+    return Object.keys(this.#layout.props.disks ?? {})
+      .filter((node) => !names.includes(node))
+      .map(
+        (node) =>
+          `${this.#layout.ceph.title}: disks names the node '${node}', but the cluster has ${names.join(", ")}; correct the name, or add the node`,
+      );
+  }
+}

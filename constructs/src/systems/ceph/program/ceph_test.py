@@ -1,0 +1,78 @@
+import os
+import tempfile
+import unittest
+
+import disks
+import health
+
+
+class Disks(unittest.TestCase):
+    def disk(self, *writes, size=2 << 30):
+        descriptor, path = tempfile.mkstemp()
+        self.addCleanup(os.remove, path)
+        os.ftruncate(descriptor, size)
+        for offset, data in writes:
+            os.pwrite(descriptor, data, offset % size)
+        os.close(descriptor)
+        return path
+
+    def test_an_empty_disk_may_be_formatted(self):
+        self.assertIsNone(disks.explain_taken(self.disk()))
+
+    def test_one_byte_at_the_place_of_any_signature_keeps_it_safe(self):
+        # LUKS, MBR, GPT, ext4, RAID 1.2, btrfs, a partition's start, and the copies of GPT, RAID 1.0 and ZFS at the end.
+        for offset in (0, 510, 512, 1080, 4096, 65600, 1 << 20, -1, -512, -8192, -(256 << 10)):
+            with self.subTest(offset):
+                self.assertEqual(disks.explain_taken(self.disk((offset, b"\1"))), "holds data")
+
+    def test_a_small_or_missing_disk_is_named(self):
+        self.assertEqual(disks.explain_taken(self.disk(size=1 << 20)), "has less than 1 GiB")
+        self.assertIn("cannot be opened", disks.explain_taken("/dev/no-such-disk"))
+
+    def test_a_wiped_osd_is_empty(self):
+        uuid = "65152206-04c1-492e-97c2-3b62aa252bbd"
+        label = disks.LABEL + uuid.encode()
+        path = self.disk((0, label), (8192, b"x"), (1 << 30, label), (-1, b"x"))
+        self.assertEqual(disks.osd_uuid(path), uuid)
+        disks.wipe(path)
+        self.assertEqual((disks.osd_uuid(path), disks.explain_taken(path)), (None, None))
+
+
+def status(*checks, states=("active+clean",), **groups):
+    return {
+        "health": {"checks": {name: {"severity": "HEALTH_WARN", "summary": {"message": name}} for name in checks}},
+        "quorum_names": ["m0", "m1"],
+        "monmap": {"num_mons": 3},
+        "pgmap": {"pgs_by_state": [{"state_name": one, "count": 4} for one in states], "num_pgs": 8, **groups},
+    }
+
+
+def tree(state):
+    return [{"id": -2, "type": "host", "name": "n1", "children": [0]}, {"id": 0, "type": "osd", "status": state}]
+
+
+class Health(unittest.TestCase):
+    def test_a_healthy_ceph_says_nothing(self):
+        self.assertEqual([one(status(), tree("up")) for one in health.SUBJECTS], [([], False)] * 4)
+
+    def test_a_dead_host_is_a_warning_that_names_it(self):
+        said, is_error = health.daemons(status("OSD_DOWN", "MON_DOWN"), tree("down"))
+        self.assertRegex("; ".join(said), "^1 disk is missing on n1.*2 of 3 monitors run")
+        self.assertFalse(is_error)
+
+    def test_data_out_of_reach_is_an_error(self):
+        said, is_error = health.copies(status("PG_AVAILABILITY", states=("undersized+peered", "active+clean")), [])
+        self.assertIn("4 of 8 parts", said[0])
+        self.assertTrue(is_error)
+
+    def test_copying_is_told_with_its_share(self):
+        busy = status(states=("active+degraded+backfilling",), degraded_objects=5, degraded_ratio=0.2)
+        self.assertEqual(health.copies(busy, []), (["20% of all copies are missing; Ceph makes them again"], False))
+
+    def test_a_full_ceph_says_how_full(self):
+        said, is_error = health.space(status("OSD_FULL", bytes_used=9, bytes_total=10), [])
+        self.assertIn("full, and takes no writes; 90%", said[0])
+        self.assertTrue(is_error)
+
+    def test_no_warning_of_ceph_is_dropped(self):
+        self.assertEqual(health.other(status("SLOW_OPS"), [])[0], ["SLOW_OPS: 'ceph health detail' says more"])

@@ -1,0 +1,170 @@
+"""Runs a monitor. An empty one waits until the coordinator tells it to found the Ceph, or to join it."""
+
+import json
+import os
+import shutil
+import sys
+import threading
+import uuid
+from pathlib import Path
+
+import door
+from common import OWNER, RUN, USER, Ceph, Daemon, Refused
+from common import configure, end_on_term, get_ready, key_in, keyring, need, persist, run, say, write
+
+NAME = "m" + os.environ["COVEY_MEMBER"]
+HOST = os.environ["HOST"]
+STORE = Path("/data/monitor")
+ALL = {"mon": "allow *", "mgr": "allow *", "osd": "allow *", "mds": "allow *"}
+# docs/ceph.md asks these of a Ceph that Covey does not run.
+OF_VOLUMES = {
+    "mon": 'allow r, allow command \\"osd blocklist\\"',
+    "mgr": "allow rw",
+    "osd": "allow rw tag cephfs *=*",
+    "mds": "allow *",
+}
+ORDERS = {"osd down", "osd out", "osd in", "mds fail", "mgr fail", "mon remove"}
+
+ceph = Ceph(timeout=3)
+patient = Ceph(timeout=30)
+changing = threading.Lock()
+daemon = None
+managers = {}
+
+
+def facts():
+    path = STORE / "covey.json"
+    return json.loads(path.read_text()) if path.exists() else {}
+
+
+def state():
+    known = facts()
+    if not known:
+        return {"name": NAME, "state": "empty"}
+    word = "moved" if known["address"] != HOST else "member" if known.get("hasJoined") else "joining"
+    return {"name": NAME, "state": word, "fsid": known["fsid"]}
+
+
+def keys():
+    return keyring(USER, key_in("ceph-key"), ALL) + keyring("client.volumes", key_in("ceph-volumes-key"), OF_VOLUMES)
+
+
+def make_store(fsid, monitors_key):
+    """Needs the map in /run/ceph/monmap. The store gets its name when it is whole, and an earlier one is kept."""
+    draft = Path("/data/draft")
+    shutil.rmtree(draft, ignore_errors=True)
+    write(RUN / "first-keys", keyring("mon.", monitors_key, {"mon": "allow *"}) + keys())
+    configure()
+    files = ["--monmap", RUN / "monmap", "--keyring", RUN / "first-keys"]
+    run("ceph-mon", "--mkfs", "--id", NAME, "--mon-data", draft, "--public-addr", HOST, *files)
+    write(draft / "covey.json", json.dumps({"fsid": fsid, "address": HOST}))
+    run("chown", "-R", f"{OWNER}:{OWNER}", draft)
+    run("sync", "--file-system", draft)
+    if STORE.exists():
+        shutil.rmtree("/data/former", ignore_errors=True)
+        STORE.rename("/data/former")
+    draft.rename(STORE)
+    run("sync", "/data")
+    start()
+
+
+def found(name):
+    with changing:
+        need(name == NAME and not STORE.exists(), f"monitor {NAME} is not empty")
+        fsid = str(uuid.uuid4())
+        say(f"founding the Ceph {fsid}")
+        addresses = f"[v2:{HOST}:3300,v1:{HOST}:6789]"
+        options = ["--create", "--clobber", "--enable-all-features", "--fsid", fsid, "--addv", NAME, addresses]
+        run("monmaptool", *options, RUN / "monmap")
+        make_store(fsid, run("ceph-authtool", "--gen-print-key").strip())
+
+
+def admit(name):
+    with changing:
+        known, own = patient.ask("mon dump"), state()
+        is_listed = any(one["name"] == NAME for one in known["mons"])
+        is_outside = own["state"] in ("empty", "moved") or (own["state"] == "member" and not is_listed)
+        need(name == NAME and is_outside, f"monitor {NAME} has joined")
+        need(own.get("fsid", known["fsid"]) == known["fsid"], f"monitor {NAME} has the data of another Ceph")
+        say("joining the other monitors")
+        stop()
+        for one in known["mons"]:
+            if one["name"] == NAME or one["addr"].startswith(f"{HOST}:"):
+                patient.ask("mon remove", name=one["name"])
+        run("ceph", "mon", "getmap", "-o", RUN / "monmap")
+        make_store(known["fsid"], patient.ask("auth get", entity="mon.")[0]["key"])
+
+
+def start():
+    global daemon
+    daemon = Daemon("ceph-mon", "--id", NAME, "--mon-data", STORE, "--public-addr", HOST)
+
+
+def stop():
+    if daemon:
+        daemon.stop()
+
+
+def join():
+    need(daemon, "it waits for the coordinator to admit it; its standing problems say why")
+    status = json.loads(run("ceph", "daemon", RUN / f"ceph-mon.{NAME}.asok", "mon_status"))
+    need(status["state"] in ("leader", "peon"), f"it is not in a quorum, but {status['state']}")
+    write(STORE / "covey.json", json.dumps({**facts(), "hasJoined": True}), OWNER)
+    # The keys follow from the cluster's token, so kept monitors get new ones in a new cluster.
+    configure()
+    run("ceph", "--name", "mon.", "--keyring", STORE / "keyring", "auth", "import", "-i", "-", given=keys(), timeout=20)
+
+
+def observe():
+    """The map of the managers is large, so it is read only when it has changed."""
+    global managers
+    if ceph.ask("mgr stat")["epoch"] != managers.get("epoch"):
+        dump = ceph.ask("mgr dump")
+        managers = {key: dump[key] for key in ("epoch", "active_name", "active_addrs")}
+    return {
+        "managers": managers,
+        "status": ceph.ask("status"),
+        "monitors": ceph.ask("mon dump"),
+        "osds": ceph.ask("osd dump")["osds"],
+        "tree": ceph.ask("osd tree")["nodes"],
+        "fileSystems": ceph.ask("fs dump")["filesystems"],
+        "slots": ceph.ask("config-key dump", key="covey/osd/"),
+    }
+
+
+def command(prefix, words):
+    need(prefix in ORDERS, f"'{prefix}' is not an order of the coordinator")
+    ceph.ask(prefix, **words)
+
+
+def purge(id, uuid):
+    """Ceph cannot vouch for an OSD that never ran, and such a one has no data."""
+    osd = next((one for one in patient.ask("osd dump")["osds"] if one["uuid"] == uuid and one["osd"] == id), None)
+    need(osd and not osd["up"], f"osd.{id} is gone, or runs")
+    if osd["up_from"] > 0:
+        need(id in patient.ask_manager("osd safe-to-destroy", ids=[str(id)])["safe_to_destroy"], f"osd.{id} has data")
+    patient.ask_manager("osd purge", id=id, force=True)
+    patient.ask("config-key rm", key=f"covey/osd/{uuid}")
+    for node in patient.ask("osd tree")["nodes"]:
+        if node["type"] == "host" and not node["children"]:
+            patient.ask("osd crush remove", name=node["name"])
+
+
+def may_stop():
+    if any(one["name"] == NAME for one in patient.ask("mon dump")["mons"]):
+        need(os.environ["COVEY_STOP_REASON"] != "shrink", "the coordinator has not yet taken it out of the quorum")
+        patient.ask("mon ok-to-stop", ids=[NAME])
+
+
+if sys.argv[1:] == ["may-stop"]:
+    try:
+        may_stop()
+    except Refused as error:
+        sys.exit(str(error))
+    sys.exit()
+end_on_term(stop)
+persist(configure)
+if state()["state"] in ("joining", "member"):
+    start()
+get_ready(join)
+door.serve({"state": state, "found": found, "admit": admit, "observe": observe, "command": command, "purge": purge})
