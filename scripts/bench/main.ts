@@ -100,7 +100,8 @@ const benches: readonly Bench[] = [
   },
   {
     name: "volumes",
-    about: "the start of a task with a volume, and its synchronous writes, beside the plain disk",
+    about:
+      "the start of a task with a volume, its synchronous writes and a sequential read, on local forms and on Ceph",
     defaultRounds: 7,
     run: runVolumesBench,
   },

@@ -52,7 +52,8 @@ export const subjects: readonly Subject[] = [
       ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/"),
       ...provider("resources/volume/"),
     ],
-    tests: "volumes restores backup-scripts dead-server data-safety-current data-safety-old",
+    tests:
+      "volumes restores backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
@@ -81,6 +82,7 @@ export const subjects: readonly Subject[] = [
   },
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
+  { sources: [...system("ceph"), "scripts/images/ceph"], tests: "ceph data-safety-ceph" },
   { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },
   {

@@ -18,6 +18,8 @@ export interface LabClusterOptions {
   readonly voters?: number;
   /** The memory that each node offers. @default 2 GiB */
   readonly memory?: Size;
+  /** The disk of each host, of which its node offers about half. @default 8192 */
+  readonly diskMib?: number;
   /** With a firewall, the machine that runs the test is a stranger. @default none */
   readonly firewall?: ClusterProps["firewall"];
   /** The attributes of the node on the host of this name. @default none */
@@ -35,7 +37,7 @@ export class LabCluster {
   constructor(public options: LabClusterOptions = {}) {}
 
   async up(hosts: number, images: readonly string[], release?: ReleasedVersion): Promise<void> {
-    await this.lab.up({ hosts, diskMib: 8192 });
+    await this.lab.up({ hosts, diskMib: this.options.diskMib ?? 8192 });
     for (const image of images) await this.lab.push(image);
     this.write(() => undefined);
     await this.use(release);

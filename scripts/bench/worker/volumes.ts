@@ -5,6 +5,8 @@ import { run } from "../../command";
 import { ensureOldResticImage } from "../../images/restic-image";
 import { waitFor } from "../../wait";
 import { type Figure, median } from "../figure";
+import { runCephBench } from "./ceph-volumes";
+import { syncedWrites } from "./fio";
 import { withOneAgent, type OneAgent } from "./one-agent";
 
 const forms = ["directory", "image"] as const;
@@ -19,8 +21,12 @@ interface Sample {
   readonly device: number;
 }
 
-/** Tasks with a volume of each form, beside one that mounts a plain folder of the same disk. */
 export async function runVolumesBench(rounds: number): Promise<Figure[]> {
+  return [...(await runLocalBench(rounds)), ...(await runCephBench(rounds))];
+}
+
+/** Tasks with a volume of each form, beside one that mounts a plain folder of the same disk. */
+async function runLocalBench(rounds: number): Promise<Figure[]> {
   const image = await ensureOldResticImage((line) => console.error(line));
   const folder = mkdtempSync(join(tmpdir(), "covey-bench-plain-"));
   return withOneAgent("bench-volumes", async (node) => {
@@ -70,22 +76,10 @@ async function measure(
   const [container] = await node.containers();
   const inside = (...words: string[]): Promise<string> =>
     run("docker", ["exec", container?.Id ?? "", ...words]);
-  const printed = await inside(
-    ...[
-      "fio",
-      "--name=log",
-      `--directory=${target}`,
-      "--size=16m",
-      "--overwrite=1",
-      "--rw=write",
-      "--bs=8k",
-    ],
-    ...["--fdatasync=1", "--time_based", "--runtime=2", "--output-format=json"],
-  );
-  const [job] = (JSON.parse(printed) as { jobs: { write: { iops: number } }[] }).jobs;
+  const writes = await syncedWrites(inside, target);
   const device = Number(await inside("stat", "-c", "%d", target));
   await node.remove("db");
-  return { startMs, writes: job?.write.iops ?? NaN, device };
+  return { startMs, writes, device };
 }
 
 /** Also after Ctrl-C, because an image would stay mounted. */

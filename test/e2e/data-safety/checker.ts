@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Change, describeFolder } from "./awkward-files";
-import { eventually, keptBackups, repositories, type Site } from "./site";
+import { eventually, keptBackups, type Site } from "./site";
 
 export type Subject = "files" | "db";
 
@@ -82,8 +82,7 @@ export class Checker {
 
   /** restic keeps each backup in a file that has the backup's id as its name. */
   private async expectBackups(): Promise<void> {
-    const listing = `find ${repositories}/*/snapshots -type f 2>/dev/null || true`;
-    const files = await this.site.place.lab.host("h1").shell(listing);
+    const files = await this.site.repositoryFiles();
     const lost = this.backups.filter(
       ({ subject, id }) => !files.includes(`/${subject}/snapshots/${id}`),
     );

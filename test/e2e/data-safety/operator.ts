@@ -64,12 +64,12 @@ export class Operator {
   async killBackup(subject: Subject): Promise<void> {
     const backup = { isOver: false };
     const ended = this.backUp(subject).finally(() => (backup.isOver = true));
-    const locks = `ls ${repositories}/${subject}/locks`;
+    const hasLock = async () => (await this.site.repositoryFiles()).includes(`/${subject}/locks/`);
     const waitsForLock = this.random.chance(0.5);
     const killed = eventually("the backup's container", async () => {
       if (backup.isOver) return true;
       const [running] = await this.site.containers(`backup-${this.volumeOf(subject)}.`);
-      if (!running || (waitsForLock && (await this.h1(locks)) === "")) return undefined;
+      if (!running || (waitsForLock && !(await hasLock()))) return undefined;
       return running.host.shell(`docker kill ${running.id}`);
     });
     await Promise.all([ended, killed]);
@@ -128,13 +128,25 @@ export class Operator {
 
   /** The task zeroes the end of a file between the first copy and the last. */
   async move(): Promise<void> {
+    const { programs, program } = this.site;
+    if (!programs.ceph) return this.moveOnce();
+    for (const isLocal of [true, false]) {
+      program.isLocal = isLocal;
+      await this.site.deploy();
+      await this.moveOnce();
+      await this.checker.expectAll();
+    }
+  }
+
+  private async moveOnce(): Promise<void> {
     await this.change([replaced("ending", this.random.hex(8), mebibyte)]);
     const before = await this.site.keeper();
     const to = this.random.pick(this.site.hosts.filter(({ name }) => name !== before.host.name));
     writeFileSync(`${before.root}/tmp/zero-at-stop`, "");
     try {
       await this.covey("volumes", "move", this.site.program.volume, "--to", to.name);
-      expect((await this.site.keeper()).host.name).toBe(to.name);
+      const { storage } = await this.filesMember();
+      if (storage === undefined) expect((await this.site.keeper()).host.name).toBe(to.name);
     } finally {
       if ((await this.site.keeper()).id === before.id) rmSync(`${before.root}/tmp/zero-at-stop`);
       else this.note([zeroedEnd("ending", 0.5)]);
@@ -224,8 +236,9 @@ export class Operator {
     const { root } = await this.site.keeper();
     for (const change of changes) change(`${root}/data`);
     this.note(changes);
-    // A power cut may take what a program has not synced.
-    await (await this.site.keeper()).host.shell(`sync -f ${root.replace(/^.*?\/root/, "")}/data`);
+    // A power cut may take what a program has not synced, and FUSE passes on only the sync of a file.
+    const folder = `${root.replace(/^.*?\/root/, "")}/data/`;
+    await (await this.site.keeper()).host.shell(`find ${folder} -type f,d -exec sync {} +`);
   }
 
   private note(changes: readonly Change[]): void {

@@ -60,8 +60,12 @@ const steps: Readonly<Record<string, Step>> = {
   "lose all disks": { times: 1, play: (operator) => operator.rebuild() },
 };
 
-function shuffledSteps(random: SeededRandom): string[] {
+/** A bucket cannot be unplugged, and is lost with the disks of its own cluster. */
+const needFolders = ["unplug the repository", "lose all disks"];
+
+function shuffledSteps(random: SeededRandom, { ceph }: Programs): string[] {
   return Object.entries(steps)
+    .filter(([name]) => !ceph || !needFolders.includes(name))
     .flatMap(([name, { times }]) =>
       Array.from({ length: times }, () => ({ name, at: random.next() })),
     )
@@ -90,7 +94,8 @@ export class OrdinaryDays {
   async expectNoLoss(title: string, programs: Programs): Promise<void> {
     const seed = process.env["COVEY_SEED"] ?? "1";
     const random = new SeededRandom(`${title} ${seed}`);
-    const names = process.env["COVEY_STEPS"]?.split(",") ?? shuffledSteps(random.fork("order"));
+    const names =
+      process.env["COVEY_STEPS"]?.split(",") ?? shuffledSteps(random.fork("order"), programs);
     process.stderr.write(`data-safety: ${names.length} steps with ${title}, seed ${seed}\n`);
     const site = new Site(programs);
     this.site = site;

@@ -8,6 +8,7 @@ import { ensureOldRsync } from "../../../scripts/old-rsync";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
+import { addSmallCeph, type CephImages } from "../systems/ceph-lab";
 import { expectDone } from "../terraform-project";
 
 /** The versions of the programs that handle the data. */
@@ -18,6 +19,8 @@ export interface Programs {
   readonly oldRsyncOn: readonly string[];
   /** The size of the hole in a sparse file. */
   readonly holeMiB: number;
+  /** With these, the files lie on a Ceph, and their backups in its bucket. */
+  readonly ceph?: CephImages;
 }
 
 export const keptBackups = 2;
@@ -38,22 +41,26 @@ export interface Container {
 }
 
 export class Site {
-  readonly place = new LabCluster();
+  readonly place: LabCluster;
   /** The steps change these values, and then deploy. */
   readonly program = {
     volume: "files",
     renamedFrom: undefined as string | undefined,
     sizeMiB: 64,
+    /** The files leave the Ceph, if there is one. */
+    isLocal: false,
     members: 3,
     /** The backup from which a new database starts. */
     databaseFrom: undefined as string | undefined,
   };
 
-  constructor(readonly programs: Programs) {}
+  constructor(readonly programs: Programs) {
+    this.place = new LabCluster(programs.ceph && { memory: Size.gibibytes(8), diskMib: 24_576 });
+  }
 
   async up(): Promise<void> {
-    const { restic, postgres, oldRsyncOn } = this.programs;
-    await this.place.up(3, [restic, postgres]);
+    const { restic, postgres, oldRsyncOn, ceph } = this.programs;
+    await this.place.up(3, [restic, postgres, ...(ceph ? [ceph.ceph, ceph.nodeJs] : [])]);
     const rsync = await ensureOldRsync();
     for (const name of oldRsyncOn) {
       const version = `cp ${rsync} /usr/bin/rsync && rsync --version`;
@@ -64,10 +71,15 @@ export class Site {
 
   async deploy(): Promise<void> {
     const { volume, renamedFrom, sizeMiB, members, databaseFrom } = this.program;
-    const applied = await this.place.deploy((cluster) => {
+    this.place.write((cluster) => {
+      const images = this.programs.ceph;
+      const storage =
+        images && addSmallCeph(this.place, images, cluster, { replaceAfter: Duration.hours(1) });
+      const bucket = storage?.addBucket("backups");
       const files = cluster.addVolume(volume, {
         size: Size.mebibytes(sizeMiB),
-        backup: this.backup("files"),
+        ...(storage && !this.program.isLocal && { storage }),
+        backup: { ...this.backup("files"), ...bucket?.repository("files") },
         ...(renamedFrom !== undefined && { renamedFrom }),
       });
       cluster.addService("keeper", {
@@ -91,7 +103,7 @@ export class Site {
         ...(databaseFrom !== undefined && { restoreFrom: { ...repository, backup: databaseFrom } }),
       });
     });
-    expectDone(applied);
+    expectDone(await this.place.project.start("apply", "-auto-approve").ended);
   }
 
   /** Only the test starts backups, so it knows what each one must hold. */
@@ -99,6 +111,22 @@ export class Site {
     const sftp = this.place.repository(this.programs.restic);
     const repository = `${sftp.repository}/${folder}`;
     return { ...sftp, repository, every: Schedule.cron("0 0 29 2 *"), keep: keptBackups };
+  }
+
+  /** The paths of all files in restic's repositories, each of which holds `/SUBJECT/`. */
+  async repositoryFiles(): Promise<string> {
+    const inFolders = await this.place.lab
+      .host("h1")
+      .shell(`find ${repositories} -type f 2>/dev/null || true`);
+    if (!this.programs.ceph) return inFolders;
+    const objects = await eventually("the bucket's objects", async () => {
+      const [tools] = await this.containers("store.");
+      return tools?.host.shell(
+        `docker exec ${tools.id} radosgw-admin bucket list --bucket backups`,
+      );
+    });
+    const paths = (JSON.parse(objects) as { name: string }[]).map(({ name }) => `/${name}`);
+    return [inFolders, ...paths].join("\n");
   }
 
   get hosts(): LabHost[] {
