@@ -59,9 +59,8 @@ describe("names of members", () => {
     await deploy(1);
     const catalog = world.catalog(world.master() ?? "");
     catalog.down = true;
-    await cluster.until("the problem", () =>
-      Boolean(cluster.member("data").problem?.includes("its name is not in DNS")),
-    );
+    await cluster.until("a problem", () => cluster.member("data").problem !== undefined);
+    expect(cluster.member("data").problem).toContain("its name is not in DNS");
     catalog.down = false;
     await cluster.settled();
   });
