@@ -70,7 +70,7 @@ export interface VolumeView {
   /** false: it was destroyed, but its data is still there. */
   readonly declared: boolean;
   readonly members: readonly VolumeMemberView[];
-  /** What its shared storage reports about its own health. */
+  /** The standing problems of its shared storage. */
   readonly storageProblems?: readonly Report[];
   /** When the last backup was read back, calendar time. */
   readonly lastBackupMs: number | undefined;

@@ -7,7 +7,7 @@ export interface StorageServices {
   run(storage: string, words: readonly string[], deadlineMs: number): Promise<string>;
   /**
    * Starts the program in a container of its own, so that the mount outlives an update of the service.
-   * What it mounts below `/mnt/copy` appears in `folder`, which must be a shared mount.
+   * Its mounts below `/mnt/copy` appear in `folder`, which must be a shared mount.
    */
   startMount(id: string, mount: MountWish): Promise<void>;
   /** undefined: there is no such container. */

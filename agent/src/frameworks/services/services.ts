@@ -366,7 +366,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     return this.scheduler.names().map((name) => this.view(name, kernel));
   }
 
-  /** What the service's own checks report. */
+  /** The problems that the service's own checks report. */
   reportsOf(name: string): readonly Report[] {
     return this.reports.viewOf(name).reports ?? [];
   }

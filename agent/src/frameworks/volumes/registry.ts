@@ -28,7 +28,7 @@ import { checkChange } from "./rules";
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
   readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
-  /** What the checks of this service report. */
+  /** The problems that the checks of this service report. */
   reportsOf(service: string): readonly Report[];
   /** Backups and restores are jobs. Throws ControlError. */
   readonly jobs: {

@@ -34,7 +34,7 @@ export function memberStanding(member: VolumeMemberView, sizeMiB: number): Volum
   return { tone: "warn", label: "Nearly full", summary: full };
 }
 
-/** That of its most troubled member, unless a failed backup or its storage matters more. */
+/** The worst standing among its members, its backup and its storage. */
 export function volumeStanding(volume: VolumeView): VolumeStanding {
   const { members, spec, backupError } = volume;
   const all = members.map((member) => memberStanding(member, spec.sizeMiB));
