@@ -152,8 +152,7 @@ async function whole(): Promise<void> {
 async function expectOneWriterAndAllLines(): Promise<void> {
   const synced = ledger.lines("site");
   const text = await eventually("the file", () => inTask("site", "busybox cat /data/log"));
-  // A full Ceph drops writes that were not synced, which leaves zeros in their place.
-  const lines = text.replaceAll("\0", "").split(/\r?\n/).slice(0, -1);
+  const lines = text.split(/\r?\n/).slice(0, -1);
   expect(intruders(lines)).toEqual([]);
   const present = new Set(lines);
   expect(synced.filter((line) => !present.has(line))).toEqual([]);
