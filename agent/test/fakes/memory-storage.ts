@@ -1,4 +1,4 @@
-import type { DataSource, LocalCopy } from "../../src/model/volume/order";
+import { type DataSource, type LocalCopy, needsMount } from "../../src/model/volume/order";
 import type { Clock } from "../../src/ports/clock";
 import type { SharedStorages } from "../../src/ports/volumes";
 import type { MemoryVolumes } from "./memory-volumes";
@@ -78,10 +78,7 @@ export class MemoryStorageDriver implements SharedStorages {
 
   async mount(copy: LocalCopy, snapshot?: string): Promise<string> {
     const { disk, storage } = this.around;
-    const client = disk.clients.get(copy.id);
-    if (copy.role === "partial" && client === undefined) await this.attach(copy);
-    else if (copy.role !== "partial" && (client === undefined || client !== copy.client))
-      throw new Error("its mount has failed");
+    if (needsMount(copy, disk.clients.get(copy.id))) await this.attach(copy);
     const source = snapshot === undefined ? copy.id : `${copy.id}/${snapshot}`;
     if (!storage.data.has(source)) throw new Error("its data is missing");
     disk.mounted.add(source);

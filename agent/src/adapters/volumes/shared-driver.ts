@@ -3,7 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { Semaphore } from "../../model/semaphore";
-import type { LocalCopy, MakeOrder } from "../../model/volume/order";
+import { type LocalCopy, type MakeOrder, needsMount } from "../../model/volume/order";
 import type { Shortage } from "../../model/volume/shortage";
 import type { StorageServices } from "../../ports/storage-services";
 import type { SharedStorages } from "../../ports/volumes";
@@ -65,13 +65,9 @@ export class SharedDriver implements SharedStorages {
     this.turns.delete(id);
   }
 
-  /** Only a copy that is being filled is mounted here. The master must know any other mount first. */
   async mount(copy: LocalCopy, snapshot?: string): Promise<string> {
     const mount = this.mountOf(copy.id);
-    const client = await this.clientOf(copy);
-    if (copy.role === "partial" && client === undefined) await this.attach(copy);
-    else if (copy.role !== "partial" && (client === undefined || client !== copy.client))
-      throw new Error(`its mount of storage '${copy.storage ?? ""}' has failed`);
+    if (needsMount(copy, await this.clientOf(copy))) await this.attach(copy);
     return snapshot === undefined ? mount.data : snapshotPath(mount.data, snapshot);
   }
 

@@ -136,3 +136,14 @@ export type VolumeAnswer =
   /** The work goes on. The same order asks for its result. */
   | { readonly kind: "working" }
   | { readonly kind: "failed"; readonly message: string };
+
+/**
+ * Whether the node must mount a copy on a shared storage before it uses it. `client` is its present
+ * mount. The node mounts by itself only a copy that is being filled, because the master must know
+ * any other mount first. Throws if the mount is not the one that the master knows.
+ */
+export function needsMount(copy: LocalCopy, client: string | undefined): boolean {
+  if (copy.role === "partial") return client === undefined;
+  if (client !== undefined && client === copy.client) return false;
+  throw new Error(`its mount of storage '${copy.storage ?? ""}' has failed`);
+}
