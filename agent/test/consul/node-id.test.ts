@@ -52,8 +52,11 @@ describeWith("consul", consulProbe, "a managed Consul whose data is lost", () =>
     await eventually("that it answers", async () => (await catalog.ping()) === undefined);
     await catalog.register(entry("after", place.address));
     await eventually("its new entry", () => isListed("after"), 10_000);
-    aheadMs = 30_000;
-    await eventually("its old one to be gone", async () => !(await isListed("before")));
+    // In small steps: one leap of 30 s can end the wait for Consul's start, and so restart it.
+    await eventually("its old one to be gone", async () => {
+      aheadMs += 500;
+      return !(await isListed("before"));
+    });
     expect(readFileSync(join(data, "node-id"), "utf8").trim()).toBe(id);
   });
 });
