@@ -151,7 +151,10 @@ function awayState(seen: Seen, { node }: Copy): Said | undefined {
     : ["unreachable", `it waits for node ${node}: bring that back, or ${waysOut(seen)}`];
 }
 
-function waysOut({ volume: { name, members, replaceAfterMs }, number }: Seen): string {
+function waysOut({ volume, number, member }: Seen): string {
+  const { name, members, replaceAfterMs } = volume;
+  if (members < 2 && !volume.backup && member.old.length === 0)
+    return "give up its data by removing what uses the volume from the program";
   if (members === 2)
     return `let it start empty elsewhere while the other member is healthy, by 'covey volumes replace ${name} --member ${number}'`;
   if (members < 2)
