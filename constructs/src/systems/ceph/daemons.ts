@@ -122,7 +122,7 @@ export function addOsds(
   const props =
     node === undefined
       ? given(layout.props, ...keptProps, "size")
-      : { constraints: [Constraint.cluster("node", node)] };
+      : { ...given(layout.props, "form"), constraints: [Constraint.cluster("node", node)] };
   return new MemberSet(cluster, name, props, {
     ...own,
     members: { default: members, most: osdsMost },
@@ -144,7 +144,6 @@ export function addOsds(
 /** The volume of a member that keeps nothing in it. It keeps a node with disks from being removed. */
 const placeholder = {
   size: Size.mebibytes(16),
-  form: "directory",
   onDestroy: "delete",
   deleteAfter: Duration.seconds(0),
 } as const;
@@ -180,7 +179,7 @@ export function addServers(
  */
 export function addGateways(cluster: Ground, layout: Layout, buckets: string): MemberSet {
   const own = layout.ceph.container(layout.admin, ["gateway.py"]);
-  const props = given(layout.props, "constraints", "replaceAfter");
+  const props = given(layout.props, "constraints", "form", "replaceAfter");
   return new MemberSet(cluster, `${layout.ceph.name}-s3`, props, {
     ...own,
     kind: "ceph",

@@ -25,6 +25,14 @@ class Disks(unittest.TestCase):
             with self.subTest(offset):
                 self.assertEqual(disks.explain_taken(self.disk((offset, b"\1"))), "holds data")
 
+    def test_data_without_any_signature_keeps_it_safe(self):
+        for offset in (20 << 20, 777_777_777, -(30 << 20)):
+            with self.subTest(offset):
+                self.assertEqual(disks.explain_taken(self.disk((offset, b"\1" * (2 << 20)))), "holds data")
+
+    def test_a_cleared_disk_that_is_used_again_is_safe(self):
+        self.assertEqual(disks.explain_taken(self.disk((0, disks.CLEARED), (1080, b"\1"))), "holds data")
+
     def test_a_small_or_missing_disk_is_named(self):
         self.assertEqual(disks.explain_taken(self.disk(size=1 << 20)), "has less than 1 GiB")
         self.assertIn("cannot be opened", disks.explain_taken("/dev/no-such-disk"))
@@ -32,7 +40,7 @@ class Disks(unittest.TestCase):
     def test_a_wiped_osd_is_empty(self):
         uuid = "65152206-04c1-492e-97c2-3b62aa252bbd"
         label = disks.LABEL + uuid.encode()
-        path = self.disk((0, label), (8192, b"x"), (1 << 30, label), (-1, b"x"))
+        path = self.disk((0, label), (8192, b"x"), (1 << 29, b"x"), (1 << 30, label), (-1, b"x"))
         self.assertEqual(disks.osd_uuid(path), uuid)
         disks.wipe(path)
         self.assertEqual((disks.osd_uuid(path), disks.explain_taken(path)), (None, None))

@@ -9,6 +9,10 @@ LABEL = b"bluestore block device\n"
 # Ceph 19 keeps further copies of its label at these offsets.
 LABEL_COPIES = [1 << 30, 10 << 30, 100 << 30, 1000 << 30]
 LEAST = 1 << 30
+# Reading a whole disk takes hours, so its middle is sampled.
+SAMPLES, SAMPLE = 1024, 64 << 10
+# Begins a disk that Covey has cleared, and whose middle therefore has only data that Ceph gave up.
+CLEARED = b"cleared by Covey\n"
 
 
 def edges(disk):
@@ -30,11 +34,17 @@ def explain_taken(path):
     except OSError as error:
         return "is in use" if error.errno == errno.EBUSY else f"cannot be opened ({error.strerror})"
     with os.fdopen(descriptor, "rb") as disk:
-        if disk.seek(0, os.SEEK_END) < LEAST:
+        size = disk.seek(0, os.SEEK_END)
+        if size < LEAST:
             return "has less than 1 GiB"
-        for offset in edges(disk):
+        spans = [(offset, EDGE) for offset in edges(disk)]
+        if os.pread(descriptor, len(CLEARED), 0) == CLEARED:
+            spans[0] = (len(CLEARED), EDGE - len(CLEARED))
+        else:
+            spans += [(size // SAMPLES * number, SAMPLE) for number in range(SAMPLES)]
+        for offset, length in spans:
             disk.seek(offset)
-            if any(disk.read(EDGE).strip(b"\0")):
+            if disk.read(length).strip(b"\0"):
                 return "holds data"
     return None
 
@@ -46,6 +56,6 @@ def wipe(path):
         spans = [(offset, 4096) for offset in LABEL_COPIES if offset + 4096 <= size]
         for offset, length in [*spans, (edges(disk)[1], EDGE), (4096, EDGE - 4096), (0, 4096)]:
             disk.seek(offset)
-            disk.write(bytes(length))
+            disk.write((CLEARED if offset == 0 else b"").ljust(length, b"\0"))
             disk.flush()
             os.fsync(disk.fileno())
