@@ -82,7 +82,7 @@ export const subjects: readonly Subject[] = [
   },
   { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
-  { sources: [...system("ceph"), "scripts/images/ceph"], tests: "ceph data-safety-ceph" },
+  { sources: [...system("ceph"), "scripts/images/ceph"], tests: "ceph ceph-care data-safety-ceph" },
   { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },
   {

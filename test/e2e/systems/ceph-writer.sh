@@ -5,7 +5,9 @@ exec 3>>"$1"
 number=0
 while :; do
   number=$((number + 1))
-  echo "$COVEY_TASK_ID $number" >&3 && busybox sync "$1" && busybox tail -c 1 /data/* >/dev/null &&
+  # Only the descriptor that wrote is sure to hear of a failed write, so dd does both.
+  echo "$COVEY_TASK_ID $number" | busybox dd conv=fsync status=none >&3 &&
+    busybox tail -c 1 /data/* >/dev/null &&
     busybox wget -q -O /dev/null "$2/$COVEY_SERVICE/$COVEY_NODE/$COVEY_TASK_ID/$number"
   busybox sleep 0.4
 done

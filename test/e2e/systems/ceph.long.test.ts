@@ -1,29 +1,24 @@
 /**
  * Ceph on block devices of five hosts: volumes that follow their task through ten deaths, the fence,
- * changes of disks, a full cluster, and a Ceph that Covey only uses.
+ * changes of disks, and a Ceph that Covey only uses.
  */
-import { join } from "node:path";
-import { Constraint, Duration, File, Size } from "@covey/constructs";
+import { Constraint, Size } from "@covey/constructs";
 import type { Cluster, DataVolume, DataVolumeProps } from "@covey/constructs";
 import { defaultPorts } from "../../../agent/src/contract/limits";
-import type { StandingProblem, VolumeView } from "../../../agent/src/contract/index";
+import type { VolumeView } from "../../../agent/src/contract/index";
 import { median } from "../../../scripts/bench/figure";
 import { run } from "../../../scripts/command";
-import { consulVoters } from "../../../scripts/lab/consul-voters";
-import { demoImage } from "../../../scripts/paths";
-import { LabCluster } from "../lab-cluster";
 import { expectDone, type Outcome } from "../terraform-project";
-import { addSmallCeph, type CephImages, ensureCephImages, eventually, report } from "./ceph-lab";
-import { intruders, Ledger } from "./ceph-ledger";
+import { addSmallCeph, type CephImages, eventually, report } from "./ceph-lab";
+import { allCopiesOn, ceph, disposable, expectNothingAfterDestroy, fileOf } from "./ceph-site";
+import { expectOneWriterAndAllLines, inTask, lab, ledger, newDisk, place } from "./ceph-site";
+import { problem, problems, seconds, setUp, sleeper, tearDown } from "./ceph-site";
+import { watched, whole, writer } from "./ceph-site";
 
 jest.setTimeout(1_200_000);
 
-const place = new LabCluster({ memory: Size.gibibytes(8), diskMib: 12_288 });
-const { lab } = place;
-const ledger = new Ledger();
 const hosts = ["h1", "h2", "h3", "h4", "h5"];
 const deaths = Number(process.env["COVEY_DEATHS"] ?? 10);
-const loops: string[] = [];
 let images: CephImages;
 
 /** The cases change these values, and then deploy. */
@@ -38,20 +33,12 @@ const wanted = {
 };
 
 function program(cluster: Cluster): void {
-  const disposable = { onDestroy: "delete", deleteAfter: Duration.seconds(0) } as const;
   const ceph = addSmallCeph(place, images, cluster, { disks: wanted.disks, ...disposable });
   const volume = (name: string, props: Partial<DataVolumeProps>): DataVolume =>
     cluster.addVolume(name, { size: Size.mebibytes(32), ...disposable, ...props });
-  const common = { image: place.image(demoImage), cpus: 0.5, killGraceMs: 100 };
-  const writer = (file: string) => ({
-    ...common,
-    files: { "/writer.sh": File.from(join(__dirname, "ceph-writer.sh")) },
-    command: ["sh", "-c", `exec sh /writer.sh ${file} ${ledger.url}`],
-  });
   const idle = (name: string, props: Partial<DataVolumeProps>): unknown =>
     cluster.addService(name, {
-      ...common,
-      command: ["busybox", "sleep", "1d"],
+      ...sleeper(),
       volumes: [volume(name, props).at("/data")],
     });
   const site = volume("site", {
@@ -94,97 +81,12 @@ function apply(changes: Partial<typeof wanted> = {}): Promise<Outcome> {
 }
 
 const deploy = async (changes?: Partial<typeof wanted>) => expectDone(await apply(changes));
-const inTask = (service: string, script: string) =>
-  place.covey("exec", service, "sh", "-c", script);
-const ceph = async <T>(words: string) =>
-  JSON.parse(await inTask("store", `timeout 20 ceph --format json ${words}`)) as T;
-const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
-
-async function newDisk(): Promise<string> {
-  const file = join(lab.folder, `../osd-${loops.length}.img`);
-  await run("truncate", ["-s", "2G", file]);
-  const device = (await run("losetup", ["--find", "--show", file])).trim();
-  loops.push(device);
-  return device;
-}
-
-interface Status {
-  readonly quorum: readonly number[];
-  readonly osdmap: { num_osds: number; num_up_osds: number; num_in_osds: number };
-  readonly fsmap: { by_rank: { status: string }[]; "up:standby": number };
-  readonly pgmap: { pgs_by_state: { state_name: string }[] };
-}
-
-/** Waits until all data has three copies on so many OSDs, of `all` that Ceph knows. */
-function allCopiesOn(osds: number, all = osds): Promise<boolean> {
-  return eventually(`three copies on ${osds} OSDs`, async () => {
-    const { osdmap, pgmap } = await ceph<Status>("status");
-    expect(osdmap).toMatchObject({ num_osds: all, num_up_osds: osds, num_in_osds: osds });
-    expect(pgmap.pgs_by_state.filter((one) => !one.state_name.startsWith("active+clean"))).toEqual(
-      [],
-    );
-    return true;
-  });
-}
-
-async function problems(): Promise<StandingProblem[]> {
-  return JSON.parse(await place.covey("problems", "--json")) as StandingProblem[];
-}
-
-function problem(text: string): Promise<StandingProblem> {
-  return eventually(`the problem '${text}'`, async () =>
-    (await problems()).find(({ message }) => message.includes(text)),
-  );
-}
-
-/** Waits until the cluster can bear the next fault. */
-async function whole(): Promise<void> {
-  await allCopiesOn(5);
-  await eventually("all daemons and voters", async () => {
-    expect(await ceph<Status>("status")).toMatchObject({ quorum: [0, 1, 2] });
-    expect(await Promise.all(lab.hosts.slice(0, 3).map(consulVoters))).toEqual([3, 3, 3]);
-    const services = JSON.parse(await place.covey("services", "--json")) as { phase: string }[];
-    return services.every(({ phase }) => phase === "running") || undefined;
-  });
-}
-
-/** The checker reads the file, and trusts nothing that Covey says. */
-async function expectOneWriterAndAllLines(): Promise<void> {
-  const synced = ledger.lines("site");
-  const text = await eventually("the file", () => inTask("site", "busybox cat /data/log"));
-  const lines = text.split(/\r?\n/).slice(0, -1);
-  expect(intruders(lines)).toEqual([]);
-  const present = new Set(lines);
-  expect(synced.filter((line) => !present.has(line))).toEqual([]);
-}
-
-function watched(body: () => Promise<void>): () => Promise<void> {
-  return async () => {
-    const [name, startedMs] = [expect.getState().currentTestName, performance.now()];
-    await body().catch(async (error: unknown) => {
-      const said = ["problems", "volumes", "logs store-coordinator --tail 30"];
-      const evidence = await Promise.all(
-        said.map((one) => place.covey(...one.split(" ")).catch(String)),
-      );
-      report(`failed: ${name}: ${String(error)}\n${evidence.join("\n")}`);
-      throw error;
-    });
-    report(`passed: ${name}: ${seconds(performance.now() - startedMs)}`);
-  };
-}
 
 beforeAll(async () => {
-  images = await ensureCephImages();
-  await place.up(5, [images.ceph, images.nodeJs]);
-  place.options = { ...place.options, firewall: { allow: [lab.plan.machine] } };
-  await ledger.listen(lab.plan.machine);
+  images = await setUp();
   for (const host of hosts) wanted.disks[host] = [await newDisk()];
 });
-afterAll(async () => {
-  ledger.stop();
-  await place.down();
-  for (const device of loops) await run("losetup", ["--detach", device]);
-});
+afterAll(tearDown);
 
 it(
   "is deployed by one line, and takes no order without a signature",
@@ -330,7 +232,7 @@ it(
     const sumOf = () => run("sh", ["-c", `head -c 64M ${used} | sha256sum`]);
     const before = await sumOf();
     // The disk fails: it keeps its name, and every read ends in an error.
-    await run("truncate", ["-s", "0", join(lab.folder, "../osd-3.img")]);
+    await run("truncate", ["-s", "0", fileOf(wanted.disks["h4"]?.[0] ?? "")]);
     await lab.host("h4").shell("pkill -KILL -x ceph-osd");
     await problem("1 disk is missing on h4");
     Object.assign(wanted.disks, { h4: [used] });
@@ -383,35 +285,24 @@ it(
   watched(async () => {
     const [device = ""] = wanted.disks["h2"] ?? [];
     await deploy({ disks: { ...wanted.disks, h2: [] } });
-    expect(await run("sh", ["-c", `head -c 1M ${device} | tr -d '\\0' | wc -c`])).toBe("0\n");
+    expect(await run("sh", ["-c", `head -c 1M ${device} | tr -d '\\0'`])).toBe(
+      "cleared by Covey\n",
+    );
     await allCopiesOn(4);
     await expectOneWriterAndAllLines();
   }),
 );
 
 it(
-  "refuses a volume that has no room, and loses nothing while it is full",
+  "refuses a volume that has no room",
   watched(async () => {
     Object.assign(wanted, { hasHuge: true });
     place.write(program);
     const applying = place.project.start("apply", "-auto-approve");
-    await problem("and 102400 more are needed");
+    expect(await problem("and 102400 more are needed")).toMatchObject({ name: "huge" });
     applying.interrupt();
     await applying.ended;
     await deploy({ hasHuge: false });
-    const setRatios = (near: number, backfill: number, full: number) =>
-      inTask(
-        "store",
-        `ceph osd set-nearfull-ratio ${near} && ceph osd set-backfillfull-ratio ${backfill} && ceph osd set-full-ratio ${full}`,
-      );
-    await setRatios(0.001, 0.002, 0.003);
-    try {
-      expect(await problem("Ceph is full")).toMatchObject({ severity: "error" });
-    } finally {
-      await setRatios(0.85, 0.9, 0.95);
-    }
-    await ledger.next("site");
-    await expectOneWriterAndAllLines();
   }),
 );
 
@@ -436,15 +327,4 @@ it(
   }),
 );
 
-it(
-  "leaves nothing behind",
-  watched(async () => {
-    expectDone(await place.project.start("destroy", "-auto-approve").ended);
-    for (const host of lab.hosts) {
-      expect(
-        await host.shell("docker ps --all --quiet; grep /var/lib/covey/ /proc/mounts || true"),
-      ).toBe("");
-      expect(await host.shell("find /var/lib/covey -mindepth 1 -maxdepth 4")).toBe("");
-    }
-  }),
-);
+it("leaves nothing behind", watched(expectNothingAfterDestroy));
