@@ -58,7 +58,8 @@ export class SharedMounts {
       await this.driver.remove(id);
     };
     const isDone = await this.operations.run(id, `detach ${flush} ${keep}`, detach);
-    return isDone ? { kind: "done" } : working;
+    // The outcome may be that of an earlier order which nobody has collected.
+    return isDone && (keep || !this.copies.get(id)) ? { kind: "done" } : working;
   }
 
   /** Lets no further task start on the present mount, and says whether those that had it have ended. */
