@@ -323,7 +323,10 @@ describe("the rules notice", () => {
   });
 });
 
-it.each(Array.from({ length: someOf(10) }, (_, seed) => seed))(
+/** An outcome that nobody collected, and a move that waits for members which have just started. */
+const onceBroken = [275, 614];
+
+it.each([...Array.from({ length: someOf(10) }, (_, seed) => seed), ...onceBroken])(
   "volumes keep their rules in chaos, seed %d",
   async (seed) => {
     expect((await runVolumeChaos(seed)).broken).toBeUndefined();

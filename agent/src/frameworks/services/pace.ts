@@ -27,10 +27,18 @@ export function settledOf(spec: Paced, counts: InstanceCounts, nowMs: number): n
   return goodOf(counts).filter((one) => isSettled(spec, one, nowMs)).length;
 }
 
-/** When the next good instance will be settled, monotonic. */
-export function nextSettledMs(spec: Paced, counts: InstanceCounts, nowMs: number): number {
+/**
+ * When the next good instance will be settled, monotonic. `isAwaited`: a member waits for that, as in
+ * a move, though no version is replaced.
+ */
+export function nextSettledMs(
+  spec: Paced,
+  counts: InstanceCounts,
+  nowMs: number,
+  isAwaited: boolean,
+): number {
   const settleMs = settleMsOf(spec);
-  if (settleMs === 0 || !replaces(counts)) return Infinity;
+  if (settleMs === 0 || !(isAwaited || replaces(counts))) return Infinity;
   const times = goodOf(counts).map(({ readySinceMs = Infinity }) => readySinceMs + settleMs);
   return Math.min(Infinity, ...times.filter((atMs) => atMs > nowMs));
 }

@@ -318,7 +318,7 @@ export class SchedulerState {
       const { untilMs } = service.backoff;
       if (untilMs > at.nowMs) dueMs = Math.min(dueMs, untilMs);
       dueMs = Math.min(dueMs, this.provenAtMs(service, at) ?? Infinity);
-      dueMs = Math.min(dueMs, nextSettledMs(service.spec, counts, at.nowMs));
+      dueMs = Math.min(dueMs, nextSettledMs(service.spec, counts, at.nowMs, this.stops.has(name)));
       if (this.awaitsStep(service)) dueMs = Math.min(dueMs, at.nowMs + stepCheckMs);
       if (service.stays !== undefined) dueMs = Math.min(dueMs, at.nowMs + roomCheckMs);
       if (service.spec.volumes && this.nodes.draining.size > 0)
