@@ -3,6 +3,7 @@ import { Constraint, Size } from "@covey/constructs";
 import type { Cluster } from "@covey/constructs";
 import { run } from "../../../scripts/command";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
+import { expectDone } from "../terraform-project";
 import { addSmallCeph, type CephImages, eventually } from "./ceph-lab";
 import { ceph, disposable, expectNothingAfterDestroy, fileOf } from "./ceph-site";
 import { expectOneWriterAndAllLines, inTask, lab, ledger, newDisk, place } from "./ceph-site";
@@ -56,9 +57,10 @@ function program(cluster: Cluster): void {
     });
 }
 
-function deploy(changes: Partial<typeof wanted> = {}): Promise<unknown> {
+async function deploy(changes: Partial<typeof wanted> = {}): Promise<void> {
   Object.assign(wanted, changes);
-  return place.deploy(program);
+  place.write(program);
+  expectDone(await place.project.start("apply", "-auto-approve").ended);
 }
 
 async function expectWrites(osds = 5): Promise<void> {
