@@ -13,6 +13,8 @@ import { type VolumeModel, volumeSchema } from "./schema";
 
 /** The nodes may be destroyed next, so a delete waits this long for them to unmount or remove the data. */
 const closeWithinMs = 30_000;
+/** A storage may be destroyed next too, and a mount that does not end is locked out only after a minute. */
+const closeOnStorageWithinMs = 120_000;
 
 // No `inDoubt`: Terraform would replace a volume whose create failed, and so delete data.
 const volume: DeclaredResource<VolumeView, VolumeModel> = {
@@ -50,7 +52,10 @@ export const volumeResource = withProviderData<ProviderData>().resource({
 
   async delete(context, state) {
     await takeBack(volume, context, state);
-    const deadline = deadlineIn(closeWithinMs, context.signal);
+    const deadline = deadlineIn(
+      state.storage ? closeOnStorageWithinMs : closeWithinMs,
+      context.signal,
+    );
     const left = await withCluster(accessOf(state.cluster), (client) =>
       closed(client, state.name, deadline),
     );
