@@ -104,7 +104,7 @@ describe("Ceph", () => {
       "store-coordinator d834d8787f84",
       "store-mon 44cc64350636",
       "store-mgr f964c1129bf6",
-      "store-osd 1900ce5b0068",
+      "store-osd c037448579d1",
       "store-mds 50aaffd1a54b",
       "store-s3 8f73e26bdfc5",
     ]);

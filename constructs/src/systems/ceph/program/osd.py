@@ -194,7 +194,8 @@ def stop():
     was_asked = ASKED.exists() and time.time() - ASKED.stat().st_mtime < 30
     while not was_asked:
         try:
-            if not ceph.ask("status")["fsmap"].get("up"):
+            # The monitors keep the last metadata server in their list, and only call it laggy.
+            if all("laggy" in one["status"] for one in ceph.ask("status")["fsmap"]["by_rank"]):
                 break
         except FAILURES:
             break
