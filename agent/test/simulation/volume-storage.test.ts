@@ -119,3 +119,19 @@ describe("a volume on a shared storage", () => {
     expect(writers()).toEqual([]);
   });
 });
+
+it.each([500, 1500, 2500])(
+  "moves a volume at once if an order went to its host %i ms after the death",
+  async (afterMs) => {
+    cluster = await new VolumeCluster("late order", 5, { timing: undefined }).start();
+    await cluster.declare("site", { storage, constraints });
+    await cluster.world.put(mounting("site", ["site"]));
+    await cluster.settled();
+    const [[node = ""], diedMs] = [writers(), cluster.world.clock.nowMs()];
+    cluster.world.powerOff(node);
+    await cluster.pass(afterMs);
+    await cluster.declare("site", { storage, constraints, sizeMiB: 200 });
+    await movedFrom(node);
+    expect(cluster.world.clock.nowMs() - diedMs).toBeLessThan(9000);
+  },
+);

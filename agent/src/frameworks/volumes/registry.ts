@@ -16,6 +16,7 @@ import { mountOf } from "../../model/volume/mount";
 import type { VolumeAnswer, VolumeOrder } from "../../model/volume/order";
 import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
 import type { Catalog } from "../../ports/catalog";
+import { every } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
@@ -23,6 +24,8 @@ import type { OrderVolume } from "../../ports/volumes";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
+
+const lostCheckMs = 250;
 
 /** The adapters and the framework that volumes call. */
 export interface VolumesWorld {
@@ -163,11 +166,26 @@ export class Registry {
     order: VolumeOrder,
     unanswered: "conflict" | "recovering" = "conflict",
   ): Promise<Exclude<VolumeAnswer, { kind: "failed" }>> {
-    const answer = await this.world.orderVolume(node, order).catch((error: unknown) => {
+    const answer = await this.answerOf(node, order).catch((error: unknown) => {
       throw new ControlError(unanswered, `node ${node}: ${errorMessage(error)}`);
     });
     if (answer.kind !== "failed") return answer;
     throw new ControlError("conflict", `node ${node}: ${answer.message}`);
+  }
+
+  /**
+   * Stops waiting when the master loses the node. A dead host closes no connection, so the order
+   * would block its volume until the deadline, and delay the move to another node.
+   */
+  private answerOf(node: string, order: VolumeOrder): Promise<VolumeAnswer> {
+    const answer = this.world.orderVolume(node, order);
+    if (this.master.isLost(node)) return answer;
+    return new Promise((resolve, reject) => {
+      const watch = every(this.host.clock, lostCheckMs, () => {
+        if (this.master.isLost(node)) reject(new Error("the master has lost contact with it"));
+      });
+      void answer.then(resolve, reject).finally(() => watch.cancel());
+    });
   }
 }
 
