@@ -1,4 +1,5 @@
 import type { ServiceSpec } from "../../src/model/service";
+import { isTerminal } from "../../src/model/task/task";
 import { seeds } from "./seeds";
 import { mounting, VolumeCluster } from "./volume-cluster";
 
@@ -133,5 +134,35 @@ it.each([500, 1500, 2500])(
     await cluster.declare("site", { storage, constraints, sizeMiB: 200 });
     await movedFrom(node);
     expect(cluster.world.clock.nowMs() - diedMs).toBeLessThan(9000);
+  },
+);
+
+it.each([storage, undefined])(
+  "calls no deleted volume claimed once its task has ended, on storage %s",
+  async (place) => {
+    cluster = await new VolumeCluster("deleted", 5).start();
+    const { world } = cluster;
+    await cluster.declare("site", { storage: place, onDestroy: "delete", deleteAfterMs: 0 });
+    await world.put(mounting("site", ["site"]));
+    await cluster.settled();
+    await world.settled(cluster.volumes.deleteVolume("site"));
+    const deleted = world.services().deleteService("site");
+    const seen = new Set<string>();
+    const isGone = (): boolean => {
+      const [volume] = cluster.volumes.volumes();
+      if (
+        volume &&
+        world
+          .masterControl()
+          .tasks()
+          .every(({ state }) => isTerminal(state))
+      )
+        seen.add(volume.members[0]?.state ?? "");
+      return !volume;
+    };
+    expect(await world.until(isGone, 60_000, 1)).toBeDefined();
+    await deleted;
+    expect([...seen]).toContain("removing");
+    expect([...seen]).not.toContain("claimed");
   },
 );

@@ -173,7 +173,10 @@ const moveSentences: Record<Move["phase"], (other: string) => string> = {
 };
 
 function useState({ registry, volume, number, member: { claims }, memory }: Seen): Said {
-  const ending = claims.find(({ releasing }) => releasing);
+  // A destroy waits for "releasing" but not for "claimed", and may ask before the next pass.
+  const ending = claims.find(
+    ({ task, releasing }) => releasing || (volume.removed && !registry.master.task(task)),
+  );
   if (ending) return ["releasing", `it waits until the container of ${ending.task} has ended`];
   const holders = claims.map(({ task }) => task);
   const waiting = registry
