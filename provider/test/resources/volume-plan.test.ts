@@ -106,3 +106,10 @@ describe.each(["first", "last"])("a rename that is planned %s is refused", (orde
     expect(await planBoth(null, prior)).toMatch(/error: .*on_destroy = "keep" before/);
   });
 });
+
+it("asks again if the cluster does not say whether a destroyed volume is gone", async () => {
+  const failure = { status: 500, code: "internal", detail: "the master has a fault" };
+  cluster.problems = [{ status: 204 }, failure, failure];
+  const destroyed = await new Driver("covey_volume").destroy(await used(volume("data")));
+  expect([destroyed.error, cluster.problems]).toEqual(["", []]);
+});

@@ -107,11 +107,12 @@ async function closed(
   deadline: Deadline,
 ): Promise<VolumeView | undefined> {
   for (;;) {
-    const view = await client.findVolume(name).catch(() => undefined);
-    const isOver = !view?.members.some(({ state }) =>
-      ["free", "releasing", "removing"].includes(state),
-    );
-    if (isOver || deadline.signal.aborted) return view;
+    // A question without an answer says nothing about the volume.
+    const view = await client.findVolume(name).catch(() => null);
+    const isBusy =
+      view === null ||
+      view?.members.some(({ state }) => ["free", "releasing", "removing"].includes(state));
+    if (!isBusy || deadline.signal.aborted) return view ?? undefined;
     await pause(100, deadline);
   }
 }
