@@ -56,6 +56,9 @@ export {
 export type { Problem, ProblemCode } from "./problem";
 export { version } from "./version";
 export { newestPart, olderAgents } from "./since";
+export { leastOf } from "../model/scale";
+export { scaleProblems, yieldingJobProblems } from "./scale";
+export type { ScaleView } from "./scale";
 export { everywhereProblems } from "./everywhere";
 export { nameSchema, rollbackSchema, serviceSchema, toServiceSpec } from "./service";
 export type {

@@ -17,6 +17,7 @@ import { networkProblems, portProblems } from "./ports";
 import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
+import { yieldingJobProblems } from "./scale";
 import type { DigestOf } from "./secret-digest";
 import { mountProblems } from "./volume-rules";
 
@@ -27,6 +28,7 @@ type Parsed = ParsedOf<typeof jobInputFields>;
 /** `PUT /v1/jobs/NAME`: the whole job, idempotent. */
 export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
   ...timeProblems(job),
+  ...yieldingJobProblems(job),
   ...networkProblems(job),
   ...portProblems(job),
   ...everywhereProblems({ ...job, instances: undefined }),

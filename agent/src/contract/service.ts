@@ -14,6 +14,7 @@ import { networkProblems, portProblems } from "./ports";
 import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
+import { scaleProblems, type ScaleView } from "./scale";
 import type { DigestOf } from "./secret-digest";
 import type { WhyView } from "./views";
 import { mountProblems } from "./volume-rules";
@@ -35,11 +36,10 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...nameProblems(service),
   ...networkProblems(service),
   ...exclusiveProblems(service),
-  ...everywhereProblems({
-    ...service,
+  ...[everywhereProblems, scaleProblems].flatMap((problemsOf) =>
     // The default cannot be distinguished from a 1 that was sent.
-    instances: service.instances === 1 ? undefined : service.instances,
-  }),
+    problemsOf({ ...service, instances: service.instances === 1 ? undefined : service.instances }),
+  ),
   ...portProblems(service),
   ...within("health", checkProblems(service.health, service.ports)),
   ...within("readiness", checkProblems(service.readiness, service.ports)),
@@ -230,6 +230,8 @@ export interface ServiceView {
   readonly rolledBack?: RolledBack | undefined;
   /** undefined: no new version is being tried out. */
   readonly canary?: CanaryView | undefined;
+  /** undefined: the service has a fixed number of instances. */
+  readonly scale?: ScaleView | undefined;
   /** undefined: no member refuses to stop. */
   readonly stopRefused?: StopRefusal | undefined;
   /** The output of the failing checks in `problems`. undefined: none fails. */

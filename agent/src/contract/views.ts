@@ -1,3 +1,4 @@
+import type { ScaleView } from "./scale";
 import type { MemberStatus } from "../model/mesh/member";
 import type { Resources } from "../model/sharing/resources";
 import type { Refusal } from "../model/sharing/scheduler";
@@ -203,6 +204,8 @@ export interface WhyView {
   readonly healthy: number;
   /** One sentence: why not all instances run, or that they do. */
   readonly summary: string;
+  /** undefined: the service has a fixed number of instances. */
+  readonly scale?: ScaleView | undefined;
   /** Why each node refused the last instance that found no place; empty if all have one. */
   readonly refusals: readonly Refusal[];
   /** Recently ended instances, newest first, at most ten. */

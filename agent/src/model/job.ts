@@ -62,6 +62,7 @@ const {
   mayStop: _mayStop,
   beforeStop: _beforeStop,
   problems: _problems,
+  loadCommand: _load,
   consulToken: _token,
   ...container
 } = templateFields;
@@ -146,6 +147,12 @@ export const jobFields = {
     optional: true,
     unless: false,
     says: "The job may run twice for the same time. If its node is lost, it starts anew elsewhere at once. Otherwise the run waits until the node is back or is declared gone.",
+  }),
+  yields: flag({
+    optional: true,
+    unless: false,
+    since: "0.3.0",
+    says: "With `mayRepeat`: attempts use only idle room, and are taken back when a firm task needs it. They then start again, which costs no retry.",
   }),
   everywhere: flag({
     optional: true,

@@ -1,5 +1,7 @@
 import type { InputOf, StoredOf } from "./definition/field";
 import { choice, flag, list, map, object, text, whole } from "./definition/field";
+import { instancesMost, scaleFields } from "./scale";
+import { servicePattern } from "./task/task-names";
 import { containerPatterns } from "./task/container";
 import { askedFields } from "./task/health";
 import { taskLimits } from "./task/limits";
@@ -8,17 +10,13 @@ import { protocols, templateFields } from "./task/task";
 import { volumePattern } from "./volume/mount";
 
 export const serviceLimits = {
-  instances: 10_000,
+  instances: instancesMost,
   constraints: 16,
   tags: 64,
   revisionCharacters: 256,
 } as const;
 
-/** A DNS label: the service is found as `NAME.service.consul`. */
-export const servicePattern = {
-  regex: /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/,
-  rule: "a DNS label: 1 to 63 of a-z, 0-9 and '-', starting with a letter, not ending with '-'",
-} as const;
+export { servicePattern };
 
 const portFields = {
   name: text({
@@ -172,6 +170,20 @@ export const serviceFields = {
     unless: false,
     since: "0.2.0",
     says: "In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.",
+  }),
+  scale: object({
+    inPlace: true,
+    optional: true,
+    since: "0.3.0",
+    fields: scaleFields,
+    says: "In place of `instances`: the number of instances follows a load. An apply does not reset it.",
+  }),
+  yields: flag({
+    inPlace: true,
+    optional: true,
+    unless: false,
+    since: "0.3.0",
+    says: "With `scale`: the instances above its `min` use only idle room, and are taken back when a firm task needs it.",
   }),
   ...templateFields,
   ports: list({

@@ -187,6 +187,8 @@ export interface Containers {
     timeoutMs: number,
     env?: ExecEnv,
   ): Promise<ExecOutcome>;
+  /** The time that processors have spent on a running container. undefined: the engine does not count it. */
+  cpuMs(id: string): Promise<number | undefined>;
   /**
    * Follows the engine's events until the signal aborts. Reconnects by itself and then reports
    * `resync`.

@@ -23,6 +23,7 @@ export const mesosReasons: Readonly<Record<TaskReason, string | undefined>> = {
   unhealthy: "REASON_TASK_HEALTH_CHECK_STATUS_UPDATED",
   "docker-unavailable": "REASON_CONTAINER_LAUNCH_FAILED",
   "killed-by-framework": undefined,
+  "taken-back": "REASON_CONTAINER_PREEMPTED",
   "node-drained": "REASON_AGENT_DRAINING",
   "node-lost": "REASON_AGENT_REMOVED",
   "framework-removed": "REASON_FRAMEWORK_REMOVED",

@@ -20,4 +20,6 @@ export interface Offer {
   readonly attributes: Readonly<Record<string, string>>;
   /** When the node will be out of service. undefined: nothing is planned. */
   readonly unavailability?: Unavailability | undefined;
+  /** The kernel has held this room for one task of this service or job (see `RoomWant`). */
+  readonly heldFor?: string | undefined;
 }

@@ -34,6 +34,8 @@ export function isAsked(spec: { readonly [K in StopCommand]?: object | undefined
 export type MemberQuestion = { readonly taskId: string; readonly timeoutMs: number } & (
   | { readonly kind: "has-name"; readonly name: string }
   | { readonly kind: "is-free-of"; readonly problem: string }
+  | { readonly kind: "load"; readonly path: string }
+  | { readonly kind: "cpu-time" }
   | { readonly kind: StopCommand; readonly reason: StopReason }
 );
 
@@ -42,4 +44,8 @@ export interface MemberAnswer {
   readonly refusal?: string | undefined;
   /** For `is-free-of`: how the check has ended. `refusal` is then its output. */
   readonly exitCode?: number | undefined;
+  /** For `load`: what the command has printed. */
+  readonly output?: string | undefined;
+  /** For `cpu-time`: the time that processors have spent on the container. */
+  readonly cpuMs?: number | undefined;
 }

@@ -35,7 +35,14 @@ export const taskLabels = {
   commaTags: "covey.comma-tags",
   /** At most one of a framework's tasks with the same value may run at a time. */
   exclusive: "covey.exclusive",
+  /** The task may be taken back while its service or job has more tasks than this number. */
+  yields: "covey.yields",
 } as const;
+
+/** The service or job of a task. */
+export function workloadOf(labels: Readonly<Record<string, string>>): string {
+  return labels[taskLabels.service] ?? labels[taskLabels.job] ?? "";
+}
 
 /** The labels by which an agent reports a container's image. New terms do not replace them. */
 export function imageLabelsOf(labels: Readonly<Record<string, string>>): Record<string, string> {

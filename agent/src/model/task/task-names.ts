@@ -27,3 +27,9 @@ export function mesosTaskNames({ framework, id: taskId, name, catalogName }: Tas
 export function mesosTaskState({ state, reason }: Pick<TaskStatus, "state" | "reason">): TaskState {
   return state === "TASK_FAILED" && reason === "unhealthy" ? "TASK_KILLED" : state;
 }
+
+/** A DNS label: the service is found as `NAME.service.consul`. */
+export const servicePattern = {
+  regex: /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/,
+  rule: "a DNS label: 1 to 63 of a-z, 0-9 and '-', starting with a letter, not ending with '-'",
+} as const;

@@ -63,6 +63,7 @@ export const taskReasons = [
   "docker-unavailable",
   "killed-by-framework",
   "node-drained",
+  "taken-back",
   "node-lost",
   "framework-removed",
   "invalid-offer",
@@ -92,6 +93,14 @@ const problemFields = {
     fields: askedFields,
     says: "A check of the kind `command`. It runs at most every 5 s. The exit code 2 makes the problem an error, and any other but 0 a warning.",
   }),
+} as const;
+
+const loadCommandFields = {
+  command: command({
+    ...stopCommandFields.command,
+    says: "The program and its arguments. It runs in a ready instance's container, finds the path that is asked for in `COVEY_LOAD_PATH`, and prints the report in at most 512 bytes.",
+  }),
+  timeoutMs: whole({ ...stopCommandFields.timeoutMs, default: 5000, max: 5000 }),
 } as const;
 
 /** The image that a version of a service ran when it became good. */
@@ -253,6 +262,13 @@ export const templateFields = {
     of: object({ fields: problemFields }),
     max: taskLimits.problems,
     says: "While one of these checks fails in an instance, its output is a standing problem of the service. They replace nothing and hold up no update.",
+  }),
+  loadCommand: object({
+    optional: true,
+    wire: 51,
+    since: "0.3.0",
+    fields: loadCommandFields,
+    says: "Reports the load for services that scale by a report of this one. Without it, they read the report by HTTP.",
   }),
   consulToken: flag({
     optional: true,
