@@ -49,6 +49,7 @@ export class MemoryContainers implements Containers {
   /** The outcome of commands by `TASK COMMAND`. All others go to `program`, or exit with 0. */
   readonly execs = new Map<string, ExecOutcome>();
   program?: (spec: TaskSpec, command: readonly string[], env: ExecEnv) => Promise<ExecOutcome>;
+  cpuMsOf?: (spec: TaskSpec) => number;
   /** Every change in order: `create t1`, `start t1`, ... */
   readonly journal: string[] = [];
   /** Called after each requested change, before the caller hears of it. */
@@ -194,6 +195,10 @@ export class MemoryContainers implements Containers {
   discard(directories: readonly string[]): Promise<void> {
     for (const one of directories) this.changed(`discard ${one}`);
     return Promise.resolve();
+  }
+
+  cpuMs(id: string): Promise<number | undefined> {
+    return this.call("cpuMs", () => this.cpuMsOf?.(this.get(id).spec));
   }
 
   async exec(

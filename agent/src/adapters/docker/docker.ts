@@ -2,6 +2,7 @@
  * The node's containers, through Docker's API on a unix socket. Containers without this cluster's
  * and node's labels are invisible to it.
  */
+import { cpuMsOf, type EngineStats } from "./tasks/usage";
 import type Docker from "dockerode";
 import type { ContainerInfo, ContainerInspectInfo } from "dockerode";
 import { artifactId, artifactName } from "../../model/task/provision";
@@ -240,6 +241,15 @@ class DockerContainers implements Containers {
       () => this.execs.run(id, command, timeoutMs, env),
       { deadlineMs: timeoutMs + this.deadlineMs },
     );
+  }
+
+  async cpuMs(id: string): Promise<number | undefined> {
+    const stats = await this.engine.call(`reading the use of container ${short(id)}`, (signal) =>
+      this.engine.dial(`/containers/${id}/stats`, signal, {
+        query: { stream: "false", "one-shot": "true" },
+      }),
+    );
+    return cpuMsOf(stats as EngineStats);
   }
 
   watch(listener: (event: ContainerEvent) => void, signal: AbortSignal): void {

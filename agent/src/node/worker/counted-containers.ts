@@ -81,6 +81,10 @@ export class CountedContainers implements Containers {
     return this.counted("exec", this.engine.exec(...command));
   }
 
+  cpuMs(id: string): Promise<number | undefined> {
+    return this.engine.cpuMs(id);
+  }
+
   watch(listener: (event: ContainerEvent) => void, signal: AbortSignal): void {
     this.engine.watch(listener, signal);
   }

@@ -1,3 +1,4 @@
+import { loadPathVariable } from "../../model/scale";
 import { type MemberAnswer, type MemberQuestion, stopReasonVariable } from "../../model/task/stop";
 import type { ProbeFault } from "../../ports/prober";
 import { probeOf, type ProbeWorld, runs } from "./probe";
@@ -15,6 +16,9 @@ export async function answerFor(
   if (task?.reported !== "TASK_RUNNING" || task.containerId === undefined)
     throw new Error("the task does not run there");
   if (question.kind === "is-free-of") return report(task, task.containerId, question, world);
+  if (question.kind === "load") return load(task, task.containerId, question.path, world);
+  if (question.kind === "cpu-time")
+    return { cpuMs: await world.containers.cpuMs(task.containerId) };
   const fault = await faultOf(task, task.containerId, question, world);
   return { refusal: typeof fault === "object" ? fault.late : fault };
 }
@@ -37,10 +41,27 @@ async function report(
   return { refusal: output || `${check} ended with exit code ${exitCode}`, exitCode };
 }
 
+async function load(
+  { spec: { loadCommand } }: Task,
+  containerId: string,
+  path: string,
+  { containers }: ProbeWorld,
+): Promise<MemberAnswer> {
+  if (!loadCommand) return { refusal: "it has no loadCommand" };
+  const { command, timeoutMs } = loadCommand;
+  const { exitCode, output } = await containers.exec(containerId, command, timeoutMs, {
+    [loadPathVariable]: path,
+  });
+  if (exitCode === 0) return { output };
+  if (exitCode === undefined)
+    return { refusal: `its loadCommand has not ended in ${timeoutMs} ms` };
+  return { refusal: output || `its loadCommand ended with exit code ${exitCode}` };
+}
+
 async function faultOf(
   { spec }: Task,
   containerId: string,
-  question: Exclude<MemberQuestion, ProblemQuestion>,
+  question: Exclude<MemberQuestion, { kind: "is-free-of" | "load" | "cpu-time" }>,
   world: ProbeWorld,
 ): Promise<ProbeFault | undefined> {
   if (question.kind === "has-name") {

@@ -124,7 +124,7 @@ export function neededBy({ image, imageBuild, provision }: TaskSpec): string[] {
 }
 
 /** The master's own reasons to end a task. Any other reason comes from its framework. */
-const masterReasons = ["node-drained", "framework-removed"] as const;
+const masterReasons = ["node-drained", "framework-removed", "taken-back"] as const;
 
 export function killedFor(reason: string): TaskReport {
   return {

@@ -37,6 +37,11 @@ export function usageOf({
   };
 }
 
+/** The engine counts nanoseconds, and says 0 for a container that has ended. */
+export function cpuMsOf({ cpu_stats: now = {} }: EngineStats): number | undefined {
+  return ticksOf(now) > 0 ? ticksOf(now) / 1e6 : undefined;
+}
+
 function cpusOf(now: CpuStats, before: CpuStats): number {
   const used = ticksOf(now) - ticksOf(before);
   const passed = (now.system_cpu_usage ?? 0) - (before.system_cpu_usage ?? 0);
