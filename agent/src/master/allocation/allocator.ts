@@ -8,16 +8,16 @@ import * as holdings from "./holdings";
 import type { InverseOffer } from "./maintenance";
 import * as maintenance from "./maintenance";
 import type { Offered, Outlook } from "./outlook";
-import { outlook } from "./outlook";
+import { guaranteesLack, outlook, partOf, quotaRoom } from "./outlook";
 import type { Portion } from "../../model/sharing/portion";
-import type { ScalarKind } from "./quantity/scalars";
-import { unitsOf } from "./quantity/scalars";
+import type { ScalarKind, ScalarUnits } from "./quantity/scalars";
+import { at, scalarsOf, unitsOf } from "./quantity/scalars";
 import { refuse } from "./filters";
 import type { Quota } from "./roles";
 import type { AllocatorOptions } from "./state";
 import { AllocationError, AllocatorState } from "./state";
 import * as supply from "./supply";
-import type { NodeTerms, Unavailability } from "./supply-node";
+import { isOfferable, type NodeTerms, type Unavailability } from "./supply-node";
 
 /**
  * An offer to be made of one node to one framework in one of its roles. The framework holds the
@@ -98,6 +98,14 @@ export class Allocator {
     const node = this.state.node(name);
     this.state.touch(node, () => {
       node.inactive = undefined;
+    });
+  }
+
+  /** While it is held, no cycle offers the node. Its free resources still count as available. */
+  setHeld(name: string, held: boolean): void {
+    const node = this.state.node(name);
+    this.state.touch(node, () => {
+      node.held = held;
     });
   }
 
@@ -264,5 +272,31 @@ export class Allocator {
    */
   outlook(who: Omit<Holder, "node">, offered: readonly Offered[]): Outlook {
     return outlook(this.state, this.state.claimant(who.framework, who.role), offered);
+  }
+
+  /** The free resources of one node that the framework may use, whatever the quotas. */
+  freeFor({ framework, role, node: name }: Holder): readonly Portion[] {
+    const node = this.state.node(name);
+    return isOfferable(node) ? partOf(node, this.state.claimant(framework, role), []).portions : [];
+  }
+
+  /** The quotas' part of `outlook`, if `returned` were free and `taken` were not. */
+  quotaRoom(
+    who: Omit<Holder, "node">,
+    returned: readonly Offered[],
+    taken: readonly Offered[],
+  ): ReturnType<typeof quotaRoom> {
+    return quotaRoom(this.state, this.state.claimant(who.framework, who.role), { returned, taken });
+  }
+
+  /** 0 if all guarantees could be met with `returned` free and `taken` not. It grows with what lacks. */
+  guaranteesLack(returned: readonly Offered[], taken: readonly Offered[]): number {
+    return guaranteesLack(this.state, { returned, taken });
+  }
+
+  /** The largest fraction of the cluster among these amounts. */
+  shareOf(amounts: ScalarUnits): number {
+    const { total } = this.state.tree;
+    return Math.max(...scalarsOf(amounts).map((amount, k) => amount / (at(total, k) || Infinity)));
   }
 }

@@ -66,7 +66,7 @@ export class Cycle {
     state.candidates.clear();
     const worthwhile = nodes.filter((node) => {
       state.heldBack.delete(node);
-      return isOfferable(node) && this.restOf(node) !== "for-nobody";
+      return isOfferable(node) && !node.held && this.restOf(node) !== "for-nobody";
     });
     for (const node of worthwhile) node.usedPart = usedPartOf(node);
     return worthwhile.sort((a, b) => b.usedPart - a.usedPart || a.serial - b.serial);

@@ -17,11 +17,14 @@ import {
   unitsOf,
   zeroScalars,
 } from "./quantity/scalars";
-import { mayUse, owed, roomBesideGuarantees, roomUnderLimits } from "./roles";
+import { mayUse } from "../../model/sharing/role";
+import { owed, roomBesideGuarantees, roomUnderLimits } from "./roles";
 import type { Role } from "./roles";
 import { sumInto, sumOf, unreserved } from "./supply-node";
 
 export type Reason = Omit<Refusal, "node">;
+
+const held = { rule: "held", message: "room is being made on it for a task that waits" };
 
 /**
  * Why this framework is not offered this node. The reason is computed from the current state,
@@ -33,7 +36,11 @@ export function explain(
   who: { readonly framework: string; readonly role: string },
   nowMs: number,
 ): Refusal | undefined {
-  const reason = explainAbsence(node) ?? ofClaimant(state, who) ?? ofPair(state, node, who, nowMs);
+  const reason =
+    explainAbsence(node) ??
+    (node.held ? held : undefined) ??
+    ofClaimant(state, who) ??
+    ofPair(state, node, who, nowMs);
   return reason && { node: node.name, ...reason };
 }
 

@@ -3,7 +3,7 @@ import type { Scalars } from "./quantity/scalars";
 import { covers, isZero } from "./quantity/scalars";
 import type { Stock } from "./quantity/stock";
 import { coversItems, coversStock, findStock } from "./quantity/stock";
-import { mayUse } from "./roles";
+import { mayUse } from "../../model/sharing/role";
 import type { AllocatorState, Edge } from "./state";
 import type { SupplyNode } from "./supply-node";
 import { unreserved } from "./supply-node";

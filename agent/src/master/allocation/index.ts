@@ -4,6 +4,7 @@
  */
 export { Allocator } from "./allocator";
 export type { Allocation, Grant, Holder } from "./allocator";
+export type { Offered } from "./outlook";
 export type { InverseOffer } from "./maintenance";
 export type { FrameworkTerms } from "./claimant";
 export { portion } from "../../model/sharing/portion";

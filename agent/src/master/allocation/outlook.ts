@@ -3,11 +3,12 @@ import { joinPortions } from "../../model/sharing/portion";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { Claimant } from "./claimant";
 import { explainAbsence, explainIneligibility } from "./explain";
-import type { ScalarUnits } from "./quantity/scalars";
+import type { Scalars, ScalarUnits } from "./quantity/scalars";
 import { addScaled, at, copyScalars, scalarKinds, zeroScalars } from "./quantity/scalars";
 import type { Stock } from "./quantity/stock";
 import { portionOf } from "./quantity/stock";
-import { mayUse, owed, roomBesideGuarantees, roomUnderLimits } from "./roles";
+import { mayUse } from "../../model/sharing/role";
+import { owed, roomBesideGuarantees, roomUnderLimits } from "./roles";
 import type { AllocatorState } from "./state";
 import type { SupplyNode } from "./supply-node";
 import { isOfferable, stocksOf } from "./supply-node";
@@ -47,11 +48,7 @@ export function outlook(
   claimant: Claimant,
   offered: readonly Offered[],
 ): Outlook {
-  const back = offered.flatMap(({ framework, role, node: name, portions }) => {
-    const node = state.nodes.get(name);
-    const holder = state.frameworks.get(framework)?.claimants.get(role);
-    return node && holder ? [{ holder, node, portions }] : [];
-  });
+  const back = knownOf(state, offered);
   const portionsBack = new Map<SupplyNode, Portion[]>();
   for (const { node, portions } of back)
     portionsBack.set(node, [...(portionsBack.get(node) ?? []), ...portions]);
@@ -62,10 +59,10 @@ export function outlook(
     if (why) refusals.push({ node: node.name, ...why });
     else nodes.push(partOf(node, claimant, portionsBack.get(node) ?? []));
   }
-  return { nodes, refusals, ...roomWith(state, claimant, back) };
+  return { nodes, refusals, ...quotaRoom(state, claimant, { returned: offered, taken: [] }) };
 }
 
-function partOf(
+export function partOf(
   node: SupplyNode,
   { role: { path } }: Claimant,
   back: readonly Portion[],
@@ -84,30 +81,67 @@ function partOf(
   };
 }
 
-/**
- * Quota counts offered resources as consumed. They are subtracted for this calculation and then
- * added back exactly.
- */
-function roomWith(
+/** Resources that would be free again, and free ones that would be taken. */
+export interface Supposed {
+  readonly returned: readonly Offered[];
+  readonly taken: readonly Offered[];
+}
+
+export function quotaRoom(
   state: AllocatorState,
   { role }: Claimant,
-  back: readonly Returned[],
+  supposed: Supposed,
 ): Pick<Outlook, "underLimits" | "besideGuarantees"> {
-  const { roles } = state;
+  return supposing(state, supposed, (available) => ({
+    underLimits: amountsOf((k) => roomUnderLimits(role, k)),
+    besideGuarantees: amountsOf((k) =>
+      roomBesideGuarantees(owed(role, k), at(available, k), at(state.roles.headroom, k)),
+    ),
+  }));
+}
+
+/** The sum of the cluster's fractions by which the unmet guarantees exceed what is free. */
+export function guaranteesLack(state: AllocatorState, supposed: Supposed): number {
+  const { roles, tree } = state;
+  return supposing(state, supposed, (available) =>
+    scalarKinds.reduce(
+      (sum, _, k) =>
+        sum +
+        Math.max(0, at(roles.headroom, k) - Math.max(0, at(available, k))) /
+          (at(tree.total, k) || 1),
+      0,
+    ),
+  );
+}
+
+/** Quota counts offered resources as consumed. They are changed for the calculation, and then changed back exactly. */
+function supposing<T>(
+  state: AllocatorState,
+  { returned, taken }: Supposed,
+  calculate: (available: Scalars) => T,
+): T {
   const available = zeroScalars();
   copyScalars(state.available, available);
-  const unreserved = back.map(({ holder, node, portions }) => {
-    const { scalars } = stocksOf(portions)[0] as Stock;
-    if (isOfferable(node)) addScaled(available, scalars, 1);
-    return { role: holder.role, scalars };
+  const changesOf = (all: readonly Offered[], freed: 1 | -1) =>
+    knownOf(state, all).map(({ holder, node, portions }) => {
+      const { scalars } = stocksOf(portions)[0] as Stock;
+      if (isOfferable(node)) addScaled(available, scalars, freed);
+      return { role: holder.role, scalars, freed };
+    });
+  const changes = [...changesOf(returned, 1), ...changesOf(taken, -1)];
+  for (const { role, scalars, freed } of changes)
+    state.roles.consume(role, scalars, freed === 1 ? -1 : 1);
+  const result = calculate(available);
+  for (const { role, scalars, freed } of changes) state.roles.consume(role, scalars, freed);
+  return result;
+}
+
+function knownOf(state: AllocatorState, offered: readonly Offered[]): Returned[] {
+  return offered.flatMap(({ framework, role, node: name, portions }) => {
+    const node = state.nodes.get(name);
+    const holder = state.frameworks.get(framework)?.claimants.get(role);
+    return node && holder ? [{ holder, node, portions }] : [];
   });
-  for (const one of unreserved) roles.consume(one.role, one.scalars, -1);
-  const underLimits = amountsOf((k) => roomUnderLimits(role, k));
-  const besideGuarantees = amountsOf((k) =>
-    roomBesideGuarantees(owed(role, k), at(available, k), at(roles.headroom, k)),
-  );
-  for (const one of unreserved) roles.consume(one.role, one.scalars, 1);
-  return { underLimits, besideGuarantees };
 }
 
 interface Returned {

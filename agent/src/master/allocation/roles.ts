@@ -221,14 +221,3 @@ export class Roles {
     for (const child of role.children) this.renewChains(child);
   }
 }
-
-const slash = 47;
-
-/**
- * Resources reserved for a role may be used by that role and those below it (Mesos
- * Resources::allocatableTo).
- */
-export function mayUse(role: string, reservedFor: string | undefined): boolean {
-  if (reservedFor === undefined || role === reservedFor) return true;
-  return role.charCodeAt(reservedFor.length) === slash && role.startsWith(reservedFor);
-}

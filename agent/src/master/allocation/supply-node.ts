@@ -55,6 +55,8 @@ export interface SupplyNode {
   overdrawn: boolean;
   /** Why the node is not offered. undefined: it is. */
   inactive: Pick<Refusal, "rule" | "message"> | undefined;
+  /** Room is held on it for a task, so no cycle offers it. */
+  held: boolean;
   unavailability: Unavailability | undefined;
   /** The node is out of service right now. */
   closed: boolean;
@@ -80,6 +82,7 @@ export function newNode(name: string, serial: number, terms: NodeTerms): SupplyN
     holdings: new Map(),
     overdrawn: false,
     inactive: undefined,
+    held: false,
     unavailability: undefined,
     closed: false,
     inverse: new Map(),

@@ -36,7 +36,7 @@ export class FairTree {
   /** For leaves. */
   private readonly abilities: number[] = [0];
   private readonly unused: number[] = [];
-  private readonly total: Scalars = zeroScalars();
+  readonly total: Scalars = zeroScalars();
   /** Kinds that are excluded do not count: Mesos' --fair_sharing_excluded_resource_names. */
   private readonly counted: readonly boolean[];
   private stale = false;
