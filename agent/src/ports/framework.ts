@@ -1,5 +1,6 @@
 import type { RunOutputQuery, Schema, StandingProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
+import type { PoolMember, RoomWant } from "../model/sharing/room-want";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
 import type { TaskSpec } from "../model/task/task";
 import type { Clock } from "./clock";
@@ -118,6 +119,8 @@ export interface Framework<Commands extends object = object> {
     attributes: Readonly<Record<string, string>> | undefined,
     at: Instant,
   ): SchedulerCall[];
+  /** Absent: its tasks neither yield nor take room from those that do. */
+  readonly pool?: PoolMember;
   /** Called when a task of any framework is launched or has a new status. */
   task?(task: TaskSpec): void;
   /**
@@ -165,6 +168,13 @@ export interface FrameworkHost {
   refusals(): readonly Refusal[];
   /** The resources that the framework could have, as in `GET /v1/frameworks/ID/supply`. */
   supply(): Supply;
+  /** Absent: the framework runs outside the master. */
+  readonly pool?: {
+    /** Whether room is held for the want, or could be made. */
+    isRoomComing(want: RoomWant): boolean;
+    /** As `supply`, with the resources of all tasks that would yield. */
+    firmSupply(): Supply;
+  };
   /** The version of each agent, by node; absent: it cannot be known here. */
   agents?(): ReadonlyMap<string, string>;
   /**

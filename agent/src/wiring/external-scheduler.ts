@@ -206,6 +206,11 @@ function servicesIn(text: string, file: string, token: string): Services {
     throw new Error(
       `${file}: service '${everywhere.name}' has 'everywhere', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
     );
+  const scaled = result.data.find((service) => service.scale);
+  if (scaled)
+    throw new Error(
+      `${file}: service '${scaled.name}' has 'scale', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
+    );
   const open = result.data.find(
     ({ ports, publicSharedPorts }) => publicSharedPorts ?? ports.some((port) => port.public),
   );

@@ -158,6 +158,8 @@ function lineOf(effect: KernelEffect): string {
       const to = effect.framework === "services" ? "" : `${effect.framework} < `;
       return `${to}${eventLine(effect.event)}`;
     }
+    case "deed":
+      return `deed ${effect.deed.text}`;
     case "sweep-catalog":
       return `sweep ${effect.node}`;
     default:
@@ -167,7 +169,7 @@ function lineOf(effect: KernelEffect): string {
 
 /** Describes an effect that changes the world or the store. */
 function orderLine(
-  effect: Exclude<KernelEffect, { kind: "to-agent" | "to-framework" | "sweep-catalog" }>,
+  effect: Exclude<KernelEffect, { kind: "to-agent" | "to-framework" | "sweep-catalog" | "deed" }>,
 ): string {
   switch (effect.kind) {
     case "admit":

@@ -415,6 +415,10 @@ export class FakeControl
     return (name === "jobs" ? this.jobs : this) as unknown as Commands;
   }
 
+  scaledServices(): ServiceView[] {
+    return this.serviceViews.filter(({ scale }) => scale);
+  }
+
   services(): ServiceView[] {
     this.enter("services");
     return this.serviceViews;

@@ -9,6 +9,7 @@ import type { RoleTerms } from "../../model/sharing/role";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { TaskRecord, TaskSpec, TaskStatus } from "../../model/task/task";
 import type { ControlFault } from "../../ports/control";
+import type { Deed } from "../../ports/control/watch";
 import type { WorkerCommand } from "../../ports/master-link";
 
 /** The kernel's inputs. */
@@ -173,5 +174,7 @@ export type KernelEffect =
   | { readonly kind: "disconnect"; readonly node: string; readonly reason: string }
   /** The framework did not return in time. Store that it is removed for good. */
   | { readonly kind: "framework-removed"; readonly id: string }
+  /** A line for the activity log. */
+  | { readonly kind: "deed"; readonly deed: Deed }
   /** A line for the log: the kernel found and corrected an inconsistency. */
   | { readonly kind: "note"; readonly message: string };

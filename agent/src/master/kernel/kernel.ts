@@ -18,6 +18,10 @@ import { loseOverdue } from "./nodes";
 import { answerInverseOffers, setMaintenance } from "./maintenance";
 import * as nodes from "./nodes";
 import * as offers from "./offers";
+import { firmSupply, isRoomComing, sharePool } from "./pool/pool";
+import type { Hold } from "./pool/holds";
+import type { PoolMembers } from "./pool/survey";
+import type { RoomWant } from "../../model/sharing/room-want";
 import * as recovery from "./recovery";
 import { reconcile, reconcileOperations } from "./reconciliation";
 import { changeFreeReservations, reconcileReserved, reservedStored } from "./reservation-changes";
@@ -27,6 +31,8 @@ import { KernelState, rememberEndedTasks } from "./state";
 import { callTask } from "./task-calls";
 import type { TaskChanges } from "./task-history";
 import * as tasks from "./tasks";
+
+const noMembers: PoolMembers = new Map();
 
 /**
  * The master as a pure state machine: events in, effects out. Its state is not durable. After a
@@ -47,16 +53,30 @@ export class Kernel {
   /** Resources that the event frees are offered by the next `offer`. */
   handle(event: KernelEvent, at: Instant): KernelEffect[] {
     this.state.at = at;
+    if (event.kind !== "tick") this.state.pool.planned = undefined;
     this.apply(event);
     this.passTime();
     return this.state.takeEffects();
   }
 
   /** Offers everything that has become free since the last call. */
-  offer(at: Instant): KernelEffect[] {
+  offer(at: Instant, members: PoolMembers = noMembers): KernelEffect[] {
+    const { state } = this;
+    state.at = at;
+    if (offers.canOffer(state)) sharePool(state, members, () => offers.makeOffers(state));
+    return state.takeEffects();
+  }
+
+  /** Whether room is held for this want of a built-in framework, or could be made. */
+  isRoomComing(framework: string, want: RoomWant, at: Instant): boolean {
     this.state.at = at;
-    offers.makeOffers(this.state);
-    return this.state.takeEffects();
+    return isRoomComing(this.state, { ...want, framework });
+  }
+
+  /** As `supply`, with the resources of all tasks that would yield. */
+  firmSupply(framework: string, at: Instant): Supply {
+    this.state.at = at;
+    return firmSupply(this.state, framework);
   }
 
   /** When the next `tick` is due, on the monotonic clock. */
@@ -80,7 +100,9 @@ export class Kernel {
    * undefined: never.
    */
   offersDueMs(): number | undefined {
-    return offers.canOffer(this.state) ? this.state.allocator.nextMs() : undefined;
+    const { allocator, pool } = this.state;
+    const dueMs = Math.min(allocator.nextMs() ?? Infinity, pool.dueMs);
+    return offers.canOffer(this.state) && dueMs < Infinity ? dueMs : undefined;
   }
 
   get recovering(): boolean {
@@ -125,6 +147,11 @@ export class Kernel {
   /** All open offers, the oldest first. */
   offers(): readonly HeldOffer[] {
     return [...this.state.offers.values()];
+  }
+
+  /** The room that is held for tasks, the oldest first. */
+  holds(): readonly Readonly<Hold>[] {
+    return [...this.state.pool.holds];
   }
 
   /** Outcomes of the framework's operations that have an id, the oldest first. */

@@ -30,7 +30,6 @@ export function canOffer({ recoverUntilMs, desiredKnown }: KernelState): boolean
 
 /** Offers everything that is free, with one event for each framework. */
 export function makeOffers(state: KernelState): void {
-  if (!canOffer(state)) return;
   const { grants, inverseOffers } = state.allocator.allocate(state.at.nowMs);
   if (inverseOffers.length > 0) makeInverseOffers(state, inverseOffers);
   if (grants.length === 0 && state.awaitingOffers.size === 0) return;
@@ -56,6 +55,8 @@ export function decline(
   for (const id of new Set(offerIds)) {
     const held = heldBy(state, framework, id);
     if (!held) continue;
+    const { heldFor: workload } = held.offer;
+    if (workload !== undefined) state.pool.bar({ ...held.offer, workload }, state.at.nowMs);
     // Offers of one node and role are declined together: a later filter replaces an earlier one.
     const key = `${held.offer.role}\n${held.offer.node}`;
     together.set(key, [...(together.get(key) ?? []), held]);
@@ -109,9 +110,14 @@ export function refusedUntil({ at }: KernelState, refuseMs: number): number {
   return at.nowMs + Math.min(longestRefuseMs, Math.max(shortestRefuseMs, refuseMs));
 }
 
-export function rescindOffersOf(state: KernelState, node: string): void {
+export function rescindOffersOf(
+  state: KernelState,
+  node: string,
+  which: (offer: Offer) => boolean = () => true,
+): void {
   const offers = state.nodes.get(node)?.offers;
-  for (const held of [...(offers?.values() ?? [])]) rescind(state, held, undefined);
+  for (const held of [...(offers?.values() ?? [])])
+    if (which(held.offer)) rescind(state, held, undefined);
 }
 
 /** The role has a new limit that open offers may exceed. New offers will respect it. */
@@ -193,7 +199,11 @@ function refusal(
   return { node: name, rule: "recovering", message };
 }
 
-function makeOffer(state: KernelState, grant: Grant): Offer {
+export function makeOffer(
+  state: KernelState,
+  grant: Omit<Grant, "unavailability">,
+  heldFor?: string,
+): Offer {
   const { framework, role, node: name, portions } = grant;
   const node = state.nodes.get(name);
   const offer: Offer = {
@@ -206,6 +216,7 @@ function makeOffer(state: KernelState, grant: Grant): Offer {
     portions,
     attributes: node?.info?.attributes ?? {},
     unavailability: node?.unavailability,
+    heldFor,
   };
   const held = { offer, untilMs: state.at.nowMs + offerTimeoutMs };
   state.offers.set(offer.id, held);

@@ -17,6 +17,7 @@ import { EndedTaskCounts, TaskHistory } from "./task-history";
 import type { KernelEffect, Problem } from "./events";
 import { KeptKills } from "./kept-kills";
 import { OperationOutcomes } from "./operation-outcomes";
+import { PoolState } from "./pool/holds";
 
 /**
  * How long a new master waits for agents and frameworks of the previous term to return. As in Mesos
@@ -173,6 +174,7 @@ export class KernelState {
   readonly offers = new Map<string, HeldOffer>();
   readonly outcomes = new OperationOutcomes();
   readonly kills = new KeptKills();
+  readonly pool = new PoolState<KernelTask>();
   readonly inverseOffers = new Map<string, InverseOffer>();
   /** Planned maintenance by node. */
   windows: ReadonlyMap<string, Unavailability> = new Map();

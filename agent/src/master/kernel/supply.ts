@@ -1,3 +1,4 @@
+import type { Offered } from "../allocation/index";
 import type { MemberStatus } from "../../model/mesh/member";
 import type { AdmittedNode, NodeInfo } from "../../model/node/node-info";
 import {
@@ -93,16 +94,17 @@ function isUp(status: MemberStatus | undefined): boolean {
 }
 
 /**
- * The resources that a framework could have in one of its roles if all open offers were returned.
+ * The resources that a framework could have in one of its roles if all open offers, and `returned`, were free.
  */
 export function freeSupply(
   state: KernelState,
   framework: KernelFramework | undefined,
   role = framework?.roles[0],
+  returned: readonly Offered[] = [],
 ): Supply {
   if (!framework || role === undefined)
     return { nodes: [], refusals: [], underLimits: {}, besideGuarantees: {} };
-  const offered = [...state.offers.values()].map(({ offer }) => offer);
+  const offered = [...[...state.offers.values()].map(({ offer }) => offer), ...returned];
   const { nodes, refusals, ...room } = state.allocator.outlook(
     { framework: framework.id, role },
     offered,

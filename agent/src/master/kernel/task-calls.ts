@@ -1,6 +1,6 @@
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { isTerminal } from "../../model/task/task";
-import { removeTask } from "./task-registry";
+import { noteYielding, removeTask } from "./task-registry";
 import { reconcileTask } from "./reconciliation";
 import type { KernelState } from "./state";
 import { sendKill } from "./tasks";
@@ -41,6 +41,7 @@ function amend(
   const task = state.tasks.get(taskId);
   if (task?.spec.framework !== framework || isTerminal(task.status.state)) return;
   task.spec = { ...task.spec, ...terms };
+  if (state.frameworks.get(framework)?.builtIn) noteYielding(state, task);
   state.tellAgent(task.node, { kind: "amend", term: state.term, spec: task.spec });
 }
 

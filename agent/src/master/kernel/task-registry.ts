@@ -2,6 +2,7 @@ import type { Resources } from "../../model/sharing/resources";
 import { sumResources } from "../../model/sharing/resources";
 import type { TaskRecord, TaskState, TaskStatus } from "../../model/task/task";
 import { isTerminal, taskPortions, taskResources } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import { rememberExclusive } from "./exclusive";
 import { frameworkOf, inRole } from "./framework-registry";
 import { rememberPastNode } from "./state";
@@ -35,6 +36,7 @@ export function changeStatus(state: KernelState, task: KernelTask, status: TaskS
   if (!ends) return;
   giveBack(state, task);
   forgetUsed(state, task);
+  state.pool.yielding.delete(task);
   countEnding(state, task.spec.framework, status.state);
 }
 
@@ -43,6 +45,7 @@ export function removeTask(state: KernelState, task: KernelTask): void {
   if (!state.tasks.delete(id)) return;
   rememberPastNode(state, task.spec.id, task.node);
   state.ended.delete(id);
+  state.pool.yielding.delete(task);
   if (isHeld(task)) giveBack(state, task);
   state.frameworks.get(framework)?.tasks.delete(id);
   state.nodes.get(task.node)?.tasks.delete(task);
@@ -85,9 +88,17 @@ function add(state: KernelState, task: KernelTask): void {
   const { id, framework } = task.spec;
   state.tasks.set(id, task);
   const owner = frameworkOf(state, framework, task.role);
-  if (!owner.builtIn) owner.tasks.add(id);
+  if (owner.builtIn) noteYielding(state, task);
+  else owner.tasks.add(id);
   state.nodes.get(task.node)?.tasks.add(task);
   forgetUsed(state, task);
+}
+
+/** Call it for a task of a built-in framework that is new or has other labels. */
+export function noteYielding({ pool: { yielding }, at }: KernelState, task: KernelTask): void {
+  if (task.spec.labels[taskLabels.yields] !== undefined && isHeld(task))
+    yielding.set(task, yielding.get(task) ?? at.nowMs);
+  else if (yielding.size > 0) yielding.delete(task);
 }
 
 function forgetUsed(state: KernelState, { node: name }: KernelTask): void {

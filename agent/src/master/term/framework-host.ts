@@ -39,6 +39,10 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     agents: () => new Map(agentsOf(world.members()).map(({ name, version }) => [name, version])),
     refusals: () => kernel.refusals(name, term.now()),
     supply: () => kernel.supply(name, term.now()),
+    pool: {
+      isRoomComing: (want) => kernel.isRoomComing(name, want, term.now()),
+      firmSupply: () => kernel.firmSupply(name, term.now()),
+    },
     recovering: () => kernel.recovering,
     desired: () => writer.desired,
     unread: () => writer.unread(),

@@ -1,5 +1,6 @@
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
+import type { PoolMember } from "../../model/sharing/room-want";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
@@ -59,6 +60,7 @@ export class Term {
   readonly writer: DesiredWriter;
   /** By name. */
   readonly frameworks: ReadonlyMap<string, Framework>;
+  private readonly poolMembers = new Map<string, PoolMember>();
   private readonly openNodes: OpenNodes;
   readonly schedulers: Schedulers;
   readonly reservations: ReservationRequests;
@@ -87,7 +89,7 @@ export class Term {
       mayAct: () => world.mayAct(),
       nowMs: () => world.clock.nowMs(),
       perform: (effect) => this.perform(effect),
-      offer: () => this.kernel.offer(this.now()),
+      offer: () => this.kernel.offer(this.now(), this.poolMembers),
       quiet: () => this.scheduleTick(),
       failed: (error) => this.internalError(error),
     });
@@ -116,6 +118,7 @@ export class Term {
     });
     this.reservations = new ReservationRequests(this);
     this.frameworks = world.frameworks((name) => hostOf(this, world, name));
+    for (const [name, { pool }] of this.frameworks) if (pool) this.poolMembers.set(name, pool);
   }
 
   start(): void {
@@ -301,12 +304,17 @@ export class Term {
       case "disconnect":
         this.links.close(effect.node, effect.reason);
         return;
-      case "note":
-        this.world.log.warn(effect.message);
-        return;
       default:
-        this.kills.perform(effect);
+        this.record(effect);
     }
+  }
+
+  private record(
+    effect: Extract<KernelEffect, { kind: "note" | "deed" | "store-kills" | "kill-answered" }>,
+  ): void {
+    if (effect.kind === "note") this.world.log.warn(effect.message);
+    else if (effect.kind === "deed") this.note(effect.deed);
+    else this.kills.perform(effect);
   }
 
   private tellAgent({ node, message }: Extract<KernelEffect, { kind: "to-agent" }>): void {
