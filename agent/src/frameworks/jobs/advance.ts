@@ -45,7 +45,7 @@ export function advanceRuns(state: JobsState, job: JobState, at: Instant): Progr
   return progress;
 }
 
-interface Place {
+export interface Place {
   readonly job: JobState;
   readonly run: Run;
   readonly part: Part;
@@ -58,7 +58,7 @@ export function nextParts(state: JobsState, job: JobState, at: Instant): Place[]
   );
 }
 
-function seekingParts(state: JobsState, job: JobState, run: Run, at: Instant): Part[] {
+export function seekingParts(state: JobsState, job: JobState, run: Run, at: Instant): Part[] {
   if (run.stop !== undefined || earlierRun(job, run)) return [];
   return run.parts.filter((part) => part.state === "waiting" && state.retryAtMs(part) <= at.nowMs);
 }

@@ -100,6 +100,8 @@ export interface JobState {
   readonly endings: Map<number, string | undefined>;
   /** Why each node refused the last container that found no place. */
   refusals: readonly Refusal[];
+  /** The last offers had no place for its next container. */
+  unplaced?: boolean;
 }
 
 export function newRecord(): JobRecord {

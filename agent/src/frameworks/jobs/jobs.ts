@@ -1,3 +1,5 @@
+import type { PoolMember } from "../../model/sharing/room-want";
+import { instantOf } from "../kit/term-timer";
 import type {
   BackfillRange,
   BackfillView,
@@ -117,6 +119,10 @@ export class JobsFramework implements Framework<JobsCommands> {
   deadlineMs(): number | undefined {
     return this.scheduler.deadlineMs();
   }
+
+  readonly pool: PoolMember = {
+    wants: (hasYielding) => this.scheduler.roomWants(hasYielding, instantOf(this.host.clock)),
+  };
 
   disowns({ labels }: TaskSpec): boolean {
     return !(taskLabels.job in labels);

@@ -1,13 +1,14 @@
+import type { JobSpec } from "../../model/job";
 import type { Offer } from "../../model/sharing/offer";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import { launchedTask } from "../kit/known-task";
-import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
-import { Placing } from "../kit/placement";
+import { OfferPass } from "../kit/offer-pass";
+import { Placing, type PlacingTerms, type Room } from "../kit/placement";
 import { VolumeNeed } from "../kit/volume-places";
-import { nextParts } from "./advance";
-import type { JobState } from "./job-state";
+import { nextParts, type Place } from "./advance";
+import { type JobState, specOf } from "./job-state";
 import { addAttempt, dueOf, liveAttempt, type Part, type Run } from "./run";
 import type { JobsState } from "./state";
 import { taskOf } from "./task";
@@ -25,15 +26,22 @@ export function useOffers(
 ): SchedulerCall[] {
   const pass = new OfferPass(offers, state.nodes, state.random);
   const nodes = [...state.nodes.fit.keys()].sort();
-  for (const job of longestWaiting(state)) {
+  const heldFor = offers[0]?.heldFor;
+  for (const job of longestWaiting(state, heldFor === undefined ? state.seeking : [heldFor])) {
     for (const place of nextParts(state, job, at)) {
-      if (!launchPart(state, place, { pass, nodes, at })) break;
+      if (heldFor === undefined && specOf(job, place.run)?.yields) continue;
+      // Room may be held for a later part, which has other volumes or another node.
+      if (
+        !launchPart(state, place, { pass, nodes, at }) &&
+        (heldFor === undefined || pass.rooms[0]?.tasks.length)
+      )
+        break;
     }
   }
   return pass.calls().flatMap((call) => (call.kind === "accept" ? hold(state, call) : call));
 }
 
-function longestWaiting({ seeking, jobs }: JobsState): JobState[] {
+export function longestWaiting({ jobs }: JobsState, seeking: Iterable<string>): JobState[] {
   const since = ({
     record: {
       open: [run],
@@ -48,27 +56,43 @@ interface Offered {
   readonly at: Instant;
 }
 
-/** Returns whether further parts of the job may find a place. */
-function launchPart(
+/** The definition of a part's next attempt, its volumes, and its rules. undefined: the job is deleted. */
+export function placingOf(
   state: JobsState,
-  { job, run, part }: { readonly job: JobState; readonly run: Run; readonly part: Part },
-  { pass, nodes, at }: Offered,
-): boolean {
+  { job, run, part }: Place,
+  at: Instant,
+): PartPlacing | undefined {
   const plan = state.planOf(job, run, part, at);
-  if (!plan) return false;
+  if (!plan) return undefined;
   const { spec, member = Number(part.key), refusal } = plan;
-  const rooms = spec.everywhere ? pass.rooms.filter(({ node }) => node === part.key) : pass.rooms;
   const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, member);
-  const placing = new Placing<OfferedRoom>({
+  const termsFor = <R extends Room>(rooms: readonly R[]): PlacingTerms<R> => ({
     need: spec,
     explainVolumes: volumes && ((room) => refusal ?? volumes.explainForJob(room, spec.name)),
-    rooms,
+    rooms: spec.everywhere ? rooms.filter(({ node }) => node === part.key) : rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     heldAgainst: (node) => heldAgainst(run, part, node),
   });
+  return { spec, volumes, termsFor };
+}
+
+interface PartPlacing {
+  readonly spec: JobSpec;
+  readonly volumes: VolumeNeed | undefined;
+  readonly termsFor: <R extends Room>(rooms: readonly R[]) => PlacingTerms<R>;
+}
+
+/** Returns whether further parts of the job may find a place. */
+function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered): boolean {
+  const { job, run, part } = place;
+  const found = placingOf(state, place, at);
+  if (!found) return false;
+  const { spec, volumes } = found;
+  const placing = new Placing(found.termsFor(pass.rooms));
   const placement = placing.next();
   if (placement.kind === "refused") {
     job.refusals = placement.refusals;
+    job.unplaced = true;
     return spec.everywhere === true || volumes?.isReplica === true;
   }
   const { room, ports, nextPort } = placement;

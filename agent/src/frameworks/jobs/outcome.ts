@@ -3,7 +3,7 @@ import type { TaskState, TaskStatus } from "../../model/task/task";
 import type { Attempt, Part, Run } from "./run";
 
 /**
- * never: no container was started. interrupted: its node was drained. lost: nobody knows how it
+ * never: no container was started. interrupted: its node was drained, or its room taken back. lost: nobody knows how it
  * ended.
  */
 type Outcome = "succeeded" | "failed" | "stopped" | "never" | "interrupted" | "lost";
@@ -47,6 +47,11 @@ function outcomeOf({ seen, kill }: Attempt, run: Run, { state, reason }: TaskSta
   }
 }
 
+/** The attempt's own note counts, because an agent that restarts during the kill forgets its reason. */
+function isTakenBack({ takenBack, kill }: Attempt): boolean {
+  return takenBack === true && kill === undefined;
+}
+
 type RetryTerms = Pick<JobSpec, "retries" | "retryDelayMs" | "mayRepeat">;
 
 /**
@@ -61,7 +66,7 @@ export function endAttempt(
 ): number | undefined {
   const attempt = part.attempts.at(-1);
   if (!attempt) return undefined;
-  const outcome = outcomeOf(attempt, run, status);
+  const outcome = isTakenBack(attempt) ? "interrupted" : outcomeOf(attempt, run, status);
   if (outcome === "succeeded" || outcome === "stopped") {
     part.state = outcome;
     return undefined;

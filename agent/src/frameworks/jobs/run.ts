@@ -16,6 +16,8 @@ export interface Attempt {
   endedMs?: number;
   /** Why Covey kills it. */
   kill?: string;
+  /** The kernel takes its room back, so its end is no failure. */
+  takenBack?: true;
 }
 
 /**

@@ -9,13 +9,15 @@ import { nextTimes } from "../../calendar/schedule";
 import type { StoredItems } from "../kit/stored-items";
 import type { Volumes } from "../kit/volume-places";
 import { noRoomFor } from "./admission";
-import { advanceRuns } from "./advance";
+import { advanceRuns, seekingParts } from "./advance";
 import { beginDueRuns, beginWanted, isOverdue } from "./begin";
 import { forget, stopRun } from "./end";
-import { type JobRecord, type JobState, newJob, newRecord } from "./job-state";
+import { type JobRecord, type JobState, newJob, newRecord, specOf } from "./job-state";
 import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
 import { Outbox } from "./outbox";
+import { roomWants } from "./room-wants";
+import type { RoomWant } from "../../model/sharing/room-want";
 import { beginFollowing } from "./rounds";
 import { type Run, viewRun } from "./run";
 import { JobsState } from "./state";
@@ -140,6 +142,11 @@ export class JobsScheduler {
     const clockMs = this.isReady && jobs.size > 0 ? this.nextClockCheckMs : Infinity;
     const nextMs = Math.min(agenda.nextMs() ?? Infinity, nodes.nextMs(), clockMs);
     return nextMs === Infinity ? undefined : nextMs;
+  }
+
+  /** As `PoolMember.wants`. */
+  roomWants(hasYielding: boolean, at: Instant): RoomWant[] {
+    return roomWants(this.state, hasYielding, at);
   }
 
   /** Whether some record differs from the store and is not being written. */
@@ -408,6 +415,7 @@ export class JobsScheduler {
       const job = state.jobs.get(name);
       if (!job) {
         state.seeking.delete(name);
+        state.yielding.delete(name);
         continue;
       }
       seeksMore = this.look(job, at, calls) || seeksMore;
@@ -437,16 +445,21 @@ export class JobsScheduler {
     const timeMs = at.nowMs + ((job.nextMs ?? Infinity) - at.wallMs);
     const againMs = waits ? at.nowMs + recoveryCheckMs : Infinity;
     state.agenda.schedule(name, Math.min(timeMs, progress.dueMs, againMs));
-    return this.noteSeeking(name, progress.seeks);
+    return this.noteSeeking(job, progress.seeks, at);
   }
 
-  /** Returns whether the job did not seek a node before. */
-  private noteSeeking(name: string, seeks: boolean): boolean {
-    const { state } = this;
-    const sought = state.seeking.has(name);
-    if (seeks) state.seeking.add(name);
-    else state.seeking.delete(name);
-    return seeks && !sought;
+  /** Returns whether the job did not seek an offer before. */
+  private noteSeeking(job: JobState, seeks: boolean, at: Instant): boolean {
+    const { seeking, yielding } = this.state;
+    const { name, record } = job;
+    const seeksOffer = (): boolean => seeking.has(name) && !yielding.has(name);
+    const sought = seeksOffer();
+    const isFirm = (run: Run): boolean =>
+      !specOf(job, run)?.yields && seekingParts(this.state, job, run, at).length > 0;
+    seeking[seeks ? "add" : "delete"](name);
+    yielding[seeks && !record.open.some(isFirm) ? "add" : "delete"](name);
+    if (!seeks) job.unplaced = false;
+    return seeksOffer() && !sought;
   }
 
   /** Somebody may set the calendar while timers run by the monotonic clock. */
@@ -465,7 +478,7 @@ export class JobsScheduler {
 
   /** `revive` also clears filters, so it is called only for a need that is new. */
   private askForOffers(seeksMore: boolean): "revive" | "suppress" | undefined {
-    const seeks = this.state.seeking.size > 0;
+    const seeks = this.state.seeking.size > this.state.yielding.size;
     if (seeksMore || (seeks && this.suppressed)) {
       this.suppressed = false;
       return "revive";

@@ -11,6 +11,8 @@ import type { JobsState } from "./state";
 /** The run ends this long before the schedule's next time, which would otherwise be skipped. */
 const aheadOfNextMs = 1000;
 
+export const noIdleRoom = "no node that it may use has enough idle room";
+
 /**
  * `seeks`: a part of the run waits for a node. Returns when the run will fail, monotonic. A new
  * master begins to count anew.
@@ -29,8 +31,8 @@ export function limitWaiting(
   state.waits.set(run, wait);
   const { sinceMs, limitMs } = wait;
   if (at.nowMs < sinceMs + limitMs) return sinceMs + limitMs;
-  const cause =
-    volumeWaitOf(state, run) ?? (listRefusals(state.refusalsOf(job)) || "no node is up");
+  const none = state.yielding.has(job.name) ? noIdleRoom : "no node is up";
+  const cause = volumeWaitOf(state, run) ?? (listRefusals(state.refusalsOf(job)) || none);
   run.expired = true;
   stopRun(state, job, run, `it could not start within ${Math.round(limitMs / 1000)} s: ${cause}`);
   return Infinity;

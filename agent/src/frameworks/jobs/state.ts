@@ -41,6 +41,8 @@ export class JobsState {
   readonly agenda = new Agenda();
   /** Jobs with a part that seeks a node. */
   readonly seeking = new Set<string>();
+  /** Those of them that wait for idle room, and so take no ordinary offers. */
+  readonly yielding = new Set<string>();
   /** Jobs with notices that nobody has taken. */
   readonly telling = new Set<string>();
   /** Jobs with changes that no write has taken. */
@@ -72,7 +74,9 @@ export class JobsState {
   }
 
   /** Why no node takes the job's container, once for each node. */
-  refusalsOf({ refusals }: JobState): Refusal[] {
+  refusalsOf({ name, refusals }: JobState): Refusal[] {
+    // It takes no ordinary offers, so the reasons for those say nothing.
+    if (this.yielding.has(name)) return [];
     const own = new Map(refusals.map((one) => [one.node, one]));
     const merged = mergeRefusals(own, this.masterRefusals());
     return [...new Map([...own, ...merged.map((one) => [one.node, one] as const)]).values()];

@@ -110,6 +110,7 @@ function note(attempt: Attempt, run: Run, status: TaskStatus): void {
   attempt.message = message.slice(0, messageKept);
   if (exitCode !== undefined) attempt.exitCode = exitCode;
   if (hasContainer(state)) attempt.seen = true;
+  if (status.reason === "taken-back") attempt.takenBack = true;
   // A container that ends at once is reported only as ended.
   if (state !== "TASK_RUNNING" && !(isTerminal(state) && hasContainer(state))) return;
   attempt.startedMs ??= atMs;

@@ -40,6 +40,7 @@ export function taskOf(started: Started, { node, attributes }: Candidate): TaskS
       [taskLabels.job]: spec.name,
       [taskLabels.run]: run.id,
       [taskLabels.runTime]: String(run.nominalMs),
+      ...(spec.yields && { [taskLabels.yields]: "0" }),
       ...placedLabels(spec.constraints, (name) => attributes[name]),
       ...copyLabels(started, node),
     },

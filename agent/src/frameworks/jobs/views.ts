@@ -11,7 +11,7 @@ import type { JobState } from "./job-state";
 import { undeliveredOf, undeliveredSentence } from "./outbox";
 import { awaited } from "./rounds";
 import { isAway, liveAttempt, type Run, stateOf, viewRun } from "./run";
-import { volumeWaitOf } from "./start-limit";
+import { noIdleRoom, volumeWaitOf } from "./start-limit";
 import type { JobsState } from "./state";
 
 const timesShown = 3;
@@ -149,9 +149,9 @@ function summaryOf(
   if (retryMs > 0) return `run ${run.id} is tried again in ${Math.ceil(retryMs / 1000)} s`;
   if (refusals.length > 0)
     return `no node takes a container of run ${run.id}: ask for less, relax the constraints, or add a node`;
-  const volume = volumeWaitOf(state, run);
-  return volume
-    ? `run ${run.id} waits, because ${volume}`
+  const cause = state.yielding.has(job.name) ? noIdleRoom : volumeWaitOf(state, run);
+  return cause
+    ? `run ${run.id} waits, because ${cause}`
     : `a container of run ${run.id} is starting`;
 }
 

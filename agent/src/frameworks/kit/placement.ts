@@ -151,6 +151,16 @@ export class Placing<R extends Room> {
     room.heldAgainst++;
     room.fits = this.fitsIn(room);
     this.heap.topChanged();
+    this.count(room);
+  }
+
+  /** Whether all filters pass the room. */
+  takes(room: Room): boolean {
+    return this.examine(room).kind === "fits";
+  }
+
+  /** Counts one more task on this node for the constraints. */
+  count(room: Pick<Room, "node" | "attributes">): void {
     let filledUp = false;
     for (const [attribute, spread] of this.spreads) {
       const { fewest } = spread;

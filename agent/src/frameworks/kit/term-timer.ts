@@ -1,5 +1,5 @@
-import type { Timer } from "../../ports/clock";
-import type { FrameworkHost } from "../../ports/framework";
+import type { Clock, Timer } from "../../ports/clock";
+import type { FrameworkHost, Instant } from "../../ports/framework";
 
 /** Calls `work` after the delay, unless the master's term is over by then. */
 export function afterInTerm(
@@ -13,4 +13,8 @@ export function afterInTerm(
       return [];
     }),
   );
+}
+
+export function instantOf(clock: Clock): Instant {
+  return { nowMs: clock.nowMs(), wallMs: clock.wallMs() };
 }
