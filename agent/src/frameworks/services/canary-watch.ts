@@ -78,12 +78,9 @@ export class CanaryWatch {
   }
 
   /** A load balancer that does not answer is left out. */
-  private async read({ instance, token }: Balancer) {
-    const { taskId: task, node, spec } = instance;
-    const port = spec.ports.find(({ name }) => name === balancerStatus.port)?.hostPort;
-    const url = `http://${this.host.addressOf(node)}:${port}${balancerStatus.figuresPath}`;
-    const answer = this.host.readUrl(url, { authorization: `Bearer ${token}` });
-    return { task, servers: readServers(await answer.catch(() => "")) };
+  private async read(balancer: Balancer) {
+    const csv = await figuresOf(this.host, balancer).catch(() => "");
+    return { task: balancer.instance.taskId, servers: readServers(csv) };
   }
 
   private serversOf(instances: readonly Instance[]): Set<string> {
@@ -96,3 +93,13 @@ export class CanaryWatch {
 }
 
 const keyOf = ({ name, version }: Canary): string => `${name}.${version}`;
+
+/** The load balancer's statistics, as CSV. */
+export function figuresOf(
+  host: Pick<FrameworkHost, "readUrl" | "addressOf">,
+  { instance: { node, spec }, token }: Balancer,
+): Promise<string> {
+  const port = spec.ports.find(({ name }) => name === balancerStatus.port)?.hostPort;
+  const url = `http://${host.addressOf(node)}:${port}${balancerStatus.figuresPath}`;
+  return host.readUrl(url, { authorization: `Bearer ${token}` });
+}

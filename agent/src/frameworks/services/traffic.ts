@@ -14,8 +14,8 @@ const errorsLeast = 5;
 const timesWorse = 2;
 const shareLeast = 0.02;
 
-/** Reads HAProxy's statistics as CSV. Lines that are not about a server are left out. */
-export function readServers(csv: string): ServerFigures[] {
+/** Reads HAProxy's statistics as CSV. Each row gives its cells by the names of their columns. */
+export function csvRows(csv: string): ((column: string) => string)[] {
   const [head = "", ...lines] = csv.split("\n");
   const columns = new Map(
     head
@@ -23,9 +23,15 @@ export function readServers(csv: string): ServerFigures[] {
       .split(",")
       .map((name, index) => [name, index]),
   );
-  return lines.flatMap((line) => {
+  return lines.map((line) => {
     const cells = line.split(",");
-    const cell = (name: string): string => cells[columns.get(name) ?? -1] ?? "";
+    return (name) => cells[columns.get(name) ?? -1] ?? "";
+  });
+}
+
+/** Rows that are not about a server are left out. */
+export function readServers(csv: string): ServerFigures[] {
+  return csvRows(csv).flatMap((cell) => {
     const server = cell("addr");
     if (!/^[0-9.]+:[0-9]+$/.test(server)) return [];
     const sum = (...names: string[]): number =>
