@@ -72,7 +72,7 @@ export function showServices(services: readonly ServiceView[]): string {
       service.spec.name,
       service.spec.image,
       service.phase,
-      service.nodes === undefined ? String(service.spec.instances) : `${service.nodes} nodes`,
+      wantedWords(service),
       String(service.running),
       String(service.healthy),
       String(service.updated),
@@ -80,6 +80,11 @@ export function showServices(services: readonly ServiceView[]): string {
       cell(problemsOf(service).join("; ")),
     ]),
   );
+}
+
+function wantedWords({ spec, nodes, scale }: ServiceView): string {
+  if (scale && spec.scale) return `${scale.wish} (${spec.scale.min} to ${spec.scale.max})`;
+  return nodes === undefined ? String(spec.instances) : `${nodes} nodes`;
 }
 
 /** `1/2 starting`: one of two instances is ready. */
@@ -134,6 +139,11 @@ export function showWhy(why: WhyView): string {
     `${why.service}: ${why.summary}\n`,
     `${why.healthy} of ${why.wanted} instances are healthy\n`,
   ];
+  if (why.scale) parts.push(`it wants ${why.scale.wish}: ${cell(why.scale.reason)}\n`);
+  if (why.scale?.takenBack)
+    parts.push(
+      `${why.scale.takenBack} instances were taken back: the console's activity says for whom\n`,
+    );
   if (why.refusals.length > 0)
     parts.push(
       "\n",

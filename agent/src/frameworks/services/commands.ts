@@ -18,6 +18,8 @@ import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../p
 /** The commands for users. Each throws ControlError. */
 export interface ServicesCommands {
   services(): ServiceView[];
+  /** The services that have `scale`. */
+  scaledServices(): ServiceView[];
   /** `by`: the principal that wants it so. undefined: it used the cluster's own token. */
   putService(spec: ServiceSpec, by?: string): Promise<ServiceView>;
   /** Replaces all instances as an update does, though nothing of the service changes. */
@@ -48,6 +50,7 @@ function deed(done: string, name: string): Deed {
 
 export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   services: { right: "read", doing: () => "see services", unseen: () => [] },
+  scaledServices: { right: "read", doing: () => "see services", unseen: () => [] },
   putService: {
     right: "launch",
     doing: ({ name }) => `run service '${name}'`,

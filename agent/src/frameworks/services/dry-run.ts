@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import type { DryRunView, Supply } from "../../contract/index";
 import type { ServiceSpec } from "../../model/service";
 import { explainQuota, forecast } from "../kit/forecast";
@@ -24,7 +25,7 @@ export function dryRun(state: SchedulerState, spec: ServiceSpec, supply: Supply)
   const held = state.heldPorts(spec);
   const { nodes, refusals, quota, ...found } = forecast({
     need: spec,
-    count: spec.instances - staying.length,
+    count: leastOf(spec) - staying.length,
     supply,
     staying,
     going,
@@ -36,10 +37,10 @@ export function dryRun(state: SchedulerState, spec: ServiceSpec, supply: Supply)
     : unplaceableSentence(spec, refusals);
   return {
     service: spec.name,
-    wanted: spec.instances,
+    wanted: leastOf(spec),
     placed,
     nodes,
-    summary: summaryOf(spec.instances, placed, why),
+    summary: summaryOf(leastOf(spec), placed, why),
     refusals,
   };
 }
@@ -84,7 +85,7 @@ function presentOf(state: SchedulerState, spec: ServiceSpec): Present {
   const good = seen.filter(
     (one) => one.version === version && !isDying(one) && !state.nodes.draining.has(one.node),
   );
-  const staying = good.slice(0, spec.instances);
+  const staying = good.slice(0, leastOf(spec));
   return { staying, going: seen.filter((one) => !staying.includes(one)) };
 }
 

@@ -20,7 +20,8 @@ import {
 import type { EverywherePlan } from "./everywhere";
 import type { Failure, ServiceState } from "./service-state";
 import { watchMsOf } from "../../model/rollout";
-import { isWhole } from "./service-state";
+import { scaleView } from "./scale/scale-view";
+import { isWhole, lacksRoom, wantedOf } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
 import { refusalView, stopSentence, type Stops } from "./leaving";
 import { unreadSentence } from "./unread";
@@ -66,6 +67,7 @@ export function viewService(input: ViewInput): ServiceView {
     ...(service.step && { step: { ...service.step, job: service.spec.beforeUpdate ?? "" } }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
+    ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
     nodes: input.everywhere?.nodes.length,
     running: instances.filter((one) => one.state === "TASK_RUNNING").length,
     healthy: ready.length,
@@ -73,6 +75,13 @@ export function viewService(input: ViewInput): ServiceView {
       input.everywhere?.ready ?? ready.filter((one) => one.version === service.version).length,
     failures: service.ended,
   };
+}
+
+/** undefined: a service that has its `min` also has room for the firm instances that its load needs. */
+function shortSentence(input: ViewInput, phase: ServicePhase): string | undefined {
+  return phase === "running" && lacksRoom(input.service)
+    ? explainNoPlace(input).problem
+    : undefined;
 }
 
 function canaryView({ service: { spec }, counts }: ViewInput, wanted: number): CanaryView {
@@ -86,9 +95,10 @@ export function explainService(input: ViewInput): WhyView {
   const view = viewService(input);
   return {
     service: service.spec.name,
-    wanted: input.everywhere?.nodes.length ?? service.spec.instances,
+    wanted: input.everywhere?.nodes.length ?? wantedOf(service),
     healthy: view.healthy,
     summary: summaryOf(input, view),
+    ...(view.scale && { scale: view.scale }),
     refusals:
       service.unplaced && !input.recovering ? mergeRefusals(service.refusals, input.refusals) : [],
     failures: service.failures.map(failureView),
@@ -137,7 +147,7 @@ function phaseOf(input: ViewInput): ServicePhase {
   if (struggles) return "failing";
   if (lostOnlyOne(input) ?? input.volumeProblem) return "unplaceable";
   // Instances that are starting or ending may still leave room for the next.
-  return service.unplaced && counts.good === counts.goodReady ? "unplaceable" : "deploying";
+  return lacksRoom(service) && counts.good === counts.goodReady ? "unplaceable" : "deploying";
 }
 
 function canarySentence({ spec }: ServiceState, { ready, wanted, state }: CanaryView): string {
@@ -236,12 +246,19 @@ export function unplaceableSentence(spec: ServiceSpec, refusals: readonly Refusa
   return explainRefusals(asUnplaced(spec), refusals);
 }
 
-function asUnplaced({ name, cpus, memMiB, sharedPorts }: ServiceSpec): Unplaced {
+function asUnplaced({ name, cpus, memMiB, sharedPorts, scale }: ServiceSpec): Unplaced {
   const portsWayOut =
     sharedPorts === undefined
       ? "Leave 'hostPort' out, choose one that is free, or add it to 'resources.ports' of a node"
       : "Choose other 'sharedPorts', or add a node where they are free";
-  return { name, cpus, memMiB, unit: "instance", portsWayOut, countedBy: "instances" };
+  return {
+    name,
+    cpus,
+    memMiB,
+    unit: "instance",
+    portsWayOut,
+    countedBy: scale ? "scale" : "instances",
+  };
 }
 
 /** One refusal for each of these nodes. A node that is being offered has no reason yet. */
@@ -275,18 +292,29 @@ function summaryEverywhere(
 
 function summaryOf(input: ViewInput, view: ServiceView): string {
   const { service, recovering } = input;
-  const wanted = service.spec.instances;
+  const wanted = wantedOf(service);
   if (recovering) return notYetKnown;
   if (view.stopRefused && view.problem === undefined) return stopSentence(view.stopRefused);
   if (view.canary && view.problem === undefined) return canarySentence(service, view.canary);
   if (input.everywhere) return summaryEverywhere(input, input.everywhere, view);
-  if (view.phase === "running" && view.problem === undefined)
+  return summaryOfCount(input, view, wanted);
+}
+
+function summaryOfCount(input: ViewInput, view: ServiceView, wanted: number): string {
+  if (view.phase === "running" && view.problem === undefined && view.updated >= wanted)
     return wanted === 0 ? "no instances are wanted" : `all ${wanted} instances run and are healthy`;
   const counted = `${view.updated} of ${wanted} instances are ready`;
   if (view.problem !== undefined) return `${counted}: ${view.problem}`;
   const old = view.healthy - view.updated;
-  const others = old > 0 ? `${old} of an older version still serve` : "the others are starting";
+  const others = old > 0 ? `${old} of an older version still serve` : missingWords(input, view);
   return `${counted}, ${others}${awaited(input)}`;
+}
+
+function missingWords({ service, counts }: ViewInput, { scale }: ServiceView): string {
+  if (scale?.short !== undefined) return `and ${scale.short}`;
+  if (service.awaitsRoom) return "and yielding tasks are making room for the others";
+  const isWaiting = service.spec.yields === true && counts.good === counts.goodReady;
+  return isWaiting ? "the others wait for idle room" : "the others are starting";
 }
 
 /** The agent's reason why an instance of the present version waits. '': no agent has given one. */

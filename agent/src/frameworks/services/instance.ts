@@ -8,6 +8,8 @@ export interface Instance extends KnownTask {
   readonly version: string;
   /** It moves to a node with fewer instances: another one starts there first. */
   leaves?: boolean;
+  /** The source of its service's load says that it has no work. */
+  isIdle?: boolean;
   /** An earlier master launched it. */
   isAdopted?: boolean;
   /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */

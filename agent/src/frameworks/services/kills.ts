@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import {
   addResources,
   noResources,
@@ -14,7 +15,7 @@ import type { Instance } from "./instance";
 import { Placing, unranked } from "../kit/placement";
 import { fixedPort } from "../kit/ports";
 import { planService, plannedKills, spareInstances } from "./plan";
-import type { ServiceState } from "./service-state";
+import { lacksRoom, type ServiceState } from "./service-state";
 
 /** Kills the instances of a service that is no longer wanted. */
 export function killOrphans(state: SchedulerState, name: string, at: Instant): SchedulerCall[] {
@@ -43,9 +44,11 @@ export function killSurplus(
     return plannedKills(input, plan).map(({ instance, reason }) =>
       kill(state, instance, reason, at),
     );
-  if (!service.unplaced) return [];
+  // The pool tells a yielding instance of no node, and an old one above `min` may go in any case.
+  const lacksIdleRoom = service.spec.yields === true && input.counts.good >= leastOf(service.spec);
+  if (service.awaitsRoom === true || !(service.unplaced || lacksIdleRoom)) return [];
   const spares = spareInstances(input, plan).map((instance) => ({ service, instance }));
-  const enough = spares.find((one) => wouldMakeRoom(state, one, [], at));
+  const enough = spares.find((one) => lacksIdleRoom || wouldMakeRoom(state, one, [], at));
   const ending = enough ? [enough] : portCycle(state, spares, at);
   return ending.map(({ service: { spec, version }, instance }) => {
     state.change(spec.name, { unplaced: false });
@@ -102,7 +105,7 @@ function killElsewhere(
 ): SchedulerCall[] {
   if (kills.length > 0)
     return kills.map(({ instance, reason }) => kill(state, instance, reason, at));
-  if (!service.unplaced) return [];
+  if (!lacksRoom(service)) return [];
   const old = spare.find(
     (one) =>
       !hasRoom(state, service, one.node, noResources) &&
@@ -173,4 +176,14 @@ export function kill(
     one.killAskedMs = at.nowMs;
   });
   return { kind: "kill", taskId: instance.taskId, reason };
+}
+
+/** The kernel kills the instance, so it counts as one that we have killed. */
+export function noteTakenBack(state: SchedulerState, instance: Instance, at: Instant): void {
+  if (instance.killAskedMs !== undefined) return;
+  state.alter(instance, (one) => {
+    one.killAskedMs = at.nowMs;
+  });
+  const { takenBack = 0 } = state.services.get(instance.service) ?? {};
+  state.change(instance.service, { takenBack: takenBack + 1 });
 }

@@ -4,7 +4,8 @@ import { taskResources, type TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import { leavingRefusal } from "../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
-import { Placing } from "../kit/placement";
+import { Placing, type PlacingTerms, type Room } from "../kit/placement";
+import type { VolumeNeed } from "../kit/volume-places";
 import { launched } from "./instance";
 import type { Rebalancer } from "./rebalance";
 import type { SchedulerState } from "./scheduler-state";
@@ -18,11 +19,25 @@ export function useOffers(
   at: Instant,
 ): SchedulerCall[] {
   const pass = new OfferPass(offers, state.nodes, state.random);
-  for (const service of seekers(state, at)) {
+  const heldFor = offers[0]?.heldFor;
+  const holder = heldFor === undefined ? undefined : state.services.get(heldFor);
+  if (holder)
+    launchService(
+      state,
+      holder,
+      { pass, wanted: Math.min(1, state.launchable(holder, at)), isHeld: true },
+      at,
+    );
+  for (const service of heldFor === undefined ? seekers(state, at) : []) {
     for (const { node } of pass.leaving) service.refusals.set(node, leavingRefusal(node));
     const target = rebalancer.targetOf(service.spec.name);
     if (target === undefined) {
-      launchService(state, service, pass, at);
+      launchService(
+        state,
+        service,
+        { pass, wanted: state.firmLaunchable(service, at), isHeld: false },
+        at,
+      );
       continue;
     }
     const rooms = pass.rooms.filter(({ node }) => node === target);
@@ -70,13 +85,12 @@ function launcherOf(
 function launchService(
   state: SchedulerState,
   service: ServiceState,
-  pass: OfferPass,
+  { pass, wanted, isHeld }: { pass: OfferPass; wanted: number; isHeld: boolean },
   at: Instant,
 ): void {
   const { name } = service.spec;
   state.agenda.touch(name);
   const launch = launcherOf(state, service, pass, at);
-  const wanted = state.launchable(service, at);
   if (service.spec.volumes && wanted > 0) {
     launchMembers(state, service, { rooms: pass.rooms, launch }, at);
     return;
@@ -84,7 +98,7 @@ function launchService(
   const targets = state.everywherePlan(service, at.nowMs)?.launchOn;
   if (targets) {
     const rooms = wanted > 0 ? pass.rooms.filter(({ node }) => targets.has(node)) : [];
-    launchOnEach(state, service, { rooms, launch, wanted });
+    launchOnEach(state, service, { rooms, launch, wanted: isHeld ? targets.size : wanted });
     return;
   }
   const placing = new Placing(state.placingTerms(service, wanted > 0 ? pass.rooms : [], at));
@@ -95,7 +109,8 @@ function launchService(
     state.change(name, { unplaced: true });
     return;
   }
-  state.change(name, { unplaced: false, refusals: new Map() });
+  // Held room is for one instance, and says nothing about the next.
+  if (!isHeld) state.change(name, { unplaced: false, refusals: new Map() });
 }
 
 /** Launches one instance in each room. A node without a place does not stop the others. */
@@ -125,19 +140,29 @@ function launchMembers(
   { rooms, launch }: { rooms: readonly OfferedRoom[]; launch: Launch },
   at: Instant,
 ): void {
-  const { name, sharedPorts } = service.spec;
+  const { name } = service.spec;
   let unplaced = false;
   for (const [member, need] of state.membersPlan(service, at.nowMs)?.launch ?? []) {
-    const isTaken = (node: string): boolean =>
-      (need.isReplica || sharedPorts !== undefined) && state.counts(name).nodes.on(node) > 0;
-    const placing = new Placing({
-      ...state.placingTerms(service, rooms, at),
-      explainVolumes: (room) =>
-        need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
-    });
+    const placing = new Placing(memberTerms(state, service, { need, rooms }, at));
     const refusals = launch(placing, { member, volumes: need.mounts, env: need.env });
     for (const refusal of refusals ?? []) service.refusals.set(refusal.node, refusal);
     unplaced ||= refusals !== undefined;
   }
   state.change(name, { unplaced });
+}
+
+export function memberTerms<R extends Room>(
+  state: SchedulerState,
+  service: ServiceState,
+  { need, rooms }: { need: VolumeNeed; rooms: readonly R[] },
+  at: Instant,
+): PlacingTerms<R> {
+  const { name, sharedPorts } = service.spec;
+  const isTaken = (node: string): boolean =>
+    (need.isReplica || sharedPorts !== undefined) && state.counts(name).nodes.on(node) > 0;
+  return {
+    ...state.placingTerms(service, rooms, at),
+    explainVolumes: (room) =>
+      need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
+  };
 }

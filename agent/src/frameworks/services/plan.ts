@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import { atOnceOf } from "../../model/rollout";
 import type { ServiceSpec } from "../../model/service";
 import type { Instance } from "./instance";
@@ -9,8 +10,10 @@ import type { InstanceCounts } from "./instance-counts";
 export interface PlanInput {
   readonly spec: Pick<
     ServiceSpec,
-    "name" | "instances" | "sharedPorts" | "exclusive" | "update" | "health" | "readiness"
+    "name" | "instances" | "sharedPorts" | "exclusive" | "update" | "health" | "readiness" | "scale"
   >;
+  /** The number of instances, if it is not that of `spec`. */
+  readonly wish?: number | undefined;
   readonly version: string;
   /** The instances of this service, counted for that version. */
   readonly counts: InstanceCounts;
@@ -44,8 +47,8 @@ export interface PlannedKill {
  * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
  * end of a good one.
  */
-export function planService({ spec, counts, nowMs, canary }: PlanInput): Plan {
-  const wanted = spec.instances;
+export function planService({ spec, wish, counts, nowMs, canary }: PlanInput): Plan {
+  const wanted = wish ?? spec.instances;
   if (spec.exclusive) return planExclusive(wanted, counts);
   if (canary !== undefined) return planCanary(wanted, canary, counts);
   const { alive, good, moving, dying } = counts;
@@ -65,7 +68,7 @@ export function planService({ spec, counts, nowMs, canary }: PlanInput): Plan {
     mayMakeRoom:
       launch > 0 &&
       goodReady === good &&
-      alive >= wanted &&
+      alive >= leastOf(spec) &&
       !(dying > 0 && isRoomComing(counts.instances.values(), nowMs)),
   };
 }
@@ -131,7 +134,7 @@ export function plannedKills(input: PlanInput, { killStale, killGood }: Plan): P
     })),
     ...goodOnes.map((instance) => ({
       instance,
-      reason: `service '${spec.name}' wants ${spec.instances} instances`,
+      reason: `service '${spec.name}' wants ${input.wish ?? spec.instances} instances`,
     })),
   ];
 }
@@ -161,12 +164,13 @@ function alive({ counts }: PlanInput, good: boolean): Instance[] {
 }
 
 /**
- * The order of kills: first instances that are not ready, then those that came back after they had
+ * The order of kills: first instances that are not ready, then idle ones, then those that came back after they had
  * been replaced, then the newest.
  */
 export function firstToGo(a: Instance, b: Instance): number {
   return (
     Number(isReady(a)) - Number(isReady(b)) ||
+    Number(b.isIdle ?? false) - Number(a.isIdle ?? false) ||
     Number(b.cameBack) - Number(a.cameBack) ||
     b.knownSinceMs - a.knownSinceMs ||
     (a.taskId < b.taskId ? -1 : 1)

@@ -31,9 +31,20 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       severity: "warning",
       message: `its new version was taken back: ${rolledBack.why}`,
     });
-  found.push(...(service.reports ?? []));
+  found.push(...scaleProblems(service), ...(service.reports ?? []));
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
+}
+
+function scaleProblems({ scale }: ServiceView): Problem[] {
+  const { silent, short } = scale ?? {};
+  const said = {
+    "load-silent": silent && `its load is not known, so it does not shrink: ${silent}`,
+    short: short && `its load needs more instances, but ${short}`,
+  };
+  return Object.entries(said).flatMap(([cause, message]) =>
+    message ? [{ cause, severity: "warning", message } as const] : [],
+  );
 }
 
 /** Without a step, a service that deploys has no other problem. */
@@ -42,8 +53,10 @@ function unreadyProblem({
   step,
   problem,
   healthy,
+  scale,
 }: ServiceView): Omit<StandingProblem, "kind" | "name">[] {
-  if (phase !== "deploying" || step || problem === undefined) return [];
+  const mayStart = phase === "deploying" || (phase === "running" && scale !== undefined);
+  if (!mayStart || step || problem === undefined) return [];
   return [{ cause: "not-ready", severity: healthy === 0 ? "error" : "warning", message: problem }];
 }
 

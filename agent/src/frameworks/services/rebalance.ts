@@ -161,6 +161,7 @@ function isUndisturbed(state: SchedulerState, move: Move, { nowMs }: Instant): b
 
 function mayMove(state: SchedulerState, service: ServiceState, at: Instant): boolean {
   const { spec, unread, backoff } = service;
+  // A service that scales has `instances` 1, and spreads anew as it grows and shrinks.
   if (spec.rebalance === false || spec.instances < 2 || isBoundToNodes(spec)) return false;
   if (unread || backoff.untilMs > at.nowMs) return false;
   return isWhole(service, state.counts(spec.name));

@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import type { Random } from "../../ports/random";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec } from "../../model/task/task";
@@ -18,7 +19,7 @@ import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
 import { planService } from "./plan";
 import type { ServiceState } from "./service-state";
-import { provenAtMs } from "./service-state";
+import { isWhole, provenAtMs, wantedOf } from "./service-state";
 import { heldPorts, predecessorsOf } from "./succession";
 import { InstanceCounts } from "./instance-counts";
 import type { UnreadService } from "./unread";
@@ -54,6 +55,10 @@ export class SchedulerState {
   readonly careful = new Set<string>();
   /** Wanted services that have `problems`. */
   readonly reporting = new Set<string>();
+  /** Wanted services that follow a load. */
+  readonly scaling = new Set<string>();
+  /** Wanted services that yield. */
+  readonly yielding = new Set<string>();
   /** By service: the members that are being asked to stop. */
   readonly stops = new Map<string, Stops>();
   private volumes: Volumes = new Map();
@@ -97,12 +102,7 @@ export class SchedulerState {
   want(service: ServiceState): void {
     const { name } = service.spec;
     this.services.set(name, service);
-    if (service.spec.everywhere) this.everywhere.add(name);
-    else this.everywhere.delete(name);
-    if (service.spec.update?.canary === undefined) this.careful.delete(name);
-    else this.careful.add(name);
-    if (service.spec.problems) this.reporting.add(name);
-    else this.reporting.delete(name);
+    this.list(name, service.spec);
     const { instances } = this.counts(name);
     if (service.spec.provision?.pull === "always")
       for (const one of instances.values()) this.noteBuild(one);
@@ -112,9 +112,7 @@ export class SchedulerState {
 
   unwant(name: string): void {
     this.services.delete(name);
-    this.everywhere.delete(name);
-    this.careful.delete(name);
-    this.reporting.delete(name);
+    this.list(name, {});
     this.seeking.delete(name);
     this.stops.delete(name);
     this.counts(name).setVersion(undefined);
@@ -154,21 +152,23 @@ export class SchedulerState {
     const { spec, version } = service;
     const counts = this.counts(spec.name);
     const canary = this.canaryOf(service);
-    return { spec, version, counts, draining: this.nodes.draining, nowMs: at.nowMs, canary };
+    const wish = service.scaler?.wish;
+    return { spec, wish, version, counts, draining: this.nodes.draining, nowMs: at.nowMs, canary };
   }
 
   /**
    * How many instances of the present version are tried out beside those of an older one.
    * undefined: it may replace them.
    */
-  canaryOf({ spec, version }: ServiceState): number | undefined {
+  canaryOf(service: ServiceState): number | undefined {
+    const { spec, version } = service;
     const { name, update, exclusive, volumes } = spec;
     if (update?.canary === undefined || exclusive || volumes || this.isPromoted(name, version))
       return undefined;
     const counts = this.counts(name);
     const isOld = (one: Instance): boolean => one.version !== version && counts.isAlive(one);
     if (![...counts.instances.values()].some(isOld)) return undefined;
-    return spec.everywhere ? update.canary : Math.min(update.canary, spec.instances);
+    return spec.everywhere ? update.canary : Math.min(update.canary, wantedOf(service));
   }
 
   plan(service: ServiceState, at: Instant): Plan {
@@ -224,6 +224,15 @@ export class SchedulerState {
     const members = this.membersPlan(service, at.nowMs);
     if (members) return members.launch.size;
     return this.everywherePlan(service, at.nowMs)?.launchOn.size ?? this.plan(service, at).launch;
+  }
+
+  /** How many of those are firm, and so take ordinary offers. The others wait for idle room. */
+  firmLaunchable(service: ServiceState, at: Instant): number {
+    const { spec } = service;
+    const all = this.launchable(service, at);
+    return spec.yields
+      ? Math.min(all, Math.max(0, leastOf(spec) - this.counts(spec.name).good))
+      : all;
   }
 
   /** Whether the job that comes before this version has yet to succeed. */
@@ -289,7 +298,8 @@ export class SchedulerState {
     const ready = this.counts(name).currentReady;
     // A canary that is ready waits on purpose, and so do members that are asked to stop.
     const isAsking = (this.stops.get(name)?.due.length ?? 0) > 0;
-    const waits = isAsking || ready >= (this.canaryOf(service) ?? Infinity);
+    const hasLeast = service.scaler !== undefined && isWhole(service, this.counts(name));
+    const waits = isAsking || hasLeast || ready >= (this.canaryOf(service) ?? Infinity);
     if (!progress || ready > progress.ready || progress.waits || waits)
       service.progress = { ready, waits, atMs: nowMs };
   }
@@ -298,7 +308,7 @@ export class SchedulerState {
   seek(name: string, at: Instant): void {
     const service = this.services.get(name);
     if (!service) return;
-    const sought = this.launchable(service, at);
+    const sought = this.firmLaunchable(service, at);
     if (sought > 0) {
       this.seeking.add(name);
       if (sought !== service.sought) this.change(name, { sought });
@@ -320,7 +330,8 @@ export class SchedulerState {
       dueMs = Math.min(dueMs, this.provenAtMs(service, at) ?? Infinity);
       dueMs = Math.min(dueMs, nextSettledMs(service.spec, counts, at.nowMs, this.stops.has(name)));
       if (this.awaitsStep(service)) dueMs = Math.min(dueMs, at.nowMs + stepCheckMs);
-      if (service.stays !== undefined) dueMs = Math.min(dueMs, at.nowMs + roomCheckMs);
+      if (service.stays !== undefined || service.awaitsRoom)
+        dueMs = Math.min(dueMs, at.nowMs + roomCheckMs);
       if (service.spec.volumes && this.nodes.draining.size > 0)
         dueMs = Math.min(dueMs, at.nowMs + drainCheckMs);
     }
@@ -385,6 +396,20 @@ export class SchedulerState {
       this.countsByService.set(service, counts);
     }
     return counts;
+  }
+
+  private list(
+    name: string,
+    { everywhere, update, problems, scale, yields }: Partial<ServiceSpec>,
+  ): void {
+    const lists = [
+      [this.everywhere, everywhere],
+      [this.careful, update?.canary],
+      [this.reporting, problems],
+      [this.scaling, scale?.on],
+      [this.yielding, yields],
+    ] as const;
+    for (const [list, belongs] of lists) list[belongs ? "add" : "delete"](name);
   }
 
   private *instances(): Iterable<Instance> {

@@ -10,18 +10,21 @@ import { amend, meetConstraints } from "./amend";
 import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
 import { whyStays } from "./drained-instance";
 import { dryRun } from "./dry-run";
-import { isReady, update } from "../kit/known-task";
+import { isDying, isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./image-build";
 import type { Instance } from "./instance";
 import { launched, noteReport } from "./instance";
 import type { Stops } from "./leaving";
-import { kill, killAgain, killOrphans, killSurplus } from "./kills";
+import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./kills";
 import { useOffers } from "./launch";
 import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
 import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
+import { wantsOf } from "./room-wants";
+import type { Reading } from "./scale/scaler";
+import type { RoomWant } from "../../model/sharing/room-want";
 import { judge, type Verdict } from "./verdict";
 import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
 import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./version";
@@ -46,6 +49,12 @@ export interface VersionsKnown {
   /** The definition has been judged, and is kept as good. */
   isGood(spec: ServiceSpec): boolean;
   isPromoted: IsPromoted;
+}
+
+/** The scheduler's questions about the cluster's room, beside its offers. */
+export interface RoomsKnown {
+  readonly supply: () => Supply;
+  readonly isRoomComing: (want: RoomWant) => boolean;
 }
 
 /** The scheduler's verdict on the present version of a service. */
@@ -76,7 +85,7 @@ export class ServicesScheduler {
     stepOf?: StepOf,
     private readonly versions: VersionsKnown = { isGood: () => false, isPromoted: () => true },
     /** Absent: the scheduler runs outside the master, and knows only its offers. */
-    private readonly supply?: () => Supply,
+    private readonly rooms?: RoomsKnown,
   ) {
     const isPromoted: IsPromoted = (...version) => versions.isPromoted(...version);
     this.state = new SchedulerState(random, stepOf, isPromoted);
@@ -123,9 +132,61 @@ export class ServicesScheduler {
     const before = state.services.get(name);
     const changes = !before || (before.spec !== spec && !sameSpec(before.spec, spec));
     if (changes && before) this.judgeReplaced(before, at);
-    if (changes) state.want(before ? changeSpec(before, spec) : newService(spec));
+    if (changes) state.want(before ? changeSpec(before, spec, at.nowMs) : newService(spec));
+    if (changes && !before?.scaler) this.keepRunning(name, () => true, at);
     state.setUnread(name, unread);
     return changes ? amend(state, name, state.counts(name).instances.values()) : [];
+  }
+
+  /** A service that scales starts from the instances that it finds. */
+  private keepRunning(name: string, counts: (one: Instance) => boolean, at: Instant): void {
+    const scaler = this.state.services.get(name)?.scaler;
+    const found = scaler ? [...this.state.counts(name).instances.values()] : [];
+    scaler?.keep(found.filter((one) => !isDying(one) && counts(one)).length, at.nowMs);
+  }
+
+  /** The services that follow a load. */
+  get scaling(): ReadonlySet<string> {
+    return this.state.scaling;
+  }
+
+  specOf(name: string): ServiceSpec | undefined {
+    return this.state.services.get(name)?.spec;
+  }
+
+  /** The oldest first. */
+  ready(name: string): Instance[] {
+    if (!this.state.knows(name)) return [];
+    return [...this.state.counts(name).instances.values()].filter(isReady);
+  }
+
+  takeLoad(
+    name: string,
+    reading: Reading,
+    isIdle: ((one: Instance) => boolean) | undefined,
+    at: Instant,
+  ): SchedulerCall[] {
+    const { state } = this;
+    const scaler = state.services.get(name)?.scaler;
+    if (!scaler) return [];
+    for (const one of state.counts(name).instances.values()) one.isIdle = isIdle?.(one) ?? false;
+    const { wish } = scaler;
+    scaler.take(reading, at.nowMs);
+    if (scaler.wish === wish) return [];
+    state.agenda.touch(name);
+    return this.decide(at);
+  }
+
+  /** As `PoolMember.wants`. An instance that only moves to an emptier node takes room from nobody. */
+  roomWants(hasYielding: boolean, at: Instant): RoomWant[] {
+    const { state } = this;
+    const names = hasYielding ? new Set([...state.seeking, ...state.yielding]) : state.yielding;
+    return [...names].flatMap((name) => {
+      const service = state.services.get(name);
+      return service && this.rebalancer.targetOf(name) === undefined
+        ? wantsOf(state, service, at)
+        : [];
+    });
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
@@ -238,7 +299,7 @@ export class ServicesScheduler {
    * due at the returned time, monotonic; undefined: when a node joins or returns.
    */
   rebalance(at: Instant): number | undefined {
-    const { supply } = this;
+    const { supply } = this.rooms ?? {};
     if (!supply) return undefined;
     const mustWait = this.wanted !== "certain" || !this.isRecovered;
     return mustWait || this.rebalancer.advance(supply, at) ? at.nowMs + moveCheckMs : undefined;
@@ -250,9 +311,7 @@ export class ServicesScheduler {
 
   /** Nodes with a ready instance of the service. */
   readyOn(name: string): string[] {
-    if (!this.state.knows(name)) return [];
-    const ready = [...this.state.counts(name).instances.values()].filter(isReady);
-    return [...new Set(ready.map(({ node }) => node))];
+    return [...new Set(this.ready(name).map(({ node }) => node))];
   }
 
   view(name: string, kernel: KernelView): ServiceView | undefined {
@@ -320,6 +379,7 @@ export class ServicesScheduler {
     const { taskId, uuid } = status;
     const known = state.instance(spec);
     const calls: SchedulerCall[] = uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
+    if (known && status.reason === "taken-back") noteTakenBack(state, known, at);
     if (isTerminal(status.state)) {
       if (known) state.remove(known);
       const service = known && state.services.get(known.service);
@@ -334,6 +394,7 @@ export class ServicesScheduler {
       one.cameBack = this.isRecovered;
       update(one, status, at.nowMs);
       state.add(one);
+      this.keepRunning(one.service, ({ isAdopted }) => isAdopted === true, at);
     }
     noteReport(one, status, spec);
     state.noteBuild(one);
@@ -417,12 +478,25 @@ export class ServicesScheduler {
     state.forgive(service, at);
     state.takeStep(name, at);
     const isHeld = state.isFrozen(service) || state.awaitsStep(state.services.get(name) ?? service);
-    const stays = this.supply && whyStays(state, service, this.supply);
+    const stays = this.rooms && whyStays(state, service, this.rooms.supply);
     if (stays !== service.stays) state.change(name, { stays });
     const mayStop = mayKill && !isHeld && stays === undefined;
-    if (mayStop) calls.push(...killSurplus(state, service, at));
+    if (mayStop) calls.push(...killSurplus(state, this.withRoomComing(service, at), at));
     state.noteStops(service, mayStop, at);
     state.seek(name, at);
+  }
+
+  /** An old instance does not end for a new one while the pool can make the room. */
+  private withRoomComing(service: ServiceState, at: Instant): ServiceState {
+    const { state } = this;
+    const { name, yields } = service.spec;
+    const { alive, good } = state.counts(name);
+    const isShort = service.unplaced || (yields === true && alive > good);
+    const awaitsRoom =
+      isShort && wantsOf(state, service, at).some((want) => this.rooms?.isRoomComing(want));
+    if (awaitsRoom === (service.awaitsRoom ?? false)) return service;
+    state.change(name, { awaitsRoom });
+    return { ...service, awaitsRoom };
   }
 
   /**
@@ -440,6 +514,12 @@ export class ServicesScheduler {
   }
 }
 
+const killed: ReadonlySet<TaskStatus["reason"]> = new Set([
+  "node-drained",
+  "killed-by-framework",
+  "taken-back",
+] as const);
+
 const lostWithItsNode: ReadonlySet<TaskState> = new Set<TaskState>([
   "TASK_LOST",
   "TASK_GONE",
@@ -452,6 +532,5 @@ function isFailure(instance: Instance, status: TaskStatus): boolean {
   if (instance.killAskedMs !== undefined) return false;
   // It never ran. Without a back-off it might be launched and dropped in an endless loop.
   if (status.state === "TASK_DROPPED") return true;
-  if (status.reason === "node-drained" || status.reason === "killed-by-framework") return false;
-  return !lostWithItsNode.has(status.state);
+  return !killed.has(status.reason) && !lostWithItsNode.has(status.state);
 }

@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskReason, TaskStatus } from "../../model/task/task";
@@ -7,6 +8,7 @@ import { afterFailure, noBackoff, provenAfterMs } from "../kit/backoff";
 import type { EverywherePlan } from "./everywhere";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
+import { Scaler } from "./scale/scaler";
 import type { UnreadService } from "./unread";
 import { specVersion } from "./version";
 
@@ -35,6 +37,12 @@ export interface ServiceState {
    * the version is good, `imageBuild` of its definition has it.
    */
   readonly digest?: string | undefined;
+  /** undefined: the service has a fixed number of instances. Changed in place. */
+  readonly scaler?: Scaler | undefined;
+  /** Instances that were taken back in this term. */
+  readonly takenBack: number;
+  /** Its next instance has no place, but the pool makes room for it. */
+  readonly awaitsRoom?: boolean;
   readonly backoff: Backoff;
   /** Instances of this version that ended since its deploy began or last was whole. */
   readonly ended: number;
@@ -63,6 +71,8 @@ export function newService(spec: ServiceSpec): ServiceState {
   return {
     spec,
     version: specVersion(spec),
+    scaler: spec.scale && new Scaler(spec.scale),
+    takenBack: 0,
     backoff: noBackoff,
     ended: 0,
     failures: [],
@@ -73,8 +83,11 @@ export function newService(spec: ServiceSpec): ServiceState {
   };
 }
 
-export function changeSpec(before: ServiceState, spec: ServiceSpec): ServiceState {
-  const after = newService(spec);
+export function changeSpec(before: ServiceState, spec: ServiceSpec, nowMs: number): ServiceState {
+  const fresh = newService(spec);
+  if (spec.scale) before.scaler?.setScale(spec.scale, nowMs);
+  const scaler = spec.scale && (before.scaler ?? fresh.scaler);
+  const after = { ...fresh, scaler, takenBack: before.takenBack };
   if (after.version !== before.version) return { ...after, failures: before.failures };
   return {
     ...after,
@@ -83,6 +96,16 @@ export function changeSpec(before: ServiceState, spec: ServiceSpec): ServiceStat
     ended: before.ended,
     failures: before.failures,
   };
+}
+
+/** How many instances the service wants at the moment. */
+export function wantedOf({ spec, scaler }: Pick<ServiceState, "spec" | "scaler">): number {
+  return scaler?.wish ?? spec.instances;
+}
+
+/** Whether its next instance has no place, and the pool cannot make one. */
+export function lacksRoom({ unplaced, awaitsRoom }: ServiceState): boolean {
+  return unplaced && !awaitsRoom;
 }
 
 export function recordFailure(
@@ -100,14 +123,26 @@ export function recordFailure(
   return { ...before, failures, ended: before.ended + 1, backoff };
 }
 
-/** All wanted instances are ready and have the current version, and no older ones are left. */
+/** All wanted instances are ready and have the current version, and no older ones are left. A service that scales is judged by its `min`. */
 export function isWhole(
   service: ServiceState,
   counts: InstanceCounts,
   everywhere?: EverywherePlan,
 ): boolean {
   if (everywhere) return everywhere.isWhole;
+  if (service.spec.scale) return hasItsLeast(service, counts);
   return counts.alive === counts.currentReady && counts.alive >= service.spec.instances;
+}
+
+/** With a `min` of 0, a version that has started instances must have a ready one. */
+function hasItsLeast(
+  service: ServiceState,
+  { alive, good, moving, currentReady }: InstanceCounts,
+): boolean {
+  const hasTried = alive > 0 || (service.ended > 0 && wantedOf(service) > 0);
+  return (
+    alive - good <= moving && currentReady >= Math.max(leastOf(service.spec), Number(hasTried))
+  );
 }
 
 /**

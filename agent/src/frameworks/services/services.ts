@@ -24,6 +24,10 @@ import { MemberStops } from "./member-stops";
 import { serviceProblems } from "./problems";
 import { Reports } from "./reports";
 import { routes, rules, type ServicesCommands } from "./commands";
+import { LoadWatch } from "./scale/load-watch";
+import { scaleMetrics } from "./scale/metrics";
+import { instantOf } from "../kit/term-timer";
+import type { PoolMember } from "../../model/sharing/room-want";
 import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";
 import { SpecWriter } from "./spec-writer";
@@ -38,6 +42,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   name: frameworkName,
   rules,
   routes,
+  metrics: scaleMetrics,
   problems: (commands) => commands.services().flatMap(serviceProblems),
 };
 
@@ -74,6 +79,7 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   private readonly canaries: CanaryWatch;
   private readonly members: MemberStops;
   private readonly reports: Reports;
+  private readonly loads: LoadWatch;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
 
@@ -93,7 +99,10 @@ export class ServicesFramework implements Framework<ServicesCommands> {
         isGood: (spec) => this.versions.isGood(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
-      () => host.supply(),
+      {
+        supply: () => host.supply(),
+        isRoomComing: (want) => host.pool?.isRoomComing(want) ?? false,
+      },
     );
     this.history = new History(host);
     this.specs = new SpecWriter(host);
@@ -127,12 +136,33 @@ export class ServicesFramework implements Framework<ServicesCommands> {
       stop: (member) => host.run((at) => this.passOn(this.scheduler.stopMember(member, at))),
     });
     this.reports = new Reports(host, { instances: () => this.scheduler.reporters(), ask });
+    this.loads = this.loadWatch(ask);
     this.commands = this.commandsForUsers();
+  }
+
+  readonly pool: PoolMember = {
+    wants: (hasYielding) => this.scheduler.roomWants(hasYielding, instantOf(this.host.clock)),
+    isIdle: (name, taskId) => this.scheduler.instance(name, taskId)?.isIdle === true,
+  };
+
+  private loadWatch(ask: AskMember): LoadWatch {
+    const { host, scheduler } = this;
+    return new LoadWatch(host, {
+      ask,
+      scaled: (name) => scheduler.specOf(name),
+      ready: (name) => scheduler.ready(name),
+      balancers: () => scheduler.balancers(),
+      take: (...load) => host.run((at) => this.passOn(scheduler.takeLoad(...load, at))),
+    });
   }
 
   private commandsForUsers(): ServicesCommands {
     return {
       services: () => this.list(),
+      scaledServices: () =>
+        this.scheduler
+          .names()
+          .flatMap((name) => (this.scheduler.specOf(name)?.scale ? this.view(name) : [])),
       putService: (spec, by) => this.put(spec, by),
       restartService: (name, by) => this.restart(name, by),
       killInstance: (name, taskId) => this.kill(name, taskId),
@@ -149,7 +179,9 @@ export class ServicesFramework implements Framework<ServicesCommands> {
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
     this.scheduler.setVolumes(this.volumes.in(state).items);
-    return this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
+    const calls = this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
+    this.loads.look(this.scheduler.scaling);
+    return calls;
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
@@ -304,7 +336,9 @@ export class ServicesFramework implements Framework<ServicesCommands> {
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
     const isScaled = !spec.exclusive && !spec.everywhere && !before.everywhere;
-    const after = await this.equipped(isScaled ? { ...spec, instances: before.instances } : spec);
+    const { instances, scale, yields } = before;
+    const isCounted = isScaled && !(scale && spec.volumes);
+    const after = await this.equipped(isCounted ? { ...spec, instances, scale, yields } : spec);
     await this.skipCanary(after);
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
@@ -407,7 +441,8 @@ export class ServicesFramework implements Framework<ServicesCommands> {
     this.refuseUnread();
     const stored = this.host.desired().services[spec.name];
     const equipped = this.world.certificates?.equipNow(spec) ?? spec;
-    return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), this.host.supply());
+    const supply = this.host.pool?.firmSupply() ?? this.host.supply();
+    return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), supply);
   }
 
   private kernelView(): KernelView {

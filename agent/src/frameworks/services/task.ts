@@ -1,3 +1,4 @@
+import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
 import { servicesRole } from "../../model/sharing/role";
 import { labelsOfTags, taskLabels } from "../../model/task/task-labels";
@@ -50,6 +51,7 @@ export function taskBuilder(
       mayStop: spec.mayStop,
       beforeStop: spec.beforeStop,
       problems: spec.problems,
+      loadCommand: spec.loadCommand,
       consulToken: spec.consulToken,
       provision: spec.provision,
     } satisfies TaskSpec & Record<keyof typeof templateFields, unknown>;
@@ -90,6 +92,7 @@ export function termsBuilder({
     }),
     ...labelsOfTags(spec.tags),
     ...(spec.exclusive && { [taskLabels.exclusive]: spec.name }),
+    ...(spec.yields && { [taskLabels.yields]: `${leastOf(spec)}` }),
   };
   const { health, readiness, killGraceMs, constraints } = spec;
   return (valueOf) => ({

@@ -4,7 +4,7 @@ import { isReady } from "../kit/known-task";
 import type { EverywherePlan } from "./everywhere";
 import type { InstanceCounts } from "./instance-counts";
 import { stalledMsOf, watchMsOf } from "../../model/rollout";
-import { isWhole, type ServiceState } from "./service-state";
+import { isWhole, lacksRoom, type ServiceState } from "./service-state";
 
 /** After this many ended instances, a version counts as bad. */
 const failuresMost = 3;
@@ -69,7 +69,7 @@ function judgeCanary(
 }
 
 function judgeUnfinished(service: ServiceState, at: Instant): Verdict {
-  const { spec, step, backoff, unplaced, progress } = service;
+  const { spec, step, backoff, progress } = service;
   if (step?.state === "failed")
     return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${step.message}` };
   if (step) return { kind: "open", againMs: Infinity };
@@ -78,7 +78,7 @@ function judgeUnfinished(service: ServiceState, at: Instant): Verdict {
   if (failed) return failed;
   const sinceMs = (progress?.atMs ?? at.nowMs) + (spec.update?.pauseMs ?? 0);
   const stalledMs = stalledMsOf(spec);
-  return unplaced
+  return lacksRoom(service)
     ? within(sinceMs + unplacedMostMs, "no node takes its next instance", at)
     : within(
         sinceMs + stalledMs,
