@@ -12,8 +12,25 @@ import type { Call } from "./lines";
 
 export function serviceCall({ spec }: Pick<ServiceView, "spec">): Call {
   const { image, ...workload } = workloadProperties(spec);
-  const count = spec.everywhere ? { everywhere: "true" } : { instances: String(spec.instances) };
-  return { method: "addService", name: spec.name, properties: { image, ...count, ...workload } };
+  return {
+    method: "addService",
+    name: spec.name,
+    properties: { image, ...countOf(spec), ...workload },
+  };
+}
+
+function countOf({
+  everywhere,
+  instances,
+  scale,
+  yields,
+}: ServiceView["spec"]): Call["properties"] {
+  if (!scale) return everywhere ? { everywhere: "true" } : { instances: String(instances) };
+  const { min, max, on } = scale;
+  const report =
+    on?.kind === "report" && `from(${code(on.service ?? "")}, ${code(on.path ?? "")}, ${on.each})`;
+  const load = on ? `, on: Load.${report || `${on.kind}(${on.each})`}` : "";
+  return { scale: `{ min: ${min}, max: ${max}${load} }`, yields: yields ? "true" : undefined };
 }
 
 export function jobCall({ spec }: Pick<LiveJob, "spec">): Call {

@@ -37,7 +37,9 @@ function fieldsOf({ spec }: ServiceView): Field[] {
       codeOf: (text) => (whole.test(text) ? sizeCode(Number(text)) : undefined),
     },
   ];
-  return fields.filter(({ property }) => property !== "instances" || !spec.everywhere);
+  return fields.filter(
+    ({ property }) => property !== "instances" || !(spec.everywhere ?? spec.scale),
+  );
 }
 
 /** Writes the lines for a change, and changes nothing itself. */

@@ -3,8 +3,8 @@ import { groupBy } from "../../live/collections";
 import { shortVersion } from "../../text/words";
 import type { Standing } from "../../ui/tone";
 
-export function wantedInstances({ nodes, spec }: ServiceView): number {
-  return nodes ?? spec.instances;
+export function wantedInstances({ nodes, scale, spec }: ServiceView): number {
+  return nodes ?? scale?.wish ?? spec.instances;
 }
 
 export function hasCheck({ spec }: ServiceView): boolean {
@@ -26,9 +26,15 @@ export function serviceStanding(service: ServiceView): Standing {
   if (rolledBack) return { tone: "warn", label: "Rolled back" };
   if (phase === "deploying") return { tone: "busy", label: "Deploying" };
   if (certificate?.problem !== undefined) return { tone: "warn", label: "Certificate" };
-  return wantedInstances(service) === 0
-    ? { tone: "idle", label: "Stopped" }
-    : { tone: "good", label: "Running" };
+  return countStanding(service);
+}
+
+function countStanding(service: ServiceView): Standing {
+  const { scale } = service;
+  if (scale?.short !== undefined) return { tone: "warn", label: "Short" };
+  if (scale?.silent !== undefined) return { tone: "warn", label: "Load unknown" };
+  if (wantedInstances(service) > 0) return { tone: "good", label: "Running" };
+  return { tone: "idle", label: scale ? "Idle" : "Stopped" };
 }
 
 /** One sentence: what the service waits for, or what is wrong with it. */
@@ -44,6 +50,13 @@ export function serviceSummary(service: ServiceView): string {
       ? `${updated} of ${wanted} new instances are ready; old ones serve until the others pass their checks`
       : `${updated} of ${wanted} instances are ready; the deploy waits for the others to start`;
   if (certificate?.problem !== undefined) return certificate.problem;
+  return countSummary(service, wanted);
+}
+
+function countSummary({ scale, updated }: ServiceView, wanted: number): string {
+  if (scale?.short !== undefined)
+    return `${updated} of ${wanted} instances are ready, and ${scale.short}`;
+  if (scale) return `${updated} of ${wanted} instances are ready: ${scale.reason}`;
   if (wanted === 0) return "no instances are wanted";
   return wanted === 1 ? "its instance runs and is healthy" : `all ${wanted} instances are healthy`;
 }

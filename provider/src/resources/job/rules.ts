@@ -1,4 +1,4 @@
-import { scheduleProblem } from "@covey/agent/contract";
+import { scheduleProblem, yieldingJobProblems } from "@covey/agent/contract";
 import { custom } from "../../plugin";
 import type { Problem, Validator } from "../../plugin";
 import { contradictingEverywhere } from "../service/rules";
@@ -21,6 +21,19 @@ export const containersOfRun: Validator<Fields> = custom(
       ? [...problems, contradiction("parallel", "everywhere", `it is ${parallel}`)]
       : problems;
   },
+);
+
+export const yieldsRepeats: Validator<Fields> = custom(
+  "`yields` needs `may_repeat`",
+  ({ yields, may_repeat: mayRepeat }) =>
+    yieldingJobProblems({
+      yields: yields === true,
+      mayRepeat: mayRepeat !== null && mayRepeat !== false,
+    }).map(({ path, message }) => ({
+      path,
+      rule: "Must be combined with `may_repeat`",
+      problem: message,
+    })),
 );
 
 function scheduleProblems({ schedule, time_zone: timeZone }: Fields): Problem[] {

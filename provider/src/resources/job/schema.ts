@@ -4,7 +4,7 @@ import type { Model, PlanModel } from "../../plugin";
 import { attributesOf, withMore } from "../defined/attributes";
 import { constraintValues, distinctNames, secretsAndFilesFit } from "../service/rules";
 import { jobTimeouts } from "../timeouts";
-import { containersOfRun, timesOfJob } from "./rules";
+import { containersOfRun, timesOfJob, yieldsRepeats } from "./rules";
 
 const { list, string } = attributes;
 
@@ -18,7 +18,7 @@ const provided = attributesOf(provisionInputFields);
 export const jobSchema = {
   description:
     "A job: work that starts, does something and ends. It runs by a schedule, after other jobs, or on request (`covey run NAME`). A change applies from the next run. Destroying it stops its runs. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
-  validators: [timesOfJob, containersOfRun, secretsAndFilesFit],
+  validators: [timesOfJob, containersOfRun, yieldsRepeats, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: withMore(attributesOf({ name }).name, { planModifiers: [requiresReplace()] }),

@@ -1,3 +1,4 @@
+import { leastOf } from "@covey/agent/contract";
 import { isDeepStrictEqual } from "node:util";
 import { lastWords } from "@covey/agent/contract";
 import type { LastWords, RolledBack, ServiceView, WhyView } from "@covey/agent/contract";
@@ -140,7 +141,7 @@ class Progress {
 
 function isSteady({ spec }: ServiceView, runningForMs: number): boolean {
   const isChecked = spec.health !== undefined || spec.readiness !== undefined;
-  return isChecked || spec.instances === 0 || runningForMs >= steadyMs;
+  return isChecked || leastOf(spec) === 0 || runningForMs >= steadyMs;
 }
 
 async function current(
@@ -188,7 +189,7 @@ async function tooLate(
   const { nodes, updated, spec } = view;
   const healthy =
     nodes === undefined
-      ? `${updated} of ${spec.instances} instances are healthy`
+      ? `${updated} of ${leastOf(spec)} instances are healthy`
       : `${updated} of ${nodes} nodes have a healthy instance`;
   const seen = view.problem === undefined && lastSeen ? `. Last seen: ${lastSeen}` : "";
   return failed(client, view, `${healthy} after ${describeDuration(deadline.ms)}${seen}`);

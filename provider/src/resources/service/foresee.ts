@@ -18,6 +18,7 @@ const footprint = [
   "cluster",
   "instances",
   "everywhere",
+  "scale",
   "cpus",
   "memory_mib",
   "gpus",

@@ -53,7 +53,7 @@ export function settleService(
       }),
     );
     wasPut(put);
-    const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.spec.instances);
+    const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.scale?.wish ?? put.spec.instances);
     // Terraform's protocol has no message for progress, so only its log can show any.
     const tell = (summary: string): void => log.info(`service '${name}' waits: ${summary}`);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>

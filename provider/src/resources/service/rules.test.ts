@@ -1,6 +1,6 @@
 import { UNKNOWN } from "../../plugin";
 import type { Validator } from "../../plugin";
-import { asksItsOwnPorts, constraintValues, secretsAndFilesFit } from "./rules";
+import { asksItsOwnPorts, constraintValues, scaleAlone, secretsAndFilesFit } from "./rules";
 
 function found<T>(rule: Validator<T>, value: T): unknown {
   return rule.check(value, { type: { kind: "dynamic" }, writeOnlyAllowed: true });
@@ -72,5 +72,24 @@ describe("the port that a check asks", () => {
     expect(
       found(asksItsOwnPorts, { health: { port: UNKNOWN }, readiness: null, ports: [] }),
     ).toEqual([]);
+  });
+});
+
+describe("a scale", () => {
+  const on = { kind: "requests", each: 50, service: null, path: null };
+  const unset = { yields: null, instances: null, everywhere: null, exclusive: null, volumes: null };
+  const service = { ...unset, name: "web", scale: { min: 1, max: 5, on, down_after_ms: null } };
+
+  it("is refused beside instances, even beside 1", () => {
+    expect(found(scaleAlone, { ...service, instances: 1 })).toMatchObject([
+      { path: ["instances"] },
+    ]);
+  });
+
+  it("is taken alone, and while a part of it is not known", () => {
+    expect(found(scaleAlone, service)).toEqual([]);
+    expect(
+      found(scaleAlone, { ...service, scale: { ...service.scale, min: UNKNOWN } }),
+    ).toBeUndefined();
   });
 });

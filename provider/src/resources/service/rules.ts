@@ -1,6 +1,7 @@
-import { everywhereProblems, provisionLimits } from "@covey/agent/contract";
+import { everywhereProblems, provisionLimits, scaleProblems } from "@covey/agent/contract";
 import { custom, isUnknown } from "../../plugin";
 import type { Problem, Validator } from "../../plugin";
+import { allKnown } from "../known";
 
 /** Any value may be unknown, and so may an object in a list. */
 type Fields = Readonly<Record<string, unknown>>;
@@ -131,6 +132,26 @@ export function contradictingEverywhere({
     path,
   }));
 }
+
+/** The default of `instances` is not set yet, so any number was written by the user. */
+export const scaleAlone: Validator<Fields> = custom(
+  "`scale` is not combined with `instances`, `everywhere`, `exclusive` or `volumes`, and `yields` needs it",
+  ({ name, scale, yields, instances, everywhere, exclusive, volumes }) => {
+    const given = { name, scale, yields, instances, everywhere, exclusive };
+    if (!allKnown(given)) return undefined;
+    const known = JSON.parse(
+      JSON.stringify(given),
+      (_, value: unknown) => value ?? undefined,
+    ) as Parameters<typeof scaleProblems>[0];
+    return scaleProblems({ ...known, volumes: Array.isArray(volumes) ? volumes : [] }).map(
+      ({ path, message }) => ({
+        path,
+        rule: "Must not contradict `scale`",
+        problem: message,
+      }),
+    );
+  },
+);
 
 function portProblem(port: string, ports: readonly Fields[]): string | undefined {
   const asked = ports.find(({ name }) => name === port);

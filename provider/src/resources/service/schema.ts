@@ -9,6 +9,7 @@ import {
   constraintValues,
   distinctNames,
   everywhereAlone,
+  scaleAlone,
   secretsAndFilesFit,
 } from "./rules";
 
@@ -24,7 +25,7 @@ const provided = attributesOf(provisionInputFields);
 export const serviceSchema = {
   description:
     "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
-  validators: [asksItsOwnPorts, everywhereAlone, secretsAndFilesFit],
+  validators: [asksItsOwnPorts, everywhereAlone, scaleAlone, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: withMore(attributesOf({ name }).name, {
