@@ -156,6 +156,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   * Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.
   */
   readonly volumes?: JobVolumes[] | cdktf.IResolvable;
+  /**
+  * With `mayRepeat`: attempts use only idle room, and are taken back when a firm task needs it. They then start again, which costs no retry.
+  */
+  readonly yields?: boolean | cdktf.IResolvable;
 }
 export interface JobArtifacts {
   /**
@@ -3405,6 +3409,7 @@ export class Job extends cdktf.TerraformResource {
     this._timeoutMs = config.timeoutMs;
     this._timeouts.internalValue = config.timeouts;
     this._volumes.internalValue = config.volumes;
+    this._yields = config.yields;
   }
 
   // ==========
@@ -4009,6 +4014,22 @@ export class Job extends cdktf.TerraformResource {
     return this._volumes.internalValue;
   }
 
+  // yields - computed: false, optional: true, required: false
+  private _yields?: boolean | cdktf.IResolvable;
+  public get yields() {
+    return this.getBooleanAttribute('yields');
+  }
+  public set yields(value: boolean | cdktf.IResolvable) {
+    this._yields = value;
+  }
+  public resetYields() {
+    this._yields = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get yieldsInput() {
+    return this._yields;
+  }
+
   // =========
   // SYNTHESIS
   // =========
@@ -4052,6 +4073,7 @@ export class Job extends cdktf.TerraformResource {
       timeout_ms: cdktf.numberToTerraform(this._timeoutMs),
       timeouts: jobTimeoutsToTerraform(this._timeouts.internalValue),
       volumes: cdktf.listMapper(jobVolumesToTerraform, false)(this._volumes.internalValue),
+      yields: cdktf.booleanToTerraform(this._yields),
     };
   }
 
@@ -4278,6 +4300,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "JobVolumesList",
+      },
+      yields: {
+        value: cdktf.booleanToHclTerraform(this._yields),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
     };
 

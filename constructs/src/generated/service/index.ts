@@ -97,6 +97,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly last?: string;
   /**
+  * Reports the load for services that scale by a report of this one. Without it, they read the report by HTTP.
+  */
+  readonly loadCommand?: ServiceLoadCommand;
+  /**
   * With `volumes`: an update, a drain, a move or a shrink stops a ready instance only when this command exits with 0 in its container. Otherwise it runs again after a second.
   */
   readonly mayStop?: ServiceMayStop;
@@ -157,6 +161,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly rollback?: boolean | cdktf.IResolvable;
   /**
+  * In place of `instances`: the number of instances follows a load. An apply does not reset it.
+  */
+  readonly scale?: ServiceScale;
+  /**
   * Who owns the files of `secrets`, and who in the container may read them. Other containers never can.
   */
   readonly secretAccess?: ServiceSecretAccess;
@@ -184,6 +192,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   * Volumes of the cluster. The container runs on their node. An update ends an instance before it starts the next.
   */
   readonly volumes?: ServiceVolumes[] | cdktf.IResolvable;
+  /**
+  * With `scale`: the instances above its `min` use only idle room, and are taken back when a firm task needs it.
+  */
+  readonly yields?: boolean | cdktf.IResolvable;
 }
 export interface ServiceArtifacts {
   /**
@@ -3602,6 +3614,130 @@ export class ServiceHealthOutputReference extends cdktf.ComplexObject {
     return this._timeoutMs;
   }
 }
+export interface ServiceLoadCommand {
+  /**
+  * The program and its arguments. It runs in a ready instance's container, finds the path that is asked for in `COVEY_LOAD_PATH`, and prints the report in at most 512 bytes.
+  */
+  readonly command: string[];
+  /**
+  * A command that has not ended in this time has failed.
+  */
+  readonly timeoutMs?: number;
+}
+
+export function serviceLoadCommandToTerraform(struct?: ServiceLoadCommand | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    command: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.command),
+    timeout_ms: cdktf.numberToTerraform(struct!.timeoutMs),
+  }
+}
+
+
+export function serviceLoadCommandToHclTerraform(struct?: ServiceLoadCommand | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    command: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.command),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
+    timeout_ms: {
+      value: cdktf.numberToHclTerraform(struct!.timeoutMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceLoadCommandOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceLoadCommand | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._command !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.command = this._command;
+    }
+    if (this._timeoutMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.timeoutMs = this._timeoutMs;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceLoadCommand | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._command = undefined;
+      this._timeoutMs = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._command = value.command;
+      this._timeoutMs = value.timeoutMs;
+    }
+  }
+
+  // command - computed: false, optional: false, required: true
+  private _command?: string[];
+  public get command() {
+    return this.getListAttribute('command');
+  }
+  public set command(value: string[]) {
+    this._command = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get commandInput() {
+    return this._command;
+  }
+
+  // timeout_ms - computed: true, optional: true, required: false
+  private _timeoutMs?: number;
+  public get timeoutMs() {
+    return this.getNumberAttribute('timeout_ms');
+  }
+  public set timeoutMs(value: number) {
+    this._timeoutMs = value;
+  }
+  public resetTimeoutMs() {
+    this._timeoutMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get timeoutMsInput() {
+    return this._timeoutMs;
+  }
+}
 export interface ServiceMayStop {
   /**
   * The program and its arguments. It runs in the member's container, and finds `update`, `drain`, `move` or `shrink` in `COVEY_STOP_REASON`.
@@ -5011,6 +5147,383 @@ export class ServiceRegistryAuthOutputReference extends cdktf.ComplexObject {
     return this._username;
   }
 }
+export interface ServiceScaleOn {
+  /**
+  * The load that one instance carries. With `cpu` it is a part of the instance's `cpus`, such as 0.7.
+  */
+  readonly each?: number;
+  /**
+  * `requests`: a second, through all load balancers. `cpu`: the use of the instances' processors. `report`: a number that a service reports.
+  */
+  readonly kind: string;
+  /**
+  * With `report`: the path that the master reads by HTTP on that service's first port. If that service has a `loadCommand`, the command runs instead, and finds the path in `COVEY_LOAD_PATH`.
+  */
+  readonly path?: string;
+  /**
+  * With `report`: the service that reports. The master asks one of its ready instances.
+  */
+  readonly service?: string;
+}
+
+export function serviceScaleOnToTerraform(struct?: ServiceScaleOn | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    each: cdktf.numberToTerraform(struct!.each),
+    kind: cdktf.stringToTerraform(struct!.kind),
+    path: cdktf.stringToTerraform(struct!.path),
+    service: cdktf.stringToTerraform(struct!.service),
+  }
+}
+
+
+export function serviceScaleOnToHclTerraform(struct?: ServiceScaleOn | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    each: {
+      value: cdktf.numberToHclTerraform(struct!.each),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    kind: {
+      value: cdktf.stringToHclTerraform(struct!.kind),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    path: {
+      value: cdktf.stringToHclTerraform(struct!.path),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    service: {
+      value: cdktf.stringToHclTerraform(struct!.service),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceScaleOnOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceScaleOn | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._each !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.each = this._each;
+    }
+    if (this._kind !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.kind = this._kind;
+    }
+    if (this._path !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.path = this._path;
+    }
+    if (this._service !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.service = this._service;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceScaleOn | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._each = undefined;
+      this._kind = undefined;
+      this._path = undefined;
+      this._service = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._each = value.each;
+      this._kind = value.kind;
+      this._path = value.path;
+      this._service = value.service;
+    }
+  }
+
+  // each - computed: true, optional: true, required: false
+  private _each?: number;
+  public get each() {
+    return this.getNumberAttribute('each');
+  }
+  public set each(value: number) {
+    this._each = value;
+  }
+  public resetEach() {
+    this._each = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get eachInput() {
+    return this._each;
+  }
+
+  // kind - computed: false, optional: false, required: true
+  private _kind?: string;
+  public get kind() {
+    return this.getStringAttribute('kind');
+  }
+  public set kind(value: string) {
+    this._kind = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get kindInput() {
+    return this._kind;
+  }
+
+  // path - computed: false, optional: true, required: false
+  private _path?: string;
+  public get path() {
+    return this.getStringAttribute('path');
+  }
+  public set path(value: string) {
+    this._path = value;
+  }
+  public resetPath() {
+    this._path = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get pathInput() {
+    return this._path;
+  }
+
+  // service - computed: false, optional: true, required: false
+  private _service?: string;
+  public get service() {
+    return this.getStringAttribute('service');
+  }
+  public set service(value: string) {
+    this._service = value;
+  }
+  public resetService() {
+    this._service = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get serviceInput() {
+    return this._service;
+  }
+}
+export interface ServiceScale {
+  /**
+  * The service shrinks when the load has been lower for this long.
+  */
+  readonly downAfterMs?: number;
+  /**
+  * The most instances.
+  */
+  readonly max: number;
+  /**
+  * The fewest instances.
+  */
+  readonly min: number;
+  /**
+  * The load that the number follows. Without it, a service that yields wants `max` instances.
+  */
+  readonly on?: ServiceScaleOn;
+}
+
+export function serviceScaleToTerraform(struct?: ServiceScale | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    down_after_ms: cdktf.numberToTerraform(struct!.downAfterMs),
+    max: cdktf.numberToTerraform(struct!.max),
+    min: cdktf.numberToTerraform(struct!.min),
+    on: serviceScaleOnToTerraform(struct!.on),
+  }
+}
+
+
+export function serviceScaleToHclTerraform(struct?: ServiceScale | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    down_after_ms: {
+      value: cdktf.numberToHclTerraform(struct!.downAfterMs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    max: {
+      value: cdktf.numberToHclTerraform(struct!.max),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    min: {
+      value: cdktf.numberToHclTerraform(struct!.min),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+    on: {
+      value: serviceScaleOnToHclTerraform(struct!.on),
+      isBlock: true,
+      type: "struct",
+      storageClassType: "ServiceScaleOn",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceScaleOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceScale | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._downAfterMs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.downAfterMs = this._downAfterMs;
+    }
+    if (this._max !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.max = this._max;
+    }
+    if (this._min !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.min = this._min;
+    }
+    if (this._on?.internalValue !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.on = this._on?.internalValue;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceScale | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._downAfterMs = undefined;
+      this._max = undefined;
+      this._min = undefined;
+      this._on.internalValue = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._downAfterMs = value.downAfterMs;
+      this._max = value.max;
+      this._min = value.min;
+      this._on.internalValue = value.on;
+    }
+  }
+
+  // down_after_ms - computed: true, optional: true, required: false
+  private _downAfterMs?: number;
+  public get downAfterMs() {
+    return this.getNumberAttribute('down_after_ms');
+  }
+  public set downAfterMs(value: number) {
+    this._downAfterMs = value;
+  }
+  public resetDownAfterMs() {
+    this._downAfterMs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get downAfterMsInput() {
+    return this._downAfterMs;
+  }
+
+  // max - computed: false, optional: false, required: true
+  private _max?: number;
+  public get max() {
+    return this.getNumberAttribute('max');
+  }
+  public set max(value: number) {
+    this._max = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get maxInput() {
+    return this._max;
+  }
+
+  // min - computed: false, optional: false, required: true
+  private _min?: number;
+  public get min() {
+    return this.getNumberAttribute('min');
+  }
+  public set min(value: number) {
+    this._min = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get minInput() {
+    return this._min;
+  }
+
+  // on - computed: false, optional: true, required: false
+  private _on = new ServiceScaleOnOutputReference(this, "on");
+  public get on() {
+    return this._on;
+  }
+  public putOn(value: ServiceScaleOn) {
+    this._on.internalValue = value;
+  }
+  public resetOn() {
+    this._on.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get onInput() {
+    return this._on.internalValue;
+  }
+}
 export interface ServiceSecretAccess {
   /**
   * Octal. Default: `444` if the files belong to root, which often starts a server of another user; otherwise `400`.
@@ -5807,6 +6320,7 @@ export class Service extends cdktf.TerraformResource {
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
     this._last = config.last;
+    this._loadCommand.internalValue = config.loadCommand;
     this._mayStop.internalValue = config.mayStop;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
@@ -5822,6 +6336,7 @@ export class Service extends cdktf.TerraformResource {
     this._registryAuth.internalValue = config.registryAuth;
     this._revision = config.revision;
     this._rollback = config.rollback;
+    this._scale.internalValue = config.scale;
     this._secretAccess.internalValue = config.secretAccess;
     this._secrets = config.secrets;
     this._sharedPorts = config.sharedPorts;
@@ -5829,6 +6344,7 @@ export class Service extends cdktf.TerraformResource {
     this._timeouts.internalValue = config.timeouts;
     this._update.internalValue = config.update;
     this._volumes.internalValue = config.volumes;
+    this._yields = config.yields;
   }
 
   // ==========
@@ -6196,6 +6712,22 @@ export class Service extends cdktf.TerraformResource {
     return this._last;
   }
 
+  // load_command - computed: false, optional: true, required: false
+  private _loadCommand = new ServiceLoadCommandOutputReference(this, "load_command");
+  public get loadCommand() {
+    return this._loadCommand;
+  }
+  public putLoadCommand(value: ServiceLoadCommand) {
+    this._loadCommand.internalValue = value;
+  }
+  public resetLoadCommand() {
+    this._loadCommand.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get loadCommandInput() {
+    return this._loadCommand.internalValue;
+  }
+
   // may_stop - computed: false, optional: true, required: false
   private _mayStop = new ServiceMayStopOutputReference(this, "may_stop");
   public get mayStop() {
@@ -6433,6 +6965,22 @@ export class Service extends cdktf.TerraformResource {
     return this._rollback;
   }
 
+  // scale - computed: false, optional: true, required: false
+  private _scale = new ServiceScaleOutputReference(this, "scale");
+  public get scale() {
+    return this._scale;
+  }
+  public putScale(value: ServiceScale) {
+    this._scale.internalValue = value;
+  }
+  public resetScale() {
+    this._scale.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scaleInput() {
+    return this._scale.internalValue;
+  }
+
   // secret_access - computed: false, optional: true, required: false
   private _secretAccess = new ServiceSecretAccessOutputReference(this, "secret_access");
   public get secretAccess() {
@@ -6550,6 +7098,22 @@ export class Service extends cdktf.TerraformResource {
     return this._volumes.internalValue;
   }
 
+  // yields - computed: false, optional: true, required: false
+  private _yields?: boolean | cdktf.IResolvable;
+  public get yields() {
+    return this.getBooleanAttribute('yields');
+  }
+  public set yields(value: boolean | cdktf.IResolvable) {
+    this._yields = value;
+  }
+  public resetYields() {
+    this._yields = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get yieldsInput() {
+    return this._yields;
+  }
+
   // =========
   // SYNTHESIS
   // =========
@@ -6578,6 +7142,7 @@ export class Service extends cdktf.TerraformResource {
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
       last: cdktf.stringToTerraform(this._last),
+      load_command: serviceLoadCommandToTerraform(this._loadCommand.internalValue),
       may_stop: serviceMayStopToTerraform(this._mayStop.internalValue),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
@@ -6593,6 +7158,7 @@ export class Service extends cdktf.TerraformResource {
       registry_auth: serviceRegistryAuthToTerraform(this._registryAuth.internalValue),
       revision: cdktf.stringToTerraform(this._revision),
       rollback: cdktf.booleanToTerraform(this._rollback),
+      scale: serviceScaleToTerraform(this._scale.internalValue),
       secret_access: serviceSecretAccessToTerraform(this._secretAccess.internalValue),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
@@ -6600,6 +7166,7 @@ export class Service extends cdktf.TerraformResource {
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
       update: serviceUpdateToTerraform(this._update.internalValue),
       volumes: cdktf.listMapper(serviceVolumesToTerraform, false)(this._volumes.internalValue),
+      yields: cdktf.booleanToTerraform(this._yields),
     };
   }
 
@@ -6737,6 +7304,12 @@ export class Service extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "string",
       },
+      load_command: {
+        value: serviceLoadCommandToHclTerraform(this._loadCommand.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceLoadCommand",
+      },
       may_stop: {
         value: serviceMayStopToHclTerraform(this._mayStop.internalValue),
         isBlock: true,
@@ -6827,6 +7400,12 @@ export class Service extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "boolean",
       },
+      scale: {
+        value: serviceScaleToHclTerraform(this._scale.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceScale",
+      },
       secret_access: {
         value: serviceSecretAccessToHclTerraform(this._secretAccess.internalValue),
         isBlock: true,
@@ -6868,6 +7447,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceVolumesList",
+      },
+      yields: {
+        value: cdktf.booleanToHclTerraform(this._yields),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
     };
 
