@@ -1,3 +1,4 @@
+import { given } from "./given";
 import { dependOn } from "./depend-on";
 import type { Duration } from "./duration";
 import type { Construct } from "./engine";
@@ -52,6 +53,12 @@ export interface JobProps extends WorkloadProps {
    * @default false
    */
   readonly mayRepeat?: boolean | Late;
+  /**
+   * With `mayRepeat`: attempts use only idle room, and are taken back when a firm task needs it. They
+   * then start again, which costs no retry.
+   * @default false
+   */
+  readonly yields?: boolean | Late;
   /** Each run has one container on every node that meets the constraints. @default false */
   readonly everywhere?: boolean | Late;
   /**
@@ -121,17 +128,13 @@ export class Job extends Workload {
 type JobResourceConfig = ConstructorParameters<typeof JobResource>[2];
 
 function optional(props: JobProps): Partial<JobResourceConfig> {
-  const { retryDelay, timeout, missedWithin, overlap, missed, keep, notify } = props;
-  const { startWithin, mayRepeat, everywhere } = props;
+  const { retryDelay, timeout, missedWithin, startWithin, keep, notify } = props;
   return {
     ...(retryDelay && { retryDelayMs: retryDelay.toMilliseconds() }),
     ...(timeout && { timeoutMs: timeout.toMilliseconds() }),
     ...(startWithin && { startWithinMs: startWithin.toMilliseconds() }),
     ...(missedWithin && { missedWithinMs: missedWithin.toMilliseconds() }),
-    ...(overlap !== undefined && { overlap }),
-    ...(missed !== undefined && { missed }),
-    ...(mayRepeat !== undefined && { mayRepeat }),
-    ...(everywhere !== undefined && { everywhere }),
+    ...given(props, "overlap", "missed", "mayRepeat", "yields", "everywhere"),
     ...(keep && { keep: keepConfig(keep) }),
     ...(notify && { notify: notifyConfig(notify) }),
   };

@@ -19,6 +19,8 @@ export type { Ground } from "./members/ground";
 export type { MemberProps } from "./members/member-props";
 export { MemberSet } from "./members/member-set";
 export type { MemberCount, MemberDefinition } from "./members/member-set";
+export { isRange, Load } from "./scale";
+export type { Range, Scale } from "./scale";
 export { Service } from "./service";
 export type { ServiceProps, StopCommand, Update } from "./service";
 export { Size } from "./size";

@@ -1,3 +1,4 @@
+import { Load } from "./scale";
 import { Construct } from "constructs";
 import { App, TerraformStack, TerraformVariable, Testing, Token } from "cdktf";
 import { Cluster, Constraint, Duration, Health, Host, Schedule, Size } from "./index";
@@ -277,7 +278,7 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a service", () => {
     const sample: Named<
-      Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames" | "problems">
+      Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale">
     > = {
       ...workload(),
       name: "web",
@@ -292,6 +293,8 @@ describe("whatever Terraform knows only later", () => {
       mayStop: { command: ["may"], timeoutMs: 1000 },
       beforeStop: { command: ["before"], timeoutMs: 1000 },
       last: "primary",
+      yields: true,
+      loadCommand: ["backlog"],
       near: "data",
       nodeEnv: { RACK: "rack" },
       consulToken: true,
@@ -301,6 +304,11 @@ describe("whatever Terraform knows only later", () => {
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {
       clusterIn(scope).addService(name, props);
+    });
+    const scale = { min: 1, max: 3, each: 50, path: "/backlog", downAfter: Duration.minutes(1) };
+    expectAllMayBeLate(scale, (scope, { each, path, ...range }) => {
+      const on = Load.from("bus", path, each);
+      clusterIn(scope).addService("web", { image: "i", scale: { ...range, on } });
     });
     expectAllMayBeLate({ port: 80 }, (scope, { port }) => {
       clusterIn(scope).addService("web", { image: "i", port, health: Health.tcp() });
@@ -319,6 +327,7 @@ describe("whatever Terraform knows only later", () => {
       missed: "all",
       missedWithin: Duration.days(1),
       mayRepeat: true,
+      yields: true,
       everywhere: false,
       parallel: 3,
       keep: { runs: 5, outputKiB: 1 },

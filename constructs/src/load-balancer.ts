@@ -13,6 +13,7 @@ import type { Listener } from "./listener";
 import { readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
+import type { Service } from "./service";
 import type { Size } from "./size";
 
 /** HAProxy's statistics page. */
@@ -154,6 +155,7 @@ export class LoadBalancer extends Construct {
         throw new Error(
           `load balancer '${this.name}': service '${service.name}' belongs to another cluster; a load balancer only serves its own cluster`,
         );
+      checkServers(config, service);
       dependOn(this.resource, service);
     }
   }
@@ -224,6 +226,14 @@ function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
     ...(stats !== undefined && { stats: { port: stats.port, ...stats.login } }),
     ...constraintsConfig(constraints),
   };
+}
+
+function checkServers({ name, maxServers = 32 }: LoadBalancerConfig, service: Service): void {
+  const { max = 0 } = service.scale ?? {};
+  if (!isLate(max) && !isLate(maxServers) && max > maxServers)
+    throw new RangeError(
+      `load balancer '${name}': service '${service.name}' scales up to ${max} instances, but it would use only ${maxServers}; raise maxServers to at most 64, or lower scale.max`,
+    );
 }
 
 function checkInstances(name: string, instances: number): void {

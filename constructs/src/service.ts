@@ -16,6 +16,7 @@ import { readable } from "./literal";
 import type { Node } from "./node";
 import { namesOf } from "./ports";
 import type { ServicePort } from "./ports";
+import { type Scale, scaleConfig } from "./scale";
 import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
 import type { InCluster, WorkloadProps } from "./workload";
@@ -51,6 +52,24 @@ export interface StopCommand {
 export interface ServiceProps extends WorkloadProps {
   /** How many instances run. @default 1 */
   readonly instances?: number;
+  /**
+   * In place of `instances`: the number follows a load, such as
+   * `{ min: 2, max: 20, on: Load.requests(50) }`. A deploy does not reset it.
+   * @default a fixed number
+   */
+  readonly scale?: Scale;
+  /**
+   * With `scale`: the instances above `min` use only idle room, and are taken back when a firm task
+   * needs it.
+   * @default false
+   */
+  readonly yields?: boolean | Late;
+  /**
+   * Prints the report for `Load.from(thisService, path)` in a ready instance's container. It finds the
+   * path in `COVEY_LOAD_PATH`, and has 5 s.
+   * @default the report is read by HTTP from the first port
+   */
+  readonly loadCommand?: readonly string[];
   /**
    * Runs one instance on every node that meets the constraints, new nodes included. Cannot be
    * combined with `instances`.
@@ -159,8 +178,9 @@ export interface ServiceProps extends WorkloadProps {
  * `Cluster.addService`.
  */
 export class Service extends Workload {
-  /** 1 if the service runs `everywhere`. */
+  /** 1 if the service runs `everywhere` or has `scale`. */
   readonly instances: number;
+  readonly scale: Scale | undefined;
   /** If Terraform knows the value only later, the engine's code for it. */
   readonly everywhere: boolean;
   readonly tags: readonly string[];
@@ -180,6 +200,7 @@ export class Service extends Workload {
     refuseNumberOfEach(this.name, config);
     this.everywhere = (config.everywhere ?? false) as boolean;
     this.instances = atLeast(this.title, "instances", config.instances ?? 1, 0);
+    this.scale = config.scale;
     this.tags = listOf(config.tags);
     this.exclusive = (config.exclusive ?? false) as boolean;
     this.health = config.health;
@@ -188,10 +209,9 @@ export class Service extends Workload {
     this.beforeUpdate = typeof job === "object" ? job.name : job;
     this.rollback = (config.rollback ?? true) as boolean;
     this.revision = config.revision;
-    const isCounted = config.instances !== undefined || !this.everywhere;
     const service = {
       ...this.commonConfig(config.accessKey),
-      ...(isCounted && { instances: this.instances }),
+      ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
       ...given(config, "sharedPorts", "publicSharedPorts"),
       ...this.ofSystems(config),
@@ -204,6 +224,17 @@ export class Service extends Workload {
   /** Deploys the service after `node`, and destroys it before. */
   dependOn(node: Node): void {
     dependOn(this.resource, node);
+  }
+
+  private count(props: ServiceProps): Partial<ServiceResourceConfig> {
+    const { instances, scale, loadCommand } = props;
+    const isCounted = instances !== undefined || !(this.everywhere || scale);
+    return {
+      ...(isCounted && { instances: this.instances }),
+      ...(scale && { scale: scaleConfig(this.title, scale) }),
+      ...given(props, "yields"),
+      ...(loadCommand && { loadCommand: { command: listOf(loadCommand) } }),
+    };
   }
 
   /** The props that systems with several members need. */
@@ -253,7 +284,11 @@ function stopConfig(stop: StopCommand): ServiceMayStop {
   return { ...stop, command: listOf(stop.command) };
 }
 
-function refuseNumberOfEach(service: string, { everywhere, instances }: ServiceProps): void {
+function refuseNumberOfEach(service: string, { everywhere, instances, scale }: ServiceProps): void {
+  if (scale && instances !== undefined)
+    throw new Error(
+      `service '${service}': scale chooses the number of instances, so you cannot also set instances (${instances}); leave out one of the two`,
+    );
   if (everywhere === true && instances !== undefined)
     throw new Error(
       `service '${service}': everywhere runs one instance on each node, so you cannot also set instances (${instances}); leave out one of the two`,

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { dependOn, File, given, Health, MemberSet, Size } from "../../kit";
+import { dependOn, File, given, Health, isLate, Load, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
   Ground,
@@ -105,6 +105,24 @@ export class RabbitMQ {
   /** For `secrets` of a client: the file /run/secrets/rabbitmq-password. */
   clientSecrets(): Record<string, string> {
     return { "rabbitmq-password": this.password };
+  }
+
+  /**
+   * For `scale.on` of a queue's consumers: its ready and unacknowledged messages. The first use restarts
+   * the brokers, one by one.
+   * @param each how many of them one instance carries
+   */
+  backlog(queue: string, each: number, { vhost = "/" }: { readonly vhost?: string } = {}): Load {
+    if (isLate(queue) || isLate(vhost))
+      throw new Error(
+        `RabbitMQ '${this.service.name}': the queue of a backlog is known only later; write out its name`,
+      );
+    this.service.resource.putLoadCommand({ command: ["bash", "/program/backlog.sh"] });
+    return Load.from(
+      this.service,
+      `/${encodeURIComponent(vhost)}/${encodeURIComponent(queue)}`,
+      each,
+    );
   }
 
   #definition(name: string, erlang: Erlang, props: RabbitMQProps): MemberDefinition {
