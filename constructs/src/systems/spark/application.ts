@@ -1,8 +1,14 @@
-import { atLeast, isLate, Job, Size } from "../../kit";
+import { atLeast, isLate, isRange, Job, Size } from "../../kit";
 import type { JobProps } from "../../kit";
 import { applicationFiles } from "./installation";
 import type { Installation } from "./installation";
-import { checkedConf, driverSettings, eventLogSettings, packageSettings } from "./settings";
+import {
+  checkedConf,
+  driverSettings,
+  elasticSettings,
+  eventLogSettings,
+  packageSettings,
+} from "./settings";
 import type { Settings } from "./settings";
 import { heapMibOf, leastHeapMib } from "./shares";
 import type { Share } from "./shares";
@@ -72,6 +78,7 @@ export function driverJob(spark: Installation, props: SparkApplication): JobProp
   const ownConf = checkedConf(where, conf);
   const settings = {
     ...driverSettings,
+    ...(isRange(spark.props.workers) && elasticSettings(spark.offer)),
     ...(spark.eventLogs !== undefined && eventLogSettings(spark.eventLogs)),
     ...packageSettings({ ...spark.props.conf, ...ownConf }),
     "spark.driver.memory": `${heapMibOf("driver", memory, `${where}: memory`)}m`,

@@ -3,15 +3,18 @@ import { join } from "node:path";
 import {
   atLeast,
   checked,
+  Constraint,
   dependOn,
   Duration,
   given,
   Health,
   isLate,
+  isRange,
+  Load,
   MemberSet,
   Size,
 } from "../../kit";
-import type { Ground, Service } from "../../kit";
+import type { Ground, Service, ServiceProps } from "../../kit";
 import { superUser } from "../hadoop/installation";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Installation } from "./installation";
@@ -110,6 +113,7 @@ export function addMasters(cluster: Ground, spark: Installation): Service {
     dnsNames: { leader: Health.command(run("leads.sh"), { timeoutMs, intervalMs: 2000 }) },
     mayStop: { command: run("may-stop.sh") },
     last: "leader",
+    ...(isRange(props.workers) && { loadCommand: run("load.sh") }),
   }).service;
 }
 
@@ -133,9 +137,9 @@ export function addWorkers(cluster: Ground, spark: Installation, masters: Servic
   const service = cluster.addService(`${name}-worker`, {
     ...worker,
     ...(props.storage && { near: props.storage.dataNodes.volume }),
+    ...given(props, "constraints"),
     ...numberOfWorkers(spark),
     ...spark.workerSize,
-    ...given(props, "constraints"),
     container: { entrypoint: run("worker.sh") },
     ports: [{ name: "web", port: 0 }, { name: "rpc", port: 0 }, ...executorPorts(offer)],
     env: {
@@ -169,11 +173,20 @@ function executorPorts({ cores, heapMib }: Share) {
   return Array.from({ length }, (_, index) => ({ name: `executor-${index}`, port: 0 }));
 }
 
-function numberOfWorkers({ title, props }: Installation) {
+function numberOfWorkers({ name, title, props }: Installation): Partial<ServiceProps> {
   const { workers = props.storage?.dataNodes.members ?? 2 } = props;
   if (workers === "everywhere") return { everywhere: true };
+  if (isRange(workers))
+    return {
+      scale: { downAfter: Duration.seconds(30), ...workers, on: Load.from(name, "/workers") },
+      yields: true,
+      // When a worker leaves, drivers forget the shuffle output of all workers on its host.
+      constraints: [...(props.constraints ?? []), Constraint.unique("node")],
+    };
   if (typeof workers !== "number")
-    throw new Error(`${title}: workers is '${String(workers)}', must be a number or "everywhere"`);
+    throw new Error(
+      `${title}: workers is '${String(workers)}', must be a number, { min, max } or "everywhere"`,
+    );
   return { instances: atLeast(title, "workers", workers, 0) };
 }
 

@@ -1,14 +1,15 @@
-import type { Constraint, Duration, Interval, ServiceProps, Size } from "../../kit";
+import type { Constraint, Duration, Interval, Range, ServiceProps, Size } from "../../kit";
 import type { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Settings } from "./settings";
 
 export interface SparkProps extends Pick<ServiceProps, "constraints" | "registryAuth"> {
   /**
-   * A number, or one on every node that meets the constraints.
+   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * the pending tasks, a node has at most one, and those above `min` yield.
    * @default as many as `storage` has DataNodes, else 2
    */
-  readonly workers?: number | "everywhere";
+  readonly workers?: number | "everywhere" | Range;
   /**
    * The file system for applications, data and event logs. Workers prefer the nodes of its DataNodes,
    * and a history server shows the applications that have ended.

@@ -52,6 +52,23 @@ export const driverSettings: Settings = {
   "spark.executor.logs.rolling.maxRetainedFiles": "3",
 };
 
+/** With workers that come and go. `offer`: what each has for executors. */
+export function elasticSettings(offer: { cores: number; heapMib: number }): Settings {
+  return {
+    "spark.dynamicAllocation.enabled": "true",
+    // It would keep an executor for as long as that has shuffle data, which moves to others instead.
+    "spark.dynamicAllocation.shuffleTracking.enabled": "false",
+    // The last executor would have nobody to take its data.
+    "spark.dynamicAllocation.minExecutors": "1",
+    "spark.dynamicAllocation.executorIdleTimeout": "30s",
+    // A fetch from an executor that was decommissioned does not count against its stage.
+    "spark.scheduler.maxRetainedRemovedDecommissionExecutors": "1000",
+    // program/ApplicationWatch.java counts the workers that the tasks need by these two.
+    "spark.covey.worker.cores": `${offer.cores}`,
+    "spark.covey.worker.memory": `${offer.heapMib}m`,
+  };
+}
+
 /** Drivers write their events into this folder of HDFS. */
 export function eventLogSettings(folder: string): Settings {
   return { "spark.eventLog.enabled": "true", "spark.eventLog.dir": folder };

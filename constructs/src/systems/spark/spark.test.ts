@@ -104,7 +104,10 @@ describe("Spark", () => {
     [{ masters: 3 }, "masters is 3, but without ZooKeeper each of them would lead"],
     [{ masters: 0 }, "masters is 0, must be a whole number, 1 or more"],
     [{ workers: 1.5 }, "workers is 1.5, must be a whole number, 0 or more"],
-    [{ workers: "all" as never }, `workers is 'all', must be a number or "everywhere"`],
+    [
+      { workers: "all" as never },
+      `workers is 'all', must be a number, { min, max } or "everywhere"`,
+    ],
     [{ memory: Size.gibibytes(1) }, "memory is 1 GiB, but a worker of Spark needs 1280 MiB"],
     [{ masterMemory: Size.mebibytes(256) }, "masterMemory is 256 MiB, but a master"],
     [{ webPassword: "" }, "webPassword is empty"],
@@ -119,7 +122,15 @@ describe("Spark", () => {
     const common = ["DeadHosts.java", "WebLogin.java", "common.sh", "prepare.sh"];
     const only = (...own: string[]) => [...common, ...own].map((name) => `/program/${name}`).sort();
     expect(pathsOf(masters)).toEqual(
-      only("start.sh", "health.sh", "leads.sh", "may-stop.sh", "Recovery.java", "supervise"),
+      only(
+        "start.sh",
+        "health.sh",
+        "leads.sh",
+        "load.sh",
+        "may-stop.sh",
+        "Recovery.java",
+        "supervise",
+      ),
     );
     const ofApplications = ["find-masters.sh", "ApplicationWatch.java"];
     expect(pathsOf(workers)).toEqual(

@@ -1,8 +1,10 @@
 // Ends the connections of a driver or an executor to dead hosts, so that a task which reads from one
-// fails or asks another replica at once. A driver also drops the executors of those hosts.
+// fails or asks another replica at once. A driver also drops the executors of those hosts, and
+// tells how many workers its tasks need.
 //
 // Spark loads it as a source of metrics, and goes on without a source that it cannot load. So a
 // driver also works with workers that lack this class.
+import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
 import java.util.*;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,7 +38,40 @@ public class ApplicationWatch implements Source {
   }
 
   public MetricRegistry metricRegistry() {
-    return new MetricRegistry();
+    MetricRegistry registry = new MetricRegistry();
+    if (SparkEnv.get().conf().contains("spark.covey.worker.cores"))
+      registry.register("wantedMilliWorkers", new Demand());
+    return registry;
+  }
+
+  // The workers that the unfinished tasks of the running stages could use, in thousandths.
+  static class Demand implements Gauge<Object> {
+    public Object getValue() {
+      SparkConf conf = SparkEnv.get().conf();
+      long cores = conf.getLong("spark.executor.cores", 1);
+      long byCores = conf.getLong("spark.covey.worker.cores", 1) / cores;
+      long byMemory = conf.getSizeAsMb("spark.covey.worker.memory") / conf.getSizeAsMb("spark.executor.memory");
+      long tasksEach = Math.max(1, cores / conf.getLong("spark.task.cpus", 1));
+      long executors = (unfinishedTasks() + tasksEach - 1) / tasksEach;
+      executors = Math.max(executors, conf.getLong("spark.dynamicAllocation.minExecutors", 1));
+      executors = Math.min(executors, conf.getLong("spark.dynamicAllocation.maxExecutors", executors));
+      executors = Math.min(executors, conf.getLong("spark.cores.max", executors * cores) / cores);
+      return Long.valueOf(executors * 1000 / Math.max(1, Math.min(byCores, byMemory)));
+    }
+
+    private static long unfinishedTasks() {
+      Option<?> active = SparkContext$.MODULE$.getActive();
+      if (active.isEmpty()) return 0;
+      SparkStatusTracker tracker = ((SparkContext) active.get()).statusTracker();
+      long tasks = 0;
+      for (int id : tracker.getActiveStageIds()) {
+        Option<?> found = tracker.getStageInfo(id);
+        if (found.isEmpty()) continue;
+        SparkStageInfo stage = (SparkStageInfo) found.get();
+        tasks += Math.max(0, stage.numTasks() - stage.numCompletedTasks());
+      }
+      return tasks;
+    }
   }
 
   static class Watch extends DeadHosts {

@@ -8,5 +8,5 @@ folder=/dev/shm/spark
 
 addresses() { getent ahostsv4 "$@" | cut -d ' ' -f 1 | sort -u; }
 
-# Prints the page of JSON at $1, which is HOST:PORT/PATH, without its blanks.
-page() { wget --config="$folder/wgetrc" -q -O - "http://$1" | tr -d ' \n'; }
+# Prints the page of JSON at $1, which is HOST:PORT/PATH, without its blanks. Takes more options of wget.
+page() { wget --config="$folder/wgetrc" "${@:2}" -q -O - "http://$1" | tr -d ' \n'; }
