@@ -1,7 +1,18 @@
 /** The services of Storm's nimbuses, supervisors, keeper and UI. */
 import { Lazy } from "../../engine";
-import { atLeast, checked, dependOn, given, Health, isLate, MemberSet, Size } from "../../kit";
-import type { Ground, Service } from "../../kit";
+import {
+  atLeast,
+  checked,
+  dependOn,
+  given,
+  Health,
+  isLate,
+  isRange,
+  Load,
+  MemberSet,
+  Size,
+} from "../../kit";
+import type { Ground, Service, ServiceProps } from "../../kit";
 import { run } from "./installation";
 import type { Installation } from "./installation";
 import { mebibytesOf, supervisorHeapMib } from "./slots";
@@ -99,12 +110,14 @@ export function addSupervisors(cluster: Ground, storm: Installation, nimbuses: S
   return service;
 }
 
-function numberOfSupervisors({ title, props }: Installation) {
+function numberOfSupervisors({ name, title, props, slots }: Installation): Partial<ServiceProps> {
   const { supervisors = 2 } = props;
   if (supervisors === "everywhere") return { everywhere: true };
+  if (isRange(supervisors))
+    return { scale: { ...supervisors, on: Load.from(`${name}-keeper`, "/slots", slots.count) } };
   if (typeof supervisors !== "number")
     throw new Error(
-      `${title}: supervisors is '${String(supervisors)}', must be a number or "everywhere"`,
+      `${title}: supervisors is '${String(supervisors)}', must be a number, { min, max } or "everywhere"`,
     );
   return { instances: atLeast(title, "supervisors", supervisors, 0) };
 }

@@ -1,4 +1,4 @@
-import type { MemberProps, ServiceProps, Size } from "../../kit";
+import type { MemberProps, Range, ServiceProps, Size } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { StormSettings } from "./settings";
 
@@ -7,8 +7,12 @@ export interface StormProps extends Omit<MemberProps, "members"> {
   readonly zookeeper: ZooKeeper;
   /** 1 to 5. Each has the code of all topologies, so two survive the loss of one. @default 2 */
   readonly nimbuses?: number;
-  /** A number, or one on every node that meets the constraints. @default 2 */
-  readonly supervisors?: number | "everywhere";
+  /**
+   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * the slots that the topologies want.
+   * @default 2
+   */
+  readonly supervisors?: number | "everywhere" | Range;
   /** Storm 2.8 in the official image's layout. @default "storm:2.8.9" */
   readonly image?: string;
   /** The processors of each supervisor, with its workers. @default 1 */

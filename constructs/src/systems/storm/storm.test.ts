@@ -67,7 +67,10 @@ describe("Storm", () => {
   it.each<[object, string]>([
     [{ zookeeper: undefined }, "zookeeper is missing"],
     [{ nimbuses: 0 }, "nimbuses is 0, must be a whole number from 1 to 5"],
-    [{ supervisors: "all" }, `supervisors is 'all', must be a number or "everywhere"`],
+    [
+      { supervisors: "all" },
+      `supervisors is 'all', must be a number, { min, max } or "everywhere"`,
+    ],
     [{ memory: Size.gibibytes(1) }, "memory is 1024 MiB, must be 1152 MiB or more"],
     [{ memory: Size.gibibytes(32) }, "room for 42 workers, but a supervisor has at most 31 slots"],
     [{ workerMemory: Size.mebibytes(256) }, "workerMemory is 256 MiB, must be 384 MiB or more"],
@@ -96,7 +99,7 @@ describe("Storm", () => {
     expect(digests).toEqual([
       "storm cc05f64412ac",
       "storm-supervisor 1804f4d8a7c4",
-      "storm-keeper dab5af77bd1c",
+      "storm-keeper 81e68b0dc3ce",
       "storm-ui d42a9e4a1547",
       "storm-clicks a0352d5fc18a",
     ]);

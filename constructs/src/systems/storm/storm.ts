@@ -96,7 +96,8 @@ export class Storm {
 
   #reserve(name: string, workers: number): void {
     const { title, slots } = this.#installation;
-    const { instances, everywhere } = this.supervisors;
+    const { scale, everywhere } = this.supervisors;
+    const instances = scale?.max ?? this.supervisors.instances;
     const needed = [...this.#workers.values()].reduce((sum, one) => sum + one, workers);
     if (!everywhere && !isLate(instances) && needed > instances * slots.count)
       throw new RangeError(

@@ -7,6 +7,8 @@ import {
   given,
   Health,
   isLate,
+  isRange,
+  Load,
   MemberSet,
   product,
   Size,
@@ -92,6 +94,7 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
       scheduling: check("can_schedule", { intervalMs: 15_000, minFailures: 4 }),
     },
     last: "active",
+    ...(isRange(layout.nodeManagers) && { loadCommand: ["bash", "/program/check.sh", "load"] }),
   }).service;
 }
 
@@ -109,7 +112,7 @@ function zooKeeperLogin({ zookeeper }: Layout): Required<Pick<ServiceProps, "env
  * number of them may run on any nodes, and a successor starts beside one that still serves.
  */
 export function addNodeManagers(cluster: Ground, layout: Layout, masters: Service): Service {
-  const { name, props, nodeManagers } = layout;
+  const { name, props } = layout;
   const decommissionMs = (props.decommissionWithin ?? Duration.minutes(5)).toMilliseconds();
   if (isLate(decommissionMs))
     throw new Error(
@@ -117,7 +120,7 @@ export function addNodeManagers(cluster: Ground, layout: Layout, masters: Servic
     );
   const service = cluster.addService(`${name}-nodemanager`, {
     image: layout.image,
-    ...(nodeManagers === "everywhere" ? { everywhere: true } : { instances: nodeManagers }),
+    ...numberOfNodeManagers(layout),
     ...layout.nodeManagerSize,
     ...given(props, "constraints", "registryAuth"),
     near: props.storage.dataNodes.volume,
@@ -144,6 +147,13 @@ export function addNodeManagers(cluster: Ground, layout: Layout, masters: Servic
   service.resource.putTimeouts({ create: "15m", update: "2h" });
   dependOn(service.resource, masters);
   return service;
+}
+
+function numberOfNodeManagers({ name, nodeManagers, offer }: Layout): Partial<ServiceProps> {
+  if (nodeManagers === "everywhere") return { everywhere: true };
+  if (!isRange(nodeManagers)) return { instances: nodeManagers };
+  const on = Load.from(name, `/${offer.cores}/${offer.mib}`);
+  return { scale: { downAfter: Duration.seconds(30), ...nodeManagers, on }, yields: true };
 }
 
 function masterPorts({ offer }: Layout): string[] {

@@ -1,6 +1,6 @@
 /** The checked props of one YARN, and the names, ports and sizes that follow from them. */
 import { Fn, Op, Token } from "../../../engine";
-import { atLeast, isLate, Size } from "../../../kit";
+import { atLeast, isLate, isRange, type Range, Size } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import { checkedMemory } from "../installation";
 import { checkedSettings, type Settings } from "../site-files";
@@ -42,7 +42,7 @@ export class Layout {
   readonly active: string;
   /** The folder in HDFS for history and logs. */
   readonly folder: string;
-  readonly nodeManagers: number | "everywhere";
+  readonly nodeManagers: number | "everywhere" | Range;
   readonly nodeManagerSize: { readonly cpus: number; readonly memory: Size };
   /** The cores and memory that each NodeManager has for containers. */
   readonly offer: { readonly cores: number; readonly mib: number };
@@ -80,7 +80,8 @@ export class Layout {
     const masterMib = this.#fitted(where, "applicationMasterMemory", applicationMasterMemory, 512);
     const neededMib = masterMib + Math.max(masterMib, taskMib);
     const isKnown = ![taskMib, masterMib, this.offer.mib].some(isLate);
-    if (isKnown && this.nodeManagers === 1 && neededMib > this.offer.mib)
+    const most = isRange(this.nodeManagers) ? this.nodeManagers.max : this.nodeManagers;
+    if (isKnown && most === 1 && neededMib > this.offer.mib)
       throw new RangeError(
         `${where}: the only NodeManager offers ${this.offer.mib} MiB, but a job needs ${neededMib} MiB: its application master may take half, and a task must fit beside it; raise memory or nodeManagers of addYarn, or lower taskMemory and applicationMasterMemory`,
       );
@@ -110,11 +111,11 @@ function withStorage(title: string, props: Partial<YarnProps> | undefined): Yarn
   );
 }
 
-function nodeManagersOf(title: string, wanted: unknown): number | "everywhere" {
-  if (wanted === "everywhere") return wanted;
+function nodeManagersOf(title: string, wanted: unknown): number | "everywhere" | Range {
+  if (wanted === "everywhere" || isRange(wanted)) return wanted;
   if (typeof wanted === "number") return atLeast(title, "nodeManagers", wanted, 0);
   throw new Error(
-    `${title}: nodeManagers is '${String(wanted)}', must be a number or "everywhere"`,
+    `${title}: nodeManagers is '${String(wanted)}', must be a number, { min, max } or "everywhere"`,
   );
 }
 

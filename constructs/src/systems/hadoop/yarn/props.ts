@@ -1,4 +1,4 @@
-import type { Constraint, Duration, ServiceProps, Size } from "../../../kit";
+import type { Constraint, Duration, Range, ServiceProps, Size } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import type { Hdfs } from "../hdfs/hdfs";
 
@@ -16,8 +16,12 @@ export interface YarnProps
   readonly storage: Hdfs;
   /** With it, two ResourceManagers run, and the standby takes over. @default that of `storage` */
   readonly zookeeper?: ZooKeeper;
-  /** A number, or one on every node that meets the constraints. @default as many as DataNodes */
-  readonly nodeManagers?: number | "everywhere";
+  /**
+   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * the pending containers, and those above `min` yield.
+   * @default as many as DataNodes
+   */
+  readonly nodeManagers?: number | "everywhere" | Range;
   /** Hadoop 3.4 in the official image's layout, with all that tasks run. @default that of `storage` */
   readonly image?: string;
   /** The processors of each NodeManager. It runs a container for each, and one more. @default 2 */

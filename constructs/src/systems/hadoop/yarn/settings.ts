@@ -1,5 +1,5 @@
 /** Hadoop's settings for the clients and the daemons of one YARN. */
-import { isLate, product } from "../../../kit";
+import { isLate, isRange, product } from "../../../kit";
 import type { Settings } from "../site-files";
 import { type Containers, type Layout, ports } from "./layout";
 
@@ -80,7 +80,8 @@ const longWaitMs = 180_000;
  * The scheduler does not count its wait anew after a local task, so only a wait that outlasts several
  * tasks keeps a job's last ones with their data. A block without a NodeManager would wait that long.
  */
-function localityWaits({ props, nodeManagers }: Layout): Settings {
+function localityWaits({ props, nodeManagers: count }: Layout): Settings {
+  const nodeManagers = isRange(count) ? count.min : count;
   const { members } = props.storage.dataNodes;
   const isKnown = !isLate(members) && !isLate(nodeManagers);
   const isBesideAll =

@@ -117,9 +117,9 @@ describe("YARN", () => {
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
-      "ed987c24f20b",
+      "ad0f0a215e74",
       "4bf535f206ac",
-      "ef45419b0551",
+      "54b1794a4ce7",
       "b3b61602ad51",
     ]);
   });

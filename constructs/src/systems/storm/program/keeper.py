@@ -1,4 +1,4 @@
-"""Kills the topologies that the program no longer declares, and serves metrics. `keeper.py problem` is its check."""
+"""Kills the topologies that the program no longer declares, and serves metrics and the load. `keeper.py problem` is its check."""
 
 import json
 import os
@@ -57,10 +57,21 @@ def samples(leader):
         yield "topology_last_error_seconds", label, max((error.at for error in state.errors), default=0)
 
 
+def slots(leader):
+    """The load of the supervisors. One with a worker stays, because its stop would interrupt a topology."""
+    supervisors = leader.call("getClusterInfo")[1]
+    wanted = sum(int(leader.settings_of(one)["topology.workers"]) for one in leader.topologies())
+    busy = [one for one in supervisors if one[4] > 0]
+    idle = {one[1] for one in supervisors} - {one[1] for one in busy}
+    return {"load": max(wanted, sum(one[3] for one in busy)), "idle": sorted(idle)}
+
+
 class Metrics(BaseHTTPRequestHandler):
     timeout = 30
 
     def do_GET(self):
+        if self.path == "/slots":
+            return self.tell_slots()
         try:
             # Readiness asks for another path, which must not depend on Nimbus.
             found = [("up", "", 1), *samples(nimbus.leader())] if self.path == "/metrics" else []
@@ -70,6 +81,15 @@ class Metrics(BaseHTTPRequestHandler):
         self.send_header("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
         self.end_headers()
         self.wfile.write("".join(f"storm_{name}{label} {value}\n" for name, label, value in sorted(found)).encode())
+
+    def tell_slots(self):
+        try:
+            report = json.dumps(slots(nimbus.leader()))
+        except OSError:
+            return self.send_error(503)
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(report.encode())
 
     def log_message(self, *_):
         pass

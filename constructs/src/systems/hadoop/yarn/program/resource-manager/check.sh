@@ -31,4 +31,19 @@ can_schedule() {
   [[ -z $cause ]]
 }
 
+# Reports the NodeManagers that the containers need. COVEY_LOAD_PATH is /CORES/MIB of one. Sums do not
+# show that a container fits nowhere, so one more is asked for while any waits.
+load() {
+  local cores mib
+  IFS=/ read -r _ cores mib <<<"$COVEY_LOAD_PATH"
+  { ask_cluster metrics && ask_cluster 'nodes?states=RUNNING'; } |
+    jq --compact-output --exit-status --slurp --argjson cores "$cores" --argjson mib "$mib" '
+      select(length == 2) | .[0].clusterMetrics as $all
+      | (.[1].nodes.node // [] | map(select(.totalResource.memory > 0))) as $open
+      | {load: ([($all.allocatedMB + $all.pendingMB) / $mib, ($all.allocatedVirtualCores + $all.pendingVirtualCores) / $cores,
+          ($open | map(select(.numContainers > 0 or $all.containersPending > 0)) | length) + ([$all.containersPending, 1] | min)] | max),
+        idle: ($open | map(select(.numContainers == 0).nodeHTTPAddress) | .[:16])}' ||
+    { echo "no ResourceManager is active"; return 1; }
+}
+
 "$1"
