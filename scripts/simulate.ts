@@ -5,6 +5,7 @@
  * no rule was broken; for a broken rule it shows the shortest sequence of faults. A seed's hash is
  * the same on every machine. With `--jobs`, each seed is a year of jobs, held against what their
  * definitions promise. With `--volumes`, the clusters have volumes, held against their rules.
+ * With `--pool`, their services scale and yield.
  */
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -24,7 +25,7 @@ interface Options {
   readonly cores: number;
   /** Prints a line for each seed. */
   readonly each: boolean;
-  readonly subject: "jobs" | "volumes" | undefined;
+  readonly subject: "jobs" | "volumes" | "pool" | undefined;
 }
 
 function parseOptions(): Options {
@@ -36,11 +37,12 @@ function parseOptions(): Options {
       cores: { type: "string", default: String(availableParallelism()) },
       each: { type: "boolean", default: false },
       volumes: { type: "boolean", default: false },
+      pool: { type: "boolean", default: false },
       jobs: { type: "boolean", default: false },
     },
   });
-  const { seed, each, jobs, volumes } = values;
-  const subject = jobs ? "jobs" : volumes ? "volumes" : undefined;
+  const { seed, each } = values;
+  const subject = (["jobs", "volumes", "pool"] as const).find((name) => values[name]);
   if (seed !== undefined && values["from-seed"] !== undefined)
     throw new Error("--seed is one seed alone, --from-seed the first of many: give one of them");
   const hours = Number(values.hours);

@@ -36,7 +36,7 @@ export interface Surroundings {
   more?(life: Life, clock: Clock): MoreParts | undefined;
 }
 
-export type MoreParts = Pick<NodeWorld, "volumes"> & Partial<FrameworkAdapters>;
+export type MoreParts = Partial<Pick<NodeWorld, "volumes" | "notifier"> & FrameworkAdapters>;
 
 /**
  * One process of a real agent. Its messages and timers end with it, and wait while it is stalled.
@@ -84,7 +84,7 @@ export class ClusterAgent {
         containers: life.guard<Containers>(machine.engine),
         prober: life.guard(machine.prober()),
         catalog,
-        notifier: new RecordedNotices(),
+        notifier: more?.notifier ?? new RecordedNotices(),
         store: life.guard(around.store(this.clock)),
         gate: links.gate(this.end, around.endpoint.address),
         dialer: links.dialer(this.end),

@@ -1,0 +1,230 @@
+/** Stories of services that scale, and of tasks that yield. Four nodes have room for sixteen instances. */
+import { serviceProblems } from "../../src/frameworks/services/problems";
+import type { ServiceSpec } from "../../src/model/service";
+import { serviceSpec } from "../samples/specs";
+import { downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
+
+jest.setTimeout(120_000);
+
+let cluster: PoolCluster;
+let world: PoolCluster["world"];
+
+const firm = (name: string, more: Partial<ServiceSpec> = {}) =>
+  serviceSpec(name, { cpus: 1, memMiB: 200, ...more });
+const filler = (name: string, min = 0) =>
+  scaled(name, { min, max: 20 }, { yields: true, cpus: 0.9 });
+const count = (name: string): number => cluster.running(name).length;
+const reaches = (name: string, wanted: number, withinMs?: number) =>
+  cluster.until(`${wanted} of ${name}`, () => count(name) === wanted, withinMs);
+const causes = (name: string): string[] =>
+  serviceProblems(cluster.view(name)).map(({ cause }) => cause);
+
+beforeEach(async () => {
+  cluster = await new PoolCluster("stories").start();
+  ({ world } = cluster);
+});
+
+async function fill(min = 0): Promise<void> {
+  await world.put(filler("crunch", min));
+  await reaches("crunch", 16);
+}
+
+describe("a service that scales", () => {
+  it.each([
+    ["requests", sources.requests],
+    ["processor use", sources.cpu],
+    ["a report by HTTP", sources.http("shop")],
+    ["a report by a command", sources.command("shop")],
+  ])("grows at once with %s, and shrinks late", async (_name, on) => {
+    cluster.setLoad("shop", 8);
+    await world.put(scaled("shop", { min: 1, max: 8, on }));
+    await reaches("shop", 1);
+    await world.advance(10_000);
+    cluster.setLoad("shop", 45);
+    await reaches("shop", 5, 20_000);
+    cluster.setLoad("shop", 15);
+    await world.advance(downAfterMs - 5000);
+    expect([count("shop"), cluster.view("shop").scale?.cause]).toEqual([5, "earlier-load"]);
+    await reaches("shop", 2, 30_000);
+    expect(world.services().why("shop").scale).toMatchObject({ wish: 2, cause: "load" });
+  });
+
+  it.each(["silence", "<html>", "-1", "", "null", '{"load":"3"}', "1e999"])(
+    "keeps its instances if its source answers %j, and says so",
+    async (answer) => {
+      cluster.setLoad("mail", 30);
+      await world.put(scaled("mail", { min: 0, max: 8, on: sources.command("mail") }));
+      await reaches("mail", 3);
+      cluster.nonsense.set("mail", answer);
+      cluster.setLoad("mail", 0);
+      await world.advance(3 * downAfterMs);
+      expect([count("mail"), causes("mail")]).toEqual([3, ["load-silent"]]);
+      cluster.nonsense.delete("mail");
+      await reaches("mail", 0);
+      expect(causes("mail")).toEqual([]);
+    },
+  );
+
+  it("starts from the instances that it had as a fixed number, and stops idle ones first", async () => {
+    await world.put(firm("mail", { instances: 4 }));
+    await reaches("mail", 4);
+    const before = cluster.running("mail");
+    cluster.setLoad("mail", 30);
+    cluster.idle.set("mail", [world.addressOf(before[0]?.node ?? "")]);
+    await world.put(scaled("mail", { min: 1, max: 8, on: sources.http("mail") }));
+    await world.advance(downAfterMs - 5000);
+    expect(cluster.running("mail")).toEqual(before);
+    await reaches("mail", 3);
+    expect(cluster.running("mail")).toEqual(before.slice(1));
+  });
+
+  it("is judged by its min in a full cluster, says that it is short, and can be updated", async () => {
+    cluster.setLoad("shop", 300);
+    const shop = scaled("shop", { min: 2, max: 30, on: sources.requests }, { cpus: 0.9 });
+    await world.put(shop);
+    await reaches("shop", 16);
+    await world.advance(120_000);
+    expect([cluster.view("shop").phase, causes("shop")]).toEqual(["running", ["short"]]);
+    await world.put({ ...shop, image: "shop:2" });
+    await cluster.until("the update", () => cluster.view("shop").updated === 16, 600_000);
+    expect(cluster.view("shop").rolledBack).toBeUndefined();
+  });
+});
+
+describe("a firm task", () => {
+  it("gets its room from the fewest yielding ones, which return afterwards", async () => {
+    await fill();
+    await world.put(firm("big", { cpus: 2, memMiB: 300 }));
+    await reaches("big", 1, 5000);
+    await world.advance(20_000);
+    expect([count("crunch"), cluster.view("crunch").scale?.takenBack]).toEqual([14, 2]);
+    expect(world.services().why("crunch")).toMatchObject({
+      failures: [],
+      summary: expect.stringContaining("wait for idle room") as string,
+    });
+    await world.settled(world.services().deleteService("big"));
+    await reaches("crunch", 16, 10_000);
+  });
+
+  it("takes nothing below a min, and nothing on a node where it could not run", async () => {
+    await fill(15);
+    await world.put(firm("big", { cpus: 2, memMiB: 300 }));
+    await world.put(
+      firm("lost", { constraints: [{ attribute: "node", operator: "LIKE", value: "n9" }] }),
+    );
+    await world.advance(60_000);
+    expect([count("crunch"), cluster.view("big").phase]).toEqual([16, "unplaceable"]);
+  });
+
+  it("takes the task that has its fixed port, and waits for its end", async () => {
+    const ports = [{ name: "http", containerPort: 80, hostPort: 31_049, protocol: "tcp" } as const];
+    cluster.stubborn.add("crunch");
+    await world.put({ ...filler("crunch"), ports, killGraceMs: 60_000 });
+    await world.advance(10_000);
+    const holders = count("crunch");
+    await world.put(firm("web", { ports }));
+    expect(await reaches("web", 1, 13_000)).toBeGreaterThan(7000);
+    expect(count("crunch")).toBe(holders - 1);
+  });
+
+  it("tries another node when its victim's engine hangs", async () => {
+    await fill();
+    let stuck: string | undefined;
+    for (const { name, engine } of world.machines.values()) {
+      const stop = engine.stop.bind(engine);
+      engine.stop = (...given) =>
+        (stuck ??= name) === name ? new Promise(() => undefined) : stop(...given);
+    }
+    await world.put(firm("web"));
+    await reaches("web", 1, 60_000);
+    expect(cluster.running("web")[0]?.node).not.toBe(stuck);
+  });
+
+  it("is updated beside its old instance, and fits in a dry run", async () => {
+    await world.put(firm("web", { cpus: 0.9 }));
+    await world.put(filler("crunch"));
+    await reaches("crunch", 15);
+    expect(world.services().dryRun(firm("more", { instances: 4 })).placed).toBe(4);
+    await world.put(firm("web", { cpus: 0.9, image: "web:2" }));
+    let fewest = 1;
+    await cluster.until(
+      "the update",
+      () => ((fewest = Math.min(fewest, count("web"))), cluster.view("web").phase === "running"),
+    );
+    expect(fewest).toBe(1);
+  });
+
+  it("of a service that runs everywhere gets room on each node", async () => {
+    await fill();
+    await world.put(firm("logs", { everywhere: true }));
+    await reaches("logs", 4, 10_000);
+    expect(count("crunch")).toBe(12);
+  });
+});
+
+describe("yielding workloads", () => {
+  const job = { image: "job:1", cpus: 0.9, memMiB: 200 };
+
+  it("share what is idle evenly, once tasks have run for a minute", async () => {
+    await fill();
+    await cluster.putJob({ ...job, name: "etl", parallel: 20, yields: true, mayRepeat: true });
+    await world.settled(cluster.jobs.startRun("etl", { args: [], env: {} }));
+    await world.advance(45_000);
+    expect(count("etl")).toBe(0);
+    await world.advance(60_000);
+    expect([count("etl"), count("crunch")]).toEqual([8, 8]);
+  });
+
+  it("lose no retry to a firm job", async () => {
+    cluster.runsMs.set("etl", 30_000).set("urgent", 5000);
+    await cluster.putJob({
+      ...job,
+      name: "etl",
+      parallel: 16,
+      retries: 0,
+      yields: true,
+      mayRepeat: true,
+    });
+    await cluster.putJob({ ...job, name: "urgent", parallel: 3 });
+    await world.settled(cluster.jobs.startRun("etl", { args: [], env: {} }));
+    await reaches("etl", 16);
+    await world.settled(cluster.jobs.startRun("urgent", { args: [], env: {} }));
+    await reaches("urgent", 3, 6000);
+    await cluster.until("the run's end", () => cluster.jobs.job("etl").last?.endedMs !== undefined);
+    expect(cluster.jobs.job("etl").last).toMatchObject({ state: "succeeded" });
+    expect(cluster.jobs.job("etl").last?.attempts).toHaveLength(19);
+  });
+
+  it("wait for idle room without failing, and say so", async () => {
+    await world.put(firm("all", { instances: 16, cpus: 0.9 }));
+    await reaches("all", 16);
+    await cluster.putJob({ ...job, name: "etl", yields: true, mayRepeat: true });
+    await world.settled(cluster.jobs.startRun("etl", { args: [], env: {} }));
+    await world.advance(600_000);
+    expect(cluster.jobs.whyJob("etl").summary).toContain("has enough idle room");
+    await world.settled(world.services().deleteService("all"));
+    await reaches("etl", 1, 10_000);
+  });
+
+  it("are updated in a full cluster", async () => {
+    await fill(2);
+    await world.put({ ...filler("crunch", 2), image: "crunch:2" });
+    await cluster.until("the update", () => cluster.view("crunch").updated === 16, 600_000);
+    expect(cluster.view("crunch").phase).toBe("running");
+  });
+
+  it("give way to a role's guarantee, and stay within a limit", async () => {
+    await fill();
+    const setRole = (name: string, terms: object) =>
+      world.settled(
+        world.masterControl().putRole({ name, weight: 1, guarantee: {}, limit: {}, ...terms }),
+      );
+    await setRole("analytics", { guarantee: { memMiB: 1500 } });
+    await world.advance(30_000);
+    expect(count("crunch")).toBe(12);
+    await setRole("services", { limit: { cpus: 13 } });
+    await setRole("analytics", {});
+    await world.advance(30_000);
+    expect(count("crunch")).toBe(14);
+  });
+});
