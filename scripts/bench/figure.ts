@@ -9,6 +9,8 @@ export interface Figure {
   readonly quantile?: number;
   /** The quantile must be below the goal; undefined: it is only reported. */
   readonly goal?: number | undefined;
+  /** In the place of `goal`, where more is better: the quantile must reach this. */
+  readonly least?: number;
   /** The same work done by another program, in the same run. */
   readonly peer?: { readonly name: string; readonly samples: readonly number[] };
 }
@@ -22,6 +24,8 @@ export interface FigureRow {
   readonly max: number;
   readonly n: number;
   readonly goal: number | null;
+  /** The goal is one to reach, and not one to stay below. */
+  readonly isLeast?: true;
   readonly peer: { readonly name: string; readonly median: number } | null;
   readonly met: boolean;
 }
@@ -42,6 +46,7 @@ export function quantile(samples: readonly number[], part: number): number {
 
 /** A figure without samples has not met its goal. */
 export function toRow(figure: Figure): FigureRow {
+  const { goal, least } = figure;
   const value = quantile(figure.samples, figure.quantile ?? 0.5);
   return {
     name: figure.name,
@@ -50,11 +55,15 @@ export function toRow(figure: Figure): FigureRow {
     min: round(quantile(figure.samples, 0)),
     max: round(quantile(figure.samples, 1)),
     n: figure.samples.length,
-    goal: figure.goal ?? null,
+    goal: goal ?? least ?? null,
+    ...(least !== undefined && { isLeast: true }),
     peer: figure.peer
       ? { name: figure.peer.name, median: round(median(figure.peer.samples)) }
       : null,
-    met: figure.samples.length > 0 && (figure.goal === undefined || value < figure.goal),
+    met:
+      figure.samples.length > 0 &&
+      (goal === undefined || value < goal) &&
+      (least === undefined || value >= least),
   };
 }
 
@@ -66,7 +75,7 @@ export function formatRows(rows: readonly FigureRow[]): string {
     String(row.min),
     String(row.max),
     String(row.n),
-    row.goal === null ? "-" : `< ${row.goal}`,
+    row.goal === null ? "-" : `${row.isLeast ? ">=" : "<"} ${row.goal}`,
     row.peer === null ? "-" : `${row.peer.name}: ${row.peer.median}`,
     row.goal === null ? "" : row.met ? "met" : "MISSED",
   ]);
@@ -75,12 +84,12 @@ export function formatRows(rows: readonly FigureRow[]): string {
 
 /** The same as a Markdown table, in the form of docs/performance.md. */
 export function formatPage(rows: readonly FigureRow[]): string {
-  const cells = rows.map(({ name, unit, value, min, max, n, goal, peer, met }) => {
+  const cells = rows.map(({ name, unit, value, min, max, n, goal, isLeast, peer, met }) => {
     const withUnit = (number: number): string => `${shown(number)} ${unit}`.trim();
     return [
       name,
       n > 1 ? `${withUnit(value)} (${shown(min)} to ${shown(max)})` : withUnit(value),
-      goal === null ? "" : `< ${withUnit(goal)}${met ? "" : ", missed"}`,
+      goal === null ? "" : `${isLeast ? ">=" : "<"} ${withUnit(goal)}${met ? "" : ", missed"}`,
       peer === null ? "" : `${peer.name}: ${withUnit(peer.median)}`,
     ];
   });

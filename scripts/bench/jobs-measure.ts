@@ -20,7 +20,7 @@ async function measure(): Promise<Figure[]> {
   const jobs = timetable({ dueMs, steadyMs: nowMs + dayMs, chainsMs: nowMs + dayMs }, nowMs);
   const items = Object.fromEntries(jobs.map((job) => [`${jobsRole}/${job.name}`, job]));
   const nodes = simulatedNodes();
-  const term = newTerm(nodes, {}, systemClock, items);
+  const term = newTerm(nodes, {}, systemClock, { items });
   const fleet = await Fleet.attached(term, nodes);
   await sleep(dueMs - Date.now() - 50);
   if (Date.now() >= dueMs) throw new Error("the jobs were due before the master knew them");

@@ -20,6 +20,7 @@ import { runScaleBench } from "./mesh/scale";
 import { runNodeKillBench } from "./node-kill";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
+import { runSharingBench } from "./sharing/sharing";
 import { runAgentCostBench } from "./worker/agent-cost";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
@@ -85,6 +86,12 @@ const benches: readonly Bench[] = [
     defaultRounds: 1,
     run: (processes) =>
       measureInProcess(["placements-measure", "scheduler-api-measure"], { processes }),
+  },
+  {
+    name: "sharing",
+    about: "simulated: four tenants on 96 nodes, in fixed partitions and in one pool",
+    defaultRounds: 3,
+    run: runSharingBench,
   },
   {
     name: "jobs",

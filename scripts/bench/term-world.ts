@@ -8,6 +8,8 @@ import type { AdmittedNode, NodeInfo } from "../../agent/src/model/node/node-inf
 import type { Member } from "../../agent/src/model/mesh/member";
 import type { Catalog } from "../../agent/src/ports/catalog";
 import type { Clock } from "../../agent/src/ports/clock";
+import type { Notifier } from "../../agent/src/ports/notifier";
+import type { Random } from "../../agent/src/ports/random";
 import type { Store } from "../../agent/src/ports/store";
 import { silentLog } from "../../agent/test/fakes/silent-log";
 import { member } from "../../agent/test/samples/specs";
@@ -55,15 +57,21 @@ const silentCatalog: Catalog = {
   ping: () => Promise.resolve(undefined),
 };
 
+interface Surroundings {
+  readonly items?: DesiredState["items"];
+  readonly random?: Random;
+  readonly read?: Notifier["read"];
+}
+
 /**
- * A term of a real master that knows and has admitted these nodes. Its random numbers are real;
+ * A term of a real master that knows and has admitted these nodes. Its random numbers are real by default;
  * store and catalog answer at once.
  */
 export function newTerm(
   nodes: readonly NodeInfo[],
   services: DesiredState["services"],
   clock: Clock,
-  items: DesiredState["items"] = {},
+  { items = {}, random = systemRandom, read = () => Promise.resolve("") }: Surroundings = {},
 ): Term {
   const admitted = nodes.map(({ name, address, voter }): AdmittedNode => ({
     name,
@@ -78,11 +86,11 @@ export function newTerm(
     stored.term + 1,
     {
       clock,
-      random: systemRandom,
+      random,
       log: silentLog,
       store: new ObligingStore(stored),
       catalog: silentCatalog,
-      notifier: { post: nothing, read: () => Promise.resolve("") },
+      notifier: { post: nothing, read },
       frameworks: frameworksWith({ ...absentAdapters, catalog: silentCatalog }),
       region: () => undefined,
       lastDesired: () => stored,
