@@ -55,6 +55,13 @@ export const subjects: readonly Subject[] = [
     tests:
       "volumes restores backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
+  {
+    sources: [
+      ...agent("master/kernel/pool/ frameworks/services/scale/"),
+      "constructs/src/scale.ts",
+    ],
+    tests: "pool pool-sources",
+  },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
   { sources: agent("api/chronos/"), tests: "chronos" },
