@@ -211,4 +211,7 @@ it(
   }),
 );
 
-it("leaves nothing behind", watched(expectNothingAfterDestroy));
+it(
+  "leaves nothing behind",
+  watched(() => expectNothingAfterDestroy()),
+);

@@ -1,6 +1,6 @@
 /** Five hosts with a Ceph on block devices and a writing task, and the checks that the tests of Ceph share. */
 import { join } from "node:path";
-import { Duration, File, Size } from "@covey/constructs";
+import { Duration, File, type ServiceProps, Size } from "@covey/constructs";
 import type { StandingProblem } from "../../../agent/src/contract/index";
 import { run } from "../../../scripts/command";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
@@ -30,19 +30,21 @@ export async function tearDown(): Promise<void> {
   for (const device of loops) await run("losetup", ["--detach", device]);
 }
 
+type Program = Pick<ServiceProps, "image" | "cpus" | "killGraceMs" | "command" | "files">;
+
 const common = () => ({ image: place.image(demoImage), cpus: 0.5, killGraceMs: 100 });
 
-export const sleeper = () => ({ ...common(), command: ["busybox", "sleep", "1d"] });
+export const sleeper = (): Program => ({ ...common(), command: ["busybox", "sleep", "1d"] });
 
-export const writer = (file: string) => ({
+export const writer = (file: string): Program => ({
   ...common(),
   files: { "/writer.sh": File.from(join(__dirname, "ceph-writer.sh")) },
   command: ["sh", "-c", `exec sh /writer.sh ${file} ${ledger.url}`],
 });
 
-export const inTask = (service: string, script: string) =>
+export const inTask = (service: string, script: string): Promise<string> =>
   place.covey("exec", service, "sh", "-c", script);
-export const ceph = async <T>(words: string) =>
+export const ceph = async <T>(words: string): Promise<T> =>
   JSON.parse(await inTask("store", `timeout 20 ceph --format json ${words}`)) as T;
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 

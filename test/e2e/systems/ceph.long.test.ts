@@ -327,4 +327,7 @@ it(
   }),
 );
 
-it("leaves nothing behind", watched(expectNothingAfterDestroy));
+it(
+  "leaves nothing behind",
+  watched(() => expectNothingAfterDestroy()),
+);
