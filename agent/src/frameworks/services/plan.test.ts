@@ -122,6 +122,24 @@ describe("the plan of a service", () => {
       { numRuns: someOf(500) },
     );
   });
+
+  it.each([
+    [10, 3],
+    [6, 2],
+    [4, 0],
+  ])("launches beside four that stop, if it scales to %i: %i of 3", (max, launch) => {
+    const run = new Run();
+    const stopping = {
+      node: "n1",
+      state: "TASK_KILLING",
+      killAskedMs: 0,
+      cameBack: false,
+    } as const;
+    for (const id of [0, 2, 4, 6]) run.take({ kind: "put", id, ...stopping });
+    const input = run.input(0);
+    const spec = { ...input.spec, scale: { min: 0, max, downAfterMs: 0 } };
+    expect(planService({ ...input, spec, wish: 3 }).launch).toBe(launch);
+  });
 });
 
 function seenOf(counts: InstanceCounts): Instance[] {

@@ -59,7 +59,9 @@ export function planService({ spec, wish, counts, nowMs, canary }: PlanInput): P
   const hung = counts.overdue(nowMs);
   const hungGood = hung.filter((one) => counts.isGood(one)).length;
   const awaited = Math.max(counts.dyingGood - hungGood, dying - hung.length - wanted);
-  const room = wanted + surge - alive - awaited;
+  // Load may return while surplus instances still use their grace. Only `max` limits both together.
+  const headroom = (spec.scale?.max ?? wanted) - wanted;
+  const room = wanted + surge - alive - Math.max(0, awaited - headroom);
   const launch = Math.max(0, Math.min(wanted - good, room));
   return {
     launch,
