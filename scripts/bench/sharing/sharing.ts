@@ -12,7 +12,7 @@ import { inOwnTurn, VirtualClock } from "../../../agent/test/fakes/virtual-clock
 import { nodeInfo, serviceSpec } from "../../../agent/test/samples/specs";
 import type { Figure } from "../figure";
 import { newTerm } from "../term-world";
-import { SimulatedNodes } from "./nodes";
+import { type Container, SimulatedNodes } from "./nodes";
 import { Batch, Elastic, Web } from "./tenants";
 
 const seconds = 3600;
@@ -29,6 +29,10 @@ const nodes = Array.from({ length: 96 }, (_, index) =>
 const allCpus = nodes.length * resources.cpus;
 const mean = (all: readonly number[]): number =>
   all.reduce((sum, one) => sum + one, 0) / all.length;
+
+const addresses = new Map(nodes.map(({ name, address }) => [name, address]));
+const addressOf = ({ link, spec }: Container): string =>
+  `${addresses.get(link.node) ?? ""}:${spec.ports[0]?.hostPort ?? 0}`;
 
 /** The size and the place of one task of a tenant. */
 const taskOf = (owner: string, cpus: number, isShared: boolean) => ({
@@ -65,6 +69,7 @@ function servicesOf(isShared: boolean): Record<string, ServiceSpec> {
     large: serviceSpec("large", {
       ...taskOf("large", Elastic.slotsEach, isShared),
       scale: { min: 0, max: allCpus / Elastic.slotsEach, on: tasks, downAfterMs: 30_000 },
+      ports: [{ name: "work", containerPort: 80, hostPort: undefined, protocol: "tcp" }],
       yields: true,
       killGraceMs: 60_000,
     }),
@@ -93,7 +98,7 @@ async function simulate(seed: number, isShared: boolean) {
   const read = (url: string): Promise<string> =>
     Promise.resolve(
       url.endsWith("/tasks")
-        ? `${large.unfinished}`
+        ? large.report(addressOf)
         : `# pxname,svname,stot\nweb.http,BACKEND,${web.total}`,
     );
   const term = newTerm(nodes, servicesOf(isShared), clock, { random: random.fork("master"), read });

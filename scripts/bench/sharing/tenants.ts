@@ -68,8 +68,18 @@ export class Elastic {
 
   constructor(private readonly random: SeededRandom) {}
 
-  get unfinished(): number {
+  private get unfinished(): number {
     return this.waiting.length + [...this.working.values()].flat().length;
+  }
+
+  /** As Spark's master reports: it names idle workers, and never asks for fewer than have work. */
+  report(addressOf: (worker: Container) => string): string {
+    const idle = [...this.working].flatMap(([worker, tasks]) => (tasks.length > 0 ? [] : [worker]));
+    const busySlots = (this.working.size - idle.length) * Elastic.slotsEach;
+    return JSON.stringify({
+      load: Math.max(this.unfinished, busySlots),
+      idle: idle.map(addressOf),
+    });
   }
 
   step(second: number, nodes: SimulatedNodes): void {
