@@ -169,13 +169,16 @@ class Run {
   /** Rule 6, first part. */
   private async settle(): Promise<void> {
     const { world } = this.cluster;
-    const untilMs = world.clock.nowMs() + 2 * settlesWithinMs;
     const quietMs = downAfterMs + 70_000;
+    let [untilMs, queued] = [Infinity, Infinity];
     for (let isQuiet = false; !isQuiet;) {
       if (world.clock.nowMs() > untilMs) throw new Error("rule 6: starts and kills do not cease");
       // The end of a job is no step of an engine, but changes the load.
       const hasJob = this.cluster.running("etl").length > 0;
       await this.pass(quietMs);
+      // Queued runs start one after another, so the time counts from the end of the latest.
+      const { open } = this.cluster.jobs.job("etl");
+      if (open < queued) [untilMs, queued] = [world.clock.nowMs() + 2 * settlesWithinMs, open];
       isQuiet = !hasJob && this.stepsSince(world.clock.nowMs() - quietMs).length === 0;
     }
     const odd = world
