@@ -26,7 +26,7 @@ export interface ClusterOptions {
   readonly faults?: NetworkFaults;
   /** Declares nodes by DNS names; default: by addresses. */
   readonly named?: boolean;
-  readonly timing?: Pick<NodeOptions, "election" | "membership">;
+  readonly timing?: Pick<NodeOptions, "election" | "membership"> | undefined;
   /** Changes the options of each agent, such as its resources. */
   readonly adjust?: (options: NodeOptions) => NodeOptions;
   /** Checks no invariants, which assume small nodes and would take too long in a large cluster. */
