@@ -2,7 +2,7 @@ import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
 import { servicesRole } from "../../model/sharing/role";
 import { labelsOfTags, taskLabels } from "../../model/task/task-labels";
-import type { TaskPort, TaskSpec, TaskTerms, templateFields } from "../../model/task/task";
+import { type TaskPort, type TaskSpec, type TaskTerms, templateOf } from "../../model/task/task";
 import { placedLabels } from "../kit/known-task";
 import type { OfferedRoom } from "../kit/offer-pass";
 import type { ServiceState } from "./service-state";
@@ -22,40 +22,50 @@ export function taskBuilder(
   const terms = termsBuilder(service);
   const prefix = `${spec.name}.${version}.`;
   const image = imageOf(service);
+  const more = moreFieldsOf(spec);
   return (room, ports, suffix) => {
     const { attributes } = room;
     const { labels, health, readiness, killGraceMs } = terms((attribute) => attributes[attribute]);
     // Written out, because spreading the template makes each task slower to build and to read.
-    return {
+    const task = {
       id: prefix + suffix,
       framework: frameworkName,
       catalogName: spec.name,
       labels,
       ports,
       image,
-      imageBuild: spec.imageBuild,
       command: spec.command,
       env: envOf(spec, room),
       cpus: spec.cpus,
       memMiB: spec.memMiB,
-      gpus: spec.gpus,
       network: spec.network,
       health,
       readiness,
       killGraceMs,
-      container: spec.container,
-      containerLabels: spec.containerLabels,
-      volumes: spec.volumes,
-      member: spec.member,
-      dnsNames: spec.dnsNames,
-      mayStop: spec.mayStop,
-      beforeStop: spec.beforeStop,
-      problems: spec.problems,
-      loadCommand: spec.loadCommand,
-      consulToken: spec.consulToken,
-      provision: spec.provision,
-    } satisfies TaskSpec & Record<keyof typeof templateFields, unknown>;
+    } satisfies TaskSpec & Record<(typeof usualFields)[number], unknown>;
+    return Object.assign(task, more);
   };
+}
+
+const usualFields = [
+  "image",
+  "command",
+  "env",
+  "cpus",
+  "memMiB",
+  "network",
+  "health",
+  "readiness",
+  "killGraceMs",
+] as const;
+
+/** The other fields that the service sets. Unset ones are left out, because each takes 8 bytes a task. */
+function moreFieldsOf(spec: ServiceSpec): object {
+  const usual = new Set<string>(usualFields);
+  const fields = Object.entries(templateOf(spec));
+  return Object.fromEntries(
+    fields.filter(([name, value]) => value !== undefined && !usual.has(name)),
+  );
 }
 
 function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {
