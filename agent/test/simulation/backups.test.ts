@@ -77,6 +77,15 @@ describe("a volume with members", () => {
     expect(cluster.volumes.volume("data").backupError).toMatch(/'check' ended.*it lags/);
   });
 
+  it.each([
+    { exitCode: 137, members: [0, 0, 0], does: "keeps to the member that can remove the lock" },
+    { exitCode: 1, members: [0, 1, 2], does: "takes another member" },
+  ])("$does after the exit code $exitCode", async ({ exitCode, members }) => {
+    await deploy({ members: 3 });
+    const { attempts } = await run("backup-data", {}, exitCode);
+    expect(attempts.map(({ node }) => node)).toEqual(members.map(nodeOf));
+  });
+
   it("fails its backup in time, with the cause, when no member is ready", async () => {
     await deploy({ members: 3 });
     await cluster.world.settled(cluster.world.services().deleteService("db"));

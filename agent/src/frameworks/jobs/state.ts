@@ -69,7 +69,8 @@ export class JobsState {
     if (!spec) return undefined;
     const { cause, env = {} } = run;
     const waitedMs = at.nowMs - (this.waits.get(run)?.sinceMs ?? at.nowMs);
-    const attempt = { cause, env, failures: part?.failures ?? 0, waitedMs };
+    const { failures = 0, attempts: earlier = [] } = part ?? {};
+    const attempt = { cause, env, failures, earlier, waitedMs };
     return this.owner()?.plan(spec, attempt) ?? { spec };
   }
 

@@ -8,6 +8,8 @@ export interface ComingAttempt {
   readonly env: Readonly<Record<string, string>>;
   /** Attempts of the run that have failed. */
   readonly failures: number;
+  /** The run's latest attempts. */
+  readonly earlier: readonly { readonly exitCode?: number }[];
   /** How long it has waited for a node. */
   readonly waitedMs: number;
 }

@@ -13,6 +13,8 @@ import type { Registry } from "./registry";
 const patienceMs = { schedule: 900_000, request: 60_000 } as const;
 /** A member whose node has no room for restic passes its turn after this time. */
 const turnMs = 20_000;
+/** The exit code after SIGKILL. */
+const killedCode = 137;
 
 /** By the codes with which the scripts fail. */
 const failures: Readonly<Record<number, (name: string) => string>> = {
@@ -138,9 +140,14 @@ export class BackupRuns implements JobOwner {
   }
 }
 
-/** Begins with the source at the index `last`, and goes on after each failure and each long wait. */
+/**
+ * Begins with the source at the index `last`, and goes on after each failure and each long wait. A killed
+ * attempt keeps the turn, because it may have left a lock, which another member cannot remove for 30 minutes.
+ */
 function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt): number {
-  const turn = Math.max(0, last) + attempt.failures + Math.floor(attempt.waitedMs / turnMs);
+  const kills = attempt.earlier.filter(({ exitCode }) => exitCode === killedCode).length;
+  const failed = Math.max(0, attempt.failures - kills);
+  const turn = Math.max(0, last) + failed + Math.floor(attempt.waitedMs / turnMs);
   return sources[turn % sources.length] ?? 0;
 }
 
