@@ -241,6 +241,22 @@ export class ClusterWorld {
     });
   }
 
+  /** Waits until `holds` neither throws nor returns false. Resolves to the time that this took. */
+  async waitFor(what: string, holds: () => unknown, withinMs = 180_000): Promise<number> {
+    let why = "";
+    const look = (): boolean => {
+      try {
+        return holds() !== false;
+      } catch (error) {
+        why = String(error);
+        return false;
+      }
+    };
+    const tookMs = await this.until(look, withinMs, 250);
+    if (tookMs === undefined) throw new Error(`waited in vain for ${what}: ${why}`);
+    return tookMs;
+  }
+
   /** Lets time pass until the promise is settled. */
   async settled<T>(promise: Promise<T>, limitMs = 15_000): Promise<T> {
     const progress = { done: false };

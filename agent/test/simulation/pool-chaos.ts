@@ -203,8 +203,12 @@ class Run {
   private async checkGrowth(): Promise<void> {
     const { cluster } = this;
     cluster.setLoad("shop", 200);
-    await cluster.until("the shop's wish", () => cluster.view("shop").scale?.wish === 6, 20_000);
-    await cluster.until(
+    await cluster.world.waitFor(
+      "the shop's wish",
+      () => cluster.view("shop").scale?.wish === 6,
+      20_000,
+    );
+    await cluster.world.waitFor(
       "rule 5: all firm instances",
       () => cluster.running("shop").length === 6,
       takenBackGraceMs + 5000,

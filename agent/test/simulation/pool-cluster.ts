@@ -65,11 +65,11 @@ export class PoolCluster {
   async start(): Promise<this> {
     const { world } = this;
     await world.startAll();
-    await this.until(
+    await world.waitFor(
       "all nodes",
       () => world.masterControl().supplyOf("services").nodes.length === world.names.length,
     );
-    await this.until("the master to read the store", () => this.jobs.jobs());
+    await world.waitFor("the master to read the store", () => this.jobs.jobs());
     for (const spec of [front, bus]) await world.put(spec);
     return this;
   }
@@ -106,22 +106,6 @@ export class PoolCluster {
       .filter(({ up }) => up)
       .flatMap((machine) => machine.running().map(({ spec }) => ({ spec, node: machine.name })))
       .filter(({ spec }) => workloadOf(spec.labels) === workload);
-  }
-
-  /** Waits until `holds` neither throws nor returns false. Resolves to the time that this took. */
-  async until(what: string, holds: () => unknown, withinMs = 180_000): Promise<number> {
-    let why = "";
-    const look = (): boolean => {
-      try {
-        return holds() !== false;
-      } catch (error) {
-        why = String(error);
-        return false;
-      }
-    };
-    const tookMs = await this.world.until(look, withinMs, 250);
-    if (tookMs === undefined) throw new Error(`waited in vain for ${what}: ${why}`);
-    return tookMs;
   }
 
   private totalOf(service: string): number {

@@ -15,7 +15,7 @@ const filler = (name: string, min = 0) =>
   scaled(name, { min, max: 20 }, { yields: true, cpus: 0.9 });
 const count = (name: string): number => cluster.running(name).length;
 const reaches = (name: string, wanted: number, withinMs?: number) =>
-  cluster.until(`${wanted} of ${name}`, () => count(name) === wanted, withinMs);
+  cluster.world.waitFor(`${wanted} of ${name}`, () => count(name) === wanted, withinMs);
 const causes = (name: string): string[] =>
   serviceProblems(cluster.view(name)).map(({ cause }) => cause);
 
@@ -86,7 +86,7 @@ describe("a service that scales", () => {
     await world.advance(120_000);
     expect([cluster.view("shop").phase, causes("shop")]).toEqual(["running", ["short"]]);
     await world.put({ ...shop, image: "shop:2" });
-    await cluster.until("the update", () => cluster.view("shop").updated === 16, 600_000);
+    await cluster.world.waitFor("the update", () => cluster.view("shop").updated === 16, 600_000);
     expect(cluster.view("shop").rolledBack).toBeUndefined();
   });
 });
@@ -147,7 +147,7 @@ describe("a firm task", () => {
     expect(world.services().dryRun(firm("more", { instances: 4 })).placed).toBe(4);
     await world.put(firm("web", { cpus: 0.9, image: "web:2" }));
     let fewest = 1;
-    await cluster.until(
+    await cluster.world.waitFor(
       "the update",
       () => ((fewest = Math.min(fewest, count("web"))), cluster.view("web").phase === "running"),
     );
@@ -190,7 +190,10 @@ describe("yielding workloads", () => {
     await reaches("etl", 16);
     await world.settled(cluster.jobs.startRun("urgent", { args: [], env: {} }));
     await reaches("urgent", 3, 6000);
-    await cluster.until("the run's end", () => cluster.jobs.job("etl").last?.endedMs !== undefined);
+    await cluster.world.waitFor(
+      "the run's end",
+      () => cluster.jobs.job("etl").last?.endedMs !== undefined,
+    );
     expect(cluster.jobs.job("etl").last).toMatchObject({ state: "succeeded" });
     expect(cluster.jobs.job("etl").last?.attempts).toHaveLength(19);
   });
@@ -209,7 +212,7 @@ describe("yielding workloads", () => {
   it("are updated in a full cluster", async () => {
     await fill(2);
     await world.put({ ...filler("crunch", 2), image: "crunch:2" });
-    await cluster.until("the update", () => cluster.view("crunch").updated === 16, 600_000);
+    await cluster.world.waitFor("the update", () => cluster.view("crunch").updated === 16, 600_000);
     expect(cluster.view("crunch").phase).toBe("running");
   });
 

@@ -112,19 +112,8 @@ export class VolumeCluster {
   }
 
   /** Waits until `holds` neither throws nor returns false. */
-  async until(what: string, holds: () => unknown, withinMs = 180_000): Promise<void> {
-    let why = "";
-    const look = (): boolean => {
-      try {
-        return holds() !== false;
-      } catch (error) {
-        why = String(error);
-        return false;
-      }
-    };
-    const tookMs = await this.world.until(look, withinMs, 250);
-    this.rules.check();
-    if (tookMs === undefined) throw new Error(`waited in vain for ${what}: ${why}`);
+  async until(what: string, holds: () => unknown, withinMs?: number): Promise<void> {
+    await this.world.waitFor(what, holds, withinMs).finally(() => this.rules.check());
   }
 
   /** Waits until all services run and no volume has anything left to do. */
