@@ -60,7 +60,7 @@ export const subjects: readonly Subject[] = [
       ...agent("master/kernel/pool/ frameworks/services/scale/"),
       "constructs/src/scale.ts",
     ],
-    tests: "pool pool-sources",
+    tests: "pool pool-reports pool-sources",
   },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
