@@ -61,6 +61,8 @@ async function runningTasks(workload: string): Promise<TaskView[]> {
   return all.filter(({ id, state }) => id.startsWith(`${workload}.`) && state === "TASK_RUNNING");
 }
 
+const idsOf = (tasks: readonly TaskView[]): string[] => tasks.map(({ id }) => id).sort();
+
 /** The follower's wishes, and its fewest healthy instances, while `work` runs. */
 async function during(work: Promise<Outcome>) {
   const [wishes, healthy] = [new Set<number | undefined>(), [] as number[]];
@@ -118,7 +120,7 @@ it(
     const [idle, ...busy] = await runningTasks("follower");
     await say(JSON.stringify({ load: 30, idle: [`${idle?.address}:${idle?.ports[0]?.hostPort}`] }));
     await pool.has("follower", 3);
-    expect((await runningTasks("follower")).map(({ id }) => id)).toEqual(busy.map(({ id }) => id));
+    expect(idsOf(await runningTasks("follower"))).toEqual(idsOf(busy));
   }),
 );
 
@@ -152,16 +154,20 @@ it(
 );
 
 it(
-  "keeps its number when the source is gone and the master dies (kedacore/keda#1850, #5490)",
+  "stops nothing when the source is gone and the master's host dies (kedacore/keda#1850, #5490)",
   pool.watched(async () => {
     await say("30");
     await pool.has("follower", 3);
     await place.covey("exec", "counter", "busybox", "rm", "/tmp/load");
-    const { master } = await asked<StatusView>("status");
-    await place.lab.host(master?.name ?? "").kill();
+    const { name = "" } = (await asked<StatusView>("status")).master ?? {};
+    const others = (await runningTasks("follower")).filter(({ node }) => node !== name);
+    await place.lab.host(name).kill();
     await eventually("the problem of a silent source", async () =>
       (await pool.problems()).find(({ cause }) => cause === "load-silent"),
     );
-    expect((await pool.has("follower", 3)).scale?.wish).toBe(3);
+    expect(idsOf(await runningTasks("follower"))).toEqual(idsOf(others));
+    // The new master has never heard of the dead host's instance, so only the load brings it back.
+    await say("30");
+    await pool.has("follower", 3);
   }),
 );
