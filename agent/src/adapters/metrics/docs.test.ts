@@ -7,6 +7,7 @@ import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
 import { certificateMetrics } from "../../frameworks/certificates/metrics";
+import { scaleMetrics } from "../../frameworks/services/scale/metrics";
 import { volumeMetrics } from "../../frameworks/volumes/metrics";
 import { silentLog } from "../../../test/fakes/silent-log";
 import {
@@ -26,6 +27,7 @@ const volume = {
   members: [{ member: 0, usedMiB: 1 }],
 };
 const certificate = { domains: ["shop.test"], notAfterMs: 1000, problem: "no", delivered: true };
+const scaled = { spec: { name: "shop" }, scale: { load: 1, wish: 1, cause: "load", takenBack: 0 } };
 const control = new FakeControl();
 control.nodeViews = [{ ...sampleNode("n1"), status: "dead" }];
 const samples = [
@@ -34,6 +36,7 @@ const samples = [
   ...masterSamples(sampleMasterFigures()),
   ...certificateMetrics.samples({ certificates: () => [{ service: "front", ...certificate }] }),
   ...jobMetrics.samples(jobs),
+  ...scaleMetrics.samples({ scaledServices: () => [scaled] } as never),
   ...volumeMetrics.samples({ volumes: () => [volume] } as never),
 ];
 
@@ -50,6 +53,7 @@ async function exposed(): Promise<string> {
       problemMetric,
       ...certificateMetrics.definitions,
       ...jobMetrics.definitions,
+      ...scaleMetrics.definitions,
       ...volumeMetrics.definitions,
     ],
     sources: [() => samples],
