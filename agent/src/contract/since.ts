@@ -61,13 +61,13 @@ interface Branch {
   /** By `.FIELD`, `[]` or `=WORD`. */
   readonly steps: Map<string, Branch>;
   /** The `.FIELD` steps once more, by the field's name. */
-  readonly fields: [name: string, branch: Branch][];
+  readonly fields: Map<string, Branch>;
 }
 
 const trees = new WeakMap<typeof since, Branch>();
 
 function treeOf(table: typeof since): Branch {
-  const root: Branch = { steps: new Map(), fields: [] };
+  const root: Branch = { steps: new Map(), fields: new Map() };
   for (const [part, first] of Object.entries(table)) {
     if (typeof first !== "string") continue;
     const steps = part.match(/=.*|\[\]|\.?[^.[=]+/g) ?? [];
@@ -80,9 +80,9 @@ function treeOf(table: typeof since): Branch {
 function branchAt(parent: Branch, step: string): Branch {
   const known = parent.steps.get(step);
   if (known) return known;
-  const branch: Branch = { steps: new Map(), fields: [] };
+  const branch: Branch = { steps: new Map(), fields: new Map() };
   parent.steps.set(step, branch);
-  if (step.startsWith(".")) parent.fields.push([step.slice(1), branch]);
+  if (step.startsWith(".")) parent.fields.set(step.slice(1), branch);
   return branch;
 }
 
@@ -102,7 +102,9 @@ function newestIn(branch: Branch | undefined, value: unknown): NewerPart | undef
     const items = branch.steps.get("[]");
     for (const item of value) newest = newer(newest, newestIn(items, item));
   } else if (isRecord(value)) {
-    for (const [name, inner] of branch.fields) newest = newer(newest, newestIn(inner, value[name]));
+    // By the value's fields, because a task has few of those that the table lists.
+    for (const name in value)
+      newest = newer(newest, newestIn(branch.fields.get(name), value[name]));
   } else if (typeof value === "string") newest = newer(newest, branch.steps.get(`=${value}`)?.part);
   return newest;
 }

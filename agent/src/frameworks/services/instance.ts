@@ -1,6 +1,6 @@
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
-import { type KnownTask, launchedTask } from "../kit/known-task";
+import type { KnownTask } from "../kit/known-task";
 
 /** One task of a service. A counted instance is changed only by `SchedulerState.alter`. */
 export interface Instance extends KnownTask {
@@ -27,11 +27,25 @@ export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSp
   one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
 }
 
+/** Written out, because fields that are added to an object later cost it a second allocation. */
 export function launched(spec: TaskSpec, node: string, nowMs: number): Instance {
-  return Object.assign(launchedTask(spec, node, nowMs), {
+  return {
+    taskId: spec.id,
     service: serviceOf(spec),
     version: spec.labels[taskLabels.version] ?? "",
-  });
+    node,
+    spec,
+    state: "TASK_STAGING",
+    healthy: undefined,
+    knownSinceMs: nowMs,
+    readySinceMs: undefined,
+    failingSinceMs: undefined,
+    killAskedMs: undefined,
+    cameBack: false,
+    awaits: undefined,
+    imageId: undefined,
+    digest: undefined,
+  };
 }
 
 /** The service that a task belongs to. '': the task names none. */

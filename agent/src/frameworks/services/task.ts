@@ -22,12 +22,11 @@ export function taskBuilder(
   const terms = termsBuilder(service);
   const prefix = `${spec.name}.${version}.`;
   const image = imageOf(service);
-  const more = moreFieldsOf(spec);
-  return (room, ports, suffix) => {
+  const build: TaskBuilder = (room, ports, suffix) => {
     const { attributes } = room;
     const { labels, health, readiness, killGraceMs } = terms((attribute) => attributes[attribute]);
     // Written out, because spreading the template makes each task slower to build and to read.
-    const task = {
+    return {
       id: prefix + suffix,
       framework: frameworkName,
       catalogName: spec.name,
@@ -42,30 +41,18 @@ export function taskBuilder(
       health,
       readiness,
       killGraceMs,
-    } satisfies TaskSpec & Record<(typeof usualFields)[number], unknown>;
-    return Object.assign(task, more);
+    };
   };
+  const more = moreFieldsOf(spec);
+  return more ? (...given) => Object.assign(build(...given), more) : build;
 }
 
-const usualFields = [
-  "image",
-  "command",
-  "env",
-  "cpus",
-  "memMiB",
-  "network",
-  "health",
-  "readiness",
-  "killGraceMs",
-] as const;
-
 /** The other fields that the service sets. Unset ones are left out, because each takes 8 bytes a task. */
-function moreFieldsOf(spec: ServiceSpec): object {
-  const usual = new Set<string>(usualFields);
-  const fields = Object.entries(templateOf(spec));
-  return Object.fromEntries(
-    fields.filter(([name, value]) => value !== undefined && !usual.has(name)),
-  );
+function moreFieldsOf(spec: ServiceSpec): object | undefined {
+  const { image, command, env, cpus, memMiB, network, health, readiness, killGraceMs, ...others } =
+    templateOf(spec);
+  const set = Object.entries(others).filter(([, value]) => value !== undefined);
+  return set.length === 0 ? undefined : Object.fromEntries(set);
 }
 
 function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {

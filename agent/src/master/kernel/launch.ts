@@ -1,4 +1,4 @@
-import { newestPart, olderAgents } from "../../contract/index";
+import { newestPart, olderAgents, version } from "../../contract/index";
 import type { Portion } from "../../model/sharing/portion";
 import { explainLack, subtractPortions, withKnownVolumes } from "../../model/sharing/portion";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
@@ -77,9 +77,11 @@ function versionProblem(
   task: TaskSpec,
   on: string,
 ): string | undefined {
+  const isBuiltIn = state.frameworks.get(framework)?.builtIn === true;
+  // An agent of the master's version knows all parts, so the task need not be searched.
+  if (isBuiltIn && state.nodes.get(on)?.info?.version === version) return undefined;
   const part = newestPart("services", task);
   if (!part) return undefined;
-  const isBuiltIn = state.frameworks.get(framework)?.builtIn === true;
   const asked = isBuiltIn ? [state.nodes.get(on)] : [...state.nodes.values()];
   const why = olderAgents(
     part,
