@@ -40,6 +40,6 @@ async function* bytesOf(path: string, start: number): AsyncGenerator<Uint8Array>
   }
 }
 
-function unlessMissing(error: unknown): undefined {
+export function unlessMissing(error: unknown): undefined {
   if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
 }

@@ -124,6 +124,7 @@ function nodeMessages(): Messages {
       unhealthy: ["string", 7, "optional"],
       reserved: ["Portion", 8, "repeated"],
       startedAtMs: ["double", 9, "optional"],
+      platform: ["string", 10, "optional"],
     }),
     Resources: message({
       cpus: ["double", 1],

@@ -17,6 +17,7 @@ import type {
   MasterMessage,
 } from "../../ports/master-link";
 import { ArrivedStream } from "./arrived-stream";
+import { BlobDoor } from "./blob-service";
 import { CopyDoor } from "./copy-door";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
 import { VolumeDoor } from "./volume-service";
@@ -40,6 +41,7 @@ export interface GrpcServer {
   readonly gate: AgentGate;
   readonly copies: CopyDoor;
   readonly volumes: VolumeDoor;
+  readonly blobs: BlobDoor;
   readonly port: number;
   /** Ends all streams, then the server. */
   close(): Promise<void>;
@@ -74,8 +76,10 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
   server.addService(copies.service, copies.handlers);
   const volumes = new VolumeDoor();
   server.addService(volumes.service, volumes.handlers);
+  const blobs = new BlobDoor();
+  server.addService(blobs.service, blobs.handlers);
   const port = await bind(server, options);
-  return { gate, copies, volumes, port, close: () => shutDown(server, gate) };
+  return { gate, copies, volumes, blobs, port, close: () => shutDown(server, gate) };
 }
 
 class Gate implements AgentGate {

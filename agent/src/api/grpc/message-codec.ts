@@ -176,6 +176,7 @@ function decodeNodeInfo(wire: WireMessage): NodeInfo {
     reserved: decodePortions(wire, "reserved"),
     unhealthy: wire.optional("unhealthy", (field) => wire.text(field)),
     startedAtMs: wire.optional("startedAtMs", (field) => wire.amount(field)),
+    platform: wire.optional("platform", (field) => wire.text(field)),
   };
 }
 

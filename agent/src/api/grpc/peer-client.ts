@@ -15,6 +15,9 @@ interface Line {
 export class PeerClient {
   private readonly lines = new Map<string, Line>();
 
+  /** Further options of its connections. */
+  protected readonly channel: object = {};
+
   constructor(protected readonly options: DialerOptions) {}
 
   close(): void {
@@ -52,7 +55,7 @@ export class PeerClient {
     if (state === connectivityState.TRANSIENT_FAILURE) this.end(name);
     const known = this.lines.get(name);
     clearTimeout(known?.timer);
-    const client = known?.client ?? connect(this.options, address, port);
+    const client = known?.client ?? connect(this.options, address, port, this.channel);
     const timer = setTimeout(() => this.end(name), idleMs);
     timer.unref();
     this.lines.set(name, { client, timer });

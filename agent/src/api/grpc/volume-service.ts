@@ -3,40 +3,17 @@
  * ends have shown a certificate of the cluster's CA.
  */
 import { Duplex } from "node:stream";
-import {
-  type handleUnaryCall,
-  Metadata,
-  type MethodDefinition,
-  type ServerDuplexStream,
-  status,
-} from "@grpc/grpc-js";
-import { errorMessage } from "../../model/error-message";
+import { Metadata, type MethodDefinition, type ServerDuplexStream } from "@grpc/grpc-js";
 import type { MemberAnswer, MemberQuestion } from "../../model/task/stop";
 import type { DataSource, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
-import { certifiedName } from "./arrived-stream";
 import { connect } from "./dialer";
+import { fromJson, jsonMethod, refusal, starting, unary } from "./json-calls";
 import { PeerClient } from "./peer-client";
 
-const toJson = (value: object): Buffer => Buffer.from(JSON.stringify(value));
-const fromJson = (bytes: Buffer | string): never => JSON.parse(bytes.toString()) as never;
 const same = (bytes: Buffer): Buffer => bytes;
 
-function jsonMethod<Request extends object, Response extends object>(
-  name: string,
-): MethodDefinition<Request, Response> {
-  return {
-    path: `/covey.volumes.v1.Volumes/${name}`,
-    requestStream: false,
-    responseStream: false,
-    requestSerialize: toJson,
-    requestDeserialize: fromJson,
-    responseSerialize: toJson,
-    responseDeserialize: fromJson,
-  };
-}
-
-const orderMethod = jsonMethod<VolumeOrder, VolumeAnswer>("Order");
-const askMethod = jsonMethod<MemberQuestion, MemberAnswer>("Ask");
+const orderMethod = jsonMethod<VolumeOrder, VolumeAnswer>("/covey.volumes.v1.Volumes/Order");
+const askMethod = jsonMethod<MemberQuestion, MemberAnswer>("/covey.volumes.v1.Volumes/Ask");
 
 const readMethod: MethodDefinition<Buffer, Buffer> = {
   path: "/covey.volumes.v1.Volumes/Read",
@@ -53,20 +30,6 @@ interface OwnVolumes {
   obey(from: string, order: VolumeOrder): Promise<VolumeAnswer>;
   answer(from: string, question: MemberQuestion): Promise<MemberAnswer>;
   send(source: DataSource, peer: Duplex): Promise<void>;
-}
-
-const starting = (): Promise<never> => Promise.reject(new Error("this agent is still starting"));
-const refusal = (error: unknown) => ({ code: status.UNAVAILABLE, details: errorMessage(error) });
-
-function unary<Request, Response>(
-  work: (from: string, request: Request) => Promise<Response>,
-): handleUnaryCall<Request, Response> {
-  return (call, answer) => {
-    work(certifiedName(call), call.request).then(
-      (result) => answer(null, result),
-      (error: unknown) => answer(refusal(error)),
-    );
-  };
 }
 
 /** The library's streams are Node's, but their types do not say so. */

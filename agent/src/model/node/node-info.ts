@@ -21,6 +21,8 @@ export interface NodeInfo {
    * undefined: the agent is too old to say.
    */
   readonly startedAtMs?: number | undefined;
+  /** As Docker names it: `linux/amd64`. undefined: the agent is too old to say. */
+  readonly platform?: string | undefined;
 }
 
 /** Durable: an admitted node is missed when it is unavailable, until an operator forgets it. */
