@@ -21,6 +21,7 @@ import type {
   PulledImage,
   Stock,
 } from "../../ports/containers";
+import type { OpenClusterBlob } from "../../ports/images";
 import type { Log } from "../../ports/log";
 import { ArtifactFiles } from "./artifacts/artifact-files";
 import { containerName, createOptions } from "./create-options";
@@ -53,6 +54,8 @@ export interface DockerOptions extends NodePlace {
   readonly log: Log;
   /** Reports the end of a container before Docker does; undefined: wait for Docker's event. */
   readonly exits?: FollowExits | undefined;
+  /** Reads the images that the cluster keeps. undefined: there are none. */
+  readonly openBlob?: OpenClusterBlob | undefined;
   /** Deadline of one call; default 30 s. */
   readonly deadlineMs?: number | undefined;
   /** How often waiting tasks are told the progress of a pull; default 5 s. */

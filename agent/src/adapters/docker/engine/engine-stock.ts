@@ -1,4 +1,5 @@
 import type Docker from "dockerode";
+import { localName } from "../../../model/image/reference";
 import { outputCopiesOf } from "../../../model/task/output-copies";
 import type { TaskSpec } from "../../../model/task/task";
 import { taskLabels } from "../../../model/task/task-labels";
@@ -125,14 +126,14 @@ export class EngineStock {
         : { name: id, facts: { Id: id, Size: bytes, RepoTags: [] } };
     }
     const named = await this.image(image);
-    if (named?.Id === id) return { name: image, facts: named };
+    if (named?.Id === id) return { name: localName(image), facts: named };
     const facts = await this.image(id);
     return facts && (facts.RepoTags ?? []).length === 0 ? { name: id, facts } : undefined;
   }
 
   private async image(name: string): Promise<ImageFacts | undefined> {
     const facts = await this.engine.call(`looking for image ${name}`, (abortSignal) =>
-      this.engine.dial(`/images/${name}/json`, abortSignal).catch((error: unknown) => {
+      this.engine.dial(`/images/${localName(name)}/json`, abortSignal).catch((error: unknown) => {
         if (statusCodeOf(error) === 404) return undefined;
         throw error;
       }),

@@ -45,7 +45,7 @@ export async function pullImage(
   }
 }
 
-interface PullTerms {
+export interface PullTerms {
   readonly node: string;
   readonly signal: AbortSignal;
   /** Called with each line of the engine's answer that is not an error. */

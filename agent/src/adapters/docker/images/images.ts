@@ -1,14 +1,16 @@
 import type Docker from "dockerode";
+import { localName, ownImage, shortName } from "../../../model/image/reference";
 import { Semaphore } from "../../../model/semaphore";
 import type { ImageBuild, TaskSpec } from "../../../model/task/task";
 import { taskLabels } from "../../../model/task/task-labels";
 import { ContainerError, type ImageWant } from "../../../ports/containers";
+import type { OpenClusterBlob } from "../../../ports/images";
 import type { Log } from "../../../ports/log";
 import { DeadlineExceeded } from "../engine/deadline";
 import { fine } from "../engine/docker-fault";
 import type { EngineCalls } from "../engine/engine-calls";
 import { type BuildFacts, buildMissing, digestIn, isOlderThan, withDigest } from "./image-build";
-import { pullImage } from "./image-pull";
+import { pullImage, type PullTerms } from "./image-pull";
 import { hasOwnInit, type ImageProgram } from "./own-init";
 import { type PullLine, PullProgress } from "./pull-progress";
 
@@ -30,6 +32,7 @@ interface ImagesOptions {
   readonly node: string;
   readonly log: Log;
   readonly pullToldEveryMs?: number | undefined;
+  readonly openBlob?: OpenClusterBlob | undefined;
 }
 
 /** The fields of an image that are read from the engine's answer. */
@@ -71,6 +74,7 @@ export class Images {
    */
   async ensure(want: ImageWant, told: Told = () => undefined): Promise<string | undefined> {
     const { image, build } = want;
+    if (ownImage(image)) return this.ensureNamed({ image, always: false }, told);
     if (!build) return this.ensureNamed(want, told);
     if ((await this.nameOfBuild(image, build)) !== undefined) return undefined;
     const source = build.digest === undefined ? image : withDigest(image, build.digest);
@@ -88,11 +92,12 @@ export class Images {
   /** The name by which the task's container is created, and whether that image has its own init. */
   async choose(task: TaskSpec): Promise<{ readonly image: string; readonly ownInit: boolean }> {
     const { imageBuild: build } = task;
-    const image = build
-      ? ((await this.nameOfBuild(task.image, build)) ??
-        (await this.nameOfOwnBuild(task.image, build)))
-      : task.image;
-    return { image, ownInit: hasOwnInit(task, this.seen.get(image)?.Config) };
+    const image =
+      build && !ownImage(task.image)
+        ? ((await this.nameOfBuild(task.image, build)) ??
+          (await this.nameOfOwnBuild(task.image, build)))
+        : task.image;
+    return { image: localName(image), ownInit: hasOwnInit(task, this.seen.get(image)?.Config) };
   }
 
   /** Adds the image of its container to the labels of a service's instance. */
@@ -143,7 +148,7 @@ export class Images {
 
   private begin(want: ImageWant, before: string | undefined): Pull {
     const { image } = want;
-    const progress = new PullProgress(image);
+    const progress = new PullProgress(shortName(image));
     const listeners = new Set<Told>();
     let nextMs = performance.now() + this.toldEveryMs;
     const heard = (line: PullLine): void => {
@@ -176,7 +181,8 @@ export class Images {
     const info = await this.looking.run(() =>
       this.engine.call(
         `looking for image ${image}`,
-        (abortSignal) => this.engine.dial(`/images/${image}/json`, abortSignal).catch(fine(404)),
+        (abortSignal) =>
+          this.engine.dial(`/images/${localName(image)}/json`, abortSignal).catch(fine(404)),
         { image },
       ),
     );
@@ -190,7 +196,7 @@ export class Images {
       .call(
         `pulling image ${image}`,
         (signal, goesOn) =>
-          pullImage(this.docker, want, {
+          this.fetch(want, {
             node: this.options.node,
             signal,
             line: (said) => {
@@ -211,6 +217,15 @@ export class Images {
         );
       });
     this.options.log.info("pulled an image", { image });
+  }
+
+  private async fetch(want: ImageWant, terms: PullTerms): Promise<void> {
+    const own = ownImage(want.image);
+    const { openBlob: open } = this.options;
+    if (!own || !open) return pullImage(this.docker, want, terms);
+    // Loaded at the first use, so that other agents stay small.
+    const { pullOwnImage } = await import("./own-pull.js");
+    return pullOwnImage(this.docker, own, { ...terms, open });
   }
 }
 
