@@ -62,6 +62,12 @@ function requestBody(body: keyof typeof requests): object {
   return { required, content: { "application/json": { schema: { $ref: `${folder}/${name}` } } } };
 }
 
+function bytesBody({ bytes }: Route): object | undefined {
+  const schema = { type: "string", format: "binary", maxLength: bytes };
+  const content = { "application/octet-stream": { schema } };
+  return bytes === undefined ? undefined : { required: true, content };
+}
+
 function success({ stream, status }: Route, result: ts.Type): object {
   const answer = (type: string, schema: JsonSchema): object => ({
     [status ?? 200]: { description: "Success.", content: { [type]: { schema } } },
@@ -83,7 +89,7 @@ function operation(route: Route, symbol: ts.Symbol): object {
     ...(description !== "" && { description }),
     ...(route.open && { security: [] }),
     parameters: parameters(route),
-    requestBody: route.body && requestBody(route.body),
+    requestBody: route.body ? requestBody(route.body) : bytesBody(route),
     responses: {
       ...success(route, checker.getNonNullableType(checker.getTypeOfSymbol(result))),
       ...(route.of !== "agent" && { 307: { $ref: "#/components/responses/Redirect" } }),

@@ -10,6 +10,7 @@ import { registerExec } from "./exec";
 import { registerFrameworks } from "./frameworks";
 import { registerHelp } from "./help";
 import { addLogsOptions, logsQuestion } from "./logs";
+import { imagesQuestion } from "./images";
 import { registerImport } from "./import/import";
 import { registerInit } from "./init/init";
 import { registerJobs } from "./jobs/jobs";
@@ -140,6 +141,10 @@ function addServices(add: (name: string, text: string) => Command, inquire: Inqu
     }),
   );
   registerRollout(add, inquire);
+  inquire(
+    add("images", "list the images that deploys have built, with their sizes, copies and users"),
+    () => imagesQuestion,
+  );
 }
 
 function addTasks(

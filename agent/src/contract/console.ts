@@ -118,7 +118,16 @@ export interface ReservationView {
 }
 
 export type ActivityKind =
-  "service" | "job" | "volume" | "task" | "node" | "role" | "principal" | "framework" | "cluster";
+  | "service"
+  | "job"
+  | "volume"
+  | "image"
+  | "task"
+  | "node"
+  | "role"
+  | "principal"
+  | "framework"
+  | "cluster";
 
 /** `GET /v1/activity`, newest first. */
 export interface ActivityView {

@@ -54,6 +54,11 @@ export {
   secretsDirectory,
 } from "../model/task/provision";
 export type { Problem, ProblemCode } from "./problem";
+export type { ImageInput, ImageProgress, ImageView } from "./image";
+export { imageLimits, sizeText } from "../model/image/blob";
+export type { LayerUpload } from "../model/image/blob";
+export { platformPattern, runsOn } from "../model/image/platform";
+export { shortName } from "../model/image/reference";
 export { version } from "./version";
 export { newestPart, olderAgents } from "./since";
 export { leastOf } from "../model/scale";

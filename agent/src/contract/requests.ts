@@ -5,6 +5,7 @@ import { nameSchema } from "./service";
 import { logsSchema } from "./task";
 
 export { roleSchema } from "./frameworks";
+export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, runRequestSchema } from "./job";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { principalSchema } from "./principal";

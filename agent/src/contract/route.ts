@@ -13,6 +13,8 @@ interface Traits {
   readonly body?: keyof RequestSchemas;
   /** The body's `name` is the one in the path. */
   readonly named?: true;
+  /** The body is not JSON, but at most this many bytes. A client gives them after the query. */
+  readonly bytes?: number;
   readonly query?: keyof RequestSchemas;
   /** Default: 200, or 204 without a result. */
   readonly status?: 202;

@@ -2,9 +2,11 @@
  * The routes of Covey's own API. The server answers them, `ApiClient` has a method for each, and
  * `scripts/generate-openapi.ts` writes them and their comments to `docs/openapi.json`.
  */
+import { imageLimits, type LayerUpload } from "../model/image/blob";
 import type { Principal } from "../model/principal";
 import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
+import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
 import type { OffersView } from "./offers";
 import { get, post, put, remove } from "./route";
@@ -127,6 +129,21 @@ export const api = {
     ...events,
     query: "serviceLinesSchema",
   }).answers(),
+
+  /** All versions of the images that the cluster keeps. */
+  images: get("/v1/images").answers<ImageView[]>(),
+  /** The version that the name stands for. */
+  image: get("/v1/images/:name").answers<ImageView>(),
+  /** Names the layers that are missing, or else stores the image once two nodes have it. */
+  putImage: put("/v1/images/:name", { body: "imageSchema", named: true }).answers<ImageProgress>(),
+  /** Removes the name. Its versions stay while somebody needs them. */
+  deleteImage: remove("/v1/images/:name").answers(),
+  /** Takes up to 4 MiB of a layer's tar file, as a gzip file of their own. */
+  putPiece: put("/v1/layers/:layer", {
+    query: "pieceSchema",
+    // Gzip makes random data a little larger.
+    bytes: imageLimits.pieceBytes + 65_536,
+  }).answers<LayerUpload>(),
 
   volumes: get("/v1/volumes").answers<VolumeView[]>(),
   volume: get("/v1/volumes/:name").answers<VolumeView>(),

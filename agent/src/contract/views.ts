@@ -151,10 +151,11 @@ export interface NodeView {
   readonly gone: boolean;
   readonly unhealthy: string | undefined;
   /**
-   * These four are undefined until the node's agent has attached to this master, because only the
+   * These five are undefined until the node's agent has attached to this master, because only the
    * agent knows them.
    */
   readonly attributes?: Readonly<Record<string, string>> | undefined;
+  readonly platform?: string | undefined;
   readonly total?: Resources | undefined;
   readonly used?: Resources | undefined;
   readonly tasks?: number | undefined;

@@ -5,6 +5,7 @@ import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/fram
 import type { Resolver } from "../ports/resolver";
 import type { AskMember, OrderVolume } from "../ports/volumes";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
+import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
@@ -14,6 +15,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   certificatesFramework,
   jobsFramework,
   volumesFramework,
+  imagesFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -23,11 +25,17 @@ export interface FrameworkAdapters {
   readonly resolver: Resolver;
   readonly orderVolume: OrderVolume;
   readonly askMember: AskMember;
+  readonly images: ImagesWorld;
 }
 
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
 export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
   return (hostOf) => {
+    const images: ImagesFramework = new ImagesFramework(
+      hostOf(imagesFramework.name),
+      adapters.images,
+      () => [services, jobs],
+    );
     const servicesHost = hostOf(servicesFramework.name);
     const certificates = new CertificatesFramework(
       // Version 0.2.0 stored certificates among the records of services.
@@ -56,6 +64,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [jobsFramework.name, jobs],
       [volumesFramework.name, volumes],
       [certificatesFramework.name, certificates],
+      [imagesFramework.name, images],
     ]);
   };
 }

@@ -83,6 +83,9 @@ export interface FrameworkRequest {
   part(name: string): string;
   /** The body; a missing one counts as `{}`. `what` names it in errors: `the range`. */
   body<T>(schema: Schema<T>, what: string): T;
+  query<T>(schema: Schema<T>): T;
+  /** The body of a route that takes bytes. */
+  bytes(): Uint8Array;
   /** The caller's principal. undefined: it used the cluster's own token. */
   readonly caller: string | undefined;
   /**

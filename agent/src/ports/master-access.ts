@@ -1,5 +1,6 @@
+import type { NodeInfo } from "../model/node/node-info";
 import type { ReservationChange } from "../model/sharing/reservations";
-import type { TaskRecord } from "../model/task/task";
+import type { TaskRecord, TaskSpec } from "../model/task/task";
 
 export interface LiveTask extends TaskRecord {
   readonly node: string;
@@ -12,6 +13,10 @@ export interface MasterAccess {
   task(id: string): LiveTask | undefined;
   /** Kills a task of any framework. */
   kill(task: LiveTask, reason: string): void;
+  /** The tasks of all frameworks that have not ended on the node. */
+  tasksOn(node: string): readonly TaskSpec[];
+  /** undefined: the node's agent has not attached in this term. */
+  infoOf(node: string): NodeInfo | undefined;
   /** Whether the node's agent is connected, so that all of its tasks are known. */
   isAttached(node: string): boolean;
   /** Whether the master has given up waiting for the node's agent. One that restarts is not lost. */

@@ -23,6 +23,8 @@ export interface NodeOptions {
   /** The parts of the resources that are reserved for one role. */
   readonly reserved?: readonly Portion[] | undefined;
   readonly attributes: Readonly<Record<string, string>>;
+  /** As Docker names it: `linux/amd64`. */
+  readonly platform?: string;
   readonly membership: MembershipOptions;
   readonly election: Omit<ElectionOptions, "voters" | "self">;
   /** undefined: the defaults. */

@@ -7,15 +7,15 @@ import type { NodeInfo } from "../model/node/node-info";
  * offered.
  */
 export function nodeInfoOf(
-  options: Pick<NodeInfo, "resources" | "reserved" | "attributes"> & {
+  options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform"> & {
     readonly record: MemberRecord;
   },
   state: Pick<NodeInfo, "voter" | "unhealthy" | "startedAtMs">,
 ): NodeInfo {
-  const { record, resources, reserved, attributes } = options;
+  const { record, resources, reserved, attributes, platform } = options;
   const { name, version } = record;
   const { address } = record.mesh;
-  return { name, address, resources, reserved, attributes, version, ...state };
+  return { name, address, resources, reserved, attributes, version, platform, ...state };
 }
 
 /** The master record that gossip spreads after this node won the term. */

@@ -54,6 +54,7 @@ import { CoveyNode, type NodeWorld } from "../runtime/node";
 import type { NodeOptions } from "../runtime/options";
 import { agentSamples, masterSamples, metricDefinitions } from "../api/metrics/index";
 import { problemMetric, problemSamples } from "../master/problems/metrics";
+import { platformOfMachine } from "../model/image/platform";
 import type { Member } from "../model/mesh/member";
 import { setsByName } from "../model/sharing/item-set";
 import { OutputCopier } from "../node/job-logs/output-copier";
@@ -72,6 +73,8 @@ import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
 import { closePorts } from "./firewall";
+import { keepImages } from "./images";
+import { Peers } from "./peers";
 
 const externalConsul =
   "Covey does not manage this Consul: if most of its servers are lost too, recover it as Consul's manual says (raft/peers.json)";
@@ -120,9 +123,11 @@ async function startAgent(
   const transport = await openMesh(config, log);
   const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
   const control = (): Control => node.control();
-  const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits });
+  const peers = new Peers(() => node);
+  const { openBlob, ...images } = keepImages(config, log, { door: grpc.blobs, peers });
+  const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits, openBlob });
   const copies = outputCopies(config, log, { grpc, containers, members: () => node.members() });
-  const volumes = volumesOf(config, log, { grpc, containers, node: () => node });
+  const volumes = volumesOf(config, log, { grpc, containers, peers, node: () => node });
   const metrics = metricsOf(control, log);
   const doors = taskDoors(config, log);
   const mesos = mesosApis(config, log, doors.output);
@@ -146,7 +151,15 @@ async function startAgent(
     await (leave ? consul?.stop({ leave: true }) : consul?.detach());
   };
   const node: CoveyNode = new CoveyNode(
-    worldOf(config, log, { disk, transport, containers, firewall, gate: grpc.gate, ...volumes }),
+    worldOf(config, log, {
+      disk,
+      transport,
+      containers,
+      firewall,
+      gate: grpc.gate,
+      images,
+      ...volumes,
+    }),
     {
       ...nodeOptions(config, configHash),
       reported: ({ spec, status }) => copies.copier.heard(spec, status),
@@ -184,11 +197,13 @@ type VolumeParts = Pick<NodeWorld, "volumes"> &
 function worldOf(
   config: PlacedConfig,
   log: Log,
-  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate" | "firewall"> & VolumeParts,
+  made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate" | "firewall"> &
+    Pick<FrameworkAdapters, "images"> &
+    VolumeParts,
 ): NodeWorld {
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;
-  const { orderVolume, askMember } = made;
+  const { orderVolume, askMember, images } = made;
   return {
     ...made,
     clock: systemClock,
@@ -205,6 +220,7 @@ function worldOf(
       resolver,
       orderVolume,
       askMember,
+      images,
       authority: acmeAuthority,
     }),
   };
@@ -274,42 +290,34 @@ function outputCopies(
 function volumesOf(
   config: PlacedConfig,
   log: Log,
-  parts: { readonly grpc: GrpcServer; readonly containers: Containers; node(): CoveyNode },
+  parts: {
+    readonly grpc: GrpcServer;
+    readonly containers: Containers;
+    readonly peers: Peers;
+    node(): CoveyNode;
+  },
 ): VolumeParts {
   const client = new VolumeClient({ tls: config.tls, log });
-  const endpointOf = (name: string): [string, number] => {
-    const { record } =
-      parts
-        .node()
-        .members()
-        .find((one) => one.record.name === name) ?? {};
-    if (!record) throw new Error(`the mesh does not know node '${name}'`);
-    return [record.host ?? record.mesh.address, record.grpcPort];
-  };
-  const { containers } = parts;
+  const { containers, peers } = parts;
   const driver = new LocalDriver({
     cluster: config.cluster,
     services: new StorageContainers(dockerOptions(config, log), containers),
     // Beside the data directory, which is removed with the node.
     root: `${resolve(config.dataDir)}.volumes`,
     findNamed: (name) => findNamedVolume(dockerOptions(config, log), name),
-    dial: (from) => client.read(...endpointOf(from.node), from),
+    dial: (from) => client.read(...peers.endpointOf(from.node), from),
   });
   const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
   keeper.start();
-  const forMaster = async <T>(from: string, work: () => Promise<T>): Promise<T> => {
-    if (from === parts.node().control().agent.master()?.view.name) return work();
-    throw new Error(`it does not know '${from}' as the master`);
-  };
   parts.grpc.volumes.serve({
-    obey: (from, order) => forMaster(from, () => keeper.obey(order)),
-    answer: (from, question) => forMaster(from, () => parts.node().answer(question)),
+    obey: (from, order) => peers.forMaster(from, () => keeper.obey(order)),
+    answer: (from, question) => peers.forMaster(from, () => parts.node().answer(question)),
     send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
   });
   return {
     volumes: keeper.tasks,
-    orderVolume: async (node, order) => client.order(...endpointOf(node), order),
-    askMember: async (node, question) => client.ask(...endpointOf(node), question),
+    orderVolume: async (node, order) => client.order(...peers.endpointOf(node), order),
+    askMember: async (node, question) => client.ask(...peers.endpointOf(node), question),
   };
 }
 
@@ -392,6 +400,7 @@ function nodeOptions(
     resources: offered,
     reserved: reservedByNode(resources, offered),
     attributes: config.attributes,
+    platform: platformOfMachine(process.arch),
     membership: membershipPresets[config.preset],
     election: defaultElection,
     garbage: config.garbage,

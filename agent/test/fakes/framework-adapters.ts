@@ -8,4 +8,8 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   resolver: { resolve: absent },
   orderVolume: absent,
   askMember: absent,
+  images: {
+    orderBlobs: absent,
+    uploads: { node: "", take: absent, find: absent, keepText: absent },
+  },
 };

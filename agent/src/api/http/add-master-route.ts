@@ -24,6 +24,27 @@ interface World {
 export function addMasterRoute(
   app: FastifyInstance<Server>,
   route: MasterRoute,
+  world: World,
+): void {
+  const { bytes: bodyLimit } = route;
+  if (bodyLimit === undefined) {
+    addRoute(app, route, world);
+    return;
+  }
+  // In a scope of its own, so that all other routes keep refusing such bodies.
+  void app.register((scope: FastifyInstance<Server>, _options: unknown, done: () => void) => {
+    scope.removeAllContentTypeParsers();
+    scope.addContentTypeParser("*", { parseAs: "buffer", bodyLimit }, (_request, body, parsed) =>
+      parsed(null, body),
+    );
+    addRoute(scope, route, world);
+    done();
+  });
+}
+
+function addRoute(
+  app: FastifyInstance<Server>,
+  route: MasterRoute,
   { control, guard, log, handlerMs, ca }: World,
 ): void {
   const { method, url, refusal } = route;

@@ -5,7 +5,7 @@ import { api } from "../../contract/routes";
 import type { BuiltInFramework, FrameworkRequest } from "../../ports/framework";
 import { standingProblems } from "../../master/problems/standing-problems";
 import { credentialsOf } from "./credentials";
-import { namedBody, parseBody, parseName, partOf } from "./input";
+import { namedBody, parseBody, parseName, parseQuery, partOf } from "./input";
 import type { MasterRoute } from "./master-routes";
 import { refuse } from "./problems";
 
@@ -36,6 +36,8 @@ export function frameworkRequest(
     named: (schema, kind) => namedBody(schema, request, kind),
     part: (name) => partOf(request, name),
     body: (schema, what) => parseBody(schema, request, what),
+    query: (schema) => parseQuery(schema, request),
+    bytes: () => (request.body instanceof Uint8Array ? request.body : new Uint8Array()),
     caller,
     digest: (text) => createHmac("sha256", tokenOf(request)).update(text).digest("hex"),
   };

@@ -1,4 +1,5 @@
 import type { Supply } from "../frameworks";
+import type { ImageView } from "../image";
 import type { JobView, RunRequestInput, RunView } from "../job";
 import type { OffersQuery, OffersView } from "../offers";
 import type { ServiceView } from "../service";
@@ -25,6 +26,10 @@ export class ApiClient extends RouteCalls {
 
   findVolume(name: string, call?: CallOptions): Promise<VolumeView | undefined> {
     return orUndefined(this.volume(name, call));
+  }
+
+  findImage(name: string, call?: CallOptions): Promise<ImageView | undefined> {
+    return orUndefined(this.image(name, call));
   }
 
   findJob(name: string, call?: CallOptions): Promise<JobView | undefined> {

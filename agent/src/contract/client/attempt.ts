@@ -1,11 +1,12 @@
 import type { Problem } from "../problem";
 import { followRedirects, redirectTarget } from "./endpoints";
-import type { Exchange, ExchangeAnswer } from "./exchange";
+import type { Exchange, ExchangeAnswer, ExchangeRequest } from "./exchange";
 
 /** A call of the API, whichever agent answers it. */
 export interface Call {
   readonly method: "GET" | "PUT" | "POST" | "DELETE";
   readonly path: string;
+  /** Bytes are sent as they are, all else as JSON. */
   readonly body: unknown;
   /**
    * The agent that must answer: any agent, the master, or the agent that has the task. The others
@@ -69,7 +70,8 @@ async function follow(
   call: Call,
   options: AttemptOptions & { readonly signal: AbortSignal },
 ): Promise<Answer> {
-  const body = call.body === undefined ? undefined : JSON.stringify(call.body);
+  const { body: given } = call;
+  const body = given === undefined || given instanceof Uint8Array ? given : JSON.stringify(given);
   const headers = headersOf(options.token, body);
   const { method } = call;
   const found = await followRedirects(start, async (url): Promise<Answer | URL> => {
@@ -87,14 +89,15 @@ async function follow(
   return { kind: "problem", problem: cycle(origin), origin, retryAfterMs: 0 };
 }
 
-function headersOf(token: string, body: string | undefined): Record<string, string> {
+function headersOf(token: string, body: ExchangeRequest["body"]): Record<string, string> {
   return {
     accept: "application/json",
     authorization: `Bearer ${token}`,
     ...(body === undefined
       ? {}
       : {
-          "content-type": "application/json",
+          "content-type":
+            typeof body === "string" ? "application/json" : "application/octet-stream",
           "content-length": String(Buffer.byteLength(body)),
         }),
   };

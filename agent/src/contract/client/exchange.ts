@@ -3,7 +3,7 @@ export interface ExchangeRequest {
   readonly method: "GET" | "PUT" | "POST" | "DELETE";
   readonly url: URL;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: string | undefined;
+  readonly body: string | Uint8Array | undefined;
   /** Ends the request and the reading of its answer. */
   readonly signal: AbortSignal;
 }

@@ -1,5 +1,6 @@
 /** Derives a client's methods from the table of routes. */
 import type * as z from "zod";
+import type { PieceQuery } from "../image";
 import type { OffersQuery } from "../offers";
 import type { RequestSchemas, Route } from "../route";
 import { api } from "../routes";
@@ -30,6 +31,7 @@ interface Queries {
   readonly logsSchema: LogsQuery;
   readonly runOutputSchema: RunOutputQuery;
   readonly offersSchema: OffersQuery;
+  readonly pieceSchema: PieceQuery;
 }
 
 type Unchanged<T> = { readonly [K in keyof T]: T[K] extends (infer E)[] ? readonly E[] : T[K] };
@@ -42,10 +44,12 @@ type PathParts<Url> = Url extends `${string}:${infer Rest}`
   ? [name: string, ...PathParts<Rest>]
   : [];
 
+type Bytes<R> = R extends { readonly bytes: number } ? [data: Uint8Array] : [];
+
 type Given<R extends Route> = R extends { readonly body: infer Name extends keyof RequestSchemas }
   ? [...(R extends { readonly named: true } ? [] : PathParts<R["url"]>), body: Input<Name>]
   : R extends { readonly query: infer Name extends keyof RequestSchemas }
-    ? [...PathParts<R["url"]>, query: Input<Name>]
+    ? [...PathParts<R["url"]>, query: Input<Name>, ...Bytes<R>]
     : PathParts<R["url"]>;
 
 type Api = typeof api;
@@ -93,7 +97,7 @@ function callOf(route: Route, given: unknown[]): [Call, AbortSignal | undefined]
   const path = url.replaceAll(/:\w+/g, () => encodeURIComponent(String(parts.shift())));
   const query = route.query ? queryOf(given.shift() as object) : "";
   const noBody = method === "POST" ? {} : undefined;
-  const body = route.body ? given.shift() : noBody;
+  const body = (route.body ?? route.bytes) ? given.shift() : noBody;
   const [options] = given as [CallOptions?];
   return [
     { method, path: path + query, body, of, once, stream: stream === "text" },

@@ -16,6 +16,7 @@ import type { TaskSpec } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
+import type { ImageUse, ImageUsers } from "../../ports/images";
 import { parseTime } from "../../calendar/time";
 import type { JobOwner } from "../kit/job-owner";
 import type { Step, StepState } from "../kit/step";
@@ -44,7 +45,7 @@ export const jobsFramework: BuiltInFramework<JobsCommands> = {
 };
 
 /** The jobs framework in the master: the scheduler, its records, and the commands of its users. */
-export class JobsFramework implements Framework<JobsCommands> {
+export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   readonly commands: JobsCommands;
   private readonly stored = new StoredCollection(frameworkName, (value) =>
     readStored(jobFields, value),
@@ -126,6 +127,25 @@ export class JobsFramework implements Framework<JobsCommands> {
 
   disowns({ labels }: TaskSpec): boolean {
     return !(taskLabels.job in labels);
+  }
+
+  imagesInUse(): ImageUse[] {
+    const specs = [
+      ...this.stored.in(this.host.desired()).items.values(),
+      ...this.scheduler.pinned(),
+    ];
+    return specs.map(({ name, image }) => ({ image, user: `job '${name}'` }));
+  }
+
+  /** Jobs have no rollback. But their images are known only when all jobs and runs are read. */
+  earlierImages(): Promise<ImageUse[]> {
+    const [unread] = this.stored.in(this.host.desired()).unread.keys();
+    if (unread === undefined && this.scheduler.isReady) return Promise.resolve([]);
+    const why =
+      unread === undefined ? "the runs are not read yet" : `job '${unread}' cannot be read`;
+    return Promise.reject(
+      new ControlError("recovering", `the images of jobs are not known: ${why}`),
+    );
   }
 
   /** Begins the step unless it has begun, and tells how it is. Call it within the event loop. */

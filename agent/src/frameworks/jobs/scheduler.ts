@@ -219,6 +219,12 @@ export class JobsScheduler {
     this.state.changed(job);
   }
 
+  /** The earlier definitions that open runs still go by. */
+  pinned(): JobSpec[] {
+    const runs = [...this.state.jobs.values()].flatMap(({ record }) => record.open);
+    return runs.flatMap(({ spec }) => spec ?? []);
+  }
+
   names(): string[] {
     return [...this.state.jobs.values()].flatMap(({ spec, name }) => (spec ? [name] : [])).sort();
   }

@@ -13,10 +13,12 @@ import type { ServiceSpec } from "../../model/service";
 import type { Catalog } from "../../ports/catalog";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
+import type { ImageUse, ImageUsers } from "../../ports/images";
 import type { AskMember } from "../../ports/volumes";
 import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { CanaryWatch } from "./canary-watch";
+import { earlierImages, useOf } from "./earlier-images";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
@@ -68,7 +70,7 @@ const withoutJobs = (): StepState => ({ state: "failed", run: undefined, message
 const withoutMembers: AskMember = () => Promise.reject(new Error(onlyInMaster));
 
 /** The services framework in the master: the scheduler, and the commands of its users. */
-export class ServicesFramework implements Framework<ServicesCommands> {
+export class ServicesFramework implements Framework<ServicesCommands>, ImageUsers {
   readonly commands: ServicesCommands;
   private readonly scheduler: ServicesScheduler;
   private readonly versions: GoodVersions;
@@ -210,6 +212,14 @@ export class ServicesFramework implements Framework<ServicesCommands> {
 
   wanted(state: DesiredState): readonly ServiceSpec[] {
     return Object.values(wantedServices(state).specs);
+  }
+
+  imagesInUse(): ImageUse[] {
+    return Object.values(this.host.desired().services).map(useOf);
+  }
+
+  earlierImages(): Promise<ImageUse[]> {
+    return earlierImages(this.host.records);
   }
 
   /** The nodes with a ready instance of the service. */

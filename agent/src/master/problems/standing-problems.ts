@@ -18,6 +18,7 @@ const causesFirst: readonly StandingProblem["kind"][] = [
   "store",
   "node",
   "volume",
+  "image",
   "service",
   "job",
 ];

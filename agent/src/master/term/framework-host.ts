@@ -72,6 +72,11 @@ function accessOf(term: Term): MasterAccess {
     },
     kill: ({ spec }, reason) =>
       term.run(spec.framework, () => [{ kind: "kill", taskId: spec.id, reason, silent: true }]),
+    tasksOn: (name) =>
+      [...(kernel.nodes().get(name)?.tasks ?? [])]
+        .filter(({ status }) => !isTerminal(status.state))
+        .map(({ spec }) => spec),
+    infoOf: (name) => kernel.nodes().get(name)?.info,
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
     isLost: (name) => {
       const node = kernel.nodes().get(name);

@@ -63,13 +63,16 @@ function admittedPart(
 function attachedPart(
   kernel: Kernel,
   name: string,
-): Pick<NodeView, "attached" | "unhealthy" | "attributes" | "total" | "used" | "tasks"> {
+): Pick<
+  NodeView,
+  "attached" | "unhealthy" | "attributes" | "platform" | "total" | "used" | "tasks"
+> {
   const node = kernel.nodes().get(name);
   if (!node?.info) return { attached: false, unhealthy: undefined };
-  const { unhealthy, attributes, resources: total } = node.info;
+  const { unhealthy, attributes, platform, resources: total } = node.info;
   const used = kernel.usedOn(name);
   const tasks = kernel.liveTasksOn(name);
-  return { attached: node.attached, unhealthy, attributes, total, used, tasks };
+  return { attached: node.attached, unhealthy, attributes, platform, total, used, tasks };
 }
 
 export function taskViews(kernel: Kernel): TaskView[] {

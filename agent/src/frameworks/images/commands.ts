@@ -1,0 +1,58 @@
+import {
+  digestSchema,
+  type ImageInput,
+  type ImageProgress,
+  imageSchema,
+  type ImageView,
+  pieceSchema,
+} from "../../contract/image";
+import type { StandingProblem } from "../../contract/index";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
+import type { LayerPiece, LayerUpload } from "../../model/image/blob";
+import { digestPattern } from "../../model/image/reference";
+import { ControlError } from "../../ports/control";
+import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
+
+/** The commands for users. Each throws ControlError. */
+export interface ImagesCommands {
+  /** All versions, the newest of each name first. */
+  images(): Promise<ImageView[]>;
+  /** The version that the name stands for. */
+  image(name: string): Promise<ImageView>;
+  /** Takes the next step towards a stored image, and says what is still to do. */
+  putImage(image: ImageInput): Promise<ImageProgress>;
+  putPiece(piece: LayerPiece): Promise<LayerUpload>;
+  /** Removes the name. Its versions stay while somebody needs them. */
+  deleteImage(name: string): Promise<void>;
+  imageProblems(): StandingProblem[];
+}
+
+export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
+  images: { right: "read", doing: () => "see images" },
+  image: { right: "read", doing: (name) => `see image '${name}'` },
+  putImage: { right: "launch", doing: ({ name }) => `store image '${name}'` },
+  putPiece: { right: "launch", doing: () => "upload layers of images" },
+  deleteImage: {
+    right: "launch",
+    doing: (name) => `remove image '${name}'`,
+    done: (name) => ({ kind: "image", name, text: `removed image '${name}'` }),
+  },
+  imageProblems: { right: "read", doing: () => "see images", unseen: () => [] },
+};
+
+export const routes: readonly FrameworkRoute<ImagesCommands>[] = [
+  serve(api.images, (images) => images.images()),
+  serve(api.image, (images, request) => images.image(request.name())),
+  serve(api.putImage, (images, request) => images.putImage(request.named(imageSchema, "image"))),
+  serve(api.deleteImage, (images, request) => images.deleteImage(request.name())),
+  serve(api.putPiece, (images, request) => images.putPiece(pieceIn(request))),
+];
+
+function pieceIn(request: FrameworkRequest): LayerPiece {
+  const layer = request.part("layer");
+  if (!digestSchema.safeParse(layer).success)
+    throw new ControlError("invalid", `the layer in the path must be ${digestPattern.rule}`);
+  const { offset, last } = request.query(pieceSchema);
+  return { layer, offset, isLast: last, data: request.bytes() };
+}
