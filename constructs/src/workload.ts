@@ -2,11 +2,11 @@ import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { containerConfig } from "./container";
 import type { ContainerOptions } from "./container";
-import { Construct } from "./engine";
+import { Construct, Fn, Token } from "./engine";
 import { filesConfig } from "./file";
 import type { File } from "./file";
 import type { ServiceConfig as ServiceResourceConfig } from "./generated/service";
-import { checked, holdsAny, itemsOf, listOf, mapOf, whenKnown } from "./late";
+import { checked, holdsAny, isLate, itemsOf, listOf, mapOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkedName } from "./names";
 import { portsOf } from "./ports";
@@ -42,6 +42,12 @@ export interface Artifact {
   readonly mode?: string;
 }
 
+/** The target of a link: a service, or a system that has clients. */
+export interface Linkable {
+  /** Its name in the catalog. If the value comes from a resource, the deploy waits for that. */
+  readonly link: string;
+}
+
 /** The props by which services and jobs describe their containers. */
 export interface WorkloadProps {
   /** Volumes of the cluster: `[data.at("/data")]`. @default none */
@@ -50,8 +56,14 @@ export interface WorkloadProps {
   readonly image: string;
   /** Share of processors of each container. @default 0.1 */
   readonly cpus?: number;
-  /** Memory of each container. A process that takes more is killed. @default 64 MiB */
+  /** Memory that is reserved for each container. @default 64 MiB */
   readonly memory?: Size;
+  /**
+   * A container may exceed `memory` up to this limit while its node has memory to spare. A process
+   * that takes more is killed.
+   * @default `memory`
+   */
+  readonly memoryLimit?: Size;
   /** Whole GPUs of each container. @default 0 */
   readonly gpus?: number;
   /** The only port, named `main`. Cannot be combined with `ports`. @default none */
@@ -60,6 +72,13 @@ export interface WorkloadProps {
   readonly ports?: readonly ServicePort[];
   /** `host`: the containers use the node's own network and addresses. @default "bridge" */
   readonly network?: "bridge" | "host";
+  /**
+   * Services by the host's name under which the containers reach them: with `{ redis: cache }`,
+   * `redis:6379` leads to a healthy instance of `cache`. A service's name in place of the object
+   * does not order the deploy, so such links may form cycles.
+   * @default none
+   */
+  readonly links?: Readonly<Record<string, string | Linkable>>;
   /** Environment variables of the containers. @default none */
   readonly env?: Readonly<Record<string, string>>;
   /**
@@ -87,6 +106,12 @@ export interface WorkloadProps {
    * @default none
    */
   readonly secrets?: Readonly<Record<string, string>>;
+  /**
+   * Secrets that are environment variables too: `{ PGPASSWORD: db.password }`. Unlike `env`, they
+   * appear in no plan and no answer of the cluster.
+   * @default none
+   */
+  readonly secretEnv?: Readonly<Record<string, string>>;
   /**
    * The owner of the secrets' files, a user of the image by name or number, and the mode, which
    * decides who in the container may read them.
@@ -119,6 +144,9 @@ type Common = Pick<
   | "image"
   | "cpus"
   | "memoryMib"
+  | "memoryLimitMib"
+  | "links"
+  | "secretEnv"
   | "gpus"
   | "ports"
   | "network"
@@ -142,6 +170,9 @@ export abstract class Workload extends Construct {
   readonly image: string;
   readonly cpus: number;
   readonly memory: Size;
+  readonly memoryLimit: Size | undefined;
+  readonly links: Readonly<Record<string, string | Linkable>>;
+  readonly secretEnv: Readonly<Record<string, string>>;
   readonly gpus: number;
   readonly ports: readonly ServicePort[];
   readonly network: "bridge" | "host";
@@ -173,6 +204,9 @@ export abstract class Workload extends Construct {
     this.image = config.image;
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
     this.memory = config.memory ?? Size.mebibytes(64);
+    this.memoryLimit = config.memoryLimit;
+    this.links = mapOf(config.links);
+    this.secretEnv = mapOf(config.secretEnv);
     this.gpus = atLeast(this.title, "gpus", config.gpus ?? 0, 0);
     this.ports = portsOf(this.title, config);
     this.network = config.network ?? "bridge";
@@ -200,6 +234,8 @@ export abstract class Workload extends Construct {
       memoryMib: this.memory.toMebibytes(),
       network: this.network,
       killGraceMs: this.killGraceMs,
+      ...this.limit(),
+      ...(holdsAny(this.links) && { links: whenKnown(this.links, targetsOf) }),
       ...(this.gpus !== 0 && { gpus: this.gpus }),
       ...(holdsAny(this.ports) && {
         ports: whenKnown(this.ports, (ports) =>
@@ -216,20 +252,52 @@ export abstract class Workload extends Construct {
     };
   }
 
+  private limit(): Pick<Common, "memoryLimitMib"> {
+    if (!this.memoryLimit) return {};
+    const [reserved, limit] = [this.memory.toMebibytes(), this.memoryLimit.toMebibytes()];
+    const rule = `must be at least memory, which is ${reserved} MiB`;
+    const refusal = (): Error =>
+      new RangeError(`${this.title}: memoryLimit is ${limit} MiB, ${rule}`);
+    return { memoryLimitMib: checked(limit, () => isLate(reserved) || limit >= reserved, refusal) };
+  }
+
+  private allSecrets(): Pick<Common, "secrets" | "secretEnv"> {
+    const { secrets, secretEnv } = this;
+    if (!holdsAny(secretEnv)) return holdsAny(secrets) ? { secrets } : {};
+    if (isLate(secrets) || isLate(secretEnv))
+      return {
+        secrets: Token.asStringMap(Fn.merge([secrets, secretEnv])),
+        secretEnv: isLate(secretEnv) ? Fn.keys(secretEnv) : Object.keys(secretEnv).sort(),
+      };
+    const names = Object.keys(secretEnv).sort();
+    const twice = names.find((name) => Object.hasOwn(secrets, name));
+    if (twice !== undefined)
+      throw new Error(
+        `${this.title}: '${twice}' is in both secrets and secretEnv: keep it in secretEnv, which makes the file too`,
+      );
+    return { secrets: { ...secrets, ...secretEnv }, secretEnv: names };
+  }
+
   /** Things that a container needs on its node before it starts. */
   private provision(): Pick<
     Common,
-    "pull" | "registryAuth" | "secrets" | "secretAccess" | "artifacts" | "files"
+    "pull" | "registryAuth" | "secrets" | "secretEnv" | "secretAccess" | "artifacts" | "files"
   > {
     return {
       ...(this.pull !== "missing" && { pull: this.pull }),
       ...(this.registryAuth && { registryAuth: mapOf(this.registryAuth) }),
-      ...(holdsAny(this.secrets) && { secrets: this.secrets }),
+      ...this.allSecrets(),
       ...(this.secretAccess && { secretAccess: mapOf(this.secretAccess) }),
       ...(holdsAny(this.artifacts) && { artifacts: itemsOf(this.artifacts) }),
       ...(holdsAny(this.files) && { files: filesConfig(this.title, this.files) }),
     };
   }
+}
+
+function targetsOf(links: NonNullable<WorkloadProps["links"]>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(links).map(([name, to]) => [name, typeof to === "string" ? to : to.link]),
+  );
 }
 
 /** @throws RangeError that begins with `title` if the value is below `least` */

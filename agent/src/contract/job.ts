@@ -19,6 +19,7 @@ import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import { yieldingJobProblems } from "./scale";
 import type { DigestOf } from "./secret-digest";
+import { templateProblems } from "./template";
 import { mountProblems } from "./volume-rules";
 
 export type { JobInput } from "../model/job";
@@ -37,6 +38,7 @@ export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
     : []),
   ...within("container", containerProblems(job.container ?? {})),
   ...within("provision", provisionProblems(job.provision)),
+  ...templateProblems(job),
   ...mountedTwice(job),
   ...fileClashes(job),
   ...mountProblems(job),

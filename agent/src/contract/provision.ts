@@ -36,13 +36,13 @@ export function provisionProblems(provision: Input | undefined): RuleProblem[] {
  * versions keep their version.
  */
 export function toProvision(input: Input | undefined, digestOf: DigestOf): Provision | undefined {
-  const { pull, registryAuth, secrets = {}, secretAccess, artifacts = [], files } = input ?? {};
+  const { registryAuth, secrets = {}, secretEnv = [], artifacts = [], ...same } = input ?? {};
   const withDigest = (what: string, value: string): { value: string; digest: string } => ({
     value,
     digest: digestOf(what, value),
   });
   return readProvision({
-    pull,
+    ...same,
     registryAuth: registryAuth && {
       username: registryAuth.username,
       password: withDigest(secretPurpose.registryPassword, registryAuth.password),
@@ -50,8 +50,7 @@ export function toProvision(input: Input | undefined, digestOf: DigestOf): Provi
     secrets: Object.entries(secrets)
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, value]) => ({ name, ...withDigest(secretPurpose.secret(name), value) })),
-    secretAccess,
+    secretEnv,
     artifacts,
-    files,
   });
 }

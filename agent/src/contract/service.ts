@@ -16,6 +16,7 @@ import type { RuleProblem } from "./rule";
 import { within, withRule } from "./rule";
 import { scaleProblems, type ScaleView } from "./scale";
 import type { DigestOf } from "./secret-digest";
+import { templateProblems } from "./template";
 import type { WhyView } from "./views";
 import { mountProblems } from "./volume-rules";
 
@@ -45,6 +46,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...within("readiness", checkProblems(service.readiness, service.ports)),
   ...within("container", containerProblems(service.container ?? {})),
   ...within("provision", provisionProblems(service.provision)),
+  ...templateProblems(service),
   ...mountedTwice(service),
   ...fileClashes(service),
   ...mountProblems(service),

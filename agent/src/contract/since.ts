@@ -16,6 +16,8 @@ import { recordFields } from "../model/volume/record";
  */
 export const since: Readonly<Record<string, string | Dispensable>> = {
   ...definedSince("services", serviceFields),
+  "services.ports[].outside": "0.3.0",
+  "services.ports[].front": "0.3.0",
   ...definedSince("jobs", jobFields),
   ...definedSince("volumes", recordFields),
 };

@@ -23,6 +23,8 @@ export function mayHaveBeenDone(error: unknown): boolean {
 
 const fieldNames: Readonly<Record<string, string>> = {
   memMiB: "memory_mib",
+  memLimitMiB: "memory_limit_mib",
+  secretEnv: "secret_env",
   diskMiB: "disk_mib",
   containerPort: "container_port",
   hostPort: "host_port",

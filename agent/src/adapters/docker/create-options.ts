@@ -1,4 +1,5 @@
 import type { ContainerCreateOptions, HostConfig } from "dockerode";
+import { linkAddress } from "../../model/link-address";
 import { containerDefaults } from "../../model/task/container";
 import type { ContainerOptions } from "../../model/task/container";
 import { sandboxDirectory } from "../../model/task/provision";
@@ -130,11 +131,39 @@ function environmentOf(spec: TaskSpec, place: NodePlace): Record<string, string>
     ...(first && spec.network === "host" && { PORT: String(first.hostPort) }),
     ...Object.fromEntries(ports),
     ...spec.env,
+    ...secretVariablesOf(spec),
   };
 }
 
+function secretVariablesOf({ provision }: TaskSpec): Record<string, string> {
+  const { secrets = [], secretEnv = [] } = provision ?? {};
+  const variables = secrets.filter(({ name }) => secretEnv.includes(name));
+  return Object.fromEntries(variables.map(({ name, value }) => [name, value]));
+}
+
+/**
+ * If a node runs out of memory, the kernel first takes it from containers above their reservation,
+ * and then prefers to kill those that may exceed it.
+ */
+function memoryOf({ memMiB, memLimitMiB = memMiB }: TaskSpec): HostConfig {
+  const bytesOf = (amountMiB: number): number => Math.max(amountMiB, minMemoryMiB) * mebibyte;
+  return {
+    Memory: bytesOf(memLimitMiB),
+    /** Equal to `Memory`: no swap. */
+    MemorySwap: bytesOf(memLimitMiB),
+    ...(memLimitMiB > memMiB && { MemoryReservation: bytesOf(memMiB), OomScoreAdj: 500 }),
+  };
+}
+
+function hostsOf({ container, links = {} }: TaskSpec, { cluster, node }: NodePlace): HostConfig {
+  const hosts = [
+    ...(container?.extraHosts ?? []).map(({ name, address }) => `${name}:${address}`),
+    ...Object.entries(links).map(([name, to]) => `${name}:${linkAddress(cluster, node, to)}`),
+  ];
+  return hosts.length === 0 ? {} : { ExtraHosts: hosts };
+}
+
 function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfig {
-  const memory = Math.max(spec.memMiB, minMemoryMiB) * mebibyte;
   const options = spec.container ?? {};
   return {
     /**
@@ -144,9 +173,7 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
     Init: options.init ?? !given.ownInit,
     ...(options.cpuHardLimit === false ? {} : { NanoCpus: Math.round(spec.cpus * 1e9) }),
     CpuShares: Math.max(2, Math.round(spec.cpus * 1024)),
-    Memory: memory,
-    /** Equal to `Memory`: no swap. */
-    MemorySwap: memory,
+    ...memoryOf(spec),
     PidsLimit: options.pidsLimit ?? containerDefaults.pidsLimit,
     RestartPolicy: { Name: "no" },
     NetworkMode: networkOf(options, place, spec.network),
@@ -157,6 +184,7 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
       ]),
     ),
     ...resolverOf(options, place, spec.network),
+    ...hostsOf(spec, place),
     ...logConfigOf(options),
     ...rightsOf(options),
     ...devicesOf(options, given),
@@ -177,7 +205,7 @@ function resolverOf(
   place: NodePlace,
   network: TaskSpec["network"],
 ): HostConfig {
-  const { dnsSearch = [], extraHosts } = options;
+  const { dnsSearch = [] } = options;
   const dns = network === "bridge" && place.dns?.startsWith("127.") ? undefined : place.dns;
   const search = [...dnsSearch, ...(dns === undefined ? [] : place.dnsSearch)];
   const isUserNetwork = !["host", "bridge"].includes(networkOf(options, place, network));
@@ -186,7 +214,6 @@ function resolverOf(
     ...(search.length === 0 ? {} : { DnsSearch: search }),
     // On such a network Docker sets ndots to 0, and musl then ignores the search domains.
     ...(search.length > 0 && isUserNetwork && { DnsOptions: ["ndots:1"] }),
-    ...(extraHosts && { ExtraHosts: extraHosts.map(({ name, address }) => `${name}:${address}`) }),
   };
 }
 

@@ -28,7 +28,10 @@ export const label = {
 } as const;
 
 export function encodeSpec(spec: TaskSpec): string {
-  return JSON.stringify({ ...withoutProvision(spec), env: Object.keys(spec.env) });
+  // A run's own variable may have a secret's name. Its value would be read back as an ordinary one.
+  const { secretEnv = [] } = spec.provision ?? {};
+  const env = Object.keys(spec.env).filter((name) => !secretEnv.includes(name));
+  return JSON.stringify({ ...withoutProvision(spec), env });
 }
 
 /**

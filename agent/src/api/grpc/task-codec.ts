@@ -35,6 +35,8 @@ export function taskMessages(): Messages {
       hostPort: ["uint32", 3],
       protocol: ["string", 4],
       public: ["bool", 5, "optional"],
+      outside: ["bool", 6, "optional"],
+      front: ["uint32", 7, "optional"],
     }),
     TaskStatus: message({
       taskId: ["string", 1],
@@ -137,5 +139,7 @@ function decodeTaskPort(wire: WireMessage): TaskPort {
     hostPort: wire.port("hostPort"),
     protocol: wire.oneOf("protocol", protocols),
     ...(wire.has("public") && { public: wire.flag("public") }),
+    ...(wire.has("outside") && wire.flag("outside") && { outside: true }),
+    ...(wire.has("front") && { front: wire.port("front") }),
   };
 }

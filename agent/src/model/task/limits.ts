@@ -11,6 +11,7 @@ export const taskLimits = {
   volumes: 8,
   dnsNames: 8,
   problems: 8,
+  links: 32,
   labels: 64,
   labelBytes: 4096,
 } as const;

@@ -142,6 +142,14 @@ const common = {
     fields: accessFields,
     says: "Who owns the files of `secrets`, and who in the container may read them. Other containers never can.",
   }),
+  secretEnv: list({
+    optional: true,
+    wire: 8,
+    since: "0.3.0",
+    of: text({ pattern: containerPatterns.envName }),
+    max: limits.secrets,
+    says: "Names of `secrets` that also become environment variables. Docker keeps those on the node's disk, and `docker inspect` shows them.",
+  }),
   artifacts: list({
     optional: true,
     wire: 4,
@@ -179,7 +187,7 @@ export const provisionInputFields = {
     keys: secretName,
     of: text({ maxBytes: limits.secretBytes }),
     max: limits.secrets,
-    says: "Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no environment variable, label or disk of the node. A changed secret replaces the instances.",
+    says: "Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no label and, unless it is made a variable, on no disk of the node. A changed secret replaces the instances.",
   }),
 } as const;
 

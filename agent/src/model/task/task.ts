@@ -163,7 +163,17 @@ export const templateFields = {
     default: 64,
     min: 4,
     max: taskLimits.memoryMiB,
-    says: "Memory for one instance. A process that takes more is killed.",
+    says: "Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.",
+  }),
+  memLimitMiB: whole({
+    optional: true,
+    wire: 53,
+    wireType: "double",
+    since: "0.3.0",
+    attribute: "memory_limit_mib",
+    min: 4,
+    max: taskLimits.memoryMiB,
+    says: "An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.",
   }),
   gpus: whole({
     wire: 34,
@@ -179,6 +189,23 @@ export const templateFields = {
     words: ["bridge", "host"],
     default: "bridge",
     says: '`"bridge"`: ports are published on the node. `"host"`: the container uses the node\'s own network.',
+  }),
+  links: map({
+    optional: true,
+    wire: 52,
+    since: "0.3.0",
+    keys: {
+      regex: /^(?=.{1,253}$)(?![\d.]+$)\w[\w-]{0,62}(\.\w[\w-]{0,62})*$/,
+      rule: "a host's name: letters, digits, '_', '-' and '.', and no IP address",
+    },
+    of: text({
+      pattern: {
+        regex: /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
+        rule: "the name of a service in the catalog, such as cache or db--primary",
+      },
+    }),
+    max: taskLimits.links,
+    says: "A host's name to a service's name. In the container, `NAME:CONTAINER_PORT` reaches a healthy instance of that service on any node.",
   }),
   health: object({
     optional: true,
@@ -298,6 +325,10 @@ export interface TaskPort {
   readonly protocol: (typeof protocols)[number];
   /** A firewall leaves the port open. */
   readonly public?: boolean | undefined;
+  /** `hostPort` lies outside the node's range, so it is no resource of the node. */
+  readonly outside?: true | undefined;
+  /** Clients use this port of the node, and packet rules lead them to `hostPort`. */
+  readonly front?: number | undefined;
 }
 
 /** One container, as a framework launches it: everything that the worker needs to know. */
@@ -373,9 +404,14 @@ export function taskResources(spec: TaskSpec): Resources {
     memMiB: spec.memMiB,
     diskMiB: spec.diskMiB ?? 0,
     gpus: spec.gpus ?? 0,
-    ports: normalisePorts(spec.ports.map((port) => singlePort(port.hostPort))),
+    ports: rangePortsOf(spec.ports),
     sets: spec.sets ?? noSets,
   };
+}
+
+/** The ports that count as resources. */
+export function rangePortsOf(ports: readonly TaskPort[]): Resources["ports"] {
+  return normalisePorts(ports.filter((one) => !one.outside).map((one) => singlePort(one.hostPort)));
 }
 
 /** The same resources, divided by reservation. */

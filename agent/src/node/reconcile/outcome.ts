@@ -19,7 +19,7 @@ export function outcomeOf(spec: TaskSpec, container: ContainerView): TaskReport 
   if (container.oomKilled)
     return failed(
       "container-oom",
-      `the kernel killed one of its processes, because it used more than its ${spec.memMiB} MiB of memory: give it more`,
+      `the kernel killed one of its processes, because ${memoryLack(spec)}`,
       exitCode,
     );
   if (exitCode === 0)
@@ -61,4 +61,11 @@ function describeExit(exitCode: number | undefined): string {
   return signal === undefined
     ? `ended with exit code ${exitCode}`
     : `ended with exit code ${exitCode}: signal ${signal}`;
+}
+
+/** Docker reports the same for a container at its limit and for the victim of a full node. */
+function memoryLack({ memMiB, memLimitMiB = memMiB }: TaskSpec): string {
+  return memLimitMiB === memMiB
+    ? `it used more than its ${memMiB} MiB of memory: give it more`
+    : `it used more than its limit of ${memLimitMiB} MiB of memory, or its node had none to spare: raise the limit, or reserve more than ${memMiB} MiB`;
 }

@@ -69,11 +69,19 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly labels?: { [key: string]: string };
   /**
+  * A host's name to a service's name. In the container, `NAME:CONTAINER_PORT` reaches a healthy instance of that service on any node.
+  */
+  readonly links?: { [key: string]: string };
+  /**
   * The job may run twice for the same time. If its node is lost, it starts anew elsewhere at once. Otherwise the run waits until the node is back or is declared gone.
   */
   readonly mayRepeat?: boolean | cdktf.IResolvable;
   /**
-  * Memory for one instance. A process that takes more is killed.
+  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.
+  */
+  readonly memoryLimitMib?: number;
+  /**
+  * Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.
   */
   readonly memoryMib?: number;
   /**
@@ -133,7 +141,11 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly secretAccess?: JobSecretAccess;
   /**
-  * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no environment variable, label or disk of the node. A changed secret replaces the instances.
+  * Names of `secrets` that also become environment variables. Docker keeps those on the node's disk, and `docker inspect` shows them.
+  */
+  readonly secretEnv?: string[];
+  /**
+  * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no label and, unless it is made a variable, on no disk of the node. A changed secret replaces the instances.
   */
   readonly secrets?: { [key: string]: string };
   /**
@@ -3387,7 +3399,9 @@ export class Job extends cdktf.TerraformResource {
     this._keep.internalValue = config.keep;
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
+    this._links = config.links;
     this._mayRepeat = config.mayRepeat;
+    this._memoryLimitMib = config.memoryLimitMib;
     this._memoryMib = config.memoryMib;
     this._missed = config.missed;
     this._missedWithinMs = config.missedWithinMs;
@@ -3403,6 +3417,7 @@ export class Job extends cdktf.TerraformResource {
     this._retryDelayMs = config.retryDelayMs;
     this._schedule = config.schedule;
     this._secretAccess.internalValue = config.secretAccess;
+    this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
     this._startWithinMs = config.startWithinMs;
     this._timeZone = config.timeZone;
@@ -3655,6 +3670,22 @@ export class Job extends cdktf.TerraformResource {
     return this._labels;
   }
 
+  // links - computed: false, optional: true, required: false
+  private _links?: { [key: string]: string };
+  public get links() {
+    return this.getStringMapAttribute('links');
+  }
+  public set links(value: { [key: string]: string }) {
+    this._links = value;
+  }
+  public resetLinks() {
+    this._links = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get linksInput() {
+    return this._links;
+  }
+
   // may_repeat - computed: false, optional: true, required: false
   private _mayRepeat?: boolean | cdktf.IResolvable;
   public get mayRepeat() {
@@ -3669,6 +3700,22 @@ export class Job extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get mayRepeatInput() {
     return this._mayRepeat;
+  }
+
+  // memory_limit_mib - computed: false, optional: true, required: false
+  private _memoryLimitMib?: number;
+  public get memoryLimitMib() {
+    return this.getNumberAttribute('memory_limit_mib');
+  }
+  public set memoryLimitMib(value: number) {
+    this._memoryLimitMib = value;
+  }
+  public resetMemoryLimitMib() {
+    this._memoryLimitMib = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get memoryLimitMibInput() {
+    return this._memoryLimitMib;
   }
 
   // memory_mib - computed: true, optional: true, required: false
@@ -3918,6 +3965,22 @@ export class Job extends cdktf.TerraformResource {
     return this._secretAccess.internalValue;
   }
 
+  // secret_env - computed: false, optional: true, required: false
+  private _secretEnv?: string[];
+  public get secretEnv() {
+    return this.getListAttribute('secret_env');
+  }
+  public set secretEnv(value: string[]) {
+    this._secretEnv = value;
+  }
+  public resetSecretEnv() {
+    this._secretEnv = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get secretEnvInput() {
+    return this._secretEnv;
+  }
+
   // secrets - computed: false, optional: true, required: false
   private _secrets?: { [key: string]: string };
   public get secrets() {
@@ -4051,7 +4114,9 @@ export class Job extends cdktf.TerraformResource {
       keep: jobKeepToTerraform(this._keep.internalValue),
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
+      links: cdktf.hashMapper(cdktf.stringToTerraform)(this._links),
       may_repeat: cdktf.booleanToTerraform(this._mayRepeat),
+      memory_limit_mib: cdktf.numberToTerraform(this._memoryLimitMib),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       missed: cdktf.stringToTerraform(this._missed),
       missed_within_ms: cdktf.numberToTerraform(this._missedWithinMs),
@@ -4067,6 +4132,7 @@ export class Job extends cdktf.TerraformResource {
       retry_delay_ms: cdktf.numberToTerraform(this._retryDelayMs),
       schedule: cdktf.stringToTerraform(this._schedule),
       secret_access: jobSecretAccessToTerraform(this._secretAccess.internalValue),
+      secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       start_within_ms: cdktf.numberToTerraform(this._startWithinMs),
       time_zone: cdktf.stringToTerraform(this._timeZone),
@@ -4169,11 +4235,23 @@ export class Job extends cdktf.TerraformResource {
         type: "map",
         storageClassType: "stringMap",
       },
+      links: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._links),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
+      },
       may_repeat: {
         value: cdktf.booleanToHclTerraform(this._mayRepeat),
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      memory_limit_mib: {
+        value: cdktf.numberToHclTerraform(this._memoryLimitMib),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       memory_mib: {
         value: cdktf.numberToHclTerraform(this._memoryMib),
@@ -4264,6 +4342,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "JobSecretAccess",
+      },
+      secret_env: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._secretEnv),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       secrets: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._secrets),

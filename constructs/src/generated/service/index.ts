@@ -97,6 +97,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly last?: string;
   /**
+  * A host's name to a service's name. In the container, `NAME:CONTAINER_PORT` reaches a healthy instance of that service on any node.
+  */
+  readonly links?: { [key: string]: string };
+  /**
   * Reports the load for services that scale by a report of this one. Without it, they read the report by HTTP.
   */
   readonly loadCommand?: ServiceLoadCommand;
@@ -105,7 +109,11 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly mayStop?: ServiceMayStop;
   /**
-  * Memory for one instance. A process that takes more is killed.
+  * An instance may exceed its reserved memory up to this limit while its node has memory to spare. A process that takes more is killed. Default: the reserved memory.
+  */
+  readonly memoryLimitMib?: number;
+  /**
+  * Memory that is reserved for one instance. Without a higher limit, a process that takes more is killed.
   */
   readonly memoryMib?: number;
   /**
@@ -169,7 +177,11 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly secretAccess?: ServiceSecretAccess;
   /**
-  * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no environment variable, label or disk of the node. A changed secret replaces the instances.
+  * Names of `secrets` that also become environment variables. Docker keeps those on the node's disk, and `docker inspect` shows them.
+  */
+  readonly secretEnv?: string[];
+  /**
+  * Name to value. Each instance finds a secret as the file `/run/secrets/NAME`; it is in no label and, unless it is made a variable, on no disk of the node. A changed secret replaces the instances.
   */
   readonly secrets?: { [key: string]: string };
   /**
@@ -6320,8 +6332,10 @@ export class Service extends cdktf.TerraformResource {
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
     this._last = config.last;
+    this._links = config.links;
     this._loadCommand.internalValue = config.loadCommand;
     this._mayStop.internalValue = config.mayStop;
+    this._memoryLimitMib = config.memoryLimitMib;
     this._memoryMib = config.memoryMib;
     this._name = config.name;
     this._near = config.near;
@@ -6338,6 +6352,7 @@ export class Service extends cdktf.TerraformResource {
     this._rollback = config.rollback;
     this._scale.internalValue = config.scale;
     this._secretAccess.internalValue = config.secretAccess;
+    this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
     this._sharedPorts = config.sharedPorts;
     this._tags = config.tags;
@@ -6712,6 +6727,22 @@ export class Service extends cdktf.TerraformResource {
     return this._last;
   }
 
+  // links - computed: false, optional: true, required: false
+  private _links?: { [key: string]: string };
+  public get links() {
+    return this.getStringMapAttribute('links');
+  }
+  public set links(value: { [key: string]: string }) {
+    this._links = value;
+  }
+  public resetLinks() {
+    this._links = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get linksInput() {
+    return this._links;
+  }
+
   // load_command - computed: false, optional: true, required: false
   private _loadCommand = new ServiceLoadCommandOutputReference(this, "load_command");
   public get loadCommand() {
@@ -6742,6 +6773,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get mayStopInput() {
     return this._mayStop.internalValue;
+  }
+
+  // memory_limit_mib - computed: false, optional: true, required: false
+  private _memoryLimitMib?: number;
+  public get memoryLimitMib() {
+    return this.getNumberAttribute('memory_limit_mib');
+  }
+  public set memoryLimitMib(value: number) {
+    this._memoryLimitMib = value;
+  }
+  public resetMemoryLimitMib() {
+    this._memoryLimitMib = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get memoryLimitMibInput() {
+    return this._memoryLimitMib;
   }
 
   // memory_mib - computed: true, optional: true, required: false
@@ -6997,6 +7044,22 @@ export class Service extends cdktf.TerraformResource {
     return this._secretAccess.internalValue;
   }
 
+  // secret_env - computed: false, optional: true, required: false
+  private _secretEnv?: string[];
+  public get secretEnv() {
+    return this.getListAttribute('secret_env');
+  }
+  public set secretEnv(value: string[]) {
+    this._secretEnv = value;
+  }
+  public resetSecretEnv() {
+    this._secretEnv = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get secretEnvInput() {
+    return this._secretEnv;
+  }
+
   // secrets - computed: false, optional: true, required: false
   private _secrets?: { [key: string]: string };
   public get secrets() {
@@ -7142,8 +7205,10 @@ export class Service extends cdktf.TerraformResource {
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
       last: cdktf.stringToTerraform(this._last),
+      links: cdktf.hashMapper(cdktf.stringToTerraform)(this._links),
       load_command: serviceLoadCommandToTerraform(this._loadCommand.internalValue),
       may_stop: serviceMayStopToTerraform(this._mayStop.internalValue),
+      memory_limit_mib: cdktf.numberToTerraform(this._memoryLimitMib),
       memory_mib: cdktf.numberToTerraform(this._memoryMib),
       name: cdktf.stringToTerraform(this._name),
       near: cdktf.stringToTerraform(this._near),
@@ -7160,6 +7225,7 @@ export class Service extends cdktf.TerraformResource {
       rollback: cdktf.booleanToTerraform(this._rollback),
       scale: serviceScaleToTerraform(this._scale.internalValue),
       secret_access: serviceSecretAccessToTerraform(this._secretAccess.internalValue),
+      secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
@@ -7304,6 +7370,12 @@ export class Service extends cdktf.TerraformResource {
         type: "simple",
         storageClassType: "string",
       },
+      links: {
+        value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._links),
+        isBlock: false,
+        type: "map",
+        storageClassType: "stringMap",
+      },
       load_command: {
         value: serviceLoadCommandToHclTerraform(this._loadCommand.internalValue),
         isBlock: true,
@@ -7315,6 +7387,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceMayStop",
+      },
+      memory_limit_mib: {
+        value: cdktf.numberToHclTerraform(this._memoryLimitMib),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       memory_mib: {
         value: cdktf.numberToHclTerraform(this._memoryMib),
@@ -7411,6 +7489,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceSecretAccess",
+      },
+      secret_env: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._secretEnv),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       secrets: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._secrets),

@@ -10,13 +10,13 @@ import { accessOf } from "../cluster-client";
 import { inputOf, modelOf } from "../defined/convert";
 import type { ServiceModel } from "./schema";
 
-const { pull, secretAccess, artifacts, files } = provisionInputFields;
-const sameFields = { pull, secretAccess, artifacts, files };
+const { pull, secretAccess, secretEnv, artifacts, files } = provisionInputFields;
+const sameFields = { pull, secretAccess, secretEnv, artifacts, files };
 
 type Input = NonNullable<ServiceInput["provision"]>;
 type Provided = Pick<
   ServiceModel,
-  "pull" | "registry_auth" | "secrets" | "secret_access" | "artifacts" | "files"
+  "pull" | "registry_auth" | "secrets" | "secret_access" | "secret_env" | "artifacts" | "files"
 >;
 
 type Owner = Provided & Pick<ServiceModel, "name" | "cluster">;
