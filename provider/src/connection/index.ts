@@ -40,3 +40,4 @@ export type { SshEndpoint, SshTarget } from "./ssh/ssh-target";
 export { consulSupply, ConsulSupply } from "./supply/consul-supply";
 export { removeRemains } from "./install/uninstall";
 export { KeyedMutex } from "./keyed-mutex";
+export { Semaphore } from "./semaphore";

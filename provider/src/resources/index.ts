@@ -1,9 +1,10 @@
 /**
- * The provider's resources: clusters, nodes, services, jobs, volumes, load balancers, roles and frameworks,
+ * The provider's resources: clusters, nodes, services, jobs, images, volumes, load balancers, roles and frameworks,
  * one folder each.
  */
 export { clusterResource } from "./cluster/cluster";
 export { frameworkResource } from "./framework/framework";
+export { imageResource } from "./image/image";
 export { jobResource } from "./job/job";
 export { loadBalancerResource } from "./load-balancer/load-balancer";
 export { nodeResource } from "./node/node";

@@ -7,6 +7,7 @@ import type { Declared } from "../declared";
 import type { AccessKey } from "../keys/access-key";
 import { orLastSeen } from "../last-seen";
 import { mayHaveBeenDone, told } from "../problems";
+import { progressOf } from "../progress";
 import { serviceTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
@@ -54,8 +55,7 @@ export function settleService(
     );
     wasPut(put);
     const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.scale?.wish ?? put.spec.instances);
-    // Terraform's protocol has no message for progress, so only its log can show any.
-    const tell = (summary: string): void => log.info(`service '${name}' waits: ${summary}`);
+    const tell = progressOf({ log }, `service '${name}' waits:`);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
       awaitService(client, put, deadline.extendedBy(waitMs), tell),
     );

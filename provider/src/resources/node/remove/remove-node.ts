@@ -3,6 +3,7 @@ import type { Connection, NodePaths } from "../../../connection";
 import type { Deadline } from "../../waiting";
 import { drainNode } from "./drain-node";
 import { forgetNode } from "./forget-node";
+import { awaitImagesElsewhere } from "./kept-images";
 import { refuseWithVolumes } from "./kept-volumes";
 import { askAgent, ownClient, readAccess } from "../node-access";
 import type { NodeAccess } from "../node-access";
@@ -46,6 +47,7 @@ export async function removeNode(options: RemoveOptions): Promise<void> {
   await refuseWithVolumes(access);
   const deadline = options.deadline();
   if (access && agent) await drainNode({ ...options, deadline, access }, agent.tasks);
+  if (access && agent) await awaitImagesElsewhere({ ...options, deadline, access });
   deadline.throwIfInterrupted();
   options.commit();
   if (access && agent) await leaveCluster(options, access);

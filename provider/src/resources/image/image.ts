@@ -1,0 +1,126 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import type { ImageView } from "@covey/agent/contract";
+import { isUnknown, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
+import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
+import { accessOf, withCluster } from "../cluster-client";
+import {
+  type Declared,
+  declaredId,
+  findToImport,
+  followCluster,
+  plannedId,
+  refuseTakingOver,
+  takeBack,
+} from "../declared";
+import { allKnown } from "../known";
+import { orLastSeen } from "../last-seen";
+import { progressOf } from "../progress";
+import type { ProviderData } from "../provider-data";
+import { imageTimeouts } from "../timeouts";
+import { type Deadline, deadlineIn } from "../waiting";
+import { type ImageModel, type ImagePlan, imageSchema } from "./schema";
+
+type Write = WriteContext<typeof imageSchema, ProviderData>;
+
+const image: Declared<ImageView> = {
+  noun: "Image",
+  undo: (name) => `DELETE /v1/images/${name} of the cluster's API, or give this image another name`,
+  find: (client, name) => client.findImage(name),
+  remove: (client, name) => client.deleteImage(name),
+  staysInOldCluster: true,
+};
+
+/** The resource `covey_image`. Its code for hashing and building is loaded at the first use. */
+export const imageResource = withProviderData<ProviderData>().resource({
+  type: "covey_image",
+  schema: imageSchema,
+
+  async create(context, plan) {
+    const deadline = deadlineIn(timeoutMs(imageTimeouts, plan.timeouts, "create"), context.signal);
+    const access = accessOf(plan.cluster);
+    // An interrupted create may have stored this very image.
+    const find: typeof image.find = (client, name) =>
+      image
+        .find(client, name)
+        .then((found) => (found?.source === plan.source_hash ? undefined : found));
+    await refuseTakingOver({ ...image, find }, access, plan.name, deadline);
+    return build(context, plan, { deadline, isFresh: false });
+  },
+
+  read: (context, state) =>
+    orLastSeen(context, `Image '${state.name}'`, state, async () => {
+      const found = await withCluster(accessOf(state.cluster), (one) =>
+        image.find(one, state.name),
+      );
+      return found && refreshed(found, state);
+    }),
+
+  async update(context, plan, state) {
+    const deadline = deadlineIn(timeoutMs(imageTimeouts, plan.timeouts, "update"), context.signal);
+    await followCluster(image, context, { plan, state, deadline });
+    if (plan.reference === state.reference) return plan;
+    return build(context, plan, { deadline, isFresh: plan.revision !== state.revision });
+  },
+
+  delete: (context, state) => takeBack(image, context, state),
+
+  async import({ providerData }, name) {
+    const there = await findToImport(image, providerData, name);
+    if (!there) return undefined;
+    const { cluster, found } = there;
+    const unset = Object.keys(imageSchema.attributes).map((attribute) => [attribute, null]);
+    const place = { name, cluster, id: declaredId(accessOf(cluster), name), folder: "" };
+    return refreshed(found, { ...(Object.fromEntries(unset) as ImageModel), ...place });
+  },
+
+  modifyPlan: (context, request) => planImage(context, request),
+});
+
+/** Without its hash, the next plan builds the image again. */
+function refreshed(found: ImageView, state: ImageModel): ImageModel {
+  const lacksPlatform = !state.platforms?.length && found.lacks.length > 0;
+  const source = found.isLost || lacksPlatform ? "" : (found.source ?? "");
+  return { ...state, reference: found.reference, source_hash: source };
+}
+
+async function planImage(
+  { diagnostics }: DeferrableContext<ProviderData>,
+  { planned, prior }: PlanRequest<typeof imageSchema>,
+): Promise<ImagePlan> {
+  const { name, folder, dockerfile, target, args, platforms, revision, cluster } = planned;
+  const source = { name, folder, dockerfile, target, args, platforms, revision };
+  const open = { ...planned, id: plannedId(planned), reference: UNKNOWN } as const;
+  if (!allKnown(source)) return { ...open, source_hash: UNKNOWN };
+  const isThere =
+    prior?.name === name &&
+    !isUnknown(cluster) &&
+    accessOf(prior.cluster).ca === accessOf(cluster).ca;
+  const kept = isThere
+    ? { ...open, reference: prior.reference, source_hash: prior.source_hash }
+    : undefined;
+  if (kept?.source_hash && prior?.folder === folder && !existsSync(source.folder)) {
+    diagnostics.warn(
+      `The folder of image '${source.name}' is missing`,
+      `${resolve(source.folder)} does not exist, so the cluster keeps the image that it has.`,
+    );
+    return kept;
+  }
+  const { sourceHash } = await import("./source-hash.js");
+  const hash = await sourceHash(source);
+  return kept?.source_hash === hash ? kept : { ...open, source_hash: hash };
+}
+
+async function build(
+  context: Write,
+  plan: ImageModel,
+  terms: { readonly deadline: Deadline; readonly isFresh: boolean },
+): Promise<ImageModel> {
+  const access = accessOf(plan.cluster);
+  const { ship } = await import("./ship.js");
+  const tell = progressOf(context, `image '${plan.name}'`);
+  const { reference } = await withCluster(access, (client) =>
+    ship(client, { ...terms, image: plan, tell }),
+  );
+  return { ...plan, id: declaredId(access, plan.name), reference };
+}

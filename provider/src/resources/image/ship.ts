@@ -1,0 +1,73 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type ImageView, runsOn } from "@covey/agent/contract";
+import type { CoveyClient } from "../../client";
+import { Semaphore } from "../../connection";
+import { PluginError } from "../../plugin";
+import { persist } from "../cluster-client";
+import { told } from "../problems";
+import { type Build, buildAndSave } from "./docker-build";
+import { readSaved, type SavedImage } from "./saved-image";
+import { sourceHash } from "./source-hash";
+import { Upload } from "./upload";
+
+/** Images often share their base, which then travels once. */
+const uploading = new Semaphore(1);
+
+/**
+ * Builds the image for each platform, and has the cluster store it.
+ * @throws PluginError; the cluster then has the image that it had before
+ */
+export async function ship(
+  client: CoveyClient,
+  terms: Omit<Build, "platform">,
+): Promise<ImageView> {
+  const { image, deadline, tell } = terms;
+  const { name, source_hash: source } = image;
+  const platforms = image.platforms?.length ? image.platforms : await platformsOf(client, terms);
+  const scratch = await mkdtemp(join(tmpdir(), "covey-image-"));
+  try {
+    const saved: SavedImage[] = [];
+    for (const platform of new Set(platforms)) {
+      tell(`building for ${platform}`);
+      const one = await buildAndSave({ ...terms, platform }, (tar) => readSaved(tar, scratch));
+      if (!runsOn([platform], one.platform)) throw otherPlatform(name, platform, one.platform);
+      saved.push(one);
+    }
+    if ((await sourceHash(image)) !== source)
+      throw new PluginError(
+        `The files of image '${name}' have changed since the plan`,
+        "Nothing was stored, because the build may have mixed old and new files. Deploy again. If a program writes into the folder, add its files to .dockerignore.",
+      );
+    const layers = new Map(saved.flatMap((one) => [...one.layers]));
+    const input = { name, source: source ?? "", configs: saved.map(({ config }) => config) };
+    return await told(`Image '${name}' is not stored`, () =>
+      uploading.run(() => new Upload({ client, layers, deadline, tell }).run(input)),
+    );
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+async function platformsOf(
+  client: CoveyClient,
+  { image, deadline }: Omit<Build, "platform">,
+): Promise<string[]> {
+  const nodes = await told(`Image '${image.name}' could not be built`, () =>
+    persist(deadline, () => client.nodes()),
+  );
+  const platforms = nodes.flatMap(({ platform, gone }) => (gone ? [] : (platform ?? [])));
+  if (platforms.length > 0) return platforms.sort();
+  throw new PluginError(
+    `Image '${image.name}' could not be built`,
+    "No node has told its platform, which agents do from version 0.3.0 on. Upgrade the nodes first.",
+  );
+}
+
+function otherPlatform(name: string, wanted: string, built: string): PluginError {
+  return new PluginError(
+    `Image '${name}' is built for another processor`,
+    `Docker was asked for ${wanted}, but made ${built}. Use a base image for ${wanted}, and no --platform in the last FROM.`,
+  );
+}
