@@ -163,6 +163,7 @@ module.exports = {
       node: true,
     },
     "certified-host.ts": { may: [], node: true },
+    "image.ts": { may: ["*"], node: true },
     "project-files.ts": { may: [], node: true },
     members: { may: ["*"], node: true },
     // A system imports only what users can: the kit, and the engine's package.
@@ -174,6 +175,7 @@ module.exports = {
         "bring-provider.ts",
         "certified-host.ts",
         "project-files.ts",
+        "image.ts",
         "members",
         "systems",
       ],

@@ -4,6 +4,7 @@ import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
 import type { Host } from "./host";
+import { BuiltImage, type Image } from "./image";
 import { Job } from "./job";
 import type { JobProps } from "./job";
 import { checked, isLate, listOf } from "./late";
@@ -109,6 +110,7 @@ export class Cluster extends Construct {
   private readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
+  private readonly images = new Map<string, BuiltImage>();
   private readonly allJobs: Job[] = [];
   private readonly allLoadBalancers: LoadBalancer[] = [];
   private readonly allRoles: Role[] = [];
@@ -190,6 +192,7 @@ export class Cluster extends Construct {
       for (const voter of this.allNodes.slice(0, this.voters)) dependOn(node.resource, voter);
     this.allNodes.push(node);
     for (const one of this.afterNodes()) one.dependOn(node);
+    for (const { resource } of this.images.values()) dependOn(resource, node);
     return node;
   }
 
@@ -298,6 +301,22 @@ export class Cluster extends Construct {
   /** Adds an ensemble of ZooKeeper servers. */
   addZooKeeper(name: string, props: ZooKeeperProps = {}): ZooKeeper {
     return new ZooKeeper(this, name, props);
+  }
+
+  /**
+   * The text by which this cluster's containers name a built image. Services, jobs and systems call it
+   * themselves. The image is built once, however many use it.
+   * @throws Error if the cluster has another image of this name
+   */
+  imageOf(image: Image): string {
+    const built = this.images.get(image.name) ?? new BuiltImage(this, image, this.accessKey);
+    if (!built.isSame(image))
+      throw new Error(
+        `cluster '${this.name}' already has an image '${image.name}', from ${built.image.folder}; give one of the two a name, as in Image.build("${image.folder}", { name: "other" })`,
+      );
+    this.images.set(image.name, built);
+    for (const node of this.allNodes) dependOn(built.resource, node);
+    return built.resource.reference;
   }
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
