@@ -6,6 +6,8 @@ import { Construct, Fn, Token } from "./engine";
 import { filesConfig } from "./file";
 import type { File } from "./file";
 import type { ServiceConfig as ServiceResourceConfig } from "./generated/service";
+import { imageOf } from "./image";
+import type { Image } from "./image";
 import { checked, holdsAny, isLate, itemsOf, listOf, mapOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkedName } from "./names";
@@ -52,8 +54,8 @@ export interface Linkable {
 export interface WorkloadProps {
   /** Volumes of the cluster: `[data.at("/data")]`. @default none */
   readonly volumes?: readonly VolumeMount[];
-  /** Image of the containers, as Docker names it. */
-  readonly image: string;
+  /** Image of the containers, as Docker names it, or your own code: `Image.build("./app")`. */
+  readonly image: string | Image;
   /** Share of processors of each container. @default 0.1 */
   readonly cpus?: number;
   /** Memory that is reserved for each container. @default 64 MiB */
@@ -201,7 +203,7 @@ export abstract class Workload extends Construct {
     super(scope, id);
     this.name = checkedName(kind, config.name);
     this.title = `${kind} '${this.name}'`;
-    this.image = config.image;
+    this.image = imageOf(this, config.image);
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
     this.memory = config.memory ?? Size.mebibytes(64);
     this.memoryLimit = config.memoryLimit;
