@@ -47,6 +47,8 @@ type Path = readonly string[];
 const maps = new Set([
   "env",
   "secrets",
+  "secretEnv",
+  "links",
   "attributes",
   "extraHosts",
   "options",

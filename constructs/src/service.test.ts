@@ -160,6 +160,28 @@ describe("a service", () => {
     });
   });
 
+  it("has links, a memory limit, and secrets that are variables too", () => {
+    const service = serviceWith({
+      links: { redis: "cache", db: { link: "db--primary" } },
+      memoryLimit: Size.gibibytes(1),
+      secrets: { "tls.key": "k" },
+      secretEnv: { PGPASSWORD: "p" },
+    });
+    expect(service).toMatchObject({
+      links: { redis: "cache", db: "db--primary" },
+      memory_mib: 64,
+      memory_limit_mib: 1024,
+      secrets: { "tls.key": "k", PGPASSWORD: "p" },
+      secret_env: ["PGPASSWORD"],
+    });
+    expect(() => serviceWith({ memoryLimit: Size.mebibytes(32) })).toThrow(
+      "service 'web': memoryLimit is 32 MiB, must be at least memory, which is 64 MiB",
+    );
+    expect(() => serviceWith({ secrets: { A: "x" }, secretEnv: { A: "y" } })).toThrow(
+      "'A' is in both secrets and secretEnv",
+    );
+  });
+
   it("asks by gRPC and by command too, and for readiness apart from health", () => {
     const service = serviceWith({
       port: 80,

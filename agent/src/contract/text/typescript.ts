@@ -5,7 +5,10 @@ import type { Constraint, ServiceSpec } from "../../model/service";
 /** Code by property. undefined: the property is not printed. */
 export type Properties = Readonly<Record<string, string | undefined>>;
 
-type Workload = Pick<ServiceSpec, "image" | "command" | "cpus" | "memMiB" | "constraints">;
+type Workload = Pick<
+  ServiceSpec,
+  "image" | "command" | "cpus" | "memMiB" | "memLimitMiB" | "constraints"
+>;
 
 /** A value as Prettier writes it on one line. Terraform must not take a text for its own template. */
 export function code(value: unknown): string {
@@ -54,12 +57,13 @@ export function constraintCode({ attribute, operator, value }: Constraint): stri
 
 /** The properties that services and jobs have in common. */
 export function workloadProperties(workload: Workload): Properties {
-  const { image, command, cpus, memMiB, constraints } = workload;
+  const { image, command, cpus, memMiB, memLimitMiB, constraints } = workload;
   return {
     image: code(image),
     command: command && code(command),
     cpus: String(cpus),
     memory: sizeCode(memMiB),
+    memoryLimit: memLimitMiB === undefined ? undefined : sizeCode(memLimitMiB),
     constraints: listCode(constraints.map(constraintCode)),
   };
 }

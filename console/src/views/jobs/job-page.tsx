@@ -68,7 +68,8 @@ function JobBody({ job }: { readonly job: LiveJob }): VNode {
   const why = useAnswer<JobWhyView>(v1`/jobs/${spec.name}/why`, [job]).value;
   const refusals = why?.refusals ?? [];
   const volume = volumeOfJob(job);
-  const edits = editsForRefusals(refusals) ?? editsForFailure(last?.reason, spec.memMiB);
+  const edits =
+    editsForRefusals(refusals) ?? editsForFailure(last?.reason, spec.memMiB, spec.memLimitMiB);
   return (
     <>
       <Verdict job={job} summary={why?.brief ?? why?.summary} />

@@ -16,7 +16,7 @@ export function suggestEdits(
 ): Edits | undefined {
   if (phase === "unplaceable") return editsForRefusals(refusals);
   if (phase !== "failing") return undefined;
-  const known = editsForFailure(failures[0]?.reason, spec.memMiB);
+  const known = editsForFailure(failures[0]?.reason, spec.memMiB, spec.memLimitMiB);
   const entry = firstEntryOf(version, history);
   const changed = entry?.replacing ?? entry?.changed ?? [];
   const review = changed.length > 0 ? changed : ["image"];

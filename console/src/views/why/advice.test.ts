@@ -38,5 +38,8 @@ it("suggests no amount if an older master gives only a sentence", () => {
 
 it("suggests twice the memory for a task that the kernel killed", () => {
   expect(editsForFailure("container-oom", 512)).toEqual({ set: { memory: "Size.gibibytes(1)" } });
+  expect(editsForFailure("container-oom", 64, 512)).toEqual({
+    set: { memoryLimit: "Size.gibibytes(1)" },
+  });
   expect(editsForFailure("container-exited", 512)).toBeUndefined();
 });

@@ -13,6 +13,7 @@ const waysOut: Readonly<Record<string, string>> = {
   resources: "Ask for less, free one of these nodes, or add a larger one.",
   constraint: "Loosen the constraints, or add a node that meets them.",
   port: "Leave the host port to Covey, or choose one that is free.",
+  platform: "Set the platforms of Image.build, or deploy again.",
   volume: "A task runs where its volume is. Free that node, or move the volume.",
   reserved: "Reserve less of these nodes for other roles, or add a node.",
   "quota-limit": "Raise the limit of the role, or ask for less.",
@@ -64,7 +65,14 @@ function mostFree(refusals: readonly Refusal[], kind: NonNullable<Refusal["lacks
 type Reason = WhyView["failures"][number]["reason"];
 
 /** The change that would keep a task from ending for this reason. undefined: there is none. */
-export function editsForFailure(reason: Reason, memMiB: number): Edits | undefined {
-  if (reason === "container-oom") return { set: { memory: sizeCode(memMiB * 2) } };
+export function editsForFailure(
+  reason: Reason,
+  memMiB: number,
+  memLimitMiB?: number,
+): Edits | undefined {
+  if (reason === "container-oom")
+    return memLimitMiB === undefined
+      ? { set: { memory: sizeCode(memMiB * 2) } }
+      : { set: { memoryLimit: sizeCode(memLimitMiB * 2) } };
   return reason === "image-not-found" ? { review: ["image"] } : undefined;
 }
