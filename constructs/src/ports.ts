@@ -10,7 +10,7 @@ export interface ServicePort {
    */
   readonly port: number;
   /**
-   * Port on the node's address, from the node's range.
+   * Port on the node's address, such as 80. A node then runs at most one instance.
    * @default a free port of the instance's node
    */
   readonly hostPort?: number;

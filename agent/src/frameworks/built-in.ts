@@ -7,6 +7,7 @@ import type { AskMember, OrderVolume } from "../ports/volumes";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
+import { factsOf } from "./kit/node-facts";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 
@@ -37,6 +38,10 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       () => [services, jobs],
     );
     const servicesHost = hostOf(servicesFramework.name);
+    const facts = factsOf(servicesHost, {
+      explainImage: (image, node) => images.explain(image, node),
+      heldOn: (node) => jobs.heldOn(node),
+    });
     const certificates = new CertificatesFramework(
       // Version 0.2.0 stored certificates among the records of services.
       { ...hostOf(certificatesFramework.name), records: servicesHost.records },
@@ -47,11 +52,13 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       catalog: adapters.catalog,
       askMember: adapters.askMember,
       certificates,
+      facts,
       step: (step, at) => jobs.step(step, at),
     });
     const jobs: JobsFramework = new JobsFramework(
       hostOf(jobsFramework.name),
       () => volumes.backups,
+      facts,
     );
     const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,

@@ -36,7 +36,7 @@ const portFields = {
     optional: true,
     min: 1,
     max: 65535,
-    says: "The port on the node. Default: one of the node's range, a different one for each instance.",
+    says: "The port on the node, such as 80. A node then runs at most one instance. Default: one of the node's range, a different one for each instance.",
   }),
   protocol: choice({ words: protocols, default: "tcp", says: "What is published." }),
   public: flag({

@@ -25,6 +25,8 @@ export interface NodeOptions {
   readonly attributes: Readonly<Record<string, string>>;
   /** As Docker names it: `linux/amd64`. */
   readonly platform?: string;
+  /** The ports on which the agent and its Consul listen. No task gets them. */
+  readonly ownPorts?: readonly number[];
   readonly membership: MembershipOptions;
   readonly election: Omit<ElectionOptions, "voters" | "self">;
   /** undefined: the defaults. */

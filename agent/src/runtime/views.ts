@@ -7,15 +7,15 @@ import type { NodeInfo } from "../model/node/node-info";
  * offered.
  */
 export function nodeInfoOf(
-  options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform"> & {
+  options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform" | "ownPorts"> & {
     readonly record: MemberRecord;
   },
   state: Pick<NodeInfo, "voter" | "unhealthy" | "startedAtMs">,
 ): NodeInfo {
-  const { record, resources, reserved, attributes, platform } = options;
+  const { record, resources, reserved, attributes, platform, ownPorts } = options;
   const { name, version } = record;
   const { address } = record.mesh;
-  return { name, address, resources, reserved, attributes, version, platform, ...state };
+  return { name, address, resources, reserved, attributes, version, platform, ownPorts, ...state };
 }
 
 /** The master record that gossip spreads after this node won the term. */

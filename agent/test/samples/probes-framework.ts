@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { noFacts } from "../../src/frameworks/kit/node-facts";
 import { KnownNodes } from "../../src/frameworks/kit/nodes";
 import { isDying, type KnownTask, launchedTask, update } from "../../src/frameworks/kit/known-task";
 import { OfferPass } from "../../src/frameworks/kit/offer-pass";
@@ -91,7 +92,13 @@ export class Probes implements Framework<ProbesCommands> {
       }));
       for (const room of rooms) {
         const need = { ...spec, ports: [], constraints };
-        const placing = new Placing({ need, rooms: [room], tasks: [], heldAgainst: () => 0 });
+        const placing = new Placing({
+          facts: noFacts,
+          need,
+          rooms: [room],
+          tasks: [],
+          heldAgainst: () => 0,
+        });
         if (placing.next().kind === "refused") continue;
         const task = pass.launch(room, { ...spec, id: `${spec.id}.${room.node}` });
         placing.fill(taskResources(task));

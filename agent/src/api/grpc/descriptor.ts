@@ -125,6 +125,7 @@ function nodeMessages(): Messages {
       reserved: ["Portion", 8, "repeated"],
       startedAtMs: ["double", 9, "optional"],
       platform: ["string", 10, "optional"],
+      ownPorts: ["uint32", 11, "repeated"],
     }),
     Resources: message({
       cpus: ["double", 1],

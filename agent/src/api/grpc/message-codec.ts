@@ -177,7 +177,13 @@ function decodeNodeInfo(wire: WireMessage): NodeInfo {
     unhealthy: wire.optional("unhealthy", (field) => wire.text(field)),
     startedAtMs: wire.optional("startedAtMs", (field) => wire.amount(field)),
     platform: wire.optional("platform", (field) => wire.text(field)),
+    ownPorts: decodeOwnPorts(wire),
   };
+}
+
+function decodeOwnPorts(wire: WireMessage): NodeInfo["ownPorts"] {
+  const ports = wire.as("ownPorts", (value) => (Array.isArray(value) ? value.map(Number) : []));
+  return ports.length === 0 ? undefined : ports;
 }
 
 function decodeResources(wire: WireMessage): Resources {

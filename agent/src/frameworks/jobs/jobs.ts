@@ -18,7 +18,8 @@ import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import type { ImageUse, ImageUsers } from "../../ports/images";
 import { parseTime } from "../../calendar/time";
-import type { JobOwner } from "../kit/job-owner";
+import { noFacts, type NodeFacts } from "../kit/node-facts";
+import type { JobsWorld } from "./state";
 import type { Step, StepState } from "../kit/step";
 import { StoredCollection } from "../kit/stored-items";
 import { storedVolumes } from "../kit/volume-places";
@@ -59,13 +60,14 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
 
   constructor(
     private readonly host: FrameworkHost,
-    owner: () => JobOwner | undefined,
+    owner: JobsWorld["owner"],
+    facts: NodeFacts = noFacts,
   ) {
     this.scheduler = new JobsScheduler(
       host.random,
       () => host.recovering(),
       () => host.refusals(),
-      owner,
+      { owner, facts },
     );
     this.ledger = new Ledger(host, this.scheduler);
     this.notices = new NoticeSender(host, this.scheduler.outbox, () => this.ledger.flush());
@@ -103,6 +105,10 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
     return this.passOn(this.scheduler.event(event, at));
+  }
+
+  heldOn(node: string): readonly TaskSpec[] {
+    return this.scheduler.heldOn(node);
   }
 
   node(

@@ -68,6 +68,7 @@ export function placingOf(
   const volumes = spec.volumes && new VolumeNeed(state.volumes, spec.volumes, member);
   const termsFor = <R extends Room>(rooms: readonly R[]): PlacingTerms<R> => ({
     need: spec,
+    facts: state.nodes.facts,
     explainVolumes: volumes && ((room) => refusal ?? volumes.explainForJob(room, spec.name)),
     rooms: spec.everywhere ? rooms.filter(({ node }) => node === part.key) : rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),

@@ -28,7 +28,7 @@ function wantsOf(state: JobsState, job: JobState, run: Run, at: Instant): RoomWa
     return {
       workload: job.name,
       part: differ ? `${run.id}.${part.key}` : run.id,
-      need: resourcesOf(placing.spec),
+      need: resourcesOf(placing.spec, state.nodes.facts),
       count: differ ? 1 : parts.length,
       yields: placing.spec.yields === true,
       ranker: (planned) => rankerOf(state.nodes, planned, placing.termsFor),

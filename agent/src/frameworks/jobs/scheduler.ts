@@ -3,6 +3,7 @@ import { readStored } from "../../model/definition/read";
 import { jobFields, jobLimits, type JobSpec } from "../../model/job";
 import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { ControlError, stillRecovering } from "../../ports/control";
+import type { TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Step, StepState } from "../kit/step";
 import { nextTimes } from "../../calendar/schedule";
@@ -73,6 +74,12 @@ export class JobsScheduler {
   constructor(...world: ConstructorParameters<typeof JobsState>) {
     this.state = new JobsState(...world);
     this.outbox = new Outbox(this.state);
+  }
+
+  /** The tasks for this node that wait until their attempts are stored. */
+  heldOn(node: string): TaskSpec[] {
+    const held = [...this.state.tasks.values()].filter((one) => one.isHeld && one.node === node);
+    return held.map(({ spec }) => spec);
   }
 
   get isReady(): boolean {

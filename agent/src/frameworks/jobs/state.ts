@@ -4,6 +4,7 @@ import type { Random } from "../../ports/random";
 import { Agenda } from "../kit/agenda";
 import type { AttemptPlan, JobOwner } from "../kit/job-owner";
 import type { KnownTask } from "../kit/known-task";
+import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { KnownNodes } from "../kit/nodes";
 import { mergeRefusals } from "../kit/refusals";
 import type { Volumes } from "../kit/volume-places";
@@ -25,6 +26,12 @@ interface Gate {
   readonly open: () => SchedulerCall[];
 }
 
+/** What the other frameworks tell this one. */
+export interface JobsWorld {
+  readonly owner: () => JobOwner | undefined;
+  readonly facts?: NodeFacts;
+}
+
 /**
  * What the scheduler knows: the jobs, their live tasks and the nodes. It also holds back calls that
  * may be made only once the records say why.
@@ -37,7 +44,8 @@ export class JobsState {
   /** When the master was first asked about a task that nobody reports, and when next; monotonic. */
   readonly asked = new Map<string, { readonly firstMs: number; readonly nextMs: number }>();
   volumes: Volumes = new Map();
-  readonly nodes = new KnownNodes();
+  readonly nodes: KnownNodes;
+  readonly owner: JobsWorld["owner"];
   readonly agenda = new Agenda();
   /** Jobs with a part that seeks a node. */
   readonly seeking = new Set<string>();
@@ -60,8 +68,11 @@ export class JobsState {
     readonly random: Random,
     readonly recovering: () => boolean,
     readonly masterRefusals: () => readonly Refusal[],
-    readonly owner: () => JobOwner | undefined,
-  ) {}
+    { owner, facts = noFacts }: JobsWorld,
+  ) {
+    this.owner = owner;
+    this.nodes = new KnownNodes(facts);
+  }
 
   /** The next attempt of the part. undefined: the job is deleted. */
   planOf(job: JobState, run: Run, part: Part | undefined, at: Instant): AttemptPlan | undefined {

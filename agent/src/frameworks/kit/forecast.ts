@@ -2,17 +2,13 @@ import type { Supply } from "../../contract/index";
 import type { Portion } from "../../model/sharing/portion";
 import { choosePortions, joinPortions, subtractPortions } from "../../model/sharing/portion";
 import type { Resources } from "../../model/sharing/resources";
-import {
-  noResources,
-  normalisePorts,
-  singlePort,
-  sumResources,
-} from "../../model/sharing/resources";
+import { noResources, sumResources } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
 import type { TaskPort } from "../../model/task/task";
-import { taskPortions } from "../../model/task/task";
+import { rangePortsOf, taskPortions } from "../../model/task/task";
 import type { KnownTask } from "./known-task";
 import type { Need } from "./need";
+import type { NodeFacts } from "./node-facts";
 import { isForGood, leavingRefusal } from "./nodes";
 import type { Room } from "./placement";
 import { Placing, unranked } from "./placement";
@@ -28,6 +24,7 @@ interface Question {
   /** The number of such tasks to launch. */
   readonly count: number;
   readonly supply: Supply;
+  readonly facts: NodeFacts;
   /** Tasks of the same kind that keep running. */
   readonly staying: readonly KnownTask[];
   /** Tasks that end first, and leave their resources to the new ones. */
@@ -52,7 +49,7 @@ interface Forecast {
  * Changes nothing.
  */
 export function forecast(question: Question): Forecast {
-  const { need, count: wanted, staying, going, supply: whole, explainHeldPort } = question;
+  const { need, count: wanted, staying, going, supply: whole, facts, explainHeldPort } = question;
   const supply = withoutLeaving(whole);
   const perNode = new Map<string, number>();
   for (const { node } of staying) count(perNode, node);
@@ -62,6 +59,8 @@ export function forecast(question: Question): Forecast {
   const placing = new Placing({
     need,
     rooms: roomsOf(supply, going),
+    facts,
+    going,
     tasks: staying,
     heldAgainst: (node) => perNode.get(node) ?? 0,
     explainHeldPort,
@@ -148,7 +147,7 @@ function amountsOf({ cpus, memMiB, gpus = 0 }: Need, ports: readonly TaskPort[])
     cpus,
     memMiB,
     gpus,
-    ports: normalisePorts(ports.map(({ hostPort }) => singlePort(hostPort))),
+    ports: rangePortsOf(ports),
   };
 }
 

@@ -2,10 +2,12 @@ import type { Constraint, ServicePort } from "../../model/service";
 
 /** The needs of one task, whichever framework launches it. */
 export interface Need {
+  readonly image: string;
   readonly cpus: number;
   readonly memMiB: number;
   readonly gpus?: number | undefined;
   readonly ports: readonly ServicePort[];
+  readonly sharedPorts?: readonly number[] | undefined;
   readonly network: "bridge" | "host";
   readonly constraints: readonly Constraint[];
 }

@@ -5,6 +5,7 @@ import type { Constraint } from "../../model/service";
 import type { KnownTask } from "./known-task";
 import { launchedTask } from "./known-task";
 import type { Room } from "./placement";
+import { noFacts } from "./node-facts";
 import { Placing, unranked } from "./placement";
 import { someOf } from "../../../test/share";
 
@@ -68,6 +69,7 @@ describe("placement", () => {
         const naive = new Naive(from);
         const rooms = roomsOf(from);
         const placing = new Placing({
+          facts: noFacts,
           need: { ...spec, constraints: from.constraints },
           rooms,
           tasks: tasksOf(from),
@@ -157,6 +159,7 @@ describe("small services", () => {
     }));
     const placeOne = (cpus: number): string => {
       const placing = new Placing({
+        facts: noFacts,
         need: { ...spec, cpus },
         rooms,
         tasks: [],
@@ -182,6 +185,7 @@ describe("gpus", () => {
   const placesOf = (gpus: number, count: number): readonly string[] => {
     const rooms = [roomOf("a-gpu", 1), roomOf("b", 0), roomOf("c", 0)];
     const placing = new Placing({
+      facts: noFacts,
       need: { ...spec, gpus },
       rooms,
       tasks: [],

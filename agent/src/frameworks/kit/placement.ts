@@ -8,12 +8,14 @@ import {
   thousandths,
 } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
-import type { TaskPort } from "../../model/task/task";
+import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { explainConstraint } from "./constraints";
 import { Heap } from "./heap";
 import type { KnownTask } from "./known-task";
 import { isLostSight, placedBy } from "./known-task";
 import type { Need } from "./need";
+import type { NodeFacts } from "./node-facts";
+import { OutsidePorts } from "./outside-ports";
 import { choosePorts } from "./ports";
 import { Spread } from "./spread";
 
@@ -34,6 +36,8 @@ export interface Room extends Candidate, Rank {
    */
   free: Left;
   nextPort: number;
+  /** The tasks that were put here and are not launched yet. */
+  readonly tasks?: readonly TaskSpec[];
 }
 
 type Left = { -readonly [Kind in keyof Resources]: Resources[Kind] };
@@ -55,6 +59,9 @@ export const unranked: Rank = { heldAgainst: 0, fits: 0 };
 export interface PlacingTerms<R extends Room> {
   readonly need: Need;
   readonly rooms: readonly R[];
+  readonly facts: NodeFacts;
+  /** Tasks that end first, and so hold no port. The rooms include their resources. */
+  readonly going?: readonly KnownTask[] | undefined;
   /** Tasks that count for the constraints. They may be left out where there are no constraints. */
   readonly tasks: readonly KnownTask[];
   /**
@@ -106,9 +113,11 @@ export class Placing<R extends Room> {
   private readonly amounts: Resources;
   /** All refusals share it. */
   private readonly needed: Refusal["needed"];
+  private readonly outside: OutsidePorts;
 
   constructor(private readonly terms: PlacingTerms<R>) {
-    const { need, rooms, heldAgainst } = terms;
+    const { need, rooms, heldAgainst, facts, going = [] } = terms;
+    this.outside = new OutsidePorts(need, facts, new Set(going.map(({ spec }) => spec.id)));
     const { cpus, memMiB, gpus = 0 } = need;
     this.amounts = { ...noResources, cpus, memMiB, gpus };
     this.needed = { cpus, memMiB, gpus };
@@ -159,8 +168,9 @@ export class Placing<R extends Room> {
     return this.examine(room).kind === "fits";
   }
 
-  /** Counts one more task on this node for the constraints. */
+  /** Counts one more task on this node for the constraints and the ports outside the range. */
   count(room: Pick<Room, "node" | "attributes">): void {
+    this.outside.take(room.node);
     let filledUp = false;
     for (const [attribute, spread] of this.spreads) {
       const { fewest } = spread;
@@ -177,7 +187,7 @@ export class Placing<R extends Room> {
   }
 
   private examine(room: Room): Verdict {
-    const { need, explainHeldPort, explainVolumes } = this.terms;
+    const { need, facts, explainVolumes } = this.terms;
     const { node, attributes, free } = room;
     const apart = explainVolumes?.(room);
     if (apart !== undefined) return refused({ node, rule: "volume", message: apart });
@@ -185,6 +195,8 @@ export class Placing<R extends Room> {
       const message = explainConstraint(constraint, { node, attributes, spread: this.spread });
       if (message !== undefined) return refused({ node, rule: "constraint", message, constraint });
     }
+    const foreign = facts.explainImage(need.image, node);
+    if (foreign !== undefined) return refused({ node, rule: "platform", message: foreign });
     const shortage = explainShortage(free, this.amounts);
     if (shortage !== undefined)
       return refused({
@@ -196,9 +208,14 @@ export class Placing<R extends Room> {
         // A copy, because the room changes in place.
         free: { cpus: free.cpus, memMiB: free.memMiB, gpus: free.gpus },
       });
-    const held = explainHeldPort?.(node);
+    return this.examinePorts(room);
+  }
+
+  private examinePorts({ node, free, nextPort, tasks }: Room): Verdict {
+    const { need, explainHeldPort } = this.terms;
+    const held = explainHeldPort?.(node) ?? this.outside.explain(node, tasks);
     if (held !== undefined) return refused({ node, rule: "port", message: held });
-    const choice = choosePorts(need, free.ports, room.nextPort);
+    const choice = choosePorts(need, free.ports, nextPort, this.outside.has);
     if (choice.kind === "refused") return refused({ node, rule: "port", message: choice.message });
     return { kind: "fits", ports: choice.ports, nextPort: choice.nextPort };
   }

@@ -20,7 +20,8 @@ export type PortChoice =
   | { readonly kind: "refused"; readonly message: string };
 
 /**
- * Chooses host ports for one task from the node's free ones. Fixed ports must be free. The search
+ * Chooses host ports for one task from the node's free ones. Fixed ports must be free, unless they
+ * lie outside the range: `OutsidePorts` looks after those. The search
  * for the others begins at `nextPort` and continues from the first port after the last one. So a
  * port that was just given back, which clients may still try, is used again last. This also keeps
  * the free ports in few ranges, so that offers stay short.
@@ -29,12 +30,14 @@ export function choosePorts(
   spec: Pick<Need, "ports" | "network">,
   free: readonly PortRange[],
   nextPort: number,
+  isOutside: (port: number) => boolean = noneOutside,
 ): PortChoice {
   let rest = free;
   let open = 0;
   for (const port of spec.ports) {
     const fixed = fixedPort(port, spec.network);
     if (fixed === undefined) open++;
+    else if (isOutside(fixed)) open += Number(isFronted(fixed, spec.network));
     else if (holdsPort(free, fixed)) rest = subtractPorts(rest, [singlePort(fixed)]);
     else return { kind: "refused", message: `port ${fixed} is ${notAmong(free)}` };
   }
@@ -50,12 +53,29 @@ export function choosePorts(
     return port;
   };
   const ports = spec.ports.map((port): TaskPort => {
-    const hostPort = fixedPort(port, spec.network) ?? take();
+    const fixed = fixedPort(port, spec.network);
+    const outside = fixed !== undefined && isOutside(fixed);
+    const front = outside && isFronted(fixed, spec.network);
+    const hostPort = fixed === undefined || front ? take() : fixed;
     const containerPort = spec.network === "host" ? hostPort : port.containerPort;
     const given = { name: port.name, containerPort, hostPort, protocol: port.protocol };
-    return port.public ? { ...given, public: true } : given;
+    const marked = port.public ? { ...given, public: true } : given;
+    if (front) return { ...marked, front: fixed };
+    return outside ? { ...marked, outside } : marked;
   });
   return { kind: "chosen", ports, nextPort: next };
+}
+
+const noneOutside = (): boolean => false;
+
+const dnsPort = 53;
+
+/**
+ * Covey's name server listens on this port of the node, so Docker cannot publish it. The task gets a
+ * port of the range, and packet rules lead its clients there.
+ */
+export function isFronted(port: number, network: Need["network"]): boolean {
+  return port === dnsPort && network === "bridge";
 }
 
 const rangesTold = 4;

@@ -52,6 +52,11 @@ function lackOf(what: Unplaced, refusals: readonly Refusal[]): [string, string] 
     ];
   if (all(({ rule }) => rule === "port"))
     return [`no node has the ports of '${name}' free for one ${unit}`, what.portsWayOut];
+  if (all(({ rule }) => rule === "platform"))
+    return [
+      `the image of '${name}' runs on no node`,
+      "Set 'platforms' of Image.build, or deploy again",
+    ];
   if (all(({ rule }) => rule === "constraint"))
     return [
       `the constraints of '${name}' leave no node for one ${unit}`,

@@ -6,13 +6,15 @@ import {
 } from "../../model/sharing/resources";
 import type { RankNode } from "../../model/sharing/room-want";
 import type { Need } from "./need";
+import type { NodeFacts } from "./node-facts";
 import type { KnownNodes } from "./nodes";
 import { Placing, type PlacingTerms, type Room, unranked } from "./placement";
 import { fixedPort } from "./ports";
 
 /** The resources that a node must have free for one task. */
-export function resourcesOf({ cpus, memMiB, gpus = 0, ports, network }: Need): Resources {
-  const fixed = ports.flatMap((port) => fixedPort(port, network) ?? []);
+export function resourcesOf(need: Need, { isInRange }: NodeFacts): Resources {
+  const { cpus, memMiB, gpus = 0, ports, network } = need;
+  const fixed = ports.flatMap((port) => fixedPort(port, network) ?? []).filter(isInRange);
   return { ...noResources, cpus, memMiB, gpus, ports: normalisePorts(fixed.map(singlePort)) };
 }
 

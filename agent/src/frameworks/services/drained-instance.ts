@@ -26,6 +26,7 @@ export function whyStays(
     supply: supply(),
     staying: [],
     going,
+    facts: state.nodes.facts,
     explainHeldPort: (node) => held.get(node),
   });
   if (placed > 0) return undefined;

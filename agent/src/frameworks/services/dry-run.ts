@@ -29,6 +29,7 @@ export function dryRun(state: SchedulerState, spec: ServiceSpec, supply: Supply)
     supply,
     staying,
     going,
+    facts: state.nodes.facts,
     explainHeldPort: (node) => held.get(node),
   });
   const placed = staying.length + found.placed;
@@ -59,6 +60,7 @@ function dryRunEverywhere(state: SchedulerState, spec: ServiceSpec, supply: Supp
     supply,
     staying,
     going: seen.filter((one) => !staying.includes(one)),
+    facts: state.nodes.facts,
     explainHeldPort: (node) => held.get(node),
   });
   const placed = nodes.filter((node) => found.nodes[node] !== undefined);

@@ -249,7 +249,7 @@ export function unplaceableSentence(spec: ServiceSpec, refusals: readonly Refusa
 function asUnplaced({ name, cpus, memMiB, sharedPorts, scale }: ServiceSpec): Unplaced {
   const portsWayOut =
     sharedPorts === undefined
-      ? "Leave 'hostPort' out, choose one that is free, or add it to 'resources.ports' of a node"
+      ? "Leave 'hostPort' out, choose one that is free, or add a node"
       : "Choose other 'sharedPorts', or add a node where they are free";
   return {
     name,

@@ -1,18 +1,13 @@
 import { leastOf } from "../../model/scale";
-import {
-  addResources,
-  noResources,
-  normalisePorts,
-  type PortRange,
-  type Resources,
-} from "../../model/sharing/resources";
+import { addResources, noResources, normalisePorts } from "../../model/sharing/resources";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { SchedulerState } from "./scheduler-state";
 import type { EverywherePlan } from "./everywhere";
 import type { Instance } from "./instance";
-import { Placing, unranked } from "../kit/placement";
+import { remembering } from "../kit/node-facts";
+import { Placing, type PlacingTerms, type Room, unranked } from "../kit/placement";
 import { fixedPort } from "../kit/ports";
 import { planService, plannedKills, spareInstances } from "./plan";
 import { lacksRoom, type ServiceState } from "./service-state";
@@ -77,7 +72,7 @@ function portCycle(state: SchedulerState, own: readonly Spare[], at: Instant): S
   const holders = ({ service: { spec }, instance: { node } }: Spare): Spare[] => {
     const wanted = spec.ports.map((port) => fixedPort(port, spec.network));
     const holds = ({ spec: { ports } }: Instance): boolean =>
-      ports.some(({ hostPort }) => wanted.includes(hostPort));
+      ports.some(({ hostPort, front }) => wanted.includes(front ?? hostPort));
     return all.filter(({ instance }) => instance.node === node && holds(instance));
   };
   for (const first of own) {
@@ -92,8 +87,8 @@ function portCycle(state: SchedulerState, own: readonly Spare[], at: Instant): S
 
 /** Whether each new instance fits with its predecessor's resources and the others' ports. */
 function fitTogether(state: SchedulerState, cycle: readonly Spare[], at: Instant): boolean {
-  const ports = cycle.flatMap(({ instance }) => taskResources(instance.spec).ports);
-  return cycle.every((one) => wouldMakeRoom(state, one, ports, at));
+  const all = cycle.map(({ instance }) => instance);
+  return cycle.every((one) => wouldMakeRoom(state, one, all, at));
 }
 
 /** Does the same for a service with an instance on each node. */
@@ -106,23 +101,23 @@ function killElsewhere(
   if (kills.length > 0)
     return kills.map(({ instance, reason }) => kill(state, instance, reason, at));
   if (!lacksRoom(service)) return [];
+  const terms = { need: service.spec, facts: remembering(state.nodes.facts) };
   const old = spare.find(
-    (one) =>
-      !hasRoom(state, service, one.node, noResources) &&
-      hasRoom(state, service, one.node, taskResources(one.spec)),
+    (one) => !hasRoom(state, terms, one.node) && hasRoom(state, terms, one.node, one),
   );
   if (!old) return [];
   state.change(service.spec.name, { unplaced: false });
   return [kill(state, old, `makes room for version ${service.version}`, at)];
 }
 
-/** Whether an instance fits on the node with the resources that were left there and `more`. */
+/** Whether an instance fits on the node with the resources that were left there, once `old` is gone. */
 function hasRoom(
   state: SchedulerState,
-  { spec: need }: ServiceState,
+  terms: Pick<PlacingTerms<Room>, "need" | "facts">,
   node: string,
-  more: Resources,
+  old?: Instance,
 ): boolean {
+  const more = old ? taskResources(old.spec) : noResources;
   const seen = state.nodes.lastSeen.get(node);
   const room = {
     node,
@@ -131,7 +126,13 @@ function hasRoom(
     nextPort: seen?.nextPort ?? 0,
     ...unranked,
   };
-  const placing = new Placing({ need, rooms: [room], tasks: [], heldAgainst: () => 0 });
+  const placing = new Placing({
+    ...terms,
+    going: old && [old],
+    rooms: [room],
+    tasks: [],
+    heldAgainst: () => 0,
+  });
   return placing.next().kind === "placed";
 }
 
@@ -143,16 +144,17 @@ export function killAgain(state: SchedulerState, name: string, at: Instant): Sch
     .map((one) => kill(state, one, "it did not end after the first kill", at));
 }
 
-/** Whether a new instance would fit on the node of this old one if that were gone and `ports` free. */
+/** Whether a new instance would fit on the node of this old one if that were gone, and the ports of `others` free. */
 function wouldMakeRoom(
   state: SchedulerState,
   { service, instance: spare }: Spare,
-  ports: readonly PortRange[],
+  others: readonly Instance[],
   at: Instant,
 ): boolean {
   const { node } = spare;
   const seen = state.nodes.lastSeen.get(node);
   const own = taskResources(spare.spec);
+  const ports = others.flatMap(({ spec }) => taskResources(spec).ports);
   const given = { ...own, ports: normalisePorts([...own.ports, ...ports]) };
   const room = {
     node,
@@ -163,7 +165,7 @@ function wouldMakeRoom(
   };
   const terms = state.placingTerms(service, [room], at);
   const tasks = terms.tasks.filter((one) => one !== spare);
-  return new Placing({ ...terms, tasks }).next().kind === "placed";
+  return new Placing({ ...terms, tasks, going: [spare, ...others] }).next().kind === "placed";
 }
 
 export function kill(

@@ -2,6 +2,7 @@ import type { Offer } from "../../model/sharing/offer";
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources, type TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
+import { remembering } from "../kit/node-facts";
 import { leavingRefusal } from "../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
@@ -122,10 +123,11 @@ function launchOnEach(
   const { spec: need, refusals } = service;
   const held = state.heldPorts(need);
   const explainHeldPort = (node: string): string | undefined => held.get(node);
+  const common = { need, facts: remembering(state.nodes.facts), explainHeldPort };
   let left = offered.wanted;
   for (const room of offered.rooms) {
     refusals.delete(room.node);
-    const terms = { need, rooms: [room], tasks: [], heldAgainst: () => 0, explainHeldPort };
+    const terms = { ...common, rooms: [room], tasks: [], heldAgainst: () => 0 };
     const [refusal] = offered.launch(new Placing(terms)) ?? [];
     if (refusal) refusals.set(room.node, refusal);
     else left--;

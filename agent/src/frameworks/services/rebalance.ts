@@ -183,5 +183,6 @@ function isBoundToNodes({
 function hasRoom(state: SchedulerState, need: ServiceSpec, node: string, all: Supply): boolean {
   const supply = { ...all, nodes: all.nodes.filter((one) => one.node === node) };
   const staying = [...state.counts(need.name).instances.values()];
-  return forecast({ need, count: 1, supply, staying, going: [] }).placed === 1;
+  const { facts } = state.nodes;
+  return forecast({ need, count: 1, supply, facts, staying, going: [] }).placed === 1;
 }

@@ -12,7 +12,11 @@ export function wantsOf(state: SchedulerState, service: ServiceState, at: Instan
   const firm = state.firmLaunchable(service, at);
   const count = firm > 0 ? firm : state.launchable(service, at);
   if (count === 0 || (firm > 0 && !unplaced)) return [];
-  const want = { workload: spec.name, need: resourcesOf(spec), yields: firm === 0 };
+  const want = {
+    workload: spec.name,
+    need: resourcesOf(spec, state.nodes.facts),
+    yields: firm === 0,
+  };
   const members = state.membersPlan(service, at.nowMs)?.launch;
   if (members)
     return [...members].map(([member, need]) => ({

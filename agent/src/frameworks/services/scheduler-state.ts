@@ -9,6 +9,7 @@ import { noBackoff } from "../kit/backoff";
 import { type EverywherePlan, planEverywhere } from "./everywhere";
 import type { Instance } from "./instance";
 import { serviceOf } from "./instance";
+import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
 import type { Volumes } from "../kit/volume-places";
@@ -45,7 +46,7 @@ export type StepOf = (spec: ServiceSpec, version: string, at: Instant) => StepSt
  */
 export class SchedulerState {
   readonly services = new Map<string, ServiceState>();
-  readonly nodes = new KnownNodes((node, change) => this.recount(node, change));
+  readonly nodes: KnownNodes;
   readonly agenda = new Agenda();
   /** Services that want to launch instances. */
   readonly seeking = new Set<string>();
@@ -69,7 +70,10 @@ export class SchedulerState {
     readonly random: Random,
     private readonly stepOf: StepOf = () => ({ state: "succeeded" }),
     private readonly isPromoted: IsPromoted = () => true,
-  ) {}
+    facts: NodeFacts = noFacts,
+  ) {
+    this.nodes = new KnownNodes(facts, (node, change) => this.recount(node, change));
+  }
 
   instance(task: TaskSpec): Instance | undefined {
     return this.countsByService.get(serviceOf(task))?.instances.get(task.id);
@@ -361,6 +365,7 @@ export class SchedulerState {
     return {
       need,
       rooms,
+      facts: this.nodes.facts,
       tasks: own.filter((one) => !predecessors.has(one)),
       heldAgainst: (node) =>
         crowdOn(node) -

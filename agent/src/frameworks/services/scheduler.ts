@@ -1,3 +1,4 @@
+import type { NodeFacts } from "../kit/node-facts";
 import type { DryRunView, ServiceView, Supply, WhyView } from "../../contract/index";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { balancerStatus } from "../../model/rollout";
@@ -53,6 +54,7 @@ export interface VersionsKnown {
 
 /** The scheduler's questions about the cluster's room, beside its offers. */
 export interface RoomsKnown {
+  readonly facts?: NodeFacts | undefined;
   readonly supply: () => Supply;
   readonly isRoomComing: (want: RoomWant) => boolean;
 }
@@ -88,7 +90,7 @@ export class ServicesScheduler {
     private readonly rooms?: RoomsKnown,
   ) {
     const isPromoted: IsPromoted = (...version) => versions.isPromoted(...version);
-    this.state = new SchedulerState(random, stepOf, isPromoted);
+    this.state = new SchedulerState(random, stepOf, isPromoted, rooms?.facts);
     this.rebalancer = new Rebalancer(this.state);
   }
 

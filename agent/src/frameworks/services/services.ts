@@ -1,3 +1,4 @@
+import type { NodeFacts } from "../kit/node-facts";
 import type {
   CertificateView,
   DryRunView,
@@ -50,6 +51,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
 
 /** The adapters and frameworks that services call. A scheduler outside the master has none. */
 interface ServicesWorld {
+  readonly facts?: NodeFacts;
   readonly catalog?: Pick<Catalog, "revokeKeys">;
   readonly askMember?: AskMember;
   readonly certificates?: {
@@ -102,6 +104,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
       {
+        facts: world.facts,
         supply: () => host.supply(),
         isRoomComing: (want) => host.pool?.isRoomComing(want) ?? false,
       },

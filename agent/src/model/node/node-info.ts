@@ -9,6 +9,8 @@ export interface NodeInfo {
   /** The part of `resources` that the node's configuration reserves for roles. undefined: none. */
   readonly reserved?: readonly Portion[] | undefined;
   readonly attributes: Readonly<Record<string, string>>;
+  /** The ports on which the agent and its Consul listen. undefined: the agent is too old to say. */
+  readonly ownPorts?: readonly number[] | undefined;
   readonly voter: boolean;
   readonly version: string;
   /**

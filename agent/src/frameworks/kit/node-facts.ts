@@ -1,0 +1,70 @@
+import { olderAgents } from "../../contract/index";
+import { holdsPort } from "../../model/sharing/resources";
+import type { TaskSpec } from "../../model/task/task";
+import type { FrameworkHost } from "../../ports/framework";
+
+/** What the master knows about nodes beyond their offers. */
+export interface NodeFacts {
+  /** Whether any node has the port in its range. */
+  readonly isInRange: (port: number) => boolean;
+  /** The ports on which the node's agent and its Consul listen. */
+  readonly ownPortsOf: (node: string) => readonly number[];
+  /** The tasks of all frameworks that have not ended on the node, or are about to start there. */
+  readonly tasksOn: (node: string) => readonly TaskSpec[];
+  /** Why no task gets a port outside the ranges yet. undefined: tasks may. */
+  readonly explainOlder: () => string | undefined;
+  /** Why the image cannot run on the node. undefined: nothing is known against it. */
+  readonly explainImage: (image: string, node: string) => string | undefined;
+}
+
+/** A scheduler outside the master knows only its offers, so it takes all ports from them. */
+export const noFacts: NodeFacts = {
+  isInRange: () => true,
+  ownPortsOf: () => [],
+  tasksOn: () => [],
+  explainOlder: () => undefined,
+  explainImage: () => undefined,
+};
+
+interface Others extends Pick<NodeFacts, "explainImage"> {
+  /** Tasks that a framework has placed on the node, and that the master has not heard of. */
+  readonly heldOn: (node: string) => readonly TaskSpec[];
+}
+
+/** An older master would count such a port as a resource that its node does not have. */
+const outsidePart = { part: "a host port outside the nodes' range", since: "0.3.0" };
+
+export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): NodeFacts {
+  const { master } = host;
+  if (!master) return noFacts;
+  const agents = (): { name: string; version: string }[] => {
+    const { gone = {} } = host.desired();
+    const all = [...(host.agents?.() ?? [])].map(([name, version]) => ({ name, version }));
+    return all.filter(({ name }) => !gone[name]);
+  };
+  return {
+    isInRange: (port) =>
+      Object.keys(host.desired().nodes).some((node) =>
+        holdsPort(master.infoOf(node)?.resources.ports ?? [], port),
+      ),
+    ownPortsOf: (node) => master.infoOf(node)?.ownPorts ?? [],
+    tasksOn: (node) => [...master.tasksOn(node), ...heldOn(node)],
+    explainOlder: () => olderAgents(outsidePart, agents()),
+    explainImage,
+  };
+}
+
+/** Asks only once about the whole cluster, for a caller that looks at each node by itself. */
+export function remembering(facts: NodeFacts): NodeFacts {
+  const inRange = new Map<number, boolean>();
+  let older: { readonly why: string | undefined } | undefined;
+  return {
+    ...facts,
+    isInRange: (port) => {
+      const found = inRange.get(port) ?? facts.isInRange(port);
+      inRange.set(port, found);
+      return found;
+    },
+    explainOlder: () => (older ??= { why: facts.explainOlder() }).why,
+  };
+}
