@@ -1,0 +1,104 @@
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { contextOf, type Source, sourceHash } from "./source-hash";
+
+let folder: string;
+
+function write(files: Readonly<Record<string, string>>): void {
+  for (const [path, text] of Object.entries(files)) {
+    fs.mkdirSync(dirname(join(folder, path)), { recursive: true });
+    fs.writeFileSync(join(folder, path), text);
+  }
+}
+
+function hash(more: Partial<Source> = {}): Promise<string> {
+  const none = { dockerfile: null, target: null, args: null, platforms: null, revision: null };
+  return sourceHash({ name: "app", folder, ...none, ...more });
+}
+
+beforeEach(() => {
+  folder = fs.mkdtempSync(join(tmpdir(), "covey-hash-"));
+  write({
+    Dockerfile: "FROM scratch\n",
+    "src/main.js": "1",
+    ".dockerignore": "logs\nDockerfile\n",
+  });
+});
+
+afterEach(() => fs.rmSync(folder, { recursive: true, force: true }));
+
+it.each<[string, () => void]>([
+  ["a content", () => write({ "src/main.js": "2" })],
+  ["a name", () => fs.renameSync(join(folder, "src/main.js"), join(folder, "src/other.js"))],
+  ["an executable bit", () => fs.chmodSync(join(folder, "src/main.js"), 0o755)],
+  ["an empty folder", () => fs.mkdirSync(join(folder, "empty"))],
+  ["a link that leads nowhere", () => fs.symlinkSync("/nowhere", join(folder, "link"))],
+  ["the Dockerfile, although it is ignored", () => write({ Dockerfile: "FROM other\n" })],
+])("%s changes the hash", async (_what, change) => {
+  const before = await hash();
+  change();
+  expect(await hash()).not.toBe(before);
+});
+
+it("times, other permissions, ignored files and the folder's place do not", async () => {
+  const before = await hash({ args: { A: "1", B: "2" } });
+  fs.utimesSync(join(folder, "src/main.js"), 1, 1);
+  fs.chmodSync(join(folder, "src/main.js"), 0o664);
+  write({ "logs/today": "x" });
+  fs.renameSync(folder, (folder += "-moved"));
+  expect(await hash({ args: { B: "2", A: "1" } })).toBe(before);
+});
+
+it("each option of the build changes the hash", async () => {
+  const options = [
+    {},
+    { target: "a" },
+    { revision: "a" },
+    { args: { A: "" } },
+    { platforms: ["linux/arm64"] },
+  ];
+  expect(new Set(await Promise.all(options.map(hash))).size).toBe(options.length);
+});
+
+it("the Dockerfile's own ignore file wins over the folder's", async () => {
+  write({ "Dockerfile.dockerignore": "src\n" });
+  const before = await hash();
+  write({ "src/main.js": "2" });
+  expect(await hash()).toBe(before);
+  write({ "logs/today": "x" });
+  expect(await hash()).not.toBe(before);
+});
+
+it.each([
+  ["a", "B.md b.md c/a/f c/d.md"],
+  ["\uFEFFa\r\nc\r\n", "B.md b.md"],
+  ["b.md\n# a\n/c/", "B.md a/f a/g.md"],
+  ["*\n!a/f", "a/f"],
+  ["*\n!**/*.md", "B.md a/g.md b.md c/d.md"],
+  ["c\n!c/*/f\n*.md\na", "c/a/f"],
+])("the rules %j leave %s", (rules, left) => {
+  fs.rmSync(folder, { recursive: true });
+  write({ "a/f": "", "a/g.md": "", "b.md": "", "B.md": "", "c/a/f": "", "c/d.md": "" });
+  const files = [...contextOf(folder, rules)].filter(({ entry }) => entry.isFile());
+  expect(files.map(({ path }) => path).join(" ")).toBe(left);
+});
+
+it.each([
+  "terraform.shop.tfstate",
+  "deploy/terraform.tfstate.backup",
+  "deploy/cdktf.out/manifest.json",
+  ".terraform/terraform.tfstate",
+])("%s is refused until the advised lines ignore it", async (path) => {
+  write({ [path]: "{}" });
+  const { detail } = (await hash().catch((error: unknown) => error)) as { detail: string };
+  expect(detail).toContain("hold the keys of the cluster");
+  write({ ".dockerignore": detail.split("\n\n")[1] ?? "" });
+  await expect(hash()).resolves.toMatch(/^[0-9a-f]{32}$/);
+});
+
+it("a missing Dockerfile is named", async () => {
+  await expect(hash({ dockerfile: "other" })).rejects.toMatchObject({
+    detail: expect.stringContaining(`${folder}/other does not exist`) as string,
+  });
+});
