@@ -9,14 +9,14 @@ import { chooseKeepers } from "./keepers";
 
 /** A keeper that is away for this long is replaced. One whose disk refuses is spared for as long. */
 const patienceMs = 600_000;
+/** A connected node that does not answer is asked again and again for this long. */
+const insistMs = 30_000;
 const askedAtOnce = 8;
 
 /** The last answer of a node. */
 interface Holding {
   readonly held: ReadonlySet<string>;
   readonly leftBytes: number;
-  /** Tells the process that has answered from a later one, whose disk may be another. */
-  readonly startedAtMs: number | undefined;
 }
 
 interface Trouble {
@@ -30,6 +30,8 @@ type Host = Pick<FrameworkHost, "clock" | "desired" | "master" | "recovering">;
 /** Knows which node has which blob, and brings every blob to the keepers. */
 export class Copies {
   private readonly holdings = new Map<string, Holding>();
+  /** When each answering process started: a later one may have another disk. */
+  private readonly known = new Map<string, number | undefined>();
   private readonly silent = new Map<string, Trouble>();
   private readonly refusing = new Map<string, Trouble>();
   private readonly asking = new Semaphore(askedAtOnce);
@@ -41,7 +43,7 @@ export class Copies {
     private readonly self: string,
   ) {}
 
-  /** Whether every available node has been asked in this term. */
+  /** Whether every available node has answered in this term, or has had its time. */
   isSurveyed = false;
 
   /** The nodes whose agents are connected. */
@@ -69,6 +71,11 @@ export class Copies {
     return [...this.refusing, ...this.silent].map(([node, { why }]) => `${node}: ${why}`);
   }
 
+  /** The next round asks every node. An order whose answer was lost may have left blobs anywhere. */
+  surveyAgain(): void {
+    this.known.clear();
+  }
+
   /**
    * Orders all blobs to the keepers, and lets other nodes remove what the keepers have. Resolves to
    * whether another round would do more.
@@ -79,7 +86,7 @@ export class Copies {
     this.noteAbsence();
     const unasked = this.available().filter((node) => !this.isKnown(node));
     await Promise.all(unasked.map((node) => this.ask(node, { keep: [] })));
-    this.isSurveyed ||= !wasRecovering;
+    this.isSurveyed ||= !wasRecovering && !this.awaitsAnswer();
     const keepers = this.keepers();
     const spare = (some: readonly Blob[]): string[] | undefined =>
       maySweep ? some.map(({ digest }) => digest) : undefined;
@@ -88,13 +95,17 @@ export class Copies {
     // Another node keeps each blob until all keepers have just confirmed it.
     const short = blobs.filter(({ digest }) => !keepers.every((node) => this.has(node, digest)));
     const others = [...this.holdings]
-      .filter(
-        ([node, { held }]) => (held.size > 0 || node === this.self) && !keepers.includes(node),
-      )
+      .filter(([node, { held, leftBytes }]) => held.size + leftBytes > 0 || node === this.self)
+      .filter(([node]) => !keepers.includes(node))
       .map(([node]) => this.ask(node, { keep: [], spare: spare(short) }));
     await Promise.all(others);
-    const isCopying = keepers.some((node) => (this.holdings.get(node)?.leftBytes ?? 0) > 0);
-    return wasRecovering || this.keepers().join() !== keepers.join() || isCopying;
+    const isCopying = keepers.some((node) => this.leftBytesOn(node) > 0);
+    return (
+      !this.isSurveyed ||
+      this.awaitsAnswer() ||
+      this.keepers().join() !== keepers.join() ||
+      isCopying
+    );
   }
 
   /**
@@ -115,12 +126,26 @@ export class Copies {
     const whole = chosen.filter((node) => blobs.every(({ digest }) => this.has(node, digest)));
     if (whole.length >= needed) return undefined;
     const copying = chosen.flatMap((node) => {
-      const { leftBytes = 0 } = this.holdings.get(node) ?? {};
-      return leftBytes > 0 && !isUnfit(node) ? `${node} lacks ${sizeText(leftBytes)}` : [];
+      const leftBytes = this.leftBytesOn(node);
+      return leftBytes > 0 ? `${node} lacks ${sizeText(leftBytes)}` : [];
     });
     const lack = `${needed} nodes must have the image: ${[...copying, ...this.troubles()].join("; ")}`;
     if (nodes.filter(({ name }) => !this.refusing.has(name)).length >= needed) return lack;
+    // The next attempt asks them all again, because the user may free space on any of them.
+    this.refusing.clear();
     throw new ControlError("conflict", `${lack}. Free space there, or add a node`);
+  }
+
+  /** 0 for a node that refuses, because it copies nothing. */
+  private leftBytesOn(node: string): number {
+    return this.refusing.has(node) ? 0 : (this.holdings.get(node)?.leftBytes ?? 0);
+  }
+
+  private awaitsAnswer(): boolean {
+    const latelyMs = this.host.clock.nowMs() - insistMs;
+    return [...this.silent].some(
+      ([node, { sinceMs }]) => sinceMs > latelyMs && this.isAttached(node),
+    );
   }
 
   private keepers(): string[] {
@@ -140,8 +165,7 @@ export class Copies {
   }
 
   private isKnown(node: string): boolean {
-    const holding = this.holdings.get(node);
-    return holding !== undefined && holding.startedAtMs === this.startOf(node);
+    return this.known.has(node) && this.known.get(node) === this.startOf(node);
   }
 
   private startOf(node: string): number | undefined {
@@ -154,8 +178,8 @@ export class Copies {
 
   private noteAbsence(): void {
     const names = new Set(this.nodes().map(({ name }) => name));
-    for (const known of [this.holdings, this.silent, this.refusing])
-      for (const node of known.keys()) if (!names.has(node)) known.delete(node);
+    for (const byNode of [this.holdings, this.known, this.silent, this.refusing])
+      for (const node of byNode.keys()) if (!names.has(node)) byNode.delete(node);
     for (const node of names) if (!this.isAttached(node)) this.noteSilence(node, "it is away");
     const longAgoMs = this.host.clock.nowMs() - patienceMs;
     for (const [node, { sinceMs }] of this.refusing)
@@ -166,6 +190,7 @@ export class Copies {
     const { sinceMs = this.host.clock.nowMs() } = this.silent.get(node) ?? {};
     this.silent.set(node, { why, sinceMs });
     this.holdings.delete(node);
+    this.known.delete(node);
   }
 
   /** Never rejects. A node that does not answer counts as holding nothing. */
@@ -174,7 +199,8 @@ export class Copies {
     try {
       if (!this.isAttached(node)) throw new Error("it is away");
       const { held, leftBytes, refusal } = await this.asking.run(() => this.order(node, order));
-      this.holdings.set(node, { held: new Set(held), leftBytes, startedAtMs });
+      this.holdings.set(node, { held: new Set(held), leftBytes });
+      this.known.set(node, startedAtMs);
       this.silent.delete(node);
       if (refusal !== undefined)
         this.refusing.set(node, { why: refusal, sinceMs: this.host.clock.nowMs() });

@@ -32,6 +32,8 @@ export const imagesFramework: BuiltInFramework<ImagesCommands> = {
 export interface ImagesWorld {
   readonly orderBlobs: OrderBlobs;
   readonly uploads: LayerUploads;
+  /** How often the master looks for versions that nobody needs. undefined: every hour. */
+  readonly markEveryMs?: number;
 }
 
 /**
@@ -59,7 +61,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     const copies = (this.copies = new Copies(host, world.orderBlobs, world.uploads.node));
     const marks = (this.marks = new Marks(host, records, users));
     this.views = new ImageViews({ host, records, copies, marks });
-    this.markAtMs = host.clock.nowMs() + markEveryMs;
+    this.markAtMs = host.clock.nowMs() + (world.markEveryMs ?? markEveryMs);
     this.commands = {
       images: () => this.list(),
       image: (name) => this.view(name),
@@ -190,7 +192,8 @@ export class ImagesFramework implements Framework<ImagesCommands> {
   private readOrMark(): Promise<void> {
     const nowMs = this.host.clock.nowMs();
     if (nowMs < this.markAtMs) return this.read();
-    this.markAtMs = nowMs + markEveryMs;
+    this.markAtMs = nowMs + (this.world.markEveryMs ?? markEveryMs);
+    this.copies.surveyAgain();
     return this.marks.removeUnused();
   }
 }

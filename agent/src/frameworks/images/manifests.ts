@@ -21,9 +21,9 @@ export interface Config {
 }
 
 interface ConfigJson {
-  readonly os?: string;
-  readonly architecture?: string;
-  readonly variant?: string;
+  readonly os?: unknown;
+  readonly architecture?: unknown;
+  readonly variant?: unknown;
   readonly rootfs?: { readonly diff_ids?: unknown } | null;
 }
 
@@ -39,7 +39,8 @@ function readConfig(text: string, index: number): Config {
   const wrong = (rule: string): ControlError =>
     new ControlError("invalid", `configs[${index}] must be an image's configuration ${rule}`);
   const { os, architecture, variant, rootfs } = parsed(text) ?? {};
-  const platform = [os, architecture, variant].filter(Boolean).join("/");
+  const parts = [os, architecture, variant].filter(Boolean);
+  const platform = parts.every((part) => typeof part === "string") ? parts.join("/") : "";
   if (!platformPattern.regex.test(platform)) throw wrong(`for ${platformPattern.rule}`);
   const layers: unknown = rootfs?.diff_ids;
   if (!isDigests(layers) || layers.length > imageLimits.layers)

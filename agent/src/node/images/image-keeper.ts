@@ -43,7 +43,8 @@ export class ImageKeeper {
 
   async obey({ keep, spare }: BlobOrder): Promise<BlobReport> {
     const missing = (await this.look(keep)).missing;
-    if (spare) await this.tidy(spare);
+    if (spare) await this.own.sweep(new Set(spare));
+    await this.tidy();
     const lack = missing.length > 0 ? await this.own.lackOfRoom(this.leftOf(missing)) : undefined;
     const copies = lack === undefined ? missing.map((blob) => this.copy(blob)) : [];
     await withinMs(this.world.clock, answerWithinMs, Promise.all(copies));
@@ -70,19 +71,22 @@ export class ImageKeeper {
     return bytesOf(missing) - bytesOf(done);
   }
 
-  private async tidy(spare: readonly string[]): Promise<void> {
-    await this.own.sweep(new Set(spare));
+  private async tidy(): Promise<void> {
     await this.uploads.expire();
     const nowMs = this.world.clock.nowMs();
     if (nowMs < this.checkAtMs) return;
     this.checkAtMs = nowMs + checkEveryMs;
-    void this.checkAll().catch((error: unknown) =>
-      this.world.log.warn("cannot check the blobs of images", { error: errorMessage(error) }),
-    );
+    void this.checkAll();
   }
 
+  /** Never rejects. A blob that cannot be read does not keep the others from their check. */
   private async checkAll(): Promise<void> {
-    for (const { digest } of await this.own.want([])) await this.own.doubt(digest);
+    const warn = (error: unknown): [] => {
+      this.world.log.warn("cannot check a blob of an image", { error: errorMessage(error) });
+      return [];
+    };
+    for (const { digest } of await this.own.want([]).catch(warn))
+      await this.own.doubt(digest).catch(warn);
   }
 
   /** Never rejects. The next order repeats a copy that has failed. */

@@ -5,7 +5,7 @@ import { ControlError } from "../../ports/control";
 import type { BlobDraft, Hash, LayerUploads } from "../../ports/images";
 import type { BlobsWorld, OwnBlobs } from "./own-blobs";
 
-/** More unfinished uploads replace the oldest. */
+/** More unfinished uploads replace the one that has rested longest. */
 const openAtMost = 32;
 
 interface Open {
@@ -24,7 +24,7 @@ interface Open {
  * appended, and an upload can go on from any machine at any offset.
  */
 export class Uploads implements LayerUploads {
-  /** By layer, the oldest first. */
+  /** By layer, in the order of their last pieces. */
   private readonly open = new Map<string, Open>();
   private readonly whole = new Map<string, Blob>();
   private readonly turn = new Semaphore(1);
@@ -62,6 +62,7 @@ export class Uploads implements LayerUploads {
     const hash = this.world.codec.sha256();
     hash.update(data);
     const blob = { digest: hash.digest(), bytes: data.length };
+    await this.blobs.doubt(blob.digest).catch(() => undefined);
     if (await this.has(blob)) return blob;
     await this.blobs.write(blob, [data]).catch((error: unknown) => {
       throw this.refusal(error);
@@ -81,7 +82,9 @@ export class Uploads implements LayerUploads {
     { layer, data, isLast }: LayerPiece,
     plain: Uint8Array,
   ): Promise<LayerUpload> {
-    const upload = this.open.get(layer) ?? (await this.begin(layer));
+    const upload = this.open.get(layer) ?? (await this.begin());
+    this.open.delete(layer);
+    this.open.set(layer, upload);
     await upload.draft.append(data);
     upload.plain.update(plain);
     upload.packed.update(data);
@@ -92,14 +95,12 @@ export class Uploads implements LayerUploads {
     return { layer, offset: upload.offset, isWhole: isLast };
   }
 
-  private async begin(layer: string): Promise<Open> {
+  private async begin(): Promise<Open> {
     const { shelf, codec } = this.world;
     const [oldest] = this.open.keys();
     if (oldest !== undefined && this.open.size >= openAtMost) await this.drop(oldest);
     const hashes = { plain: codec.sha256(), packed: codec.sha256() };
-    const upload = { draft: await shelf.draft(), ...hashes, offset: 0, bytes: 0, usedMs: 0 };
-    this.open.set(layer, upload);
-    return upload;
+    return { draft: await shelf.draft(), ...hashes, offset: 0, bytes: 0, usedMs: 0 };
   }
 
   private async finish(layer: string, { draft, plain, packed, bytes }: Open): Promise<void> {
