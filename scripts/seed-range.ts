@@ -14,7 +14,7 @@ interface SeedRangeOptions {
   /** Runs only the first seed, however long it takes. */
   readonly only: boolean;
   /** undefined: the cluster's own simulation. */
-  readonly subject?: "jobs" | "volumes" | "pool" | undefined;
+  readonly subject?: "jobs" | "volumes" | "pool" | "images" | undefined;
 }
 
 /**

@@ -5,7 +5,7 @@
  * no rule was broken; for a broken rule it shows the shortest sequence of faults. A seed's hash is
  * the same on every machine. With `--jobs`, each seed is a year of jobs, held against what their
  * definitions promise. With `--volumes`, the clusters have volumes, held against their rules.
- * With `--pool`, their services scale and yield.
+ * With `--pool`, their services scale and yield. With `--images`, they keep own images.
  */
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -25,7 +25,7 @@ interface Options {
   readonly cores: number;
   /** Prints a line for each seed. */
   readonly each: boolean;
-  readonly subject: "jobs" | "volumes" | "pool" | undefined;
+  readonly subject: "jobs" | "volumes" | "pool" | "images" | undefined;
 }
 
 function parseOptions(): Options {
@@ -38,11 +38,12 @@ function parseOptions(): Options {
       each: { type: "boolean", default: false },
       volumes: { type: "boolean", default: false },
       pool: { type: "boolean", default: false },
+      images: { type: "boolean", default: false },
       jobs: { type: "boolean", default: false },
     },
   });
   const { seed, each } = values;
-  const subject = (["jobs", "volumes", "pool"] as const).find((name) => values[name]);
+  const subject = (["jobs", "volumes", "pool", "images"] as const).find((name) => values[name]);
   if (seed !== undefined && values["from-seed"] !== undefined)
     throw new Error("--seed is one seed alone, --from-seed the first of many: give one of them");
   const hours = Number(values.hours);
