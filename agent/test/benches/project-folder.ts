@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { Command } from "commander";
 import { registerCommands } from "../../src/cli/commands";
 import type { Workbench } from "../../src/cli/init/workbench";
@@ -33,11 +34,11 @@ export class ProjectFolder {
   }
 
   text(name: string): string {
-    return this.files[`${this.path}/${name}`] ?? "";
+    return this.files[join(this.path, name)] ?? "";
   }
 
   put(name: string, text: string): void {
-    this.files[`${this.path}/${name}`] = text;
+    this.files[join(this.path, name)] = text;
   }
 
   async init(...words: string[]): Promise<{ code: number; out: string; error: string }> {
@@ -48,7 +49,7 @@ export class ProjectFolder {
       out: (text) => (shown.out += text),
       error: (text) => (shown.error += text),
       readFile: (path) => this.#read(path),
-      listFolder: (path) => this.#below(path),
+      listFolder: (path) => [...new Set(this.#below(path).map((one) => one.split("/")[0]!))],
       outputOf: (_program, options) => this.#sshSettings(options),
       exit: (code) => {
         throw Object.assign(new Error("exit"), { exit: code });

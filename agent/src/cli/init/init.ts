@@ -73,6 +73,7 @@ function lookAround(terminal: Terminal, workbench: Workbench): Surroundings {
   return {
     folder,
     names: terminal.listFolder(folder),
+    has: (name) => exists(join(folder, name)),
     read: (name) => readIfThere(join(folder, name), terminal),
     hasPackage: (name) =>
       upwards(folder).some((one) => exists(join(one, "node_modules", name, "package.json"))),

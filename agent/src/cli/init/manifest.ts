@@ -14,7 +14,8 @@ const kinds = [
 export class Manifest {
   private constructor(
     readonly text: string,
-    private readonly declared: readonly string[],
+    /** The names of its packages. */
+    readonly declared: readonly string[],
   ) {}
 
   static create(name: string): Manifest {

@@ -33,6 +33,12 @@ export function planProgram(around: Surroundings, wish: Wish): Step & { readonly
   };
 }
 
+/** Whether the program builds an image, or will once the user has followed the advice. */
+export function willBuild({ read }: Surroundings, file: string): boolean {
+  const text = (file === "" ? undefined : read(file)) ?? "";
+  return !imports(text, "covey") || text.includes("Image.build(");
+}
+
 function advise(where: string, wish: Wish): Step {
   const code = additionOf(wish)
     .trimEnd()
@@ -70,7 +76,8 @@ function describe(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
   const where = wish.machines.length === 0 ? " on this machine" : "";
-  return `a cluster of ${nodes === 1 ? "one node" : `${nodes} nodes`}${where} and a web service${remarkOn(nodes, voters)}`;
+  const from = wish.app ? ` from ${wish.app.folder}/Dockerfile` : "";
+  return `a cluster of ${nodes === 1 ? "one node" : `${nodes} nodes`}${where} and a web service${from}${remarkOn(nodes, voters)}`;
 }
 
 /** Why not all nodes vote. */

@@ -1,10 +1,12 @@
 import { basename, join } from "node:path";
 import { UsageError } from "../usage-error";
+import { planIgnoreFile } from "./docker-ignore";
 import type { Machine } from "./machine";
 import { Manifest } from "./manifest";
 import { domainOf, labelOf } from "./name";
-import { planProgram } from "./plan-program";
-import { consoleOf, type Wish } from "./program";
+import { findOwnApp, type OwnApp } from "./own-app";
+import { planProgram, willBuild } from "./plan-program";
+import { consoleOf, hasTcpPort, type Wish } from "./program";
 import { settingsFiles } from "./settings";
 import type { Step, Surroundings } from "./surroundings";
 import { engineRemark, packageManagerOf, packagesOf, runsCdktn, type Engine } from "./toolchain";
@@ -48,6 +50,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     machines: options.machines,
     taken: around.addresses,
     domain: options.domain === undefined ? undefined : domainOf(options.domain),
+    app: findOwnApp(around),
   };
   const manager = packageManagerOf(around.names, around.userAgent);
   const program = planProgram(around, wish);
@@ -55,6 +58,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     program,
     settingsFiles(around, { ...options, run: manager.run, program: program.file }),
     planManifest(before, text, engine),
+    ...stepsForApp(around, wish, program.file, before),
     remarks(around, before, engine),
   ];
   const { dependencies, devDependencies } = packagesOf[engine];
@@ -72,6 +76,30 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     ],
     console: program.file in program.files ? consoleOf(wish) : undefined,
   };
+}
+
+function stepsForApp(around: Surroundings, wish: Wish, program: string, before: Manifest): Step[] {
+  const { app, domain, engine } = wish;
+  if (app === undefined || !willBuild(around, program)) return [];
+  if (domain !== undefined && !hasTcpPort(app))
+    throw new UsageError(
+      `--domain ${domain}: ${app.folder}/Dockerfile exposes no TCP port, and the load balancer needs one. Add a line such as EXPOSE 8080; nothing was changed`,
+    );
+  const lines = [...app.notes, ...warningOfPackages(app, before, engine)];
+  return [planIgnoreFile(around, app, program), { files: {}, lines }];
+}
+
+/** The build would install the tools that deploy, which take hundreds of megabytes. */
+function warningOfPackages(app: OwnApp, before: Manifest, engine: Engine): string[] {
+  const { dependencies, devDependencies } = packagesOf[engine];
+  const ours = Object.keys({ ...dependencies, ...devDependencies });
+  const isOfApp =
+    app.installsPackages || before.declared.some((name) => ![...ours, "covey"].includes(name));
+  const added = ours.filter((name) => !before.has(name));
+  if (app.folder !== "." || !isOfApp || added.length === 0) return [];
+  return [
+    "warning: package.json also belongs to your app, so its image may get Covey's packages. A subfolder keeps them apart: undo these changes, run mkdir deploy && cd deploy && npm init -y, install covey there, and run covey init again",
+  ];
 }
 
 function engineOf(manifest: Manifest, wanted: Engine | undefined, nodeVersion: string): Engine {

@@ -1,6 +1,7 @@
 import { consolePaths } from "../../contract/console";
 import { defaultPorts } from "../../contract/index";
 import type { Machine } from "./machine";
+import type { OwnApp } from "./own-app";
 import type { Engine } from "./toolchain";
 
 /** The content of the generated program. */
@@ -14,6 +15,8 @@ export interface Wish {
   readonly taken: readonly string[];
   /** The web service is served by HTTPS there. */
   readonly domain?: string | undefined;
+  /** The web service is built from it. undefined: it is nginx. */
+  readonly app?: OwnApp | undefined;
 }
 
 const localNodes = 3;
@@ -48,11 +51,12 @@ export function additionOf(wish: Wish): string {
   return `${importsOf(wish)}${output}\n${clusterOf(wish)}`;
 }
 
-function importsOf({ machines }: Wish): string {
+function importsOf({ machines, app }: Wish): string {
   const files = machines.some(({ keyFile }) => keyFile?.startsWith("~/"))
     ? 'import { homedir } from "node:os";\nimport { join } from "node:path";\n'
     : "";
-  return `${files}import { Cluster, Health, Host, Size } from "covey";\n`;
+  const health = app === undefined || hasTcpPort(app) ? "Health, " : "";
+  return `${files}import { Cluster, ${health}Host, ${app ? "Image, " : ""}Size } from "covey";\n`;
 }
 
 function clusterOf(wish: Wish): string {
@@ -70,14 +74,43 @@ ${hostsOf(wish)
 
 // Other services, and every node, find it as web.service.consul.
 ${wish.domain ? "const web = " : ""}cluster.addService("web", {
-  image: "nginx:stable",
+${wish.app ? propsOf(wish.app, nodes) : nginxProps}
+});
+${balancerOf(wish)}`;
+}
+
+const nginxProps = `  image: "nginx:stable",
   instances: 3,
   cpus: 0.1,
   memory: Size.mebibytes(128),
   port: 80,
-  health: Health.http("/"),
-});
-${balancerOf(wish)}`;
+  health: Health.http("/"),`;
+
+function propsOf(app: OwnApp, nodes: number): string {
+  // An unknown app may start slowly, with a quarter of a processor.
+  const health = hasTcpPort(app) ? "\n  health: Health.tcp({ graceMs: 60_000 })," : "";
+  return `  image: Image.build(${JSON.stringify(app.folder)}),
+  instances: ${Math.min(3, nodes)},
+  cpus: 0.25,
+  memory: Size.mebibytes(256),
+  memoryLimit: Size.gibibytes(1),
+${portsOf(app)}${health}`;
+}
+
+export function hasTcpPort({ ports }: OwnApp): boolean {
+  return ports[0]?.protocol === "tcp";
+}
+
+function portsOf(app: OwnApp): string {
+  const [first, second] = app.ports;
+  if (first === undefined)
+    return "  // The Dockerfile names no port by EXPOSE. If the app listens on one, add it: port: 8080";
+  if (second === undefined && hasTcpPort(app)) return `  port: ${first.port},`;
+  const lines = app.ports.map(({ port, protocol }, index) => {
+    const name = index === 0 ? "main" : `${protocol}-${port}`;
+    return `    { name: "${name}", port: ${port}${protocol === "udp" ? ', protocol: "udp"' : ""} },\n`;
+  });
+  return `  ports: [\n${lines.join("")}  ],`;
 }
 
 function balancerOf({ domain, machines }: Wish): string {

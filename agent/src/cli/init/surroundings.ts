@@ -4,6 +4,8 @@ export interface Surroundings {
   readonly folder: string;
   /** Names of the entries in the folder. */
   readonly names: readonly string[];
+  /** Whether there is a file at this path from the folder. */
+  readonly has: (name: string) => boolean;
   /** undefined: there is no such file. Throws if it cannot be read. */
   readonly read: (name: string) => string | undefined;
   /** Whether a package is installed, in this folder or above. */

@@ -1,0 +1,170 @@
+/** Reads the ports that a Dockerfile exposes (docs.docker.com/reference/dockerfile). */
+import { taskLimits } from "../../model/task/limits";
+
+export interface ExposedPort {
+  readonly port: number;
+  readonly protocol: "tcp" | "udp";
+}
+
+export interface Exposed {
+  /** In the order of the file, each once. */
+  readonly ports: readonly ExposedPort[];
+  /** Words of EXPOSE that name no port which a service can have, as the file spells them. */
+  readonly unread: readonly string[];
+}
+
+interface Stage {
+  /** ENV wins over an ARG of the same name. */
+  readonly env: Map<string, string>;
+  readonly args: Map<string, string | undefined>;
+  readonly exposed: (ExposedPort | string)[];
+}
+
+type Lookup = (name: string) => string | undefined;
+
+/** What the last stage exposes. The ports of a base image are not in the file, so they are missing. */
+export function exposedBy(dockerfile: string): Exposed {
+  const { exposed } = lastStageOf(instructionsOf(plainText(dockerfile)));
+  const all = exposed.filter((one) => typeof one !== "string");
+  const ports = [...new Map(all.map((one) => [nameOf(one), one])).values()];
+  return {
+    ports: ports.slice(0, taskLimits.ports),
+    unread: [
+      ...exposed.filter((one) => typeof one === "string"),
+      ...ports.slice(taskLimits.ports).map(nameOf),
+    ],
+  };
+}
+
+const nameOf = ({ port, protocol }: ExposedPort): string => `${port}/${protocol}`;
+
+/** Whether a file that was read as UTF-8 is UTF-16, as Windows PowerShell writes it. */
+export function isUtf16(text: string): boolean {
+  return text.includes("\0");
+}
+
+/** Instructions are ASCII, and UTF-16 only adds a zero to each of their bytes. */
+function plainText(text: string): string {
+  return text.replaceAll("\0", "").replace(/^[\uFEFF\uFFFD]+/, "");
+}
+
+/** One line for each instruction, without comments and here-documents. */
+function instructionsOf(text: string): string[] {
+  const lines = text.split(/\r\n|\n|\r/);
+  const escape = /^(?:[ \t]*#\s*\w+\s*=.*\n)*?[ \t]*#\s*escape\s*=\s*`/i.test(lines.join("\n"));
+  const continuation = escape ? /`\s*$/ : /\\\s*$/;
+  const instructions: string[] = [];
+  let open = "";
+  let documentEnds: string[] = [];
+  for (const line of lines) {
+    if (documentEnds.length > 0) {
+      if (line.trim() === documentEnds[0]) documentEnds.shift();
+    } else if (!/^\s*(?:#|$)/.test(line)) {
+      open += line.replace(continuation, "");
+      if (continuation.test(line)) continue;
+      instructions.push(open.trim());
+      documentEnds = documentEndsOf(open);
+      open = "";
+    }
+  }
+  return [...instructions, open.trim()];
+}
+
+function documentEndsOf(instruction: string): string[] {
+  if (!/^\s*(?:run|copy|add)\s/i.test(instruction)) return [];
+  return wordsOf(instruction).flatMap((word) => {
+    const end = /^\d*<<-?([^<]+)$/.exec(word)?.[1];
+    return end === undefined ? [] : [unquoted(end)];
+  });
+}
+
+function wordsOf(text: string): string[] {
+  return text.match(/(?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|\S)+/g) ?? [];
+}
+
+const unquoted = (word: string): string => word.replaceAll(/["']/g, "");
+
+function lastStageOf(instructions: readonly string[]): Stage {
+  // It holds the ARGs before the first FROM.
+  const head = stageFrom(undefined);
+  const named = new Map<string, Stage>();
+  let stage = head;
+  for (const instruction of instructions) {
+    const [keyword = "", ...words] = wordsOf(instruction);
+    if (keyword.toUpperCase() !== "FROM") {
+      follow(stage, keyword.toUpperCase(), words, head);
+      continue;
+    }
+    const [base = "", , name] = words.filter((word) => !word.startsWith("--"));
+    stage = stageFrom(named.get(expand(base, lookupIn(head)).toLowerCase()));
+    if (name !== undefined) named.set(name.toLowerCase(), stage);
+  }
+  return stage;
+}
+
+function stageFrom(base: Stage | undefined): Stage {
+  return {
+    env: new Map(base?.env),
+    args: new Map(base?.args),
+    exposed: [...(base?.exposed ?? [])],
+  };
+}
+
+function lookupIn({ env, args }: Stage): Lookup {
+  return (name) => env.get(name) ?? args.get(name);
+}
+
+function follow(stage: Stage, keyword: string, words: readonly string[], head: Stage): void {
+  const lookup = lookupIn(stage);
+  if (keyword === "EXPOSE")
+    stage.exposed.push(
+      ...words.flatMap<ExposedPort | string>((word) => portsIn(expand(word, lookup)) ?? [word]),
+    );
+  if (keyword === "ARG")
+    for (const [name, value] of assignments(words, lookup))
+      stage.args.set(name, value ?? head.args.get(name) ?? stage.args.get(name));
+  if (keyword === "ENV") {
+    const [first = "", ...rest] = words;
+    const pairs = first.includes("=") ? words : [`${first}=${rest.join(" ")}`];
+    for (const [name, value = ""] of assignments(pairs, lookup)) stage.env.set(name, value);
+  }
+}
+
+/** All values see the variables as they were before the instruction. */
+function assignments(words: readonly string[], lookup: Lookup): [string, string | undefined][] {
+  return words.map((word) => {
+    const [name = "", ...value] = word.split("=");
+    return [name, value.length === 0 ? undefined : expand(value.join("="), lookup)];
+  });
+}
+
+/** `$A`, `${A}`, `${A:-default}` and `${A:+other}`. An unknown variable stays, so that it is no port. */
+function expand(word: string, lookup: Lookup): string {
+  const variable = /\$(?:(\w+)|\{(\w+)(?:(:?)([-+])((?:[^{}]|\{[^{}]*\})*))?\})/g;
+  return unquoted(word).replaceAll(variable, (whole, ...groups: (string | undefined)[]) => {
+    const [bare, braced, colon, operator, other = ""] = groups;
+    const value = lookup(bare ?? braced ?? "");
+    if (operator === undefined) return value ?? whole;
+    const isSet = value !== undefined && (colon === "" || value !== "");
+    if (operator === "+") return isSet ? expand(other, lookup) : "";
+    return isSet ? value : expand(other, lookup);
+  });
+}
+
+/** undefined: the text has something that is no port. */
+function portsIn(text: string): ExposedPort[] | undefined {
+  const lists = text.trim().split(/\s+/).map(rangeOf);
+  return lists.every((list) => list !== undefined) ? lists.flat() : undefined;
+}
+
+/** Docker drops the host's part of `8080:80`. */
+function rangeOf(word: string): ExposedPort[] | undefined {
+  const form = /^(?:\S*:)?(\d+)(?:-(\d+))?(?:\/(tcp|udp))?$/;
+  const [, from, to = from, kind] = form.exec(word.toLowerCase()) ?? [];
+  const [first, last] = [Number(from), Number(to)];
+  const length = last - first + 1;
+  if (!(first >= 1 && last <= 65_535 && length >= 1 && length <= taskLimits.ports))
+    return undefined;
+  const protocol = kind === "udp" ? "udp" : "tcp";
+  return Array.from({ length }, (_, index) => ({ port: first + index, protocol }));
+}
