@@ -44,6 +44,13 @@ export const subjects: readonly Subject[] = [
     tests: "service-lifecycle moved-tag item-sets job-output lab",
   },
   {
+    sources: [
+      ...agent("frameworks/images/ node/images/ adapters/docker/images/"),
+      ...provider("resources/image/"),
+    ],
+    tests: "own-images",
+  },
+  {
     sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],
     tests: "jobs-simulation jobs-kills job-output chronos",
   },
