@@ -161,8 +161,9 @@ describe("a service", () => {
   });
 
   it("has links, a memory limit, and secrets that are variables too", () => {
+    const db = { link: "db--primary" };
     const service = serviceWith({
-      links: { redis: "cache", db: { link: "db--primary" } },
+      links: { redis: "cache", db },
       memoryLimit: Size.gibibytes(1),
       secrets: { "tls.key": "k" },
       secretEnv: { PGPASSWORD: "p" },

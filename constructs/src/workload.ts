@@ -269,7 +269,9 @@ export abstract class Workload extends Construct {
     if (isLate(secrets) || isLate(secretEnv))
       return {
         secrets: Token.asStringMap(Fn.merge([secrets, secretEnv])),
-        secretEnv: isLate(secretEnv) ? Fn.keys(secretEnv) : Object.keys(secretEnv).sort(),
+        secretEnv: isLate(secretEnv)
+          ? Token.asList(Fn.keys(secretEnv))
+          : Object.keys(secretEnv).sort(),
       };
     const names = Object.keys(secretEnv).sort();
     const twice = names.find((name) => Object.hasOwn(secrets, name));

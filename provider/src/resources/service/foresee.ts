@@ -69,7 +69,7 @@ function ask(
 
 /** Secrets do not affect the place of an instance, so they are not sent. */
 function withoutSecrets(model: ServiceModel): ServiceModel {
-  return { ...model, registry_auth: null, secrets: null };
+  return { ...model, registry_auth: null, secrets: null, secret_env: null };
 }
 
 /** Leaves out unknown values: all that affect the place of an instance are known. */
