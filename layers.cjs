@@ -42,6 +42,7 @@ module.exports = {
     "node/volume-keeper": { may: ["model", "ports"] },
     "node/firewall": { may: ["model", "ports"] },
     "node/images": { may: ["model", "ports"] },
+    "node/links": { may: ["model", "ports"] },
     "node/job-logs": { may: ["model", "ports"] },
     "frameworks/built-in.ts": {
       may: [
@@ -128,6 +129,7 @@ module.exports = {
     "wiring/firewall.ts": { may: ["*"], node: true },
     "wiring/images.ts": { may: ["*"], node: true },
     "wiring/peers.ts": { may: ["*"] },
+    "wiring/links.ts": { may: ["*"], node: true },
     "wiring/external-scheduler.ts": { may: ["*"], npm: ["commander"], node: true },
     "wiring/command-line.ts": { may: ["*"], npm: ["commander"], node: true },
     "main.ts": { may: ["*"], node: true },

@@ -10,6 +10,8 @@ export {
   balancerAttributesVariable,
   firewall,
   firewallTable,
+  linksFile,
+  linksTable,
 } from "../model/node/firewall";
 export { findCycle } from "../model/cycle";
 export { errorMessage } from "../model/error-message";

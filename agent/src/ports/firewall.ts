@@ -25,6 +25,6 @@ export interface Bridge {
 export type Knock = (host: string) => Promise<string>;
 
 export interface TaskFirewall {
-  /** Resolves when the task's ports are closed to strangers. Throws ContainerError `refused`. */
+  /** Resolves when the packet rules that the task needs are set. Throws ContainerError `refused`. */
   beforeStart(spec: TaskSpec): Promise<void>;
 }

@@ -73,6 +73,7 @@ import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
 import { closePorts } from "./firewall";
+import { linksOf, rulesOfTasks } from "./links";
 import { keepImages } from "./images";
 import { Peers } from "./peers";
 
@@ -119,6 +120,7 @@ async function startAgent(
   const hasRunBefore = existsSync(join(config.dataDir, "state"));
   const disk = openDisk(join(config.dataDir, "state"));
   const firewall = await closePorts(config, { disk, log, hasRunBefore });
+  const links = linksOf(config, accessToStore(config, log), disk, () => node.tasks());
   const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
   const transport = await openMesh(config, log);
   const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
@@ -144,22 +146,16 @@ async function startAgent(
     over.abort();
     starting?.stop();
     firewall?.stop();
+    await links.stop({ leave });
     copies.close();
     await api.close();
     await grpc.close();
     await transport.close();
     await (leave ? consul?.stop({ leave: true }) : consul?.detach());
   };
+  const made = { disk, transport, containers, gate: grpc.gate, images, ...volumes };
   const node: CoveyNode = new CoveyNode(
-    worldOf(config, log, {
-      disk,
-      transport,
-      containers,
-      firewall,
-      gate: grpc.gate,
-      images,
-      ...volumes,
-    }),
+    worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }),
     {
       ...nodeOptions(config, configHash),
       reported: ({ spec, status }) => copies.copier.heard(spec, status),
@@ -170,6 +166,7 @@ async function startAgent(
   );
   await api.listen(address, ports.api);
   await firewall?.follow(node);
+  links.start();
   await starting?.begin();
   watchPrincipals(accessToStore(config, log), (...all) => principals.take(...all), over.signal);
   await node.start();

@@ -26,5 +26,13 @@ export function firewallTable(cluster: string, node: string): string {
   return `covey_${cluster}_${node}`;
 }
 
+/** The agent writes this file in its state folder before it sets the rules of links. */
+export const linksFile = "links";
+
+/** Links have a table of their own, because they also work without a firewall. */
+export function linksTable(cluster: string, node: string): string {
+  return `${firewallTable(cluster, node)}_links`;
+}
+
 /** A load balancer's service keeps the load balancer's attributes in this variable, as JSON. */
 export const balancerAttributesVariable = "COVEY_LOAD_BALANCER";

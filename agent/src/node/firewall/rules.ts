@@ -1,3 +1,4 @@
+import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
 import type { TaskPorts } from "./task-ports";
 
 /** The part of the rules that the node's configuration decides. */
@@ -41,7 +42,7 @@ const beforeDnat = -110;
  */
 export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
   const { address, allow, doors, ownPorts, ranges } = terms;
-  const { open, published, hosted } = facts.ports;
+  const { open, published, hosted, openFronts = [] } = facts.ports;
   const isOffered = (port: number): boolean =>
     ranges.some(({ begin, end }) => begin <= port && port <= end);
   // A task with a port from the range changes no rule, so its start waits for nothing.
@@ -50,6 +51,9 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
     ...published.filter((port) => !isOffered(port)),
   ];
   const allowed = (isV6: boolean): string[] => allow.filter((one) => one.includes(":") === isV6);
+  const fronts = openFronts.map(
+    ({ protocol, port }) => `ip daddr ${address} ${protocol} dport ${port}`,
+  );
   return [
     set("nodes", "ipv4_addr", facts.nodes.filter(isIpv4)),
     intervals("allow4", "ipv4_addr", allowed(false)),
@@ -61,11 +65,12 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
     set("public_ports", "inet_service", open),
     intervals("task_ports", "inet_service", atAddress),
     set("host_ports", "inet_service", hosted),
-    chains(address),
+    chains(address, fronts),
+    frontGuard(fronts),
   ].join("");
 }
 
-function chains(address: string): string {
+function chains(address: string, fronts: readonly string[]): string {
   return `chain members_only {
   ct direction reply accept
   iifname "lo" accept
@@ -79,7 +84,7 @@ chain ports {
   type filter hook prerouting priority ${beforeDnat}; policy accept;
   meta l4proto != { tcp, udp } accept
   tcp dport @doors accept
-  ip daddr ${address} th dport @own_ports goto members_only
+${fronts.map((front) => `  ${front} accept\n`).join("")}  ip daddr ${address} th dport @own_ports goto members_only
   th dport @public_ports accept
   ip daddr ${address} th dport @task_ports goto members_only
   th dport @host_ports fib daddr type { local, broadcast, multicast } goto members_only
@@ -92,25 +97,14 @@ chain containers {
 `;
 }
 
-type Elements = readonly (string | number)[];
-
-function set(name: string, type: string, elements: Elements, flags = ""): string {
-  const all = [...new Set(elements)];
-  const listed = all.length === 0 ? "" : ` elements = { ${all.join(", ")} };`;
-  return `set ${name} { type ${type};${flags}${listed} }\n`;
-}
-
-/** nftables refuses intervals that overlap, unless it may merge them. */
-function intervals(name: string, type: string, elements: Elements): string {
-  return set(name, type, elements, " flags interval; auto-merge;");
-}
-
-/** Addresses come from other nodes, and one malformed element would fail the whole table. */
-function isIpv4(text: string): boolean {
-  const parts = text.split(".");
-  return parts.length === 4 && parts.every((part) => /^(0|[1-9]\d*)$/.test(part) && +part < 256);
-}
-
-function devices(names: readonly string[]): string[] {
-  return names.filter((name) => /^[\w.@-]{1,15}$/.test(name)).map((name) => `"${name}"`);
+/**
+ * The rules of links lead a public front's packets to the task's port. A packet that still has the
+ * front's port here, because those rules are missing, would reach the node's name server.
+ */
+function frontGuard(fronts: readonly string[]): string {
+  if (fronts.length === 0) return "";
+  return `chain fronts {
+  type filter hook input priority 0; policy accept;
+${fronts.map((front) => `  ${front} goto members_only\n`).join("")}}
+`;
 }

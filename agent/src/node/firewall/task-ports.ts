@@ -10,6 +10,8 @@ export interface TaskPorts {
   readonly published: readonly number[];
   /** Tasks on the host's network may listen on these at any address of the machine. */
   readonly hosted: readonly number[];
+  /** Strangers may reach a task at these ports, which are also the node's own. Absent: none. */
+  readonly openFronts?: readonly { readonly protocol: string; readonly port: number }[];
 }
 
 /**
@@ -26,10 +28,19 @@ export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
   );
   const on = (network: TaskSpec["network"]): number[] =>
     sorted(tasks.flatMap(({ spec }) => (spec.network === network ? portsOf(spec) : [])));
+  const fronts = live.flatMap(({ ports }) =>
+    ports.flatMap(({ front: port, ...rest }) => (port === undefined ? [] : [{ ...rest, port }])),
+  );
+  const openFronts = fronts
+    .filter(({ port, protocol }) =>
+      fronts.every((one) => one.public === true || one.port !== port || one.protocol !== protocol),
+    )
+    .map(({ protocol, port }) => ({ protocol, port }));
   return {
     open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
-    published: on("bridge"),
+    published: sorted([...on("bridge"), ...fronts.map(({ port }) => port)]),
     hosted: on("host"),
+    ...(openFronts.length > 0 && { openFronts }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { metaOfPorts } from "../../model/link-ports";
 import { isTerminal, type TaskSpec } from "../../model/task/task";
 import { sharedPortsOf, tagsOf } from "../../model/task/task-labels";
 import type { CatalogEntry } from "../../ports/catalog";
@@ -128,7 +129,7 @@ function metaOf(spec: TaskSpec): Record<string, string> {
     ([name, value]) => [name.replaceAll(".", "-"), value] as const,
   );
   return Object.fromEntries(
-    [...ports, ...labels]
+    [...metaOfPorts(spec), ...ports, ...labels]
       .filter(([key, value]) => limits.key.test(key) && value.length <= limits.valueLength)
       .slice(0, limits.pairs),
   );

@@ -37,7 +37,7 @@ export interface WorkerDependencies {
   readonly disk: Disk;
   /** Absent: this node keeps no volumes. */
   readonly volumes?: TaskVolumes | undefined;
-  /** Absent: this node has no firewall. */
+  /** The rules of the firewall and of links. Absent: this node sets no packet rules. */
   readonly firewall?: TaskFirewall | undefined;
   readonly log: Log;
 }

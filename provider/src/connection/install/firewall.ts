@@ -40,7 +40,7 @@ export async function removeFirewall(connection: Connection, place: FirewallPlac
   const result = await nft(connection, place, "delete", ...table);
   if (result.code !== 0)
     throw new InstallError(
-      "remove the firewall's rules",
+      "remove the node's packet rules",
       `nft says '${firstLine(result)}' on ${connection.description}: run 'nft delete ${table.join(" ")}' there`,
     );
 }

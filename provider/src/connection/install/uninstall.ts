@@ -13,8 +13,8 @@ export interface Remains {
   readonly name: NodeName;
   readonly paths: NodePaths;
   readonly dockerSocket: string;
-  /** undefined: the node has no packet rules. */
-  readonly firewall?: FirewallPlace | undefined;
+  /** The tables of the node's packet rules. */
+  readonly tables?: readonly FirewallPlace[];
 }
 
 const stopGraceMs = 10_000;
@@ -35,7 +35,7 @@ export async function removeRemains(connection: Connection, remains: Remains): P
   await Promise.all(containers.map((id) => engine.removeContainer(id)));
   const own = (await engine.networks()).filter((network) => network.name === networkName(name));
   for (const network of own) await engine.removeNetwork(network.name);
-  if (remains.firewall) await removeFirewall(connection, remains.firewall);
+  for (const table of remains.tables ?? []) await removeFirewall(connection, table);
   await connection.remove(paths.directory);
   await removeEmptyParents(connection, paths.directory, name.cluster);
 }

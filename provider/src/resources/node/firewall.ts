@@ -1,4 +1,4 @@
-import { firewall, firewallTable } from "@covey/agent/contract";
+import { firewall, firewallTable, linksFile, linksTable } from "@covey/agent/contract";
 import { checkFirewall, InstallError } from "../../connection";
 import type { Connection, FirewallPlace, NodePaths } from "../../connection";
 import { isUnknown, PluginError } from "../../plugin";
@@ -10,18 +10,22 @@ import type { NodeModel, NodePlan } from "./schema/schema";
 import { isOnSameMachine, targetOf } from "./target";
 
 /**
- * undefined: the node never had rules. The agent's file tells of rules that Terraform's state does
- * not know, as after an interrupted apply.
+ * The tables that the node may have set. The agent's files tell of rules that Terraform's state does
+ * not know: those of links, and a firewall's after an interrupted apply.
  */
 export async function rulesLeftBy(
   state: NodeModel,
   connection: Connection,
   { directory }: NodePaths,
-): Promise<FirewallPlace | undefined> {
-  const file = `${directory}/state/${firewall.file}.json`;
-  if (state.firewall === null && (await connection.readFile(file)) === undefined) return undefined;
+): Promise<FirewallPlace[]> {
+  const has = async (file: string): Promise<boolean> =>
+    (await connection.readFile(`${directory}/state/${file}.json`)) !== undefined;
   const { cluster, node } = nameOf(state);
-  return { table: firewallTable(cluster, node), path: firewall.path };
+  const hasFirewall = state.firewall !== null || (await has(firewall.file));
+  return [
+    ...(hasFirewall ? [firewallTable(cluster, node)] : []),
+    ...((await has(linksFile)) ? [linksTable(cluster, node)] : []),
+  ].map((table) => ({ table, path: firewall.path }));
 }
 
 /**

@@ -92,8 +92,8 @@ async function attempt(
     await context.providerData.machines.use(targetOf(state), operationOf(heeding), (connection) => {
       const { name } = removal;
       const takeOff = async (): Promise<void> => {
-        const firewall = await rulesLeftBy(state, connection, paths);
-        await removeRemains(connection, { name, paths, dockerSocket, firewall });
+        const tables = await rulesLeftBy(state, connection, paths);
+        await removeRemains(connection, { name, paths, dockerSocket, tables });
         await warnOfKeptData(removal, connection, paths);
       };
       return removeNode({ ...options, connection, paths, takeOff });

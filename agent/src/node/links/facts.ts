@@ -1,0 +1,102 @@
+import { errorMessage } from "../../model/error-message";
+import type { LinkPort } from "../../model/link-ports";
+import { linksFile } from "../../model/node/firewall";
+import { isIpv4 } from "../../model/node/packet-rules";
+import type { TaskSpec } from "../../model/task/task";
+import type { Disk } from "../../ports/disk";
+import type { LinkInstance } from "../../ports/links";
+import type { Log } from "../../ports/log";
+
+/** One port of one instance, at its node's address. */
+export interface Backend extends LinkPort {
+  readonly address: string;
+}
+
+/** Packets from outside for the node's port `front` go to its port `hostPort`. */
+export interface Front extends Pick<LinkPort, "protocol" | "hostPort"> {
+  readonly front: number;
+}
+
+/** All that the rules depend on, beside the node's configuration. */
+export interface LinkFacts {
+  readonly targets: readonly { readonly name: string; readonly backends: readonly Backend[] }[];
+  readonly fronts: readonly Front[];
+  /** The interfaces of Docker's networks. Only fronts need them. */
+  readonly bridges: readonly string[];
+}
+
+export const noFacts: LinkFacts = { targets: [], fronts: [], bridges: [] };
+
+export function isEmpty({ targets, fronts }: LinkFacts): boolean {
+  return targets.length === 0 && fronts.length === 0;
+}
+
+export function targetsOf({ links = {} }: TaskSpec): string[] {
+  return Object.values(links);
+}
+
+export function frontsOf({ ports }: TaskSpec): Front[] {
+  return ports.flatMap(({ front, protocol, hostPort }) =>
+    front === undefined ? [] : [{ front, protocol, hostPort }],
+  );
+}
+
+/**
+ * An instance whose node has lost only its Consul still answers, so such instances serve if no other
+ * is left. The order is fixed, so that the same instances give the same rules.
+ */
+export function backendsOf(instances: readonly LinkInstance[]): Backend[] {
+  const seen = instances.filter(({ isNodeSeen }) => isNodeSeen);
+  const all = (seen.length > 0 ? seen : instances)
+    .flatMap(({ address, ports }) => ports.map((port) => ({ address, ...port })))
+    .filter(isBackend);
+  const byText = new Map(all.map((one) => [JSON.stringify(one), one]));
+  return [...byText].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
+}
+
+interface World {
+  readonly disk: Disk;
+  readonly log: Log;
+}
+
+/** The facts behind the last rules. undefined: the node has no rules of links. */
+export function readFacts({ disk, log }: World): LinkFacts | undefined {
+  try {
+    const found = (disk.read(linksFile) ?? undefined) as LinkFacts | undefined;
+    if (found === undefined || isSound(found)) return found;
+    throw new Error("it has another form");
+  } catch (error) {
+    log.warn("the file of links is unreadable: starting without it", {
+      error: errorMessage(error),
+    });
+    return noFacts;
+  }
+}
+
+/** A full disk must not keep the rules from being set, so a failure is only logged. */
+export function keepFacts({ disk, log }: World, facts: LinkFacts | null): void {
+  try {
+    disk.write(linksFile, facts);
+  } catch (error) {
+    log.warn("cannot write the file of links", { error: errorMessage(error) });
+  }
+}
+
+/** Throws if a list is missing. */
+function isSound({ targets, fronts, bridges }: LinkFacts): boolean {
+  return (
+    targets.every(({ name, backends }) => typeof name === "string" && backends.every(isBackend)) &&
+    fronts.every((one) => isForwarded({ ...one, containerPort: one.front })) &&
+    bridges.every((one) => typeof one === "string")
+  );
+}
+
+/** Backends come from other nodes, and a malformed one would fail the whole table. */
+function isBackend(backend: Backend): boolean {
+  return isIpv4(backend.address) && isForwarded(backend);
+}
+
+function isForwarded({ protocol, containerPort, hostPort }: LinkPort): boolean {
+  const isPort = (port: number): boolean => Number.isInteger(port) && port >= 1 && port <= 65_535;
+  return ["tcp", "udp"].includes(protocol) && isPort(containerPort) && isPort(hostPort);
+}

@@ -1,0 +1,205 @@
+import { errorMessage } from "../../model/error-message";
+import { linkAddress } from "../../model/link-address";
+import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
+import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
+import { ContainerError } from "../../ports/containers";
+import type { Disk } from "../../ports/disk";
+import type { Bridge, PacketTable, TaskFirewall } from "../../ports/firewall";
+import type { WatchInstances } from "../../ports/links";
+import type { Log } from "../../ports/log";
+import type { Backend, LinkFacts } from "./facts";
+import { backendsOf, frontsOf, isEmpty, keepFacts, noFacts, readFacts, targetsOf } from "./facts";
+import { type LinkPlace, rulesOf } from "./rules";
+
+/** How often the rules are compared with the kernel's and with the node's tasks. */
+const checkEveryMs = 5000;
+/** A task's start waits this long for the first news of a target. Then it starts without. */
+const catalogPatienceMs = 5000;
+
+export interface LinksWorld {
+  readonly clock: Clock;
+  readonly disk: Disk;
+  readonly log: Log;
+  readonly table: PacketTable;
+  readonly watch: WatchInstances;
+  readonly bridges: () => Promise<readonly Bridge[]>;
+  /** undefined: the node has not found its containers yet. */
+  readonly tasks: () => readonly TaskRecord[] | undefined;
+}
+
+interface Target {
+  backends: readonly Backend[];
+  /** Resolves when the backends are known. */
+  readonly heard: Promise<void>;
+  readonly unwatch: () => void;
+}
+
+/**
+ * Keeps the packet rules that lead the links of the node's tasks to healthy instances, and their
+ * fronts to their ports. The rules outlive the agent, and the next agent begins with the same facts.
+ * A node whose tasks have neither runs no timer and never calls the packet filter.
+ */
+export class Links implements TaskFirewall {
+  /** The facts on the disk. undefined: the node has no table. */
+  private facts: LinkFacts | undefined;
+  private readonly targets = new Map<string, Target>();
+  private bridges: readonly string[];
+  /** The rules in the kernel, and its listing of them. undefined: they must be set. */
+  private set: { readonly rules: string; readonly listed: string } | undefined;
+  private fault: string | undefined;
+  private last: Promise<void> = Promise.resolve();
+  private waiting: Promise<void> | undefined;
+  private mustCompare = false;
+  private timer: Timer | undefined;
+  private stopped = false;
+
+  constructor(
+    private readonly world: LinksWorld,
+    private readonly place: LinkPlace,
+  ) {
+    this.facts = readFacts(world);
+    this.bridges = this.facts?.bridges ?? [];
+  }
+
+  /** Goes on with the last agent's rules, which a reboot has removed from the kernel. */
+  start(): void {
+    if (this.facts) void this.update();
+  }
+
+  /** The rules stay, unless the node leaves its cluster. */
+  async stop({ leave }: { readonly leave: boolean }): Promise<void> {
+    this.stopped = true;
+    this.timer?.cancel();
+    this.follow([]);
+    if (leave) await this.last.then(() => this.remove());
+  }
+
+  async beforeStart(spec: TaskSpec): Promise<void> {
+    const names = targetsOf(spec);
+    const hasFront = frontsOf(spec).length > 0;
+    // A task on a new network must reach the name server behind another task's front.
+    if (hasFront || this.hasFronts) await this.listBridges().then(() => this.update());
+    if (names.length === 0 && !hasFront) return;
+    await this.update();
+    const heard = names.map((name) => this.targets.get(name)?.heard ?? Promise.resolve());
+    if (this.fault === undefined)
+      await withinMs(this.world.clock, catalogPatienceMs, Promise.all(heard));
+    await this.update();
+    const fault = this.fault ?? names.map((name) => this.clashOf(name)).find(Boolean);
+    if (fault !== undefined) throw new ContainerError("refused", fault);
+  }
+
+  private get hasFronts(): boolean {
+    return (this.facts?.fronts.length ?? 0) > 0;
+  }
+
+  /** While Docker does not answer, the last known bridges hold. */
+  private async listBridges(): Promise<void> {
+    const found = await this.world.bridges().catch(() => undefined);
+    if (found) this.bridges = found.map(({ device }) => device).sort();
+  }
+
+  private check(): void {
+    this.mustCompare = true;
+    if (this.hasFronts) void this.listBridges();
+    void this.update();
+  }
+
+  /** Resolves when the rules are as the facts at this moment demand, or cannot be set. */
+  private update(): Promise<void> {
+    // One run serves all who ask before it begins.
+    this.waiting ??= this.last = this.last.then(async () => {
+      this.waiting = undefined;
+      if (this.stopped) return;
+      try {
+        await this.apply(this.factsNow());
+        this.fault = undefined;
+      } catch (error) {
+        const fault = `the packet rules for links and for port 53 cannot be set on node '${this.place.node}': ${errorMessage(error)}`;
+        if (fault !== this.fault) this.world.log.error(fault);
+        this.fault = fault;
+        this.set = undefined;
+      }
+    });
+    return this.waiting;
+  }
+
+  private async apply(facts: LinkFacts): Promise<void> {
+    const { table, log, clock } = this.world;
+    if (isEmpty(facts)) return this.remove();
+    this.timer ??= every(clock, checkEveryMs, () => this.check());
+    if (JSON.stringify(facts) !== JSON.stringify(this.facts)) keepFacts(this.world, facts);
+    this.facts = facts;
+    const rules = rulesOf(this.place, facts);
+    if (rules === this.set?.rules) {
+      if (!this.mustCompare) return;
+      this.mustCompare = false;
+      if ((await table.list().catch(() => undefined)) === this.set.listed) return;
+      log.warn("somebody has changed or removed the rules of links: setting them again");
+    }
+    await table.replace(rules);
+    this.set = { rules, listed: await table.list() };
+  }
+
+  private async remove(): Promise<void> {
+    if (!this.facts) return;
+    this.timer?.cancel();
+    this.timer = this.facts = this.set = undefined;
+    await this.world.table.remove().catch((error: unknown) => {
+      this.world.log.warn("cannot remove the rules of links", { error: errorMessage(error) });
+    });
+    keepFacts(this.world, null);
+  }
+
+  /** The last known facts stand in for the tasks until the node has found them. */
+  private factsNow(): LinkFacts {
+    const kept = this.facts ?? noFacts;
+    const live = this.world
+      .tasks()
+      ?.filter(({ status }) => !isTerminal(status.state))
+      .map(({ spec }) => spec);
+    this.follow(live?.flatMap(targetsOf) ?? kept.targets.map(({ name }) => name));
+    const fronts = live?.flatMap(frontsOf) ?? kept.fronts;
+    return {
+      targets: [...this.targets].map(([name, { backends }]) => ({ name, backends })),
+      fronts,
+      bridges: fronts.length > 0 ? this.bridges : [],
+    };
+  }
+
+  /** Of two targets with one address, the one that came first keeps it. */
+  private follow(names: readonly string[]): void {
+    for (const [name, { unwatch }] of this.targets) {
+      if (names.includes(name)) continue;
+      unwatch();
+      this.targets.delete(name);
+    }
+    for (const name of names)
+      if (!this.targets.has(name) && !this.clashOf(name)) this.targets.set(name, this.watch(name));
+  }
+
+  private watch(name: string): Target {
+    const kept = this.facts?.targets.find((one) => one.name === name)?.backends ?? [];
+    let hear = (): void => undefined;
+    const target: Target = {
+      backends: kept,
+      heard: kept.length > 0 ? Promise.resolve() : new Promise((resolve) => (hear = resolve)),
+      unwatch: this.world.watch(name, (instances) => {
+        target.backends = backendsOf(instances);
+        hear();
+        void this.update();
+      }),
+    };
+    return target;
+  }
+
+  private clashOf(name: string): string | undefined {
+    const { cluster, node } = this.place;
+    const address = linkAddress(cluster, node, name);
+    const other = [...this.targets.keys()].find(
+      (one) => one !== name && linkAddress(cluster, node, one) === address,
+    );
+    if (other === undefined) return undefined;
+    return `the links to '${name}' and to '${other}' have the same address on node '${node}' (${address}); rename one of the two services`;
+  }
+}

@@ -1,0 +1,19 @@
+import type { LinkPort } from "../model/link-ports";
+
+/** An entry of the catalog whose own check passes. */
+export interface LinkInstance {
+  /** The address of its node. */
+  readonly address: string;
+  readonly ports: readonly LinkPort[];
+  /** false: Consul misses the node's Consul agent. The instance itself may well answer. */
+  readonly isNodeSeen: boolean;
+}
+
+/**
+ * Calls back later with all instances of a catalog service, and again after each change, but not
+ * while the catalog does not answer. Returns the function that ends the watch.
+ */
+export type WatchInstances = (
+  service: string,
+  listener: (instances: readonly LinkInstance[]) => void,
+) => () => void;
