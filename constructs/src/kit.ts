@@ -27,4 +27,4 @@ export { Size } from "./size";
 export { DataVolume } from "./volume";
 export type { Backup, DataVolumeProps, Interval, Repository, VolumeStorage } from "./volume";
 export { atLeast } from "./workload";
-export type { Artifact, VolumeMount, WorkloadProps } from "./workload";
+export type { Artifact, Linkable, VolumeMount, WorkloadProps } from "./workload";

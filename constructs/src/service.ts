@@ -19,7 +19,7 @@ import type { ServicePort } from "./ports";
 import { type Scale, scaleConfig } from "./scale";
 import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
-import type { InCluster, WorkloadProps } from "./workload";
+import type { InCluster, Linkable, WorkloadProps } from "./workload";
 
 /** How a new version takes the place of the old one. */
 export interface Update {
@@ -177,7 +177,7 @@ export interface ServiceProps extends WorkloadProps {
  * A long-running program with several instances, found as `NAME.service.consul`. Made by
  * `Cluster.addService`.
  */
-export class Service extends Workload {
+export class Service extends Workload implements Linkable {
   /** 1 if the service runs `everywhere` or has `scale`. */
   readonly instances: number;
   readonly scale: Scale | undefined;
@@ -194,6 +194,7 @@ export class Service extends Workload {
   readonly rollback: boolean;
   readonly revision: string | undefined;
   readonly resource: ServiceResource;
+  readonly #hasPorts: boolean;
 
   constructor(scope: Construct, id: string, config: ServiceProps & InCluster) {
     super(scope, id, "service", config);
@@ -209,6 +210,7 @@ export class Service extends Workload {
     this.beforeUpdate = typeof job === "object" ? job.name : job;
     this.rollback = (config.rollback ?? true) as boolean;
     this.revision = config.revision;
+    this.#hasPorts = holdsAny(this.ports) || holdsAny(config.sharedPorts ?? []);
     const service = {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
@@ -219,6 +221,17 @@ export class Service extends Workload {
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
     if (typeof job === "object") dependOn(this.resource, job);
+  }
+
+  /**
+   * For `links` of a client, which Terraform then deploys when this service is ready.
+   * @throws Error if the service has no port
+   */
+  get link(): string {
+    if (this.#hasPorts) return this.resource.name;
+    throw new Error(
+      `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
+    );
   }
 
   /** Deploys the service after `node`, and destroys it before. */

@@ -48,6 +48,17 @@ export class Ceph extends CephStorage {
   }
 
   /**
+   * For `links` of a client: the gateways of S3.
+   * @throws Error before the first `addBucket`
+   */
+  get link(): string {
+    if (this.#gateways) return this.#gateways.service.link;
+    throw new Error(
+      `${this.#layout.ceph.title}: a link leads to the gateways of S3, which start with the first bucket; call addBucket first`,
+    );
+  }
+
+  /**
    * Adds a bucket of S3. The first one starts the gateways. A bucket that is removed from the program
    * keeps its objects, and its key stops working.
    * @throws Error if the name is taken, or S3 does not allow it

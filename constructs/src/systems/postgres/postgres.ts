@@ -44,6 +44,8 @@ export class Postgres {
   readonly primary: string;
   /** A DNS name of the replicas that are current. */
   readonly replicas: string;
+  /** For `links` of a client: the primary. */
+  readonly link: string;
   readonly #set: MemberSet;
 
   constructor(cluster: Ground, name: string, props: PostgresProps) {
@@ -54,6 +56,7 @@ export class Postgres {
     this.password = this.#set.password();
     this.primary = this.#set.hostOf("primary");
     this.replicas = this.#set.hostOf("replica");
+    this.link = `${this.service.link}--primary`;
     // New data must not find what Patroni has noted in Consul about deleted data.
     this.service.resource.addOverride("env.DATA_UID", this.volume.resource.uid);
     for (const text of ignoredParameters(props.parameters ?? {}))

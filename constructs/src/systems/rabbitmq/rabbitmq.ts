@@ -65,6 +65,8 @@ export class RabbitMQ {
   readonly coordinator: Service;
   /** A DNS name of the brokers that are ready. */
   readonly host: string;
+  /** For `links` of a client: the brokers that are ready. */
+  readonly link: string;
   readonly port: number;
   readonly user = "admin";
   readonly password: string;
@@ -87,6 +89,7 @@ export class RabbitMQ {
     this.volume = brokers.volume;
     this.service = brokers.service;
     this.host = brokers.hostOf();
+    this.link = brokers.service.link;
     this.password = brokers.password();
     this.management = `${name}--management`;
     this.metrics = brokers.hostOf("metrics");

@@ -16,6 +16,8 @@ export class Spark {
   readonly history: Service | undefined;
   /** For `service` of a load balancer's listener: the web page of the master that leads. */
   readonly webPage: string;
+  /** For `links` of a client: the master that leads. */
+  readonly link: string;
   /** With `webPassword`, the login for all pages and metrics. */
   readonly webUser = webUser;
   readonly webPassword: string;
@@ -29,6 +31,7 @@ export class Spark {
     this.history =
       eventLogs === undefined ? undefined : addHistory(cluster, this.#installation, eventLogs);
     this.webPage = this.#installation.leader;
+    this.link = `${this.masters.link}--leader`;
     this.webPassword = this.#installation.webPassword;
     // A job is declared after `submit` has returned, so only the synthesis can check it.
     const { node } = this.workers;

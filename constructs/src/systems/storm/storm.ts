@@ -20,6 +20,8 @@ export class Storm {
   readonly keeper: Service;
   /** A DNS name whose SRV record leads Prometheus to the metrics. */
   readonly metrics: string;
+  /** For `links` of a client: the Nimbus that leads. */
+  readonly link: string;
   /** With `webPassword`, the login for the UI. */
   readonly webUser = webUser;
   readonly webPassword: string;
@@ -44,6 +46,7 @@ export class Storm {
     this.keeper = addKeeper(cluster, storm, () => [...this.#workers.keys()].sort());
     dependOn(this.keeper.resource, this.nimbuses);
     this.metrics = `${name}-keeper.service.consul`;
+    this.link = `${this.nimbuses.link}--leader`;
     this.webPassword = checked(
       props.webPassword ?? cluster.secretFor(`storm/${name}/web`),
       (known) => known !== "",

@@ -67,6 +67,8 @@ export class ZooKeeper {
   readonly password: string;
   /** All members, as `HOST:PORT,HOST:PORT`. */
   readonly connectString: string;
+  /** For `links` of a client: the members that are ready. */
+  readonly link: string;
   /** For `service` of a load balancer's listener: the AdminServer, whose page is /commands. */
   readonly webPage: string;
   /** A DNS name whose SRV records lead Prometheus to each member's metrics. */
@@ -103,6 +105,7 @@ export class ZooKeeper {
     const { volume, service } = this.#addMembers();
     this.volume = volume;
     this.service = service;
+    this.link = service.link;
   }
 
   /** For `env` of a client. `zkCli.sh` reads `CLIENT_JVMFLAGS` by itself. */

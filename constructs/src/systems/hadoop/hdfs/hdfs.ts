@@ -26,6 +26,8 @@ export class Hdfs {
   readonly racks: Racks;
   /** For `service` of a load balancer's listener: the active NameNode. Give the listener `users`. */
   readonly webPage: string;
+  /** For `links` of a client: the active NameNode. */
+  readonly link: string;
   /** DNS names whose SRV records lead Prometheus to each member's `/prom`. */
   readonly metrics: readonly string[];
 
@@ -44,6 +46,7 @@ export class Hdfs {
     if (this.journalNodes) dependOn(this.nameNodes.service.resource, this.journalNodes.service);
     this.dataNodes = addDataNodes(cluster, layout, this.nameNodes);
     this.webPage = `${this.nameNodes.service.name}--active`;
+    this.link = `${this.nameNodes.service.link}--active`;
     const sets = [this.nameNodes, this.journalNodes ?? [], this.dataNodes].flat();
     this.metrics = sets.map((set) => set.hostOf());
   }

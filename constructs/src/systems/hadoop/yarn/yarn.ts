@@ -15,6 +15,8 @@ export class Yarn {
   readonly nodeManagers: Service;
   /** For `service` of a load balancer's listener: the active ResourceManager. Give the listener `users`. */
   readonly webPage: string;
+  /** For `links` of a client: the active ResourceManager. */
+  readonly link: string;
   readonly #layout: Layout;
 
   /** @throws Error if the props cannot work, or the cluster is open to strangers */
@@ -24,6 +26,7 @@ export class Yarn {
     this.resourceManagers = addResourceManagers(cluster, this.#layout);
     this.nodeManagers = addNodeManagers(cluster, this.#layout, this.resourceManagers);
     this.webPage = this.#layout.active;
+    this.link = `${this.resourceManagers.link}--active`;
     // A job is declared after `submit` has returned, so only the synthesis can check it.
     const { node } = this.nodeManagers;
     node.addValidation({
