@@ -17,8 +17,6 @@ export type {
   SshJump,
   SshWayOptions,
 } from "./host";
-export { Image } from "./image";
-export type { ImageOptions } from "./image";
 export * from "./kit";
 export type {
   Balance,

@@ -10,6 +10,8 @@ export type { FileOptions } from "./file";
 export { given } from "./given";
 export { Health } from "./health";
 export type { CommandHealthOptions, HealthOptions, HttpHealthOptions } from "./health";
+export { Image } from "./image";
+export type { ImageOptions } from "./image";
 export { Job } from "./job";
 export type { JobProps } from "./job";
 export { checked, isLate, product } from "./late";

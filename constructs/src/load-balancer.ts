@@ -6,6 +6,7 @@ import { Construct, Fn, Token } from "./engine";
 import { LoadBalancer as LoadBalancerResource } from "./generated/load-balancer";
 import type { LoadBalancerHttps } from "./generated/load-balancer";
 import { given } from "./given";
+import { type Image, imageOf } from "./image";
 import { checked, holdsAny, isLate, knownOf, listOf, whenKnown } from "./late";
 import type { Late } from "./late";
 import { checkPort, listenerConfig, servicesOf } from "./listener";
@@ -87,7 +88,7 @@ export interface LoadBalancerProps extends Limits {
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
   /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0" */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** Share of processors of each instance. @default 0.5 */
   readonly cpus?: number;
   /** Memory of each instance. @default 128 MiB */
@@ -143,6 +144,7 @@ export class LoadBalancer extends Construct {
       listeners: whenKnown(this.listeners, (known) =>
         known.map((one) => listenerConfig(this.name, one)),
       ),
+      ...(config.image !== undefined && { image: imageOf(this, config.image) }),
       ...optional(config),
     };
     this.resource = new LoadBalancerResource(
@@ -217,7 +219,7 @@ type ResourceConfig = ConstructorParameters<typeof LoadBalancerResource>[2];
 function optional(config: LoadBalancerConfig): Partial<ResourceConfig> {
   const { memory, stats, https, constraints = [] } = config;
   return {
-    ...given(config, "image", "cpus", "address", "check", "drainMs"),
+    ...given(config, "cpus", "address", "check", "drainMs"),
     ...given(config, "connectTimeoutMs", "clientTimeoutMs", "serverTimeoutMs", "streamTimeoutMs"),
     ...given(config, "keepAliveTimeoutMs", "maxConnections", "maxServers", "maxHeaderBytes"),
     ...given(config, "retries", "repeatRequests"),

@@ -1,3 +1,4 @@
+import type { Image } from "../image";
 import type { ServiceProps } from "../service";
 import type { Size } from "../size";
 import type { DataVolumeProps } from "../volume";
@@ -15,7 +16,7 @@ export interface MemberProps
   /** The size of each member's volume. @default the system's */
   readonly size?: Size;
   /** The members' image. @default the system's */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The processors of each member. @default the system's */
   readonly cpus?: number;
   /** The memory of each member. @default the system's */

@@ -1,9 +1,9 @@
-import type { Duration, MemberProps, ServiceProps, Size } from "../../kit";
+import type { Duration, Image, MemberProps, ServiceProps, Size } from "../../kit";
 
 /** The props of both a Ceph that Covey runs and one that it only uses. */
 export interface CephClientProps extends Pick<ServiceProps, "registryAuth"> {
   /** Ceph 18 or later in the official image's layout. @default "quay.io/ceph/ceph:v19.2.3" */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The nodes whose tasks may mount its volumes. @default all */
   readonly clientConstraints?: ServiceProps["constraints"];
   /** `"fuse"` mounts by ceph-fuse even where the kernel could. @default "auto" */
@@ -35,7 +35,7 @@ export interface CephProps
   /** When a dead node's data is copied to the others, and its monitor starts elsewhere. @default 10 minutes */
   readonly replaceAfter?: Duration;
   /** An image with Node.js 24, for the coordinator. @default "node:24-slim" */
-  readonly coordinatorImage?: string;
+  readonly coordinatorImage?: string | Image;
 }
 
 export interface ExternalCephProps extends CephClientProps {

@@ -5,6 +5,7 @@ import type {
   DataVolume,
   DataVolumeProps,
   Ground,
+  Image,
   MemberDefinition,
   MemberProps,
   Service,
@@ -23,7 +24,7 @@ export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeo
   /** The port for clients. @default 5432 */
   readonly port?: number;
   /** Patroni with Consul's client, and PostgreSQL 14 or later in Debian's layout. @default Spilo 18 */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The major version of a new database. Existing data keeps its own. @default the image's newest */
   readonly version?: number;
   /** The processors of each member. @default 0.25, and more while the node has idle ones */

@@ -3,6 +3,7 @@ import { dependOn, File, given, Health, isLate, Load, MemberSet, Size } from "..
 import type {
   DataVolume,
   Ground,
+  Image,
   MemberDefinition,
   MemberProps,
   Service,
@@ -30,7 +31,7 @@ export interface RabbitMQProps extends MemberProps {
   /** The port on which members ask each other for their other ports. @default 4369 */
   readonly epmdPort?: number;
   /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.3.5-management" */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The memory of each member. @default 1 GiB */
   readonly memory?: Size;
   /**

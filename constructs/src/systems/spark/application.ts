@@ -1,5 +1,5 @@
 import { atLeast, isLate, isRange, Job, Size } from "../../kit";
-import type { JobProps } from "../../kit";
+import type { Image, JobProps } from "../../kit";
 import { applicationFiles } from "./installation";
 import type { Installation } from "./installation";
 import {
@@ -30,7 +30,7 @@ export interface SparkApplication extends Omit<JobProps, Fixed | "image"> {
   /** The application's arguments. `covey run JOB -- MORE` adds to them. @default none */
   readonly args?: readonly string[];
   /** The driver's image, with the same Spark and Python as the workers. @default the workers' */
-  readonly image?: string;
+  readonly image?: string | Image;
   /**
    * Text files in the driver's container, as for any job, such as a small application. `submit` adds
    * the driver's own program, in `/program`.

@@ -1,4 +1,4 @@
-import type { Constraint, Duration, Interval, Range, ServiceProps, Size } from "../../kit";
+import type { Constraint, Duration, Image, Interval, Range, ServiceProps, Size } from "../../kit";
 import type { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Settings } from "./settings";
@@ -23,7 +23,7 @@ export interface SparkProps extends Pick<ServiceProps, "constraints" | "registry
   /** From three on, a lost master is replaced. @default 3 with `zookeeper`, else 1 */
   readonly masters?: number;
   /** Spark 4 in the layout of the official image. @default Spark 4.1.2 with Java 17 and Python */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The processors of each worker. Spark gets as many cores, rounded up. @default 1 */
   readonly cpus?: number;
   /** The memory of each worker, with its executors. @default 2 GiB */

@@ -1,4 +1,4 @@
-import type { MemberProps, Range, ServiceProps, Size } from "../../kit";
+import type { Image, MemberProps, Range, ServiceProps, Size } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { StormSettings } from "./settings";
 
@@ -14,7 +14,7 @@ export interface StormProps extends Omit<MemberProps, "members"> {
    */
   readonly supervisors?: number | "everywhere" | Range;
   /** Storm 2.8 in the official image's layout. @default "storm:2.8.9" */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The processors of each supervisor, with its workers. @default 1 */
   readonly cpus?: number;
   /**
@@ -59,7 +59,7 @@ export interface TopologyProps extends Pick<
   /** The topology's settings, over those of the main class. They are not kept secret. @default none */
   readonly conf?: StormSettings;
   /** An image that is built from Storm's, and has the jar. @default Storm's */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The memory of the container in which the main class runs. @default 384 MiB */
   readonly memory?: Size;
   /** Any text. When it changes, the topology is replaced. @default none */

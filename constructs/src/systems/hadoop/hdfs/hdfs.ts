@@ -1,5 +1,5 @@
 import { dependOn, nameForClients } from "../../../kit";
-import type { File, Ground, MemberSet } from "../../../kit";
+import type { File, Ground, Image, MemberSet } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import { confFiles, officialImage } from "../installation";
 import { confDir } from "../site-files";
@@ -13,7 +13,7 @@ export class Hdfs {
   readonly name: string;
   /** `hdfs://NAME`. It works for clients that have `clientFiles()` or `clientSettings`. */
   readonly uri: string;
-  readonly image: string;
+  readonly image: string | Image;
   /** undefined in the small form. */
   readonly zookeeper: ZooKeeper | undefined;
   /** undefined in the small form. */

@@ -1,4 +1,4 @@
-import type { Backup, DataVolumeProps, Duration, MemberProps } from "../../../kit";
+import type { Backup, DataVolumeProps, Duration, Image, MemberProps } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 
 /** The props that `HdfsProps` has for all three kinds of members. */
@@ -20,7 +20,7 @@ export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number
    */
   readonly zookeeper?: ZooKeeper;
   /** Hadoop 3.4 or later in the official image's layout. @default "apache/hadoop:3.4.2" */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** They hold the blocks. @default 3 members, each with 1 processor, 1 GiB and a volume of 20 GiB */
   readonly dataNodes?: MemberProps;
   /** They hold the names of files, and are not replaced without a person. @default each has 1 processor, 2 GiB and a volume of 5 GiB */

@@ -1,7 +1,7 @@
 /** Turns a MapReduce application into a job whose container is its client. */
 import { join } from "node:path";
 import { File, isLate, Job, product, Size } from "../../../kit";
-import type { JobProps } from "../../../kit";
+import type { Image, JobProps } from "../../../kit";
 import { checkedMemory, confFiles, javaOptions } from "../installation";
 import { apiEnv, program } from "./daemons";
 import { type Layout, ownSettingsOf } from "./layout";
@@ -21,7 +21,7 @@ export interface YarnJob extends Omit<JobProps, Fixed | "image">, ContainerSizes
   /** More arguments. `covey run JOB -- MORE` adds to them. @default none */
   readonly args?: readonly string[];
   /** The client's image, with the same Hadoop as YARN. @default that of YARN */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The client's processors. It may use more while they are idle. @default 0.25 */
   readonly cpus?: number;
   /** The client's memory. Half of it is Java's heap. @default 512 MiB */

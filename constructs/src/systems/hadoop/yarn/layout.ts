@@ -1,6 +1,6 @@
 /** The checked props of one YARN, and the names, ports and sizes that follow from them. */
 import { Fn, Op, Token } from "../../../engine";
-import { atLeast, isLate, isRange, type Range, Size } from "../../../kit";
+import { atLeast, type Image, isLate, isRange, type Range, Size } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import { checkedMemory } from "../installation";
 import { checkedSettings, type Settings } from "../site-files";
@@ -34,7 +34,7 @@ export interface Containers {
 export class Layout {
   /** In messages: `YARN 'batch'`. */
   readonly title: string;
-  readonly image: string;
+  readonly image: string | Image;
   readonly zookeeper: ZooKeeper | undefined;
   /** The lasting names of the ResourceManagers' nodes, as `MemberSet.addressOf` gives them. */
   readonly resourceManagers: readonly string[];

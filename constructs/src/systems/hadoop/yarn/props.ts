@@ -1,4 +1,4 @@
-import type { Constraint, Duration, Range, ServiceProps, Size } from "../../../kit";
+import type { Constraint, Duration, Image, Range, ServiceProps, Size } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import type { Hdfs } from "../hdfs/hdfs";
 
@@ -23,7 +23,7 @@ export interface YarnProps
    */
   readonly nodeManagers?: number | "everywhere" | Range;
   /** Hadoop 3.4 in the official image's layout, with all that tasks run. @default that of `storage` */
-  readonly image?: string;
+  readonly image?: string | Image;
   /** The processors of each NodeManager. It runs a container for each, and one more. @default 2 */
   readonly cpus?: number;
   /** The memory of each NodeManager. Its containers get all but 512 MiB. @default 4 GiB */
