@@ -7,7 +7,7 @@ import { acmeAuthority } from "../adapters/acme/acme";
 import { createConsulCatalog, type ConsulCatalogOptions } from "../adapters/consul/catalog/catalog";
 import { actsOnConsul, followMembers } from "../adapters/consul/process/follow-members";
 import { watchPrincipals } from "../adapters/consul/store/principals";
-import { ManagedConsul } from "../adapters/consul/process/managed-consul";
+import { consulPortsOf, ManagedConsul } from "../adapters/consul/process/managed-consul";
 import { createConsulStore, type ConsulStoreOptions } from "../adapters/consul/store/store";
 import { openDisk } from "../adapters/disk/disk";
 import { openShelf } from "../adapters/disk/shelf";
@@ -369,7 +369,7 @@ function nodeOptions(
   configHash: string,
 ): Omit<NodeOptions, "left" | "recoverConsul"> {
   const machine = readMachine(config.dataDir);
-  const { resources, ports } = config;
+  const { resources, ports, consul } = config;
   const offered = {
     cpus: resources.cpus ?? machine.cpus,
     memMiB: resources.memMiB ?? machine.memMiB,
@@ -401,6 +401,10 @@ function nodeOptions(
     membership: membershipPresets[config.preset],
     election: defaultElection,
     garbage: config.garbage,
+    ownPorts: [
+      ...Object.values(ports),
+      ...(consul.mode === "managed" ? consulPortsOf(consul) : []),
+    ],
     configHash,
     pid: process.pid,
   };

@@ -50,3 +50,16 @@ it("closes the public port of a task that has ended", () => {
   const ended = task(sharing("7000", "7000"), "TASK_FAILED");
   expect(taskPortsOf([ended])).toEqual({ open: [], published: [], hosted: [7000] });
 });
+
+it("opens a front only for its protocol, and only if it is public", () => {
+  const ports = [
+    port(31_001, { front: 53 }),
+    port(31_002, { front: 53, protocol: "udp", public: true }),
+  ];
+  expect(taskPortsOf([task({ ports })])).toEqual({
+    open: [31_002],
+    published: [53, 31_001, 31_002],
+    hosted: [],
+    openFronts: [{ protocol: "udp", port: 53 }],
+  });
+});

@@ -126,8 +126,9 @@ export class Links implements TaskFirewall {
 
   private async apply(facts: LinkFacts): Promise<void> {
     const { table, log, clock } = this.world;
-    if (isEmpty(facts)) return this.remove();
     this.timer ??= every(clock, checkEveryMs, () => this.check());
+    // After an unreadable file, the rules in the kernel are all that is known.
+    if (isEmpty(facts)) return this.world.tasks() && this.remove();
     if (JSON.stringify(facts) !== JSON.stringify(this.facts)) keepFacts(this.world, facts);
     this.facts = facts;
     const rules = rulesOf(this.place, facts);
@@ -142,9 +143,10 @@ export class Links implements TaskFirewall {
   }
 
   private async remove(): Promise<void> {
-    if (!this.facts) return;
     this.timer?.cancel();
-    this.timer = this.facts = this.set = undefined;
+    this.timer = undefined;
+    if (!this.facts) return;
+    this.facts = this.set = undefined;
     await this.world.table.remove().catch((error: unknown) => {
       this.world.log.warn("cannot remove the rules of links", { error: errorMessage(error) });
     });
