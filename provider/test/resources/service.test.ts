@@ -216,6 +216,12 @@ describe("where the cluster has no place for it", () => {
     expect(cluster.puts).toEqual([]);
   });
 
+  test("the question has neither secrets nor the variables that would need them", async () => {
+    await terraform.plan({ ...config, secrets: { KEY: "x" }, secret_env: ["KEY"] });
+    expect(cluster.dryRuns).toHaveLength(1);
+    expect(cluster.dryRuns[0]).not.toHaveProperty("provision");
+  });
+
   test("the plan has no warning if all have one, or if that is unknown", async () => {
     expect((await terraform.plan(config)).diagnostics).toEqual([]);
     cluster.dryRun = { ...full, placed: 3 };
