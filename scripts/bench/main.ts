@@ -18,6 +18,7 @@ import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
 import { runNodeKillBench } from "./node-kill";
+import { runOwnCodeBench } from "./own-code/own-code";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
 import { runSharingBench } from "./sharing/sharing";
@@ -139,6 +140,12 @@ const benches: readonly Bench[] = [
       "a lab of five hosts: one with ten tasks dies, until they run elsewhere and it is gone from DNS",
     defaultRounds: 20,
     run: runNodeKillBench,
+  },
+  {
+    name: "own-code",
+    about: "a lab of three hosts: from a saved file to its answer by one deploy, beside a registry",
+    defaultRounds: 5,
+    run: runOwnCodeBench,
   },
   {
     name: "deploy-50",

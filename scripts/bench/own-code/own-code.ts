@@ -1,0 +1,147 @@
+import { randomBytes, randomUUID } from "node:crypto";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { attempt, run } from "../../command";
+import { ensureHaproxyImage } from "../../images/haproxy-image";
+import { type Lab, withLab } from "../../lab/lab";
+import { demoImage, haproxyImage, repository } from "../../paths";
+import { projectEnvironment } from "../../project-environment";
+import type { Figure } from "../figure";
+import { withScratch } from "../scratch";
+
+const hosts = 3;
+const askEveryMs = 25;
+const baseBytes = 20 * 1024 * 1024;
+const pushedName = "covey-bench-app";
+
+interface Round {
+  /** From saving the file until each host has answered with the new version. */
+  readonly answersMs: number;
+  readonly deployMs: number;
+  readonly failed: number;
+}
+
+/**
+ * One line of an app changes, and `cdktf deploy` brings it to three hosts while a client asks the load
+ * balancer. The peer is the same deploy after `docker build` and a push to the lab's registry.
+ */
+export async function runOwnCodeBench(rounds: number): Promise<Figure[]> {
+  await ensureHaproxyImage((line) => console.error(line));
+  const [ours, theirs] = await withScratch((signal) =>
+    withLab(hosts, signal, async (lab) => {
+      const project = new Project(lab, signal);
+      await lab.push(haproxyImage);
+      const results: Round[][] = [];
+      for (const deploy of [() => project.deploy(), () => project.pushAndDeploy()]) {
+        await deploy();
+        const all: Round[] = [];
+        while (all.length < rounds) all.push(await measure(project, deploy));
+        results.push(all);
+      }
+      return results;
+    }).finally(removeImages),
+  );
+  const figure = (name: string, unit: string, of: (round: Round) => number): Figure => ({
+    name,
+    unit,
+    samples: ours?.map(of) ?? [],
+    peer: { name: "build, push and deploy", samples: theirs?.map(of) ?? [] },
+  });
+  return [
+    {
+      ...figure("saved, until three hosts answer with it", "s", (one) => one.answersMs / 1000),
+      goal: 15,
+    },
+    figure("saved, until the deploy has ended", "s", (one) => one.deployMs / 1000),
+    { ...figure("failed requests", "", (one) => one.failed), quantile: 1, goal: 1 },
+  ];
+}
+
+async function measure(project: Project, deploy: () => Promise<void>): Promise<Round> {
+  const beganMs = performance.now();
+  const version = project.save();
+  const progress = { deployMs: 0 };
+  const deployed = deploy().finally(() => (progress.deployMs = performance.now() - beganMs));
+  // The failure is thrown below, once the client has stopped.
+  deployed.catch(() => undefined);
+  const nodes = new Set<string>();
+  let [answersMs, failed] = [Infinity, 0];
+  while (progress.deployMs === 0) {
+    const [said, node = ""] = (await project.ask())?.trim().split(" ") ?? [];
+    if (said === undefined) failed++;
+    if (said === version) nodes.add(node);
+    if (nodes.size === hosts) answersMs = Math.min(answersMs, performance.now() - beganMs);
+    await sleep(askEveryMs);
+  }
+  await deployed;
+  console.error(JSON.stringify({ answersMs, ...progress, failed }));
+  return { answersMs, ...progress, failed };
+}
+
+class Project {
+  private readonly cwd = join(tmpdir(), "own-code");
+  private readonly url: string;
+  private version = 0;
+
+  constructor(
+    private readonly lab: Lab,
+    private readonly signal: AbortSignal,
+  ) {
+    this.url = `http://${lab.host("h1").address}/`;
+    mkdirSync(join(this.cwd, "app"), { recursive: true });
+    symlinkSync(join(repository, "node_modules"), join(this.cwd, "node_modules"));
+    const app = `tsx ${join(__dirname, "program.ts")}`;
+    const settings = {
+      language: "typescript",
+      app,
+      projectId: randomUUID(),
+      sendCrashReports: "false",
+    };
+    this.write("cdktf.json", JSON.stringify(settings));
+    this.write("package.json", "{}");
+    this.write("app/Dockerfile", `FROM ${demoImage}\nCOPY libraries /\nCOPY version /\n`);
+    this.write("app/libraries", randomBytes(baseBytes));
+    this.save();
+  }
+
+  /** Returns the new version. */
+  save(): string {
+    const version = `v${++this.version}`;
+    this.write("app/version", version);
+    return version;
+  }
+
+  /** undefined: the request has failed. */
+  async ask(): Promise<string | undefined> {
+    const answer = await fetch(this.url, { signal: AbortSignal.timeout(5000) }).catch(
+      () => undefined,
+    );
+    return answer?.ok ? answer.text().catch(() => undefined) : undefined;
+  }
+
+  async deploy(more: Readonly<Record<string, string>> = {}): Promise<void> {
+    const { lab, cwd, signal } = this;
+    const own = { LAB_FOLDER: lab.folder, FRONT_IMAGE: `${lab.state.registry}/${haproxyImage}` };
+    const env = { ...projectEnvironment(), ...own, ...more };
+    await run("cdktf", ["deploy", "--auto-approve"], { cwd, env, signal, deadlineMs: 300_000 });
+  }
+
+  async pushAndDeploy(): Promise<void> {
+    const image = `${pushedName}:${this.version}`;
+    await run("docker", ["build", "--tag", image, "app"], { cwd: this.cwd, deadlineMs: 120_000 });
+    await this.lab.push(image);
+    await this.deploy({ APP_IMAGE: `${this.lab.state.registry}/${image}` });
+  }
+
+  private write(name: string, content: string | Buffer): void {
+    writeFileSync(join(this.cwd, name), content);
+  }
+}
+
+async function removeImages(): Promise<void> {
+  const filters = [pushedName, "covey-build/own-code"].map((name) => `--filter=reference=${name}`);
+  const tags = await run("docker", ["images", "--format={{.Repository}}:{{.Tag}}", ...filters]);
+  await attempt("docker", ["rmi", ...tags.split("\n").filter(Boolean)]);
+}
