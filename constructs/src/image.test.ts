@@ -20,7 +20,7 @@ it("one image is one resource after the nodes, however many use it", () => {
     const image = Image.build("./app", { args: { MODE: "prod" } });
     cluster.addService("web", { image });
     cluster.addJob("migrate", { image: Image.build("app/", { args: { MODE: "prod" } }) });
-    cluster.addPostgres("db", { image: image as never, members: 1 });
+    cluster.addPostgres("db", { image, members: 1 });
   });
   const [built, ...others] = all("covey_image");
   expect(others).toEqual([]);

@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import { basename, isAbsolute, join, relative, resolve, sep } from "node:path";
-import { Construct, TerraformStack } from "./engine";
+import { Construct, type IConstruct, TerraformStack } from "./engine";
 import { Image as ImageResource } from "./generated/image";
 import { given } from "./given";
 import { isLate, listOf, mapOf } from "./late";
@@ -74,7 +74,7 @@ interface ImageHome {
  */
 export function imageOf(scope: Construct, image: string | Image): string {
   if (!(image instanceof Image)) return image;
-  const home = scope.node.scopes.findLast((one): one is Construct & ImageHome => "imageOf" in one);
+  const home = scope.node.scopes.findLast((one): one is IConstruct & ImageHome => "imageOf" in one);
   if (home) return home.imageOf(image);
   throw new Error(`image '${image.name}' needs a cluster: use it in addService or addJob`);
 }
@@ -115,7 +115,7 @@ export class BuiltImage extends Construct {
 /** Terraform runs in the stack's folder. The path stays relative, so the plan is the same in every clone. */
 function fromStack(scope: Construct, folder: string): string {
   if (isAbsolute(folder) || isLate(folder)) return folder;
-  const { outdir } = scope.node.root as Construct & { readonly outdir: string };
+  const { outdir } = scope.node.root as IConstruct & { readonly outdir: string };
   const stack = join(realpathSync(outdir), "stacks", TerraformStack.of(scope).node.id);
   return relative(stack, resolve(folder)).replaceAll(sep, "/");
 }

@@ -160,11 +160,10 @@ describeWith("a lab", missingForLab, "own images", () => {
         plan.stdout.indexOf("  # covey_"),
         plan.stdout.indexOf("Plan:"),
       );
-      console.log(changes);
       expect(changes.split("\n").length).toBeLessThan(40);
       const before = sent();
       await deploy();
-      console.log(`the whole apply sent ${sent() - before} bytes\n${progress()}`);
+      process.stderr.write(`the whole apply sent ${sent() - before} bytes\n`);
       expect(progress()).toContain("stored; sent 1 KiB of");
       expect(sent() - before).toBeLessThan(mebibyte / 2);
       expect(await answers()).toEqual(all("two"));
@@ -300,7 +299,7 @@ describeWith("a lab", missingForLab, "own images", () => {
       expectDone(await project.apply(`-target=covey_node.${target}`, "-refresh=false"));
       await until(
         "h4 to run the service",
-        async () => (await answers().catch(() => ({}) as Record<string, string>))["h4"] === "three",
+        async () => (await answers().catch((): Record<string, string> => ({})))["h4"] === "three",
       );
       await lab.boot(dead);
       await until("all four to run it", async () => (await running()).length === 4);
@@ -365,6 +364,24 @@ describeWith("a lab", missingForLab, "own images", () => {
       options = { builder, revision: "2" };
       await deploy();
       expect((await answers())["h1"]).not.toBe(before);
+    },
+    slowMs,
+  );
+
+  it(
+    "a drained keeper gets a stand-in, which can then be destroyed",
+    async () => {
+      await cluster.covey("drain", "h1");
+      const onH4 = async (): Promise<boolean> =>
+        (await images()).some(
+          ({ source, copies }) => source !== undefined && copies?.includes("h4"),
+        );
+      await until("h4 to keep the images in place of h1", onH4);
+      await cluster.covey("undrain", "h1");
+      without = ["h4"];
+      await deploy();
+      const [named] = (await images()).filter(({ source }) => source !== undefined);
+      expect(named?.copies).toEqual(["h1", "h2", "h3"]);
     },
     slowMs,
   );

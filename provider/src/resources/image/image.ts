@@ -88,18 +88,13 @@ async function planImage(
   { diagnostics }: DeferrableContext<ProviderData>,
   { planned, prior }: PlanRequest<typeof imageSchema>,
 ): Promise<ImagePlan> {
-  const { name, folder, dockerfile, target, args, platforms, revision, cluster } = planned;
+  const { name, folder, dockerfile, target, args, platforms, revision } = planned;
   const source = { name, folder, dockerfile, target, args, platforms, revision };
   const open = { ...planned, id: plannedId(planned), reference: UNKNOWN } as const;
   if (!allKnown(source)) return { ...open, source_hash: UNKNOWN };
-  const isThere =
-    prior?.name === name &&
-    !isUnknown(cluster) &&
-    accessOf(prior.cluster).ca === accessOf(cluster).ca;
-  const kept = isThere
-    ? { ...open, reference: prior.reference, source_hash: prior.source_hash }
-    : undefined;
-  if (kept?.source_hash && prior?.folder === folder && !existsSync(source.folder)) {
+  const stored = prior && isSamePlace(planned, prior) ? prior : undefined;
+  const kept = stored && { ...open, reference: stored.reference, source_hash: stored.source_hash };
+  if (kept?.source_hash && stored?.folder === folder && !existsSync(source.folder)) {
     diagnostics.warn(
       `The folder of image '${source.name}' is missing`,
       `${resolve(source.folder)} does not exist, so the cluster keeps the image that it has.`,
@@ -109,6 +104,14 @@ async function planImage(
   const { sourceHash } = await import("./source-hash.js");
   const hash = await sourceHash(source);
   return kept?.source_hash === hash ? kept : { ...open, source_hash: hash };
+}
+
+function isSamePlace({ name, cluster }: ImagePlan, prior: ImageModel): boolean {
+  return (
+    prior.name === name &&
+    !isUnknown(cluster) &&
+    accessOf(prior.cluster).ca === accessOf(cluster).ca
+  );
 }
 
 async function build(

@@ -33,13 +33,11 @@ export async function readSaved(archive: Readable, scratch: string): Promise<Sav
   const files = new Map<string, string>();
   const links = new Map<string, string>();
   const entries = extract();
-  archive
-    .on("error", (error) => entries.destroy(error))
-    .pipe(entries as unknown as NodeJS.WritableStream);
+  archive.on("error", (error) => entries.destroy(error)).pipe(entries);
   for await (const entry of entries) {
     const { name, type, linkname } = entry.header;
     // A layer that an image has twice is a link the second time.
-    if (type === "symlink") links.set(name, posix.join(posix.dirname(name), linkname ?? ""));
+    if (type === "symlink") links.set(name, posix.join(posix.dirname(name), linkname));
     const file = join(folder, String(files.size));
     files.set(name, file);
     await pipeline(entry as AsyncIterable<Buffer>, createWriteStream(file));

@@ -41,7 +41,7 @@ export async function ship(
         "Nothing was stored, because the build may have mixed old and new files. Deploy again. If a program writes into the folder, add its files to .dockerignore.",
       );
     const layers = new Map(saved.flatMap((one) => [...one.layers]));
-    const input = { name, source: source ?? "", configs: saved.map(({ config }) => config) };
+    const input = { name, source, configs: saved.map(({ config }) => config) };
     return await told(`Image '${name}' is not stored`, () =>
       uploading.run(() => new Upload({ client, layers, deadline, tell }).run(input)),
     );

@@ -46,8 +46,10 @@ export async function removeNode(options: RemoveOptions): Promise<void> {
     );
   await refuseWithVolumes(access);
   const deadline = options.deadline();
-  if (access && agent) await drainNode({ ...options, deadline, access }, agent.tasks);
-  if (access && agent) await awaitImagesElsewhere({ ...options, deadline, access });
+  if (access && agent) {
+    await drainNode({ ...options, deadline, access }, agent.tasks);
+    await awaitImagesElsewhere({ ...options, deadline, access });
+  }
   deadline.throwIfInterrupted();
   options.commit();
   if (access && agent) await leaveCluster(options, access);
