@@ -2,6 +2,12 @@ import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import type { Codec } from "../../ports/images";
 
+/** What zlib gives with the option `info`, which its types do not know. */
+interface Unpacked {
+  readonly buffer: Buffer;
+  readonly engine: { readonly bytesWritten: number };
+}
+
 export const systemCodec: Codec = {
   sha256: () => {
     const hash = createHash("sha256");
@@ -13,6 +19,10 @@ export const systemCodec: Codec = {
   gunzip: async (data, maxOutputLength) => {
     // Loaded here, because most agents never take an upload.
     const { gunzip } = await import("node:zlib");
-    return promisify(gunzip)(data, { maxOutputLength, chunkSize: 256 * 1024 });
+    const options = { maxOutputLength, chunkSize: 256 * 1024, info: true };
+    const { buffer, engine } = (await promisify(gunzip)(data, options)) as unknown as Unpacked;
+    // Node.js ignores such bytes, but Docker would refuse the layer.
+    if (engine.bytesWritten !== data.length) throw new Error("other bytes follow the gzip data");
+    return buffer;
   },
 };

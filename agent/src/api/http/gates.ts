@@ -91,7 +91,7 @@ function isMesos(path: string): boolean {
 }
 
 export function problemOf(error: unknown, request: FastifyRequest, log: Log): ProblemError {
-  const known = toProblem(error);
+  const known = toProblem(error, request.routeOptions.url);
   if (known) return known;
   log.error("api request failed", {
     method: request.method,

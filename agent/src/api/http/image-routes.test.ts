@@ -90,7 +90,10 @@ describe("a piece of a layer", () => {
 
   it("is refused by its length if it is too large", async () => {
     const length = { "content-length": String(imageLimits.pieceBytes + 65_537) };
-    expect(await ask(`PUT ${piecePath}`, Buffer.alloc(1), length)).toMatchObject({ status: 413 });
+    expect(await ask(`PUT ${piecePath}`, Buffer.alloc(1), length)).toEqual({
+      status: 413,
+      text: expect.stringContaining("larger than 4259840 bytes") as string,
+    });
     expect(pieces).toEqual([]);
   });
 

@@ -1,6 +1,8 @@
 import type * as z from "zod";
 import { limits } from "../../contract/index";
 import type { Problem, ProblemCode } from "../../contract/index";
+import type { Route } from "../../contract/route";
+import { api } from "../../contract/routes";
 import { ControlError, type ControlFault } from "../../ports/control";
 
 /** A refusal for the client, with its `headers`. */
@@ -32,10 +34,10 @@ export function refuse(
  * Turns a thrown error into an answer; undefined for an internal fault, whose details the client
  * must not see.
  */
-export function toProblem(error: unknown): ProblemError | undefined {
+export function toProblem(error: unknown, url?: string): ProblemError | undefined {
   if (error instanceof ProblemError) return error;
   if (error instanceof ControlError) return fromControl(error);
-  return fromFramework(error);
+  return fromFramework(error, url);
 }
 
 export function internalProblem(method: string, path: string): ProblemError {
@@ -118,13 +120,20 @@ function fromControl(error: ControlError): ProblemError {
   return refuse(faultStatus[error.fault], code, error.message, { headers });
 }
 
-function fromFramework(error: unknown): ProblemError | undefined {
+function tooLarge(url: string | undefined): ProblemError {
+  const route = Object.values<Route>(api).find((one) => one.url === url && one.bytes);
+  const most = route?.bytes ?? limits.bodyBytes;
+  return refuse(413, "too-large", `the body is larger than ${most} bytes`, {
+    rule: `at most ${most} bytes`,
+  });
+}
+
+/** @param url the pattern of the request's route */
+function fromFramework(error: unknown, url: string | undefined): ProblemError | undefined {
   const code = error instanceof Error && "code" in error ? error.code : undefined;
   switch (code) {
     case "FST_ERR_CTP_BODY_TOO_LARGE":
-      return refuse(413, "too-large", `the body is larger than ${limits.bodyBytes} bytes`, {
-        rule: `at most ${limits.bodyBytes} bytes`,
-      });
+      return tooLarge(url);
     case "FST_ERR_CTP_INVALID_MEDIA_TYPE":
       return refuse(
         415,

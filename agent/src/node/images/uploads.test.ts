@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { digestOf, MemoryBlobs } from "../../../test/fakes/memory-blobs";
 import { silentLog } from "../../../test/fakes/silent-log";
@@ -41,6 +42,12 @@ describe("the upload of a layer", () => {
     expect(await uploads.find(layer)).toEqual({ digest: digestOf(data), bytes: data.length });
   });
 
+  it("takes a piece of the largest size, although gzip makes it larger", async () => {
+    const data = gzipSync(randomBytes(imageLimits.pieceBytes), { level: 1 });
+    const { offset } = await uploads.take({ layer, offset: 0, isLast: false, data });
+    expect(offset).toBe(imageLimits.pieceBytes);
+  });
+
   it("keeps nothing if the data has another digest", async () => {
     await uploads.take(first);
     const wrong = { ...samplePiece("other", 300), layer, isLast: true };
@@ -54,6 +61,7 @@ describe("the upload of a layer", () => {
     ["is not compressed", Buffer.from("plain text")],
     ["is cut off", data.subarray(0, -4)],
 
+    ["has other bytes behind it", Buffer.concat([data, Buffer.alloc(8)])],
     ["holds too much", gzipSync(Buffer.alloc(imageLimits.pieceBytes + 1))],
   ])("refuses a piece that %s, and can go on", async (_what, wrong) => {
     await uploads.take(first);
