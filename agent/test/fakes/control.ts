@@ -9,6 +9,7 @@ import type {
   RecoveryView,
   ServiceVersionView,
   ServiceView,
+  StandingProblem,
   StatusView,
   TaskView,
   VolumeView,
@@ -227,6 +228,10 @@ class FakeWatch extends FakeSharing {
 
   endedTasks(): readonly ListedTask[] {
     return this.ended;
+  }
+
+  imageProblems(): StandingProblem[] {
+    return [];
   }
 
   volumes(): VolumeView[] {

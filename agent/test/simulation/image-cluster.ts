@@ -34,7 +34,11 @@ export class ImageCluster {
   private readonly keepers = new Map<string, { keeper: ImageKeeper; life: Life }>();
 
   constructor(seed: number | string, nodes = 4, more: Partial<ClusterOptions> = {}) {
-    this.world = new ClusterWorld({ seed, nodes, timing: slowTiming, ...more });
+    const adjust: ClusterOptions["adjust"] = (options) => ({
+      platform: "linux/amd64",
+      ...(more.adjust?.(options) ?? options),
+    });
+    this.world = new ClusterWorld({ seed, nodes, timing: slowTiming, ...more, adjust });
     this.world.equip = (...process) => this.equip(...process);
     this.rules = new ImageRules(this.world);
   }
@@ -68,9 +72,10 @@ export class ImageCluster {
       if (progress.image) return progress.image.reference;
       for (const { layer, offset } of progress.missing) {
         const word = words.find((one) => samplePiece(one, 0).layer === layer) ?? "";
-        for (let at = { offset, isWhole: false }; !at.isWhole; await this.sleep(200)) {
+        for (let at = { offset, isWhole: false }; !at.isWhole;) {
           this.pieces.push(`${word}@${at.offset}`);
           at = await this.images.putPiece(samplePiece(word, at.offset, level));
+          await this.sleep(200);
         }
       }
       await this.sleep(500);

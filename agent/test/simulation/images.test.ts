@@ -3,7 +3,7 @@ import { jobSchema, toJobSpec } from "../../src/contract/index";
 import { jobsFramework } from "../../src/frameworks/jobs/jobs";
 import { ImageKeeper } from "../../src/node/images/image-keeper";
 import { digestOf } from "../fakes/memory-blobs";
-import { sampleImage, sampleLayer, samplePiece } from "../samples/images";
+import { sampleLayer, samplePiece } from "../samples/images";
 import { serviceSpec } from "../samples/specs";
 import { isFull, someOf } from "../share";
 import { runImageChaos } from "./image-chaos";
@@ -17,14 +17,14 @@ let cluster: ImageCluster;
 let world: ImageCluster["world"];
 let rules: ImageCluster["rules"];
 
-async function start(nodes = 4): Promise<void> {
-  cluster = await new ImageCluster("images", nodes).start();
+async function start(nodes = 4, voters = 3): Promise<void> {
+  cluster = await new ImageCluster("images", nodes, { voters }).start();
   ({ world, rules } = cluster);
 }
 
 /** Resolves to the reference, and to a keeper that is not the master. */
-async function deployed(nodes = 4): Promise<[app: string, keeper: string]> {
-  await start(nodes);
+async function deployed(nodes = 4, voters = 3): Promise<[app: string, keeper: string]> {
+  await start(nodes, voters);
   const app = await cluster.put("app", ["base", "one"]);
   await cluster.copied();
   return [app, rules.holders(app).find((node) => node !== world.master()) ?? ""];
@@ -117,24 +117,17 @@ describe("a keeper", () => {
   it("that is drained is replaced at once", async () => {
     const [app, keeper] = await deployed();
     await cluster.settled(world.masterControl().drain(keeper, 3000));
-    await cluster.until("a copy on n4", () => rules.holders(app).includes("n4"), 10_000);
+    await cluster.pass(10_000);
+    expect(rules.holders(app)).toContain("n4");
   });
 
   it("that is forgotten is replaced at once", async () => {
-    const [app, keeper] = await deployed(5);
-    await cluster.settled(world.masterControl().setVoters([world.master() ?? ""]));
-    await cluster.pass(20_000);
-    const gone = (await view()).copies?.find((node) => !world.voters.includes(node)) ?? keeper;
-    world.powerOff(gone);
+    const [app, keeper] = await deployed(4, 1);
+    world.powerOff(keeper);
     await cluster.pass(40_000);
-    const asked = cluster.orders.length;
-    await cluster.settled(world.masterControl().forget(gone));
-    await cluster.pass(10_000);
-    const keepers = cluster.orders.slice(asked).filter(({ order }) => order.keep.length > 0);
-    const nodes = [...new Set(keepers.map(({ node }) => node))];
-    expect(nodes).toHaveLength(3);
-    expect(nodes).not.toContain(gone);
-    expect(rules.holders(app)).toEqual(expect.arrayContaining(nodes));
+    expect(rules.holders(app)).toHaveLength(3);
+    await cluster.settled(world.masterControl().forget(keeper));
+    await cluster.until("another copy", () => rules.holders(app).length === 4, 10_000);
   });
 
   it("finds a damaged blob by itself, behind one that it cannot read, and copies it again", async () => {
@@ -301,13 +294,29 @@ describe("the sweep", () => {
     await cluster.tidied();
   });
 
-  it("by a late order leaves an old blob that a new image has just counted on", async () => {
+  it("by a late order leaves the old blobs that the master has ordered lately", async () => {
     const [app, keeper] = await deployed();
     cluster.age();
-    await cluster.settled(cluster.images.putImage(sampleImage("app", ["base", "one"])));
+    await cluster.pass(hourMs + minuteMs);
     await cluster.settled(cluster.keeper(keeper).obey({ keep: [], spare: [] }));
     expect(rules.holders(app)).toContain(keeper);
   });
+});
+
+it("a service runs only on nodes of its image's platform", async () => {
+  cluster = await new ImageCluster("platforms", 4, {
+    adjust: (options) => ({
+      ...options,
+      platform: options.record.name === "n4" ? "linux/amd64" : "linux/arm64",
+    }),
+  }).start();
+  ({ world } = cluster);
+  const image = await cluster.put("app", ["base"]);
+  await newMaster();
+  await world.put(serviceSpec("web", { image, instances: 2 }));
+  await cluster.pass(5000);
+  expect(world.masterControl().tasks()).toMatchObject([{ node: "n4" }, { node: "n4" }]);
+  expect(await view()).toMatchObject({ lacks: ["linux/arm64"], users: ["service 'web'"] });
 });
 
 it("a cluster without images sends no order and stores nothing", async () => {

@@ -50,9 +50,9 @@ export const routes: readonly FrameworkRoute<ImagesCommands>[] = [
 ];
 
 function pieceIn(request: FrameworkRequest): LayerPiece {
+  const { offset, last } = request.query(pieceSchema);
   const layer = request.part("layer");
   if (!digestSchema.safeParse(layer).success)
     throw new ControlError("invalid", `the layer in the path must be ${digestPattern.rule}`);
-  const { offset, last } = request.query(pieceSchema);
   return { layer, offset, isLast: last, data: request.bytes() };
 }
