@@ -6,7 +6,7 @@ export const defaultNodeImage = "covey/node:0.1.0";
 
 /**
  * Packages that a node's container needs: a Docker engine, a packet filter and the libraries of
- * Node.js.
+ * Node.js. Only links need `nftables`, so it came without a new tag, and older images lack it.
  */
 export const nodePackages = [
   "ca-certificates",
@@ -15,6 +15,7 @@ export const nodePackages = [
   "iptables",
   "libatomic1",
   "libstdc++6",
+  "nftables",
   "procps",
 ] as const;
 
