@@ -111,11 +111,11 @@ export async function runAgent(configFile: string): Promise<void> {
  */
 type PlacedConfig = AgentConfig & { readonly host: string };
 
-async function startAgent(
-  config: PlacedConfig,
-  configHash: string,
-  log: RootLog,
-): Promise<{ stop(): Promise<void> }> {
+interface Running {
+  stop(): Promise<void>;
+}
+
+async function startAgent(config: PlacedConfig, hash: string, log: RootLog): Promise<Running> {
   const { address, ports, tls, token } = config;
   const hasRunBefore = existsSync(join(config.dataDir, "state"));
   const disk = openDisk(join(config.dataDir, "state"));
@@ -157,7 +157,7 @@ async function startAgent(
   const node: CoveyNode = new CoveyNode(
     worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }),
     {
-      ...nodeOptions(config, configHash),
+      ...nodeOptions(config, hash),
       reported: ({ spec, status }) => copies.copier.heard(spec, status),
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),

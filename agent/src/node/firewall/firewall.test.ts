@@ -186,6 +186,16 @@ describe("a task", () => {
     expect(machine.table.changes).toBe(changes);
   });
 
+  it("with a public front opens it on the way to the task, but not at the name server", async () => {
+    const firewall = await machine.start({ ownPorts: [53] });
+    const spec = machine.launch({}, 31_007);
+    Object.assign(spec.ports[0] ?? {}, { front: 53, public: true });
+    await firewall.beforeStart(spec);
+    expect(machine.table.rules).toMatch(
+      /tcp dport 53 accept\n.*@own_ports[^]*hook input.*\n.*tcp dport 53 goto members_only/,
+    );
+  });
+
   it("on a new Docker network starts only after that bridge is covered", async () => {
     const firewall = await machine.start();
     machine.bridges?.push(
