@@ -54,7 +54,7 @@ export async function awaitService(
     deadline.throwIfInterrupted();
     if (deadline.passed && stage === "certificate") return view;
     if (deadline.passed) throw await tooLate(client, view, deadline, progress.last);
-    await progress.look();
+    await progress.look(stage);
     view = await current(client, view, deadline);
   }
 }
@@ -128,14 +128,20 @@ class Progress {
     private readonly tell?: (waitsFor: string) => void,
   ) {}
 
-  async look(): Promise<void> {
-    if (performance.now() < this.#nextMs) return;
+  async look(stage: Stage): Promise<void> {
+    if (stage === "running" || performance.now() < this.#nextMs) return;
     this.#nextMs = performance.now() + progressMs;
+    const summary =
+      stage === "certificate" ? "its certificate is being ordered" : await this.#why();
+    if (summary === undefined || summary === this.last) return;
+    this.last = summary;
+    this.tell?.(summary);
+  }
+
+  async #why(): Promise<string | undefined> {
     const call = { signal: AbortSignal.timeout(progressMs) };
     const why = await this.client.why(this.name, call).catch(() => undefined);
-    if (!why || why.summary === this.last) return;
-    this.last = why.summary;
-    this.tell?.(why.summary);
+    return why?.summary;
   }
 }
 
