@@ -37,7 +37,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [...agent("frameworks/services/ frameworks/kit/"), ...provider("resources/service/")],
-    tests: "service-lifecycle bad-versions moved-tag outside-services",
+    tests: "service-lifecycle bad-versions moved-tag outside-services ports-and-limits",
   },
   {
     sources: agent("node/worker/ node/reconcile/ adapters/docker/"),
@@ -50,6 +50,11 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "own-images",
   },
+  {
+    sources: agent("node/links/ model/link- adapters/consul/catalog/instances.ts wiring/links.ts"),
+    tests: "links",
+  },
+  { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial" },
   {
     sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],
     tests: "jobs-simulation jobs-kills job-output chronos",
