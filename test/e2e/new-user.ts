@@ -1,3 +1,5 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -5,6 +7,7 @@ import { stripVTControlCharacters } from "node:util";
 import { attempt, run, type CommandResult } from "../../scripts/command";
 import { processesOf } from "../../scripts/demo/processes";
 import { dockerSocket } from "../../scripts/paths";
+import { findProgram } from "../../scripts/programs";
 
 const docker = ["-H", `unix://${dockerSocket}`];
 const commandWithinMs = 900_000;
@@ -23,16 +26,17 @@ export interface NewUserOptions {
 export class NewUser {
   readonly folder: string;
   private readonly root = mkdtempSync(join(tmpdir(), "covey-user-"));
+  readonly home = join(this.root, "home");
   private readonly env: NodeJS.ProcessEnv;
 
   constructor(private readonly options: NewUserOptions) {
     this.folder = join(this.root, options.project);
-    const [home, bin, temporary] = ["home", "bin", "tmp"].map((name) => join(this.root, name));
-    for (const path of [this.folder, home, bin, temporary]) mkdirSync(path ?? "");
+    const [bin, temporary] = ["bin", "tmp"].map((name) => join(this.root, name));
+    for (const path of [this.folder, this.home, bin, temporary]) mkdirSync(path ?? "");
     for (const [name, program] of Object.entries(options.programs))
       symlinkSync(program, join(bin ?? "", name));
     this.env = {
-      HOME: home,
+      HOME: this.home,
       TMPDIR: temporary,
       PATH: `${bin ?? ""}:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin`,
       ...options.env,
@@ -45,6 +49,25 @@ export class NewUser {
     const said = stripVTControlCharacters(result.stdout + result.stderr);
     if (result.code !== 0)
       throw new Error(`${[program, ...args].join(" ")} ended with ${result.code}:\n${said}`);
+    return said;
+  }
+
+  /** Runs a program that never ends, and presses Ctrl-C when it has printed these texts. */
+  async follows(texts: readonly string[], program: string, ...args: string[]): Promise<string> {
+    // A terminal sends the signal to a whole group of processes.
+    const child = spawn(program, args, { cwd: this.folder, env: this.env, detached: true });
+    const interrupt = new AbortController();
+    interrupt.signal.addEventListener("abort", () => {
+      if (child.pid !== undefined) process.kill(-child.pid, "SIGINT");
+    });
+    const deadline = setTimeout(() => interrupt.abort(), 60_000);
+    let said = "";
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (text: string) => {
+        said += text;
+        if (texts.every((one) => said.includes(one))) interrupt.abort();
+      });
+    await once(child, "close").finally(() => clearTimeout(deadline));
     return said;
   }
 
@@ -75,6 +98,12 @@ export class NewUser {
   leave(): void {
     rmSync(this.root, { recursive: true, force: true });
   }
+}
+
+export function programOnPath(name: string): string {
+  const found = findProgram(name);
+  if (found === undefined) throw new Error(`${name} is not on PATH`);
+  return found;
 }
 
 /**

@@ -6,12 +6,11 @@ import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { isFull } from "../../agent/test/share";
 import { attempt, run } from "../../scripts/command";
 import { binDir, demoImage, dockerSocket, repository } from "../../scripts/paths";
-import { findProgram } from "../../scripts/programs";
 import { packForNpm } from "../../scripts/release/npm-package";
 import { unpackNode } from "../../scripts/release/node-package";
 import { ownPlatform } from "../../scripts/release/platform";
 import { ensureTofu } from "../../scripts/setup-steps/terraform";
-import { NewUser, npmOfMachine } from "./new-user";
+import { NewUser, npmOfMachine, programOnPath } from "./new-user";
 
 const docker = ["-H", `unix://${dockerSocket}`];
 /**
@@ -97,9 +96,3 @@ describeWith("docker", dockerProbe, "Covey in a new project", () => {
     return { ...npm, node: program, [terraform]: await ensureTofu(), consul: found("consul") };
   }
 });
-
-function programOnPath(name: string): string {
-  const found = findProgram(name);
-  if (found === undefined) throw new Error(`${name} is not on PATH`);
-  return found;
-}
