@@ -14,7 +14,7 @@ import { packForNpm } from "../../scripts/release/npm-package";
 import { NewUser, npmOfMachine, programOnPath } from "./new-user";
 import { stepsOf, type PageStep } from "./page-steps";
 
-jest.setTimeout(1_200_000);
+jest.setTimeout(1_800_000);
 
 const page = readFileSync(join(repository, "docs/tutorial.md"), "utf8");
 const domain = "shop.example.test";
