@@ -2545,7 +2545,7 @@ export interface JobPorts {
   */
   readonly containerPort: number;
   /**
-  * The port on the node. Default: one of the node's range, a different one for each instance.
+  * The port on the node, such as 80. A node then runs at most one instance. Default: one of the node's range, a different one for each instance.
   */
   readonly hostPort?: number;
   /**
