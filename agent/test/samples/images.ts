@@ -4,7 +4,7 @@ import type { LayerPiece } from "../../src/model/image/blob";
 import { digestOf } from "../fakes/memory-blobs";
 import { SeededRandom } from "../fakes/seeded-random";
 
-export const samplePieceBytes = 300;
+const samplePieceBytes = 300;
 
 /** Stands for a layer's tar file, of three pieces. The same word gives the same bytes. */
 export function sampleLayer(word: string): Buffer {
