@@ -108,7 +108,10 @@ async function take(step: PageStep): Promise<void> {
     return;
   }
   const file = join(user.folder, "shop", step.file);
-  if (step.kind === "write") return void writeFileSync(file, step.text);
+  if (step.kind === "write") {
+    writeFileSync(file, step.text);
+    return;
+  }
   const text = readFileSync(file, "utf8");
   expect(text).toContain(step.from);
   writeFileSync(file, text.split(step.from).join(step.to));
