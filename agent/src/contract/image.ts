@@ -47,7 +47,7 @@ export interface ImageView {
   readonly isLost: boolean;
   /** Such as `service 'web'`. */
   readonly users: readonly string[];
-  /** Those that a rollback could give this version. Only the list of all images names them. */
+  /** The services that a rollback could give this version. Only the list of all images names them. */
   readonly earlierUsers: readonly string[];
 }
 

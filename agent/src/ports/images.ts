@@ -54,7 +54,7 @@ export interface BlobHolder {
 
 /** A blob from some offset on. `data` throws if no node gives the rest, or if the blob is damaged. */
 export interface OpenBlob {
-  /** Of the whole blob. */
+  /** The size of the whole blob. */
   readonly bytes: number;
   readonly data: AsyncIterable<Uint8Array>;
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { promisify } from "node:util";
 import type { Codec } from "../../ports/images";
 
-/** What zlib gives with the option `info`, which its types do not know. */
+/** With the option `info`, zlib returns this object. Its types do not say so. */
 interface Unpacked {
   readonly buffer: Buffer;
   readonly engine: { readonly bytesWritten: number };

@@ -22,7 +22,7 @@ interface Stage {
 
 type Lookup = (name: string) => string | undefined;
 
-/** What the last stage exposes. The ports of a base image are not in the file, so they are missing. */
+/** The ports that the last stage exposes. The file does not list a base image's ports. */
 export function exposedBy(dockerfile: string): Exposed {
   const { exposed } = lastStageOf(instructionsOf(plainText(dockerfile)));
   const all = exposed.filter((one) => typeof one !== "string");

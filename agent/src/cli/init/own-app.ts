@@ -5,11 +5,11 @@ import type { Surroundings } from "./surroundings";
 export interface OwnApp {
   /** From the project: `.`, `./app` or `..`. */
   readonly folder: string;
-  /** Those of TCP come first, because checks and load balancers take the first port. */
+  /** TCP ports come first, because checks and load balancers take the first port. */
   readonly ports: readonly ExposedPort[];
   /** Whether the build runs a package manager of Node.js. */
   readonly installsPackages: boolean;
-  /** What the user should know about the Dockerfile. */
+  /** Remarks on the Dockerfile for the user. */
   readonly notes: readonly string[];
 }
 

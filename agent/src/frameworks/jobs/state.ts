@@ -26,7 +26,7 @@ interface Gate {
   readonly open: () => SchedulerCall[];
 }
 
-/** What the other frameworks tell this one. */
+/** The other frameworks answer these questions. */
 export interface JobsWorld {
   readonly owner: () => JobOwner | undefined;
   readonly facts?: NodeFacts;

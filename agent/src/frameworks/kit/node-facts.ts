@@ -3,7 +3,7 @@ import { holdsPort } from "../../model/sharing/resources";
 import type { TaskSpec } from "../../model/task/task";
 import type { FrameworkHost } from "../../ports/framework";
 
-/** What the master knows about nodes beyond their offers. */
+/** The master's facts about nodes, beyond their offers. */
 export interface NodeFacts {
   /** Whether any node has the port in its range. */
   readonly isInRange: (port: number) => boolean;

@@ -41,7 +41,7 @@ export interface BlobReport {
 
 /** A part of a blob, from the offset that was asked for. */
 export interface BlobPart {
-  /** Of the whole blob. */
+  /** The size of the whole blob. */
   readonly bytes: number;
   readonly data: Uint8Array;
 }

@@ -10,7 +10,7 @@ const openAtMost = 32;
 
 interface Open {
   readonly draft: BlobDraft;
-  /** Of the tar file, and of its compressed pieces. */
+  /** The hashes of the tar file and of its compressed pieces. */
   readonly plain: Hash;
   readonly packed: Hash;
   offset: number;

@@ -17,7 +17,7 @@ export interface Front extends Pick<LinkPort, "protocol" | "hostPort"> {
   readonly front: number;
 }
 
-/** All that the rules depend on, beside the node's configuration. */
+/** The rules depend on these facts and on the node's configuration. */
 export interface LinkFacts {
   readonly targets: readonly { readonly name: string; readonly backends: readonly Backend[] }[];
   readonly fronts: readonly Front[];

@@ -169,7 +169,7 @@ export class Links implements TaskFirewall {
     };
   }
 
-  /** Of two targets with one address, the one that came first keeps it. */
+  /** If two targets hash to one address, the earlier target keeps it. */
   private follow(names: readonly string[]): void {
     for (const [name, { unwatch }] of this.targets) {
       if (names.includes(name)) continue;
