@@ -3,9 +3,9 @@ import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { someOf } from "../../../../test/share";
 import { outputTimeOf } from "../../../ports/output-copies";
 import type { OutputLine } from "../../../ports/task-output";
-import { type EngineLog, type LogPart, readLog } from "./read-log";
+import { type EngineLog, EngineReadError, type LogPart, readLog } from "./read-log";
 
-/** Behaves as Docker 20 does at a rotation: a followed stream drops lines, and ends early. */
+/** Behaves as Docker 20 does at a rotation: a followed stream drops lines, ends early or fails. */
 class RotatingLog implements EngineLog {
   readonly written: OutputLine[] = [];
   readonly fullBytes: number;
@@ -49,6 +49,7 @@ class RotatingLog implements EngineLog {
       this.bursts--;
       this.write(this.random.pick([1, 3, 200, 900]));
       if (this.random.chance(0.2)) return;
+      if (this.random.chance(0.1)) throw new EngineReadError("no such file or directory");
       if (this.random.chance(0.7)) yield this.written.slice(-1);
     }
   }

@@ -27,6 +27,9 @@ export interface EngineLog {
   readonly fullBytes: number;
 }
 
+/** The engine has failed to read its own files, and has ended the stream with the reason. */
+export class EngineReadError extends Error {}
+
 /** The engine reads a tail from the end of the log, so a short one is cheap. */
 const tails = [128, 8192, undefined] as const;
 /** The engine stores each line as JSON, with its stream and time. */
@@ -92,6 +95,9 @@ class Bell {
         this.hasRung ||= lines.length > 0;
         this.wake();
       }
+    } catch (error) {
+      // Following fails when a file rotates away. A lasting fault also fails the next plain read.
+      if (!(error instanceof EngineReadError)) throw error;
     } finally {
       this.isOver = true;
       this.wake();

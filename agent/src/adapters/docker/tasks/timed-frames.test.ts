@@ -2,7 +2,7 @@ import fc from "fast-check";
 import type { OutputLine } from "../../../ports/task-output";
 import { fullTime, readTimedFrames, unixTime } from "./timed-frames";
 
-function frame(stream: 1 | 2, entry: string): Buffer {
+function frame(stream: 1 | 2 | 3, entry: string): Buffer {
   const header = Buffer.from([stream, 0, 0, 0, 0, 0, 0, 0]);
   header.writeUInt32BE(Buffer.byteLength(entry), 4);
   return Buffer.concat([header, Buffer.from(entry)]);
@@ -47,6 +47,13 @@ describe("the engine's log with times", () => {
   ])("has times of one form: %s", async (given, expected) => {
     expect(fullTime(given)).toBe(expected);
     expect(await read(frame(1, `${given} x\n`))).toMatchObject([{ time: expected, text: "x" }]);
+  });
+
+  it("ends with the engine's own words when the engine cannot read it", async () => {
+    const failure = frame(3, "Error grabbing logs: unexpected EOF\n");
+    await expect(read(frame(1, `${time} one\n`), failure)).rejects.toThrow(
+      "Docker cannot read the log: Error grabbing logs: unexpected EOF",
+    );
   });
 
   it("is asked for from a time on, to the nanosecond", () => {

@@ -1,7 +1,10 @@
 import type { OutputLine } from "../../../ports/task-output";
+import { EngineReadError } from "./read-log";
 
 const headerBytes = 8;
 const newline = 10;
+/** The engine reports its own failure in a frame of this stream, without a time. */
+const failureStream = 3;
 /** `2026-01-01T02:00:00.123456789Z ` */
 const timeBytes = 31;
 
@@ -19,7 +22,12 @@ export async function* readTimedFrames(
     while (rest.length >= headerBytes) {
       const end = headerBytes + rest.readUInt32BE(4);
       if (rest.length < end) break;
-      lines.push(lineIn(rest.subarray(headerBytes, end), rest[0] === 2 ? "stderr" : "stdout"));
+      const entry = rest.subarray(headerBytes, end);
+      if (rest[0] === failureStream) {
+        yield lines;
+        throw new EngineReadError(`Docker cannot read the log: ${entry.toString().trim()}`);
+      }
+      lines.push(lineIn(entry, rest[0] === 2 ? "stderr" : "stdout"));
       rest = rest.subarray(end);
     }
     if (lines.length > 0) yield lines;
