@@ -204,7 +204,7 @@ describe("in a project that exists", () => {
     expect(folder.text("package.json")).toContain('"cdktn": "0.23"');
     expect(folder.ran).toEqual(["pnpm install"]);
     expect(out).toContain("Next: pnpm exec cdktn deploy");
-    expect(folder.text("cdktf.json")).toContain('"pnpm exec tsx main.ts"');
+    expect(folder.text("cdktf.json")).toContain('"node --import tsx main.ts"');
   });
 
   test("a program of the user's stays, and it says what to add to it", async () => {
@@ -234,7 +234,7 @@ describe("in a project that exists", () => {
     folder.put("main.ts", "serve();");
     await folder.init();
     expect(folder.text("main.ts")).toBe("serve();");
-    expect(folder.text("cdktf.json")).toContain("npx tsx cluster.ts");
+    expect(folder.text("cdktf.json")).toContain("node --import tsx cluster.ts");
     expect(folder.text("cluster.ts")).toContain("new Cluster(");
   });
 

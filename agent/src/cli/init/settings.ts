@@ -40,7 +40,8 @@ export function settingsFiles({ read }: Pick<Surroundings, "read">, wanted: Want
 }
 
 function engineSettings({ run, program, projectId }: Wanted): string {
-  const app = `${run} tsx ${program}`;
+  // Each deploy runs this, and npx would add a second. Only Yarn may install without node_modules.
+  const app = `${run === "yarn" ? "yarn tsx" : "node --import tsx"} ${program}`;
   const settings = { language: "typescript", app, projectId, sendCrashReports: "false" };
   return `${JSON.stringify(settings, undefined, 2)}\n`;
 }
