@@ -110,7 +110,8 @@ function ready(client: Client, config: ConnectConfig): Promise<void> {
     });
     client.on("error", reject);
     client.once("close", closed);
-    client.connect(config);
+    // Small messages go back and forth, and Nagle's algorithm would hold many back for 40 ms.
+    client.connect(config).setNoDelay(true);
   });
 }
 
