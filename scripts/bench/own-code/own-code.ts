@@ -13,6 +13,7 @@ import { withScratch } from "../scratch";
 
 const hosts = 3;
 const askEveryMs = 25;
+const lateMs = 10_000;
 const baseBytes = 20 * 1024 * 1024;
 const pushedName = "covey-bench-app";
 
@@ -68,7 +69,11 @@ async function measure(project: Project, deploy: () => Promise<void>): Promise<R
   deployed.catch(() => undefined);
   const nodes = new Set<string>();
   let [answersMs, failed] = [Infinity, 0];
-  while (progress.deployMs === 0) {
+  // The load balancer may learn of the last instance after the deploy has ended.
+  const isOver = (): boolean =>
+    progress.deployMs > 0 &&
+    (answersMs < Infinity || performance.now() - beganMs > progress.deployMs + lateMs);
+  while (!isOver()) {
     const [said, node = ""] = (await project.ask())?.trim().split(" ") ?? [];
     if (said === undefined) failed++;
     if (said === version) nodes.add(node);
@@ -92,7 +97,7 @@ class Project {
     this.url = `http://${lab.host("h1").address}/`;
     mkdirSync(join(this.cwd, "app"), { recursive: true });
     symlinkSync(join(repository, "node_modules"), join(this.cwd, "node_modules"));
-    const app = `tsx ${join(__dirname, "program.ts")}`;
+    const app = `node --import tsx ${join(__dirname, "program.ts")}`;
     const settings = {
       language: "typescript",
       app,
