@@ -103,8 +103,25 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
   });
 
   test("outlives its master's agent, which comes back, and keeps the containers", async () => {
-    const { master, term } = await statusOf("n1");
-    const pid = readFileSync(join(folder, master?.name ?? "", "agent.pid"), "utf8");
+    // On a busy machine the agent may need over 6 s, after which `lone` rightly moves. `web` cannot.
+    const [lone = ""] = await idsOf("lone");
+    const home = await run("docker", [
+      "inspect",
+      "-f",
+      '{{index .Config.Labels "covey.node"}}',
+      lone,
+    ]);
+    const victim = home.trim() === "n2" ? "n3" : "n2";
+    const { term } = await waitFor(
+      { what: `${victim} as master`, deadlineMs: 60_000 },
+      async () => {
+        const seen = await statusOf(victim);
+        if (seen.master?.name === victim) return seen;
+        await covey(victim, "master", "transfer", victim);
+        return undefined;
+      },
+    );
+    const pid = readFileSync(join(folder, victim, "agent.pid"), "utf8");
     process.kill(Number.parseInt(pid, 10), "SIGKILL");
     await waitFor(
       { what: "a master of a new term", deadlineMs: 60_000, everyMs: 1000 },
