@@ -6,12 +6,14 @@ export { consolePaths, keyOf, mayExec } from "../../agent/src/contract/console";
 export { formatDuration, formatRelative } from "../../agent/src/contract/text/durations";
 export {
   code,
-  constraintCode,
-  listCode,
+  constraint,
+  filled,
+  propertiesOf,
   type Properties,
-  scheduleCode,
+  schedule,
+  size,
   sizeCode,
-  workloadProperties,
+  workloadFields,
 } from "../../agent/src/contract/text/typescript";
 export type {
   ActivityKind,

@@ -39,6 +39,7 @@ export const TerraformResource: Engine["TerraformResource"] = engine.TerraformRe
 export type TerraformResource = InstanceType<Engine["TerraformResource"]>;
 export const TerraformStack: Engine["TerraformStack"] = engine.TerraformStack;
 export type TerraformStack = InstanceType<Engine["TerraformStack"]>;
+export const TerraformVariable: Engine["TerraformVariable"] = engine.TerraformVariable;
 export const Token: Engine["Token"] = engine.Token;
 export const Tokenization: Engine["Tokenization"] = engine.Tokenization;
 export type IInterpolatingParent = Installed<

@@ -34,7 +34,7 @@ it("quotes users' text, and leaves the numbers of constraints bare", () => {
     { attribute: "node", operator: "LIKE", value: String.raw`n\d"` },
   ];
   expect(serviceCall(service({ constraints })).properties["constraints"]).toBe(
-    String.raw`[Constraint.maxPer("rack", 2), Constraint.like("node", "n\\d\"")]`,
+    String.raw`[Constraint.maxPer("rack", 2), Constraint.like("node", 'n\\d"')]`,
   );
 });
 

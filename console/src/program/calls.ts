@@ -2,16 +2,17 @@
 import type { LiveJob, RoleView, ServiceView, VolumeView } from "../contract";
 import {
   code,
-  constraintCode,
-  listCode,
-  scheduleCode,
-  sizeCode,
-  workloadProperties,
+  constraint,
+  filled,
+  propertiesOf,
+  schedule,
+  size,
+  workloadFields,
 } from "../contract";
 import type { Call } from "./lines";
 
 export function serviceCall({ spec }: Pick<ServiceView, "spec">): Call {
-  const { image, ...workload } = workloadProperties(spec);
+  const { image, ...workload } = propertiesOf(workloadFields(spec));
   return {
     method: "addService",
     name: spec.name,
@@ -34,40 +35,34 @@ function countOf({
 }
 
 export function jobCall({ spec }: Pick<LiveJob, "spec">): Call {
-  const { name, schedule, timeZone, after, retries } = spec;
-  const properties = {
-    ...workloadProperties(spec),
-    schedule: schedule === undefined ? undefined : scheduleCode({ schedule, timeZone }),
-    after: listCode(after?.map(code)),
-    retries: retries?.toString(),
-  };
+  const { name, schedule: text, timeZone, after, retries } = spec;
+  const properties = propertiesOf({
+    ...workloadFields(spec),
+    schedule: text === undefined ? undefined : schedule({ schedule: text, timeZone }),
+    after: filled(after),
+    retries,
+  });
   return { method: "addJob", name, properties };
 }
 
 export function volumeCall({ spec }: Pick<VolumeView, "spec">): Call {
-  const properties = {
-    size: sizeCode(spec.sizeMiB),
-    members: spec.members > 1 ? String(spec.members) : undefined,
-    constraints: listCode(spec.constraints.map(constraintCode)),
-  };
+  const properties = propertiesOf({
+    size: size(spec.sizeMiB),
+    members: spec.members > 1 ? spec.members : undefined,
+    constraints: filled(spec.constraints.map(constraint)),
+  });
   return { method: "addVolume", name: spec.name, properties };
 }
 
 export function roleCall({ name, weight, guarantee, limit }: RoleView): Call {
-  const properties = {
-    weight: String(weight),
-    guarantee: amountsCode(guarantee),
-    limit: amountsCode(limit),
-  };
+  const [least, most] = [guarantee, limit].map(({ cpus, memMiB, diskMiB, gpus }) =>
+    filled({
+      cpus,
+      memory: memMiB === undefined ? undefined : size(memMiB),
+      disk: diskMiB === undefined ? undefined : size(diskMiB),
+      gpus,
+    }),
+  );
+  const properties = propertiesOf({ weight, guarantee: least, limit: most });
   return { method: "addRole", name, properties };
-}
-
-function amountsCode({ cpus, memMiB, diskMiB, gpus }: RoleView["limit"]): string | undefined {
-  const parts = [
-    cpus !== undefined && `cpus: ${cpus}`,
-    memMiB !== undefined && `memory: ${sizeCode(memMiB)}`,
-    diskMiB !== undefined && `disk: ${sizeCode(diskMiB)}`,
-    gpus !== undefined && `gpus: ${gpus}`,
-  ].filter((part) => part !== false);
-  return parts.length === 0 ? undefined : `{ ${parts.join(", ")} }`;
 }

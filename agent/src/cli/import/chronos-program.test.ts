@@ -51,7 +51,10 @@ export function addJobs(cluster: Cluster): void {
     env: { JVMOPTS: "-Xmx1000m" },
     retries: 2,
     timeout: Duration.seconds(1800),
-    container: { volumes: [{ source: "/logs/", target: "/var/log/", readOnly: false }], entrypoint: ["/bin/sh", "-c"] },
+    container: {
+      volumes: [{ source: "/logs/", target: "/var/log/", readOnly: false }],
+      entrypoint: ["/bin/sh", "-c"],
+    },
     pull: "always",
     schedule: Schedule.cron("0 20 * * *"),
   });
@@ -66,7 +69,8 @@ export function addJobs(cluster: Cluster): void {
     after: [dbExportJob],
   });
 
-  // old is left out: executor: own executors do not exist here: give the job a command and a container instead
+  // old is left out: executor: own executors do not exist here: give the job a command and a
+  // container instead
   // after-old is left out: it follows old, which is not imported
 }
 `;
@@ -87,7 +91,11 @@ function importFile(content: string | Buffer): ReturnType<typeof chronosProgram>
 it("makes a program with the jobs of Chronos, and names those that it leaves out", () => {
   const made = importFile(JSON.stringify(exported));
   expect(made.program).toBe(program);
-  expect([...made.leftOut.keys()]).toEqual(["old", "after-old"]);
+  expect(made.summary).toEqual([
+    expect.stringMatching(/^db_export: Chronos would run it at once/),
+    expect.stringMatching(/^old is left out: executor/),
+    "after-old is left out: it follows old, which is not imported",
+  ]);
 });
 
 it("takes one job, with the files of an agent, a limited schedule and arguments", () => {
@@ -107,7 +115,7 @@ it("takes one job, with the files of an agent, a limited schedule and arguments"
   expect(out).toContain("image: commandImage,");
   expect(out).toContain('entrypoint: ["/srv/run.sh"]');
   expect(out).toContain('Schedule.repeat("R3/2100-01-01T02:00:00/P1D", "Europe/Berlin")');
-  expect(out).toContain('path: "/mnt/mesos/sandbox/run.sh", mode: "755"');
+  expect(out).toMatch(/path: "\/mnt\/mesos\/sandbox\/run.sh",\s+mode: "755"/);
 });
 
 const programWith = (...jobs: object[]): string =>

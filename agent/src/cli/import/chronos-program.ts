@@ -1,21 +1,18 @@
 import { errorMessage } from "../../model/error-message";
 import { UsageError } from "../usage-error";
-import { type Import, importJobs } from "./chronos-jobs";
+import { importJobs } from "./chronos-jobs";
 import { programOf } from "./job-program";
+import type { Imported } from "./program";
 import { readJsonFile } from "./read-file";
 
 /**
  * TypeScript with the jobs in a file, which is an answer to `GET /v1/scheduler/jobs`. Throws
  * UsageError.
  */
-export function chronosProgram(
-  file: string,
-  nowMs: number,
-): { readonly program: string; readonly leftOut: Import["leftOut"] } {
+export function chronosProgram(file: string, nowMs: number): Imported {
   const exported = readJsonFile(file);
   try {
-    const found = importJobs(exported, nowMs);
-    return { program: programOf(found, nowMs), leftOut: found.leftOut };
+    return programOf(importJobs(exported, nowMs), nowMs);
   } catch (cause) {
     throw new UsageError(`${file}: ${errorMessage(cause)}`, { cause });
   }

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { Terminal } from "../terminal";
 import type { World } from "../world";
+import type { Imported } from "./program";
 
 /** Programs for clusters, made from what other schedulers export. */
 export function registerImport(command: Command, { terminal, fail }: Omit<World, "screen">): void {
@@ -11,17 +12,16 @@ export function registerImport(command: Command, { terminal, fail }: Omit<World,
     )
     .action(async (file: string) => {
       try {
-        await importChronos(file, terminal);
+        // Loaded here, because no other command needs it.
+        const { chronosProgram } = await import("./chronos-program.js");
+        printImport(chronosProgram(file, Date.now()), terminal);
       } catch (error) {
         fail(error, terminal);
       }
     });
 }
 
-async function importChronos(file: string, { out, error }: Terminal): Promise<void> {
-  // Loaded here, because no other command needs it.
-  const { chronosProgram } = await import("./chronos-program.js");
-  const { program, leftOut } = chronosProgram(file, Date.now());
+function printImport({ program, summary }: Imported, { out, error }: Terminal): void {
   out(program);
-  for (const [name, why] of leftOut) error(`covey: ${name} is left out: ${why}\n`);
+  for (const line of summary) error(`covey: ${line}\n`);
 }

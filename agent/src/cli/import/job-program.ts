@@ -5,65 +5,49 @@ import type { JobSpec } from "../../model/job";
 import { equalCron } from "../../calendar/equal-cron";
 import { next } from "../../calendar/schedule";
 import {
-  code,
-  listCode,
-  type Properties,
-  scheduleCode,
-  workloadProperties,
+  call,
+  duration,
+  type Expression,
+  type Fields,
+  filled,
+  schedule,
+  type Value,
+  workloadFields,
 } from "../../contract/text/typescript";
 import { commandImage, type Import, type ImportedJob } from "./chronos-jobs";
+import { type Imported, Program } from "./program";
 
-export function programOf({ jobs, leftOut }: Import, nowMs: number): string {
-  const names = variablesOf(jobs);
-  const body = jobs.map((job) => statementOf(job, names, nowMs)).join("\n");
-  const bare = body.includes("image: commandImage,")
-    ? `\n/** These jobs ran with the files of Mesos' agents. Name an image that has what they call. */\nconst commandImage = ${code(commandImage)};\n`
-    : "";
-  const lost = [...leftOut].map(([name, why]) => comment(`${name} is left out: ${why}`, "  "));
-  return `${importsOf(body)}${bare}
-export function addJobs(cluster: Cluster): void {
-${[body, lost.join("")].filter((part) => part !== "").join("\n")}}
-`;
-}
-
-function importsOf(body: string): string {
-  const used = ["Constraint.", "Duration.", "literal(", "Schedule.", "Size."]
-    .filter((use) => body.includes(use))
-    .map((use) => use.slice(0, -1));
-  return `import { ${["type Cluster", ...used].join(", ")} } from "covey";\n`;
-}
-
-/** Variables for the jobs that others follow, by the job's name. */
-function variablesOf(jobs: readonly ImportedJob[]): ReadonlyMap<string, string> {
-  const followed = new Set(jobs.flatMap(({ spec }) => spec.after ?? []));
-  const variables = new Map<string, string>();
-  const taken = new Set<string>();
-  for (const name of followed) {
-    // The ending keeps them apart from the words of TypeScript.
-    const plain = `${name.replace(/-+(.)/g, (_, letter: string) => letter.toUpperCase())}Job`;
-    // 'step-1' and 'step1' would be one variable.
-    variables.set(name, taken.has(plain) ? `${plain}${variables.size + 1}` : plain);
-    taken.add(plain);
+export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
+  const program = new Program("addJobs");
+  const bare = program.constant(
+    "commandImage",
+    commandImage,
+    "These jobs ran with the files of Mesos' agents. Name an image that has what they call.",
+  );
+  const variables = new Map<string, Expression>();
+  for (const job of jobs) {
+    const { chronos, spec } = job;
+    const when = {
+      schedule: remainingSchedule(spec, nowMs),
+      after: filled(spec.after?.map((parent) => variables.get(parent))),
+    };
+    const { owner, ownerName, description } = chronos;
+    const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")];
+    const notes = notesOn(job, when.schedule !== undefined);
+    const comments = [
+      ...about.filter((one) => one !== ""),
+      ...notes.map((note) => program.remark(chronos.name, note)),
+    ];
+    const fields = {
+      ...fieldsOf(spec, program),
+      ...(spec.image === commandImage && { image: bare }),
+      ...(!chronos.disabled && when),
+    };
+    const added = call("cluster.addJob", spec.name, fields);
+    variables.set(spec.name, program.add(`${spec.name} job`, added, comments));
   }
-  return variables;
-}
-
-function statementOf(job: ImportedJob, names: ReadonlyMap<string, string>, nowMs: number): string {
-  const { chronos, spec } = job;
-  const variable = names.get(spec.name);
-  const call = `${variable === undefined ? "" : `const ${variable} = `}cluster.addJob(${code(spec.name)}, `;
-  const parents = (spec.after ?? []).map((parent) => names.get(parent) ?? "");
-  const when = {
-    schedule: remainingSchedule(spec, nowMs),
-    after: listCode(parents),
-  };
-  const { owner, ownerName, description } = chronos;
-  const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")];
-  const comments = [...about, ...notesOn(job, when.schedule !== undefined)]
-    .filter((one) => one !== "")
-    .map((line) => comment(line, "  "));
-  const properties = { ...propertiesOf(spec), ...(chronos.disabled ? {} : when) };
-  return `${comments.join("")}  ${call}${objectCode(properties, "  ")});\n`;
+  for (const [name, why] of leftOut) program.leaveOut(name, why);
+  return program.print();
 }
 
 /** Says where the program does less than Chronos would. */
@@ -80,31 +64,34 @@ function notesOn({ chronos, spec, isDue, dropped }: ImportedJob, isScheduled: bo
   return notes;
 }
 
-function remainingSchedule({ schedule, timeZone }: JobSpec, nowMs: number): string | undefined {
-  if (schedule === undefined || next({ schedule, timeZone }, nowMs) === undefined) return undefined;
-  return scheduleCode(equalCron({ schedule, timeZone }, nowMs) ?? { schedule, timeZone });
+function remainingSchedule({ schedule: text, timeZone }: JobSpec, nowMs: number): Value {
+  if (text === undefined) return undefined;
+  const given = { schedule: text, timeZone };
+  return next(given, nowMs) === undefined ? undefined : schedule(equalCron(given, nowMs) ?? given);
 }
 
-function propertiesOf(spec: JobSpec): Properties {
-  const { container, provision, retries = 0, timeoutMs } = spec;
+function fieldsOf(spec: JobSpec, program: Program): Fields {
+  const { name, command, container, provision, retries = 0, timeoutMs, missedWithinMs } = spec;
+  const environment = program.environment(name, environmentOf(spec));
   return {
-    ...workloadProperties(spec),
-    ...(spec.image === commandImage && { image: "commandImage" }),
-    gpus: spec.gpus?.toString(),
-    env: filled(environmentOf(spec)),
-    network: spec.network === "host" ? code("host") : undefined,
-    retries: retries > 0 ? String(retries) : undefined,
-    timeout: durationCode(timeoutMs),
-    missedWithin: durationCode(spec.missedWithinMs),
-    overlap: spec.overlap === "allow" ? code("allow") : undefined,
+    ...workloadFields(spec),
+    command: command && program.maskedWords(name, command),
+    gpus: spec.gpus,
+    ...environment,
+    network: only("host", spec.network),
+    retries: retries > 0 ? retries : undefined,
+    timeout: timeoutMs === undefined ? undefined : duration(timeoutMs),
+    missedWithin: missedWithinMs === undefined ? undefined : duration(missedWithinMs),
+    overlap: only("allow", spec.overlap),
     container: filled(containerOf(container)),
-    pull: provision?.pull === "always" ? code("always") : undefined,
+    pull: only("always", provision?.pull),
     artifacts: filled(provision?.artifacts?.map(artifactOf)),
   };
 }
 
-function durationCode(ms: number | undefined): string | undefined {
-  return ms === undefined ? undefined : `Duration.seconds(${ms / 1000})`;
+/** The other values of these properties are their defaults. */
+function only(printed: string, value: string | undefined): Value {
+  return value === printed ? value : undefined;
 }
 
 /** The job's environment. It has Chronos's own variables only if the command reads them. */
@@ -116,35 +103,20 @@ function environmentOf({ env, command = [] }: JobSpec): Record<string, string> {
   );
 }
 
-function containerOf(container: JobSpec["container"] = {}): object {
+function containerOf(container: JobSpec["container"] = {}): Fields {
   const { entrypoint, ...options } = container;
   // The longer form is for arguments of Chronos' API.
-  return isShell(entrypoint) ? { ...options, entrypoint: ["/bin/sh", "-c"] } : container;
+  return { ...options, entrypoint: isShell(entrypoint) ? ["/bin/sh", "-c"] : entrypoint } as Fields;
 }
 
 type Artifact = NonNullable<NonNullable<JobSpec["provision"]>["artifacts"]>[number];
 
 /** Covey fetches only what it can check. The plan refuses this digest until somebody sets it. */
-function artifactOf({ url, path, extract, mode }: Artifact): object {
+function artifactOf({ url, path, extract, mode }: Artifact): Fields {
   return {
     url,
     sha256: "the first word that sha256sum prints for the file",
     path,
     ...(extract ? { extract } : mode !== "644" && { mode }),
   };
-}
-
-function filled(value: object | undefined): string | undefined {
-  return value === undefined || Object.keys(value).length === 0 ? undefined : code(value);
-}
-
-function objectCode(properties: Properties, indent: string): string {
-  const lines = Object.entries(properties).flatMap(([name, value]) =>
-    value === undefined ? [] : [`${indent}  ${name}: ${value},\n`],
-  );
-  return `{\n${lines.join("")}${indent}}`;
-}
-
-function comment(text: string, indent: string): string {
-  return `${indent}// ${text.replace(/\s+/g, " ")}\n`;
 }

@@ -1,6 +1,11 @@
 /** Prints parts of a user's program, for the importers and the console. */
 import type { Schedule } from "../../calendar/schedule";
 import type { Constraint, ServiceSpec } from "../../model/service";
+import { call, type Expression, type Fields, filled } from "./expression";
+import { code } from "./layout";
+
+export * from "./expression";
+export { code };
 
 /** Code by property. undefined: the property is not printed. */
 export type Properties = Readonly<Record<string, string | undefined>>;
@@ -10,34 +15,18 @@ type Workload = Pick<
   "image" | "command" | "cpus" | "memMiB" | "memLimitMiB" | "constraints"
 >;
 
-/** A value as Prettier writes it on one line. Terraform must not take a text for its own template. */
-export function code(value: unknown): string {
-  if (typeof value === "string" && /[$%]\{/.test(value)) return `literal(${JSON.stringify(value)})`;
-  if (Array.isArray(value)) return `[${value.map(code).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value)
-    .filter(([, one]) => one !== undefined)
-    .map(
-      ([name, one]) =>
-        `${/^[A-Za-z_$][\w$]*$/.test(name) ? name : JSON.stringify(name)}: ${code(one)}`,
-    );
-  return `{ ${fields.join(", ")} }`;
-}
-
-/** undefined for an empty list. */
-export function listCode(items: readonly string[] = []): string | undefined {
-  return items.length === 0 ? undefined : `[${items.join(", ")}]`;
-}
-
-export function sizeCode(mebibytes: number): string {
+export function size(mebibytes: number): Expression {
   return mebibytes >= 1024 && mebibytes % 1024 === 0
-    ? `Size.gibibytes(${mebibytes / 1024})`
-    : `Size.mebibytes(${mebibytes})`;
+    ? call("Size.gibibytes", mebibytes / 1024)
+    : call("Size.mebibytes", mebibytes);
 }
 
-export function scheduleCode({ schedule, timeZone }: Schedule): string {
-  const zone = timeZone === undefined ? "" : `, ${code(timeZone)}`;
-  return `Schedule.${schedule.startsWith("R") ? "repeat" : "cron"}(${code(schedule)}${zone})`;
+export function duration(ms: number): Expression {
+  return call("Duration.seconds", ms / 1000);
+}
+
+export function schedule({ schedule: text, timeZone }: Schedule): Expression {
+  return call(`Schedule.${text.startsWith("R") ? "repeat" : "cron"}`, text, timeZone);
 }
 
 const constraintMethods: Readonly<Record<Constraint["operator"], string>> = {
@@ -49,21 +38,38 @@ const constraintMethods: Readonly<Record<Constraint["operator"], string>> = {
   MAX_PER: "maxPer",
 };
 
-export function constraintCode({ attribute, operator, value }: Constraint): string {
-  const isCount = operator === "GROUP_BY" || operator === "MAX_PER";
-  const second = value === undefined ? "" : `, ${isCount ? value : code(value)}`;
-  return `Constraint.${constraintMethods[operator]}(${code(attribute)}${second})`;
+export function constraint({ attribute, operator, value }: Constraint): Expression {
+  const isCount = value !== undefined && (operator === "GROUP_BY" || operator === "MAX_PER");
+  return call(
+    `Constraint.${constraintMethods[operator]}`,
+    attribute,
+    isCount ? Number(value) : value,
+  );
 }
 
 /** The properties that services and jobs have in common. */
-export function workloadProperties(workload: Workload): Properties {
+export function workloadFields(workload: Workload): Fields {
   const { image, command, cpus, memMiB, memLimitMiB, constraints } = workload;
   return {
-    image: code(image),
-    command: command && code(command),
-    cpus: String(cpus),
-    memory: sizeCode(memMiB),
-    memoryLimit: memLimitMiB === undefined ? undefined : sizeCode(memLimitMiB),
-    constraints: listCode(constraints.map(constraintCode)),
+    image,
+    command,
+    cpus,
+    memory: size(memMiB),
+    memoryLimit: memLimitMiB === undefined ? undefined : size(memLimitMiB),
+    constraints: filled(constraints.map(constraint)),
   };
+}
+
+/** Each field on one line, as the console shows it. */
+export function propertiesOf(fields: Fields): Properties {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [
+      name,
+      value === undefined ? value : code(value),
+    ]),
+  );
+}
+
+export function sizeCode(mebibytes: number): string {
+  return code(size(mebibytes));
 }
