@@ -108,6 +108,11 @@ module.exports = {
       npm: ["zod"],
       node: true,
     },
+    "api/marathon": {
+      may: ["model", "contract", "ports", "frameworks/services", "api/mesos"],
+      npm: ["zod"],
+      node: true,
+    },
     "adapters/acme": { may: ["ports"], npm: ["acme-client"], node: true },
     "adapters/docker": { may: ["model", "ports"], npm: ["dockerode"], node: true },
     "adapters/consul": { may: ["model", "ports"], npm: ["consul"], node: true },
@@ -121,7 +126,7 @@ module.exports = {
     "adapters/log": { may: ["ports"], npm: ["pino"], node: true },
     client: { may: ["contract"], npm: ["ws"], node: true },
     cli: {
-      may: ["model", "contract", "client", "calendar", "api/chronos"],
+      may: ["model", "contract", "client", "calendar", "api/chronos", "api/marathon"],
       npm: ["commander", "json5"],
       node: true,
     },

@@ -42,6 +42,11 @@ export interface ContainerOptions {
    */
   readonly cpuHardLimit?: boolean | Late;
   /**
+   * Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does.
+   * @default false
+   */
+  readonly marathonVariables?: boolean | Late;
+  /**
    * Directories in memory, path to size. Their content counts as the instance's memory.
    * @default none
    */

@@ -241,6 +241,7 @@ describe("whatever Terraform knows only later", () => {
 
       ulimits: [{ name: "core", soft: 1, hard: 2 }],
       cpuHardLimit: false,
+      marathonVariables: true,
       tmpfs: { "/t": MiB },
       volumes: [{ source: "/s", target: "/d", readOnly: true }],
       devices: ["/dev/fuse"],

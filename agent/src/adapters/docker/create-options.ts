@@ -110,10 +110,13 @@ function processOf(options: ContainerOptions): ContainerCreateOptions {
  * The names that Mesos and Marathon use, so that images made for them run unchanged. The task's own
  * `env` takes precedence. `HOST` and `PORT` are set on the host's network only: many programs
  * listen on them, but behind a bridge a program does not have the node's address and must listen on
- * its container port.
+ * its container port. Marathon sets them there too, and `marathonVariables` asks for that.
  */
 function environmentOf(spec: TaskSpec, place: NodePlace): Record<string, string> {
+  const isAsMarathon = spec.container?.marathonVariables === true;
+  const hasHost = isAsMarathon || spec.network === "host";
   const ports = spec.ports.flatMap((port, index) => [
+    ...(isAsMarathon ? [[`PORT_${port.containerPort}`, String(port.hostPort)] as const] : []),
     [`PORT${index}`, String(port.hostPort)] as const,
     [`PORT_${port.name.toUpperCase().replaceAll("-", "_")}`, String(port.hostPort)] as const,
   ]);
@@ -126,9 +129,9 @@ function environmentOf(spec: TaskSpec, place: NodePlace): Record<string, string>
     ...(spec.member !== undefined && { COVEY_MEMBER: String(spec.member) }),
     MESOS_TASK_ID: spec.id,
     COVEY_ADDRESS: place.address,
-    ...(spec.network === "host" && { HOST: place.address }),
+    ...(hasHost && { HOST: place.address }),
     ...(first && { PORTS: spec.ports.map(({ hostPort }) => hostPort).join(",") }),
-    ...(first && spec.network === "host" && { PORT: String(first.hostPort) }),
+    ...(first && hasHost && { PORT: String(first.hostPort) }),
     ...Object.fromEntries(ports),
     ...spec.env,
     ...secretVariablesOf(spec),

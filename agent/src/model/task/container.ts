@@ -158,6 +158,13 @@ export const containerFields = {
     wire: 21,
     says: "`false` lets it use more than its `cpus` while other containers leave processors idle; when all are busy, each gets its share. Default: true.",
   }),
+  marathonVariables: flag({
+    optional: true,
+    unless: false,
+    wire: 22,
+    since: "0.3.0",
+    says: "Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does. They name the node's address and ports, on which the process cannot listen.",
+  }),
   tmpfs: list({
     optional: true,
     wire: 8,
