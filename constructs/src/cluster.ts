@@ -328,10 +328,10 @@ export class Cluster extends Construct {
    * A system whose programs have no passwords calls this with its title, such as `HDFS 'data'`.
    * @throws Error unless the cluster has `firewall` or `trustedNetwork`
    */
-  requireFirewall(title: string): void {
+  requireFirewall(title: string, why = "has no passwords"): void {
     if (this.firewall || this.isNetworkTrusted) return;
     throw new Error(
-      `${title} has no passwords, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
+      `${title} ${why}, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
     );
   }
 

@@ -2,7 +2,8 @@ interface Resource {
   dependsOn?: string[] | undefined;
 }
 
-interface Deployed {
+/** A service, a job, or another construct with one resource. */
+export interface Deployed {
   readonly resource: { readonly terraformResourceType: string; readonly friendlyUniqueId: string };
 }
 

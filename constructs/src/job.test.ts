@@ -133,3 +133,19 @@ it("a duration is a whole number of milliseconds", () => {
   );
   expect(() => Duration.hours(-1)).toThrow("Duration.hours(-1)");
 });
+
+it("dependsOn orders the deploy of services and jobs", () => {
+  const { covey_job: jobs = {}, covey_service: services = {} } = synthesized((cluster) => {
+    const db = cluster.addService("db", { image: "db" });
+    const migrate = cluster.addJob("migrate", { image: "app", runOnDeploy: true, dependsOn: [db] });
+    cluster.addService("app", { image: "app", dependsOn: [migrate] });
+  });
+  const idOf = (all: Resources, name: string): string =>
+    Object.keys(all).find((id) => all[id]?.["name"] === name) ?? "";
+  const migrate = jobs[idOf(jobs, "migrate")];
+  expect(migrate?.["run_on_deploy"]).toBe(true);
+  expect(migrate?.["depends_on"]).toContain(`covey_service.${idOf(services, "db")}`);
+  expect(services[idOf(services, "app")]?.["depends_on"]).toContain(
+    `covey_job.${idOf(jobs, "migrate")}`,
+  );
+});

@@ -22,6 +22,12 @@ export interface JobProps extends WorkloadProps {
    * @default none
    */
   readonly after?: readonly (Job | string)[];
+  /**
+   * A deploy that creates or changes the job also runs it, and fails unless the run succeeds. Services
+   * and jobs that name it in `dependsOn` wait for that run.
+   * @default false
+   */
+  readonly runOnDeploy?: boolean | Late;
   /** How often a failed attempt is repeated. @default 0 */
   readonly retries?: number;
   /** The pause before the first retry. Each further pause is twice as long. @default 10 s */
@@ -104,7 +110,7 @@ export class Job extends Workload {
     this.parallel = atLeast(this.title, "parallel", config.parallel ?? 1, 1);
     const job = { ...this.commonConfig(config.accessKey), ...this.times(), ...optional(config) };
     this.resource = new JobResource(this, "resource", readable(this.title, job));
-    for (const one of isLate(after) ? [] : after)
+    for (const one of [...(isLate(after) ? [] : after), ...(config.dependsOn ?? [])])
       if (typeof one === "object") dependOn(this.resource, one);
   }
 
@@ -134,7 +140,7 @@ function optional(props: JobProps): Partial<JobResourceConfig> {
     ...(timeout && { timeoutMs: timeout.toMilliseconds() }),
     ...(startWithin && { startWithinMs: startWithin.toMilliseconds() }),
     ...(missedWithin && { missedWithinMs: missedWithin.toMilliseconds() }),
-    ...given(props, "overlap", "missed", "mayRepeat", "yields", "everywhere"),
+    ...given(props, "overlap", "missed", "mayRepeat", "yields", "everywhere", "runOnDeploy"),
     ...(keep && { keep: keepConfig(keep) }),
     ...(notify && { notify: notifyConfig(notify) }),
   };

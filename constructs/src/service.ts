@@ -221,6 +221,7 @@ export class Service extends Workload implements Linkable {
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
     if (typeof job === "object") dependOn(this.resource, job);
+    for (const one of config.dependsOn ?? []) dependOn(this.resource, one);
   }
 
   /**

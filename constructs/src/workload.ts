@@ -2,6 +2,7 @@ import { constraintsConfig } from "./constraint";
 import type { Constraint } from "./constraint";
 import { containerConfig } from "./container";
 import type { ContainerOptions } from "./container";
+import type { Deployed } from "./depend-on";
 import { Construct, Fn, Token } from "./engine";
 import { filesConfig } from "./file";
 import type { File } from "./file";
@@ -81,6 +82,12 @@ export interface WorkloadProps {
    * @default none
    */
   readonly links?: Readonly<Record<string, string | Linkable>>;
+  /**
+   * The deploy waits until these services are ready and these jobs are stored, or have run if they
+   * have `runOnDeploy`. The order does not apply when the cluster replaces an instance.
+   * @default none
+   */
+  readonly dependsOn?: readonly Deployed[];
   /** Environment variables of the containers. @default none */
   readonly env?: Readonly<Record<string, string>>;
   /**

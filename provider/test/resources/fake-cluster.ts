@@ -22,7 +22,7 @@ export class FakeCluster {
   readonly #fakeRoles = new FakeRoles(this.roles);
   /** As they were put. */
   readonly jobs = new Map<string, JobInput>();
-  readonly #fakeJobs = new FakeJobs(this.jobs);
+  readonly fakeJobs = new FakeJobs(this.jobs);
   readonly principals = new Map<string, Json>();
   /** Id and principal of each framework. */
   readonly frameworks = new Map<string, string>();
@@ -86,7 +86,7 @@ export class FakeCluster {
     const question = [asked.method, asked.url ?? "", body] as const;
     return (
       this.#fakeRoles.answer(...question) ??
-      this.#fakeJobs.answer(...question) ??
+      this.fakeJobs.answer(...question) ??
       this.#fakePrincipals.answer(...question) ??
       this.#rest(asked, body)
     );

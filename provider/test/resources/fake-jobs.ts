@@ -6,11 +6,16 @@ type Json = Readonly<Record<string, unknown>>;
 
 /** The API's routes for jobs. It judges them by the schema of the real one. */
 export class FakeJobs {
+  /** The image of the job at the start of each run. A run of the image `broken` fails. */
+  readonly runs: string[] = [];
+
   /** As they were put, by name. */
   constructor(private readonly jobs: Map<string, JobInput>) {}
 
   /** Returns undefined for other routes. */
   answer(method: string | undefined, path: string, body: string): [number, unknown] | undefined {
+    const [, ofRun, rest] = /^\/v1\/jobs\/([^/?]+)\/runs(.*)/.exec(path) ?? [];
+    if (ofRun !== undefined) return this.#run(ofRun, rest ?? "");
     const name = /^\/v1\/jobs\/([^/?]+)$/.exec(path)?.[1];
     if (name === undefined) return undefined;
     if (method === "PUT") return this.#put(name, JSON.parse(body) as JobInput);
@@ -19,6 +24,13 @@ export class FakeJobs {
     if (method !== "DELETE") return [200, viewOf(job)];
     this.jobs.delete(name);
     return [204, undefined];
+  }
+
+  #run(job: string, rest: string): [number, unknown] {
+    if (rest.includes("/output")) return [200, "no such table"];
+    if (rest === "") this.runs.push(this.jobs.get(job)?.image ?? "");
+    const end = this.runs.at(-1) === "broken" ? "failed" : "succeeded";
+    return [200, { job, id: "r1", state: rest === "" ? "running" : end, message: "exited with 3" }];
   }
 
   #put(name: string, job: JobInput): [number, unknown] {

@@ -205,3 +205,18 @@ test("a job whose answer is lost stays in the state", async () => {
   expect(error).toContain("Job 'nightly' could not be saved: The answer was lost");
   expect(state).toMatchObject({ id: `${clusterName}/nightly` });
 });
+
+test("with run_on_deploy, each change runs the job, and a failed run is repeated", async () => {
+  expect(await terraform.apply({ ...config, name: "other" })).toMatchObject({ error: "" });
+  const wanted = { ...config, run_on_deploy: true };
+  const job = await terraform.apply(wanted);
+  expect(job).toMatchObject({ error: "", state: { run_on_deploy: true } });
+  expect(await terraform.isSettled(wanted, await terraform.read(job))).toBe(true);
+
+  const broken = { ...wanted, image: "broken" };
+  const failed = await terraform.apply(broken, job);
+  expect(failed.error).toMatch(/did not succeed.*exited with 3.*no such table/s);
+  expect(await terraform.isSettled(broken, await terraform.read(failed))).toBe(false);
+  await terraform.apply(broken, failed);
+  expect(cluster.fakeJobs.runs).toEqual(["etl:4", "broken", "broken"]);
+});

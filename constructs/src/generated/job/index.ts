@@ -133,6 +133,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly retryDelayMs?: number;
   /**
+  * An apply that creates or changes the job also runs it, and fails unless the run succeeds within an hour, or within `timeout_ms` if that is longer. Resources that depend on the job wait for the run.
+  */
+  readonly runOnDeploy?: boolean | cdktf.IResolvable;
+  /**
   * When it runs: five cron fields such as `0 2 * * *`, a name such as `@daily`, or an ISO 8601 repeat such as `R/2026-01-01T02:00:00Z/PT24H`. Without `schedule` and `after` it runs on request.
   */
   readonly schedule?: string;
@@ -3415,6 +3419,7 @@ export class Job extends cdktf.TerraformResource {
     this._registryAuth.internalValue = config.registryAuth;
     this._retries = config.retries;
     this._retryDelayMs = config.retryDelayMs;
+    this._runOnDeploy = config.runOnDeploy;
     this._schedule = config.schedule;
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
@@ -3928,6 +3933,22 @@ export class Job extends cdktf.TerraformResource {
     return this._retryDelayMs;
   }
 
+  // run_on_deploy - computed: false, optional: true, required: false
+  private _runOnDeploy?: boolean | cdktf.IResolvable;
+  public get runOnDeploy() {
+    return this.getBooleanAttribute('run_on_deploy');
+  }
+  public set runOnDeploy(value: boolean | cdktf.IResolvable) {
+    this._runOnDeploy = value;
+  }
+  public resetRunOnDeploy() {
+    this._runOnDeploy = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get runOnDeployInput() {
+    return this._runOnDeploy;
+  }
+
   // schedule - computed: false, optional: true, required: false
   private _schedule?: string;
   public get schedule() {
@@ -4130,6 +4151,7 @@ export class Job extends cdktf.TerraformResource {
       registry_auth: jobRegistryAuthToTerraform(this._registryAuth.internalValue),
       retries: cdktf.numberToTerraform(this._retries),
       retry_delay_ms: cdktf.numberToTerraform(this._retryDelayMs),
+      run_on_deploy: cdktf.booleanToTerraform(this._runOnDeploy),
       schedule: cdktf.stringToTerraform(this._schedule),
       secret_access: jobSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
@@ -4330,6 +4352,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      run_on_deploy: {
+        value: cdktf.booleanToHclTerraform(this._runOnDeploy),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       schedule: {
         value: cdktf.stringToHclTerraform(this._schedule),

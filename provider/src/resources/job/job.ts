@@ -9,6 +9,7 @@ import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import { emptyJob, jobInput, jobModel } from "./job-input";
+import { runOnDeploy } from "./run-on-deploy";
 import {
   isSameSchedule,
   plannedWords,
@@ -42,11 +43,17 @@ const job: DeclaredResource<JobView, JobModel> = {
     withWords(jobModel(view, { ...emptyJob, ...place, next_runs: view.nextMs.map(formatTime) })),
 };
 
-/** The resource `covey_job`. A write is done when the cluster has stored the job. */
+const stored = declaredOperations(job);
+
+/** The resource `covey_job`. A write is done when the cluster has stored the job, or has run it. */
 export const jobResource = withProviderData<ProviderData>().resource({
   type: "covey_job",
   schema: jobSchema,
-  ...declaredOperations(job),
+  ...stored,
+
+  create: async (context, plan) => runOnDeploy(context, await stored.create(context, plan)),
+  update: async (context, plan, state) =>
+    runOnDeploy(context, await stored.update(context, plan, state)),
 
   delete(context, state) {
     const ms = timeoutMs(jobTimeouts, state.timeouts, "delete");

@@ -6,7 +6,7 @@ import { constraintValues, distinctNames, secretsAndFilesFit } from "../service/
 import { jobTimeouts } from "../timeouts";
 import { containersOfRun, timesOfJob, yieldsRepeats } from "./rules";
 
-const { list, string } = attributes;
+const { bool, list, string } = attributes;
 
 /** Attributes with the same form as in the API. */
 const { name, provision, ...same } = jobInputFields;
@@ -31,6 +31,11 @@ export const jobSchema = {
     ...provided,
     ports: withMore(defined.ports, { validators: [distinctNames] }),
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
+    run_on_deploy: bool({
+      optional: true,
+      description:
+        "An apply that creates or changes the job also runs it, and fails unless the run succeeds within an hour, or within `timeout_ms` if that is longer. Resources that depend on the job wait for the run.",
+    }),
     timeouts: jobTimeouts,
     schedule_in_words: string({
       computed: true,
