@@ -14,6 +14,7 @@ import type { ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
+import type { Rollout } from "./rollout";
 
 /** The commands for users. Each throws ControlError. */
 export interface ServicesCommands {
@@ -37,6 +38,12 @@ export interface ServicesCommands {
   /** Resolves when the service is no longer wanted. Its tasks are then being killed. */
   deleteService(name: string): Promise<void>;
   why(name: string): WhyView;
+  /** One for each service. Throws `recovering` after a change of master. */
+  rollouts(): Rollout[];
+  /** The last change counts as over from now on. The service keeps trying to carry it out. */
+  abandonRollout(name: string): Promise<void>;
+  /** Earlier failures no longer delay the next launch. */
+  resetDelay(name: string): void;
   /**
    * Tells where the instances would go. Changes nothing. Throws `recovering` after a change of
    * master.
@@ -88,6 +95,17 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     done: (name) => deed("removed", name),
   },
   why: { right: "read", doing: (name) => `see service '${name}'` },
+  rollouts: { right: "read", doing: () => "see services", unseen: () => [] },
+  abandonRollout: {
+    right: "launch",
+    doing: (name) => `cancel the deployment of service '${name}'`,
+    done: (name) => deed("cancelled the deployment of", name),
+  },
+  resetDelay: {
+    right: "launch",
+    doing: (name) => `reset the launch delay of service '${name}'`,
+    done: (name) => deed("reset the launch delay of", name),
+  },
   dryRun: { right: "read", doing: ({ name }) => `ask where service '${name}' would go` },
 };
 

@@ -7,7 +7,7 @@ import type { FrameworkHost } from "../../ports/framework";
 import type { Evidence } from "./explain";
 import type { ServiceVerdict } from "./scheduler";
 import type { SpecWriter } from "./spec-writer";
-import { sameSpec, specVersion } from "./version";
+import { asWritten, sameSpec, specVersion } from "./version";
 
 const readAgainMs = 1000;
 const writeAgainMs = 2000;
@@ -55,6 +55,8 @@ export class GoodVersions {
   private readonly back = new Map<string, RolledBack & { readonly to: string }>();
   /** The promoted version of each service that has been tried out. */
   private readonly promoted = new Map<string, string>();
+  /** The `markOf` the definition whose rollout a user has abandoned, by service. */
+  private readonly abandoned = new Map<string, string>();
   /** Services whose records are being read or written. */
   private readonly under = new Set<string>();
   /** Services that were judged meanwhile. */
@@ -113,6 +115,21 @@ export class GoodVersions {
     this.owner.judgeAgain();
   }
 
+  /** Whether the rollout of this definition has ended, in this term or in an earlier one. */
+  isOver(spec: ServiceSpec): boolean {
+    const { text, spec: known } = this.good.get(spec.name) ?? {};
+    const good = known ?? (text === undefined ? undefined : (JSON.parse(text) as Kept).spec);
+    const mark = markOf(spec);
+    return this.abandoned.get(spec.name) === mark || (good !== undefined && markOf(good) === mark);
+  }
+
+  /** Throws ControlError if that cannot be stored. */
+  async abandon(spec: ServiceSpec): Promise<void> {
+    const mark = markOf(spec);
+    await this.host.records.write(new Map([[`abandoned/${spec.name}`, mark]]));
+    this.abandoned.set(spec.name, mark);
+  }
+
   take({ spec, version, verdict, build }: ServiceVerdict): void {
     const { name } = spec;
     if (!this.isLoaded) return;
@@ -127,18 +144,21 @@ export class GoodVersions {
 
   /** The service is no longer wanted. */
   forget(name: string): void {
-    const known = [this.good, this.back, this.promoted].map((one) => one.delete(name));
+    const known = [this.good, this.back, this.promoted, this.abandoned].map((one) =>
+      one.delete(name),
+    );
     if (!known.includes(true)) return;
-    const keys = ["good", "back", "promoted"].map((kind) => `${kind}/${name}`);
+    const keys = ["good", "back", "promoted", "abandoned"].map((kind) => `${kind}/${name}`);
     void this.write(name, new Map(keys.map((key) => [key, undefined])));
   }
 
   private async load(): Promise<void> {
     try {
-      const [good, back, promoted] = await Promise.all([
+      const [good, back, promoted, abandoned] = await Promise.all([
         this.host.records.read("good/"),
         this.host.records.read("back/"),
         this.host.records.read("promoted/"),
+        this.host.records.read("abandoned/"),
       ]);
       for (const [key, text] of good) {
         const { version } = JSON.parse(text) as Kept;
@@ -148,6 +168,7 @@ export class GoodVersions {
         this.back.set(key.slice("back/".length), JSON.parse(text) as RolledBack & { to: string });
       for (const [key, version] of promoted)
         this.promoted.set(key.slice("promoted/".length), version);
+      for (const [key, mark] of abandoned) this.abandoned.set(key.slice("abandoned/".length), mark);
       this.isLoaded = true;
       this.owner.judgeAgain();
     } catch (error) {
@@ -250,4 +271,9 @@ export class GoodVersions {
       this.owner.judgeAgain();
     });
   }
+}
+
+/** Differs between any two definitions that a user stores, even if their containers are the same. */
+function markOf(spec: ServiceSpec): string {
+  return `${specVersion(spec)}.${specVersion(asWritten(spec))}.${spec.instances}`;
 }

@@ -11,6 +11,7 @@ import { amend, meetConstraints } from "./amend";
 import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
 import { whyStays } from "./drained-instance";
 import { dryRun } from "./dry-run";
+import { noBackoff } from "../kit/backoff";
 import { isDying, isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Volumes } from "../kit/volume-places";
@@ -23,6 +24,7 @@ import { useOffers } from "./launch";
 import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
 import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
+import { isReached, type Rollout, rolloutOf } from "./rollout";
 import { wantsOf } from "./room-wants";
 import type { Reading } from "./scale/scaler";
 import type { RoomWant } from "../../model/sharing/room-want";
@@ -272,6 +274,16 @@ export class ServicesScheduler {
     return one ? [kill(this.state, one, "a person killed it", at), ...this.decide(at)] : [];
   }
 
+  rollouts(nowMs: number): Rollout[] {
+    return Array.from(this.state.services.values(), (one) => rolloutOf(this.state, one, nowMs));
+  }
+
+  resetDelay(name: string, at: Instant): SchedulerCall[] {
+    this.state.change(name, { backoff: noBackoff });
+    this.state.agenda.touch(name);
+    return this.decide(at);
+  }
+
   get hasReporters(): boolean {
     return this.state.reporting.size > 0;
   }
@@ -414,12 +426,19 @@ export class ServicesScheduler {
     for (const name of state.agenda.take(at.nowMs)) {
       const before = state.services.get(name)?.sought ?? 0;
       this.decideOn(name, at, calls);
+      this.noteReached(name);
       seeksMore ||= (state.services.get(name)?.sought ?? 0) > before;
       state.schedule(name, at, this.judge(name, at));
     }
     const asked = this.askForOffers(state.seeking.size > 0, seeksMore);
     if (asked) calls.push({ kind: asked });
     return calls;
+  }
+
+  private noteReached(name: string): void {
+    const service = this.state.services.get(name);
+    if (this.isRecovered && service?.wasReached === false && isReached(this.state, service))
+      this.state.change(name, { wasReached: true });
   }
 
   /**

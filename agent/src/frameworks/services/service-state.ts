@@ -10,7 +10,7 @@ import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
 import { Scaler } from "./scale/scaler";
 import type { UnreadService } from "./unread";
-import { specVersion } from "./version";
+import { asWritten, sameSpec, specVersion } from "./version";
 
 export interface Failure {
   readonly taskId: string;
@@ -43,6 +43,8 @@ export interface ServiceState {
   readonly takenBack: number;
   /** Its next instance has no place, but the pool makes room for it. */
   readonly awaitsRoom?: boolean;
+  /** At some time in this term, exactly the instances that this definition wants were ready. */
+  readonly wasReached: boolean;
   readonly backoff: Backoff;
   /** Instances of this version that ended since its deploy began or last was whole. */
   readonly ended: number;
@@ -73,6 +75,7 @@ export function newService(spec: ServiceSpec): ServiceState {
     version: specVersion(spec),
     scaler: spec.scale && new Scaler(spec.scale),
     takenBack: 0,
+    wasReached: false,
     backoff: noBackoff,
     ended: 0,
     failures: [],
@@ -91,6 +94,7 @@ export function changeSpec(before: ServiceState, spec: ServiceSpec, nowMs: numbe
   if (after.version !== before.version) return { ...after, failures: before.failures };
   return {
     ...after,
+    wasReached: before.wasReached && sameSpec(asWritten(before.spec), asWritten(spec)),
     digest: before.digest,
     backoff: before.backoff,
     ended: before.ended,

@@ -26,6 +26,7 @@ import { type Change, History } from "./history";
 import { MemberStops } from "./member-stops";
 import { serviceProblems } from "./problems";
 import { Reports } from "./reports";
+import type { Rollout } from "./rollout";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { LoadWatch } from "./scale/load-watch";
 import { scaleMetrics } from "./scale/metrics";
@@ -177,6 +178,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       serviceHistory: (name) => this.versionsOf(name),
       deleteService: (name) => this.remove(name),
       why: (name) => this.why(name),
+      rollouts: () => this.rollouts(),
+      abandonRollout: async (name) => this.versions.abandon(await this.stored(name, "cancelled")),
+      resetDelay: (name) => this.resetDelay(name),
       dryRun: (spec) => this.dryRun(spec),
     };
   }
@@ -447,6 +451,20 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const why = this.scheduler.why(name, this.kernelView());
     if (!why) throw unknownService(name);
     return why;
+  }
+
+  private rollouts(): Rollout[] {
+    if (this.host.recovering()) throw stillRecovering();
+    this.refuseUnread();
+    return this.scheduler.rollouts(this.host.clock.nowMs()).map((one) => {
+      const spec = one.isOver ? undefined : this.scheduler.specOf(one.name);
+      return spec ? { ...one, isOver: this.versions.isOver(spec) } : one;
+    });
+  }
+
+  private resetDelay(name: string): void {
+    if (!this.scheduler.specOf(name)) throw unknownService(name);
+    this.host.run((at) => this.passOn(this.scheduler.resetDelay(name, at)));
   }
 
   private dryRun(spec: ServiceSpec): DryRunView {
