@@ -127,7 +127,7 @@ module.exports = {
     client: { may: ["contract"], npm: ["ws"], node: true },
     cli: {
       may: ["model", "contract", "client", "calendar", "api/chronos", "api/marathon"],
-      npm: ["commander", "json5"],
+      npm: ["commander", "json5", "yaml"],
       node: true,
     },
     "wiring/agent.ts": { may: ["*"], node: true },

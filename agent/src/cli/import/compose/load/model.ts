@@ -22,6 +22,7 @@ export interface Variable {
   readonly message?: string;
 }
 
+/** A variable whose value spans several words of a command has a part in each of them. */
 export interface Part {
   readonly text: string;
   readonly variable?: Variable;
@@ -46,6 +47,8 @@ export interface OtherKey {
   readonly at: Place;
   /** The variables without a value that kept the loader from reading the key. */
   readonly unset?: readonly string[];
+  /** The reason, if the key has a field and only this part of its value has no effect. */
+  readonly why?: string;
 }
 
 /** The parts that services and the top-level definitions share. */
@@ -251,6 +254,8 @@ export interface Project {
   readonly networks: ReadonlyMap<string, Resource>;
   readonly secrets: ReadonlyMap<string, Content>;
   readonly configs: ReadonlyMap<string, Content>;
+  /** The variables without a value that the services use, each with its first use. */
+  readonly unsetVariables: ReadonlyMap<string, Place>;
   /** Top-level keys without a field, except `version` and extensions, which have no effect. */
   readonly other: readonly OtherKey[];
 }

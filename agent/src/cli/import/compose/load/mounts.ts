@@ -1,0 +1,151 @@
+import { type Fields, lastOfEach, present } from "./fields";
+import type { Grant, Mount, Text } from "./model";
+import { refusal, shown } from "./refusal";
+import { slice } from "./text";
+import { type Node, stringAt, textIn } from "./tree";
+import {
+  boolean,
+  bytes,
+  bytesIn,
+  cleanPath,
+  fileMode,
+  hostPath,
+  isAnchored,
+  type Read,
+  string,
+} from "./values";
+
+export function mountsOf(service: Fields): Mount[] {
+  const noteOptions = (key: string, node: Node, options: readonly string[]) => {
+    if (options.length > 0)
+      service.note({
+        key: `${key.slice(key.lastIndexOf(".") + 1)}.options`,
+        value: options.join(","),
+        at: node.at,
+      });
+  };
+  const volumes = service.list(
+    "volumes",
+    (node, key) => {
+      const { mount, options } = shortMount(node, key);
+      // Docker ignores `cached`, `delegated` and `consistent` on Linux.
+      noteOptions(
+        key,
+        node,
+        options.filter((option) => !/^(r[ow]|cached|delegated|consistent)$/.test(option)),
+      );
+      return mount;
+    },
+    longMount,
+  );
+  const tmpfs = service.list("tmpfs", (node, key): Mount => {
+    const [target = "", ...rest] = string(node, key).split(":");
+    const options = rest.join(":").split(",").filter(Boolean);
+    const sizeOf = (option: string) =>
+      option.startsWith("size=") ? bytesIn(option.slice("size=".length)) : undefined;
+    noteOptions(
+      key,
+      node,
+      options.filter((option) => !/^r[ow]$/.test(option) && sizeOf(option) === undefined),
+    );
+    const tmpfsSizeBytes = options.map(sizeOf).findLast((size) => size !== undefined);
+    return present({
+      type: "tmpfs",
+      relative: false,
+      target: cleanPath(target),
+      readOnly: options.includes("ro"),
+      tmpfsSizeBytes,
+      at: node.at,
+    });
+  });
+  return lastOfEach([...volumes, ...tmpfs], (mount) => mount.target);
+}
+
+function shortMount(node: Node, key: string): { mount: Mount; options: string[] } {
+  const whole = textIn(node, key);
+  const sections = sectionsOf(whole);
+  const [source, target, flags] = sections.length === 1 ? [undefined, whole] : sections;
+  if (
+    target === undefined ||
+    target.text === "" ||
+    sections.length > 3 ||
+    source?.parts.length === 0
+  ) {
+    throw refusal(node.at, `${key} is ${shown(whole)}, but must be [SOURCE:]TARGET[:OPTIONS]`);
+  }
+  const options = flags?.text.split(",").filter(Boolean) ?? [];
+  const type = source && (source.text.startsWith(".") || isAnchored(source)) ? "bind" : "volume";
+  const mount = {
+    type,
+    ...sourceOf(type, source && stringAt(node, source), key),
+    target: cleanPath(string(stringAt(node, target), key)),
+    readOnly: options.findLast((option) => option === "ro" || option === "rw") === "ro",
+    at: node.at,
+  };
+  return { mount, options };
+}
+
+/** The colon after a single letter belongs to a drive of Windows, for Compose on Linux too. */
+function sectionsOf(whole: Text): Text[] {
+  const sections: Text[] = [];
+  const section = /(?:\p{L}:)?[^:]*/uy;
+  while (section.lastIndex <= whole.text.length && sections.length <= 3) {
+    const start = section.lastIndex;
+    section.exec(whole.text);
+    sections.push(slice(whole, start, section.lastIndex++));
+  }
+  return sections;
+}
+
+function longMount(entry: Fields): Mount {
+  const type = entry.need("type", string);
+  const source: Read<Pick<Mount, "source" | "relative">> = (node, key) => sourceOf(type, node, key);
+  // An import makes a folder or reports its absence, whatever this key says.
+  entry.below("bind").get("create_host_path", boolean);
+  return present({
+    type,
+    ...(type === "bind"
+      ? entry.need("source", source)
+      : (entry.get("source", source) ?? { relative: false })),
+    target: cleanPath(entry.need("target", string)),
+    readOnly: entry.get("read_only", boolean) ?? false,
+    tmpfsSizeBytes: entry.below("tmpfs").get("size", bytes),
+    at: entry.at,
+  });
+}
+
+function sourceOf(
+  type: string,
+  node: Node | undefined,
+  key: string,
+): Pick<Mount, "source" | "relative"> {
+  if (node === undefined) return { relative: false };
+  const source = textIn(node, key);
+  if (type === "bind") return { source: hostPath(node, key), relative: !isAnchored(source) };
+  return source.text === "" ? { relative: false } : { source, relative: false };
+}
+
+export function grantsOf(service: Fields, key: "secrets" | "configs"): Grant[] {
+  const targetOf = (name: string) =>
+    name.startsWith("/") ? name : `${key === "secrets" ? "/run/secrets" : ""}/${name}`;
+  const grants = service.list<Grant>(
+    key,
+    (node, where) => ({
+      source: string(node, where),
+      target: targetOf(string(node, where)),
+      at: node.at,
+    }),
+    (entry) => {
+      const source = entry.need("source", string);
+      return present({
+        source,
+        target: targetOf(entry.get("target", string) ?? source),
+        uid: entry.get("uid", string),
+        gid: entry.get("gid", string),
+        mode: entry.get("mode", fileMode),
+        at: entry.at,
+      });
+    },
+  );
+  return lastOfEach(grants, (grant) => grant.target);
+}
