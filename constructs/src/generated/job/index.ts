@@ -1375,6 +1375,10 @@ export interface JobContainer {
   */
   readonly logs?: JobContainerLogs;
   /**
+  * Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does. They name the node's address and ports, on which the process cannot listen.
+  */
+  readonly marathonVariables?: boolean | cdktf.IResolvable;
+  /**
   * A Docker network that exists on every node, instead of the usual one.
   */
   readonly network?: string;
@@ -1433,6 +1437,7 @@ export function jobContainerToTerraform(struct?: JobContainer | cdktf.IResolvabl
     init: cdktf.booleanToTerraform(struct!.init),
     log_driver: jobContainerLogDriverToTerraform(struct!.logDriver),
     logs: jobContainerLogsToTerraform(struct!.logs),
+    marathon_variables: cdktf.booleanToTerraform(struct!.marathonVariables),
     network: cdktf.stringToTerraform(struct!.network),
     pids_limit: cdktf.numberToTerraform(struct!.pidsLimit),
     read_only_root: cdktf.booleanToTerraform(struct!.readOnlyRoot),
@@ -1518,6 +1523,12 @@ export function jobContainerToHclTerraform(struct?: JobContainer | cdktf.IResolv
       isBlock: true,
       type: "struct",
       storageClassType: "JobContainerLogs",
+    },
+    marathon_variables: {
+      value: cdktf.booleanToHclTerraform(struct!.marathonVariables),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
     network: {
       value: cdktf.stringToHclTerraform(struct!.network),
@@ -1647,6 +1658,10 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.logs = this._logs?.internalValue;
     }
+    if (this._marathonVariables !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.marathonVariables = this._marathonVariables;
+    }
     if (this._network !== undefined) {
       hasAnyValues = true;
       internalValueResult.network = this._network;
@@ -1705,6 +1720,7 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
       this._init = undefined;
       this._logDriver.internalValue = undefined;
       this._logs.internalValue = undefined;
+      this._marathonVariables = undefined;
       this._network = undefined;
       this._pidsLimit = undefined;
       this._readOnlyRoot = undefined;
@@ -1734,6 +1750,7 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
       this._init = value.init;
       this._logDriver.internalValue = value.logDriver;
       this._logs.internalValue = value.logs;
+      this._marathonVariables = value.marathonVariables;
       this._network = value.network;
       this._pidsLimit = value.pidsLimit;
       this._readOnlyRoot = value.readOnlyRoot;
@@ -1921,6 +1938,22 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get logsInput() {
     return this._logs.internalValue;
+  }
+
+  // marathon_variables - computed: false, optional: true, required: false
+  private _marathonVariables?: boolean | cdktf.IResolvable;
+  public get marathonVariables() {
+    return this.getBooleanAttribute('marathon_variables');
+  }
+  public set marathonVariables(value: boolean | cdktf.IResolvable) {
+    this._marathonVariables = value;
+  }
+  public resetMarathonVariables() {
+    this._marathonVariables = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get marathonVariablesInput() {
+    return this._marathonVariables;
   }
 
   // network - computed: false, optional: true, required: false

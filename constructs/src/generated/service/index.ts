@@ -1721,6 +1721,10 @@ export interface ServiceContainer {
   */
   readonly logs?: ServiceContainerLogs;
   /**
+  * Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does. They name the node's address and ports, on which the process cannot listen.
+  */
+  readonly marathonVariables?: boolean | cdktf.IResolvable;
+  /**
   * A Docker network that exists on every node, instead of the usual one.
   */
   readonly network?: string;
@@ -1779,6 +1783,7 @@ export function serviceContainerToTerraform(struct?: ServiceContainer | cdktf.IR
     init: cdktf.booleanToTerraform(struct!.init),
     log_driver: serviceContainerLogDriverToTerraform(struct!.logDriver),
     logs: serviceContainerLogsToTerraform(struct!.logs),
+    marathon_variables: cdktf.booleanToTerraform(struct!.marathonVariables),
     network: cdktf.stringToTerraform(struct!.network),
     pids_limit: cdktf.numberToTerraform(struct!.pidsLimit),
     read_only_root: cdktf.booleanToTerraform(struct!.readOnlyRoot),
@@ -1864,6 +1869,12 @@ export function serviceContainerToHclTerraform(struct?: ServiceContainer | cdktf
       isBlock: true,
       type: "struct",
       storageClassType: "ServiceContainerLogs",
+    },
+    marathon_variables: {
+      value: cdktf.booleanToHclTerraform(struct!.marathonVariables),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
     },
     network: {
       value: cdktf.stringToHclTerraform(struct!.network),
@@ -1993,6 +2004,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.logs = this._logs?.internalValue;
     }
+    if (this._marathonVariables !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.marathonVariables = this._marathonVariables;
+    }
     if (this._network !== undefined) {
       hasAnyValues = true;
       internalValueResult.network = this._network;
@@ -2051,6 +2066,7 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       this._init = undefined;
       this._logDriver.internalValue = undefined;
       this._logs.internalValue = undefined;
+      this._marathonVariables = undefined;
       this._network = undefined;
       this._pidsLimit = undefined;
       this._readOnlyRoot = undefined;
@@ -2080,6 +2096,7 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       this._init = value.init;
       this._logDriver.internalValue = value.logDriver;
       this._logs.internalValue = value.logs;
+      this._marathonVariables = value.marathonVariables;
       this._network = value.network;
       this._pidsLimit = value.pidsLimit;
       this._readOnlyRoot = value.readOnlyRoot;
@@ -2267,6 +2284,22 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get logsInput() {
     return this._logs.internalValue;
+  }
+
+  // marathon_variables - computed: false, optional: true, required: false
+  private _marathonVariables?: boolean | cdktf.IResolvable;
+  public get marathonVariables() {
+    return this.getBooleanAttribute('marathon_variables');
+  }
+  public set marathonVariables(value: boolean | cdktf.IResolvable) {
+    this._marathonVariables = value;
+  }
+  public resetMarathonVariables() {
+    this._marathonVariables = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get marathonVariablesInput() {
+    return this._marathonVariables;
   }
 
   // network - computed: false, optional: true, required: false
