@@ -120,10 +120,12 @@ async function ask(client: ApiClient, name: string, call: CallOptions): Promise<
   return client.whyFramework(name, call);
 }
 
-function showFrameworkWhy({ framework, summary, roles }: FrameworkWhyView): string {
+function showFrameworkWhy({ framework, summary, roles, errors = [] }: FrameworkWhyView): string {
   const rows = roles.flatMap(({ role, refusals }) =>
     refusals.map(({ node, rule, message }) => [role, node, rule, cell(message)]),
   );
   const nodes = rows.length === 0 ? "" : `\n${table(["ROLE", "NODE", "RULE", "WHY NOT"], rows)}`;
-  return `${framework}: ${summary}\n${nodes}`;
+  const wrong = errors.map(({ task, node, message }) => [cell(task), cell(node), cell(message)]);
+  const tasks = wrong.length === 0 ? "" : `\n${table(["TASK", "NODE", "WHY TASK_ERROR"], wrong)}`;
+  return `${framework}: ${summary}\n${nodes}${tasks}`;
 }

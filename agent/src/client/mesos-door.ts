@@ -11,6 +11,8 @@ import {
   limits,
   mesosDoorHeader,
   mesosLists,
+  mesosReads,
+  pingPath,
   UnreachableError,
 } from "../contract/index";
 import {
@@ -38,6 +40,8 @@ const paths: ReadonlySet<string> = new Set([
   "/api/v1",
   redirectPath,
   "/health",
+  pingPath,
+  "/metrics",
   ...mesosLists,
 ]);
 const askedHeaders = ["content-type", "accept", "mesos-stream-id"];
@@ -156,7 +160,7 @@ export class MesosDoor {
         [mesosDoorHeader]: placeOf(asked),
       },
       body,
-      repeatable: subscribes || method === "GET" || method === "HEAD",
+      repeatable: subscribes || method === "GET" || method === "HEAD" || mesosReads.includes(path),
       lasting: !ofStream && !path.startsWith(chronosPath),
       patienceMs:
         subscribes || path.startsWith(chronosPath) ? (this.options.patienceMs ?? patienceMs) : 0,

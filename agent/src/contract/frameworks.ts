@@ -30,6 +30,17 @@ export interface FrameworkWhyView {
   readonly offers: number;
   /** By role and node; a missing node is offered to the framework, or will be soon. */
   readonly roles: readonly { readonly role: string; readonly refusals: readonly Refusal[] }[];
+  /** Its last ten tasks with TASK_ERROR under this master, newest first. undefined: none. */
+  readonly errors?: readonly TaskErrorView[] | undefined;
+}
+
+/** A task that was never launched, because its description is wrong. */
+export interface TaskErrorView {
+  /** The framework's own id for the task. */
+  readonly task: string;
+  readonly node: string;
+  readonly atMs: number;
+  readonly message: string;
 }
 
 /**

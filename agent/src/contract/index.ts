@@ -37,10 +37,18 @@ export { principalSchema, toPrincipal } from "./principal";
 export type { PrincipalInput } from "./principal";
 export { rights } from "../model/principal";
 export type { Principal, Right } from "../model/principal";
-export type { FrameworkView, FrameworkWhyView, RoleInput, RoleView, Supply } from "./frameworks";
+export type {
+  FrameworkView,
+  FrameworkWhyView,
+  RoleInput,
+  RoleView,
+  Supply,
+  TaskErrorView,
+} from "./frameworks";
 export type { OffersQuery, OffersView, OfferView } from "./offers";
 export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
+export { mesosReads, mesosVersion, pingPath } from "./mesos-paths";
 export type { StandingProblem } from "./standing-problem";
 export { setPatterns } from "./set-patterns";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";

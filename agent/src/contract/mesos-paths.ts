@@ -16,12 +16,28 @@ export const mesosLists = [
 /** Below it is Chronos' REST API, which accepts HTTP Basic too. */
 export const chronosPath = "/v1/scheduler/";
 
+/** Monitors of Chronos and Marathon poll it. */
+export const pingPath = "/ping";
+
+/** The version of Mesos whose APIs agents serve. Clients choose their features by it. */
+export const mesosVersion = "1.11.0";
+
+/** Mesos answers these paths whatever the method is (src/master/http.cpp). */
+export const mesosReads: readonly string[] = [...mesosLists, "/health", "/redirect"];
+
+/** A longer path stands before its prefix. */
+const mesosEndpoints = ["/api/v1/scheduler", "/api/v1", ...mesosReads];
+
 /**
  * The path under which agents know a request of a client of Mesos or Chronos. Mesos' master answers
- * each path also below `/master/`, and its tools use either form. Chronos 2 had no `/v1`.
+ * each path also below `/master/`, and its tools use either form. It ignores a final slash, and takes
+ * the longest prefix that it knows (libprocess, process.cpp). Chronos 2 had no `/v1`. A query stays.
  */
-export function knownPath(path: string): string {
-  return path.replace(/^\/master(?=\/)/, "").replace(/^\/scheduler\//, chronosPath);
+export function knownPath(url: string): string {
+  const inner = url.replace(/^\/master(?=\/)/, "").replace(/^\/scheduler\//, chronosPath);
+  const [path = ""] = inner.split("?", 1);
+  const endpoint = mesosEndpoints.find((one) => path.startsWith(`${one}/`) || path === one);
+  return endpoint === undefined ? inner : endpoint + inner.slice(path.length);
 }
 
 /**

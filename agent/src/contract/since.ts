@@ -18,7 +18,9 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   ...definedSince("services", serviceFields),
   "services.ports[].outside": "0.3.0",
   "services.ports[].front": "0.3.0",
+  "services.container.network=none": "0.3.0",
   ...definedSince("jobs", jobFields),
+  "jobs.container.network=none": "0.3.0",
   ...definedSince("volumes", recordFields),
 };
 

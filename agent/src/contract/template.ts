@@ -8,8 +8,13 @@ interface Template {
   readonly env: Names;
   readonly nodeEnv?: Names | undefined;
   readonly links?: Names | undefined;
+  readonly ports?: readonly unknown[] | undefined;
   readonly container?:
-    { readonly extraHosts?: readonly { readonly name: string }[] | undefined } | undefined;
+    | {
+        readonly network?: string | undefined;
+        readonly extraHosts?: readonly { readonly name: string }[] | undefined;
+      }
+    | undefined;
   readonly provision?:
     | { readonly secrets?: Names | undefined; readonly secretEnv?: readonly string[] | undefined }
     | undefined;
@@ -17,13 +22,21 @@ interface Template {
 
 /** Contradictions among the fields that services and jobs share. */
 export function templateProblems(template: Template): RuleProblem[] {
-  return [memoryProblems, linkProblems, secretEnvProblems].flatMap((find) => find(template));
+  return [memoryProblems, linkProblems, networkProblems, secretEnvProblems].flatMap((find) =>
+    find(template),
+  );
 }
 
 function memoryProblems({ memMiB, memLimitMiB = memMiB }: Template): RuleProblem[] {
   if (memLimitMiB >= memMiB) return [];
   const message = `${memLimitMiB} MiB is less than the ${memMiB} MiB that are reserved: raise the limit, or reserve less memory`;
   return [{ path: ["memLimitMiB"], message }];
+}
+
+function networkProblems({ container, ports = [], links = {} }: Template): RuleProblem[] {
+  if (container?.network !== "none" || ports.length + Object.keys(links).length === 0) return [];
+  const message = "is none, so there can be no ports and no links: remove them, or leave it out";
+  return [{ path: ["container", "network"], message }];
 }
 
 /** Resolvers ignore case, and take the first line of `/etc/hosts` that has a name. */

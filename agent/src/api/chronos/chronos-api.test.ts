@@ -4,6 +4,7 @@ import type { ChronosDoor } from "../../ports/control/chronos-door";
 import { createChronosApi } from "./chronos-api";
 
 const docker = { type: "DOCKER", image: "etl:4" };
+const leader = "10.0.0.1:7440";
 
 let bench: JobsBench;
 let door: ChronosDoor;
@@ -18,7 +19,7 @@ async function ask(request: string, body?: unknown): Promise<unknown> {
   const [method = "", url = ""] = request.split(" ");
   const [path = "", query] = url.split("?");
   const asked = { method, path: path.split("/"), query: new URLSearchParams(query), body };
-  const answer = door.answer({ ...asked, commandImage: undefined }, bench.control);
+  const answer = door.answer({ ...asked, leader, commandImage: undefined }, bench.control);
   return bench.settled(answer, 2000);
 }
 
@@ -230,7 +231,10 @@ it.each([
 it("a job without a container runs in the caller's image for commands", async () => {
   const body = { name: "bare", command: "df", schedule: inAnHour(), runAsUser: "nobody" };
   const asked = { method: "POST", path: ["iso8601"], query: new URLSearchParams(), body };
-  await bench.settled(door.answer({ ...asked, commandImage: "debian:12" }, bench.control), 2000);
+  await bench.settled(
+    door.answer({ ...asked, leader, commandImage: "debian:12" }, bench.control),
+    2000,
+  );
   const { image, network, container } = bench.jobs.job("bare").spec;
   expect([image, network, container?.user]).toEqual(["debian:12", "host", "nobody"]);
   expect(await job("bare")).not.toHaveProperty("container");
@@ -372,4 +376,39 @@ it.each([
 it("a job gets its GPUs", async () => {
   await post("a", { gpus: "2" });
   expect(bench.jobs.job("a").spec.gpus).toBe(2);
+});
+
+it("a job's parameters reach its container, and are given back only as parameters", async () => {
+  const parameters = [
+    { key: "env", value: "A=1" },
+    { key: "label", value: "team=etl" },
+    { key: "volume", value: "/srv:/data" },
+  ];
+  const sent = { name: "a", command: "df", schedule: inAnHour() };
+  await ask("POST iso8601", { ...sent, container: { ...docker, parameters } });
+  const shown = await job("a");
+  expect(shown).toMatchObject({ environmentVariables: [], container: { parameters, volumes: [] } });
+  await ask("POST iso8601", shown);
+  expect(bench.jobs.job("a").spec).toMatchObject({
+    env: { A: "1" },
+    containerLabels: { team: "etl" },
+    container: { volumes: [{ source: "/srv", target: "/data" }] },
+  });
+  const owner = [{ key: "label", value: "chronos.owner=eve" }];
+  await expect(
+    ask("POST iso8601", { ...sent, container: { ...docker, parameters: owner } }),
+  ).rejects.toThrow("reserved");
+});
+
+it("monitors get the leader, and metrics by Chronos' names", async () => {
+  expect(await ask("GET leader")).toEqual({ leader });
+  await ask("POST iso8601", { name: "Big_One", command: "df", cpus: 999, container: docker });
+  expect(await ask("GET metrics")).toMatchObject({
+    gauges: { "org.apache.mesos.chronos.scheduler.jobs.TaskManager.queueSize": { value: 1 } },
+    counters: {
+      "jobs.run.success.Big_One": { count: 0 },
+      "jobs.run.failure.Big_One": { count: 0 },
+    },
+    histograms: { "jobs.run.time.Big_One": { count: 0, mean: 0, p99: 0 } },
+  });
 });

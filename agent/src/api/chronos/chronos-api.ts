@@ -14,7 +14,7 @@ import { graphOf, summariesOf } from "./graph";
 import { chronosName } from "./kept";
 import { jobNameOf } from "./names";
 import { removeJob } from "./remove-job";
-import { slowestJobs, statisticsOf } from "./statistics";
+import { metricsOf, slowestJobs, statisticsOf } from "./statistics";
 import { storeJob } from "./store-job";
 import { type MadeJob, toJob } from "./to-job";
 
@@ -53,6 +53,8 @@ const routes: Readonly<Record<string, Answer>> = {
   "GET graph/dot": ({ jobs }) => graphOf(jobs.jobs()).dot,
   "GET graph/csv": ({ jobs }) => graphOf(jobs.jobs()).csv,
   "GET stats/*": ({ jobs }, percentile) => slowestJobs(jobs, percentile),
+  "GET metrics": ({ jobs }) => metricsOf(jobs),
+  "GET leader": ({ request }) => ({ leader: request.leader }),
 };
 
 export function createChronosApi(options: ChronosApiOptions): ChronosDoor {

@@ -2,7 +2,7 @@
 import type { JobView } from "../../contract/index";
 import { formatTime } from "../../contract/index";
 import { isForEachTask, sandboxDirectory } from "../../model/task/provision";
-import { chronosName, keptFields, keptParameters } from "./kept";
+import { chronosName, givenByParameters, keptFields, keptParameters } from "./kept";
 import { jobNameOf } from "./names";
 import { postedFields } from "./posted";
 import { restOf, writeSchedule } from "./schedule";
@@ -114,18 +114,20 @@ function fetchOf({ url: uri, mode, extract, path, key }: Artifact): { readonly u
 }
 
 function environmentOf(
-  { env }: Spec,
+  spec: Spec,
   job: Parameters<typeof ownEnvironment>[0],
 ): readonly { readonly name: string; readonly value: string }[] {
-  const own = ownEnvironment(job);
-  return Object.entries(env).flatMap(([name, value]) =>
+  const own = { ...givenByParameters(spec).env, ...ownEnvironment(job) };
+  return Object.entries(spec.env).flatMap(([name, value]) =>
     Object.hasOwn(own, name) ? [] : [{ name, value }],
   );
 }
 
 function containerOf(spec: Spec): object {
   const { image, network, container = {}, provision } = spec;
-  const { volumes = [], network: name } = container;
+  const { volumes: all = [], network: name } = container;
+  const { volumes: mounted = [] } = givenByParameters(spec).options;
+  const volumes = all.filter(({ target }) => !mounted.some((one) => one.target === target));
   const isMesos = provision?.sandbox === "home";
   // A command without an image starts in the sandbox.
   if (provision?.sandbox === "open" && container.workdir === sandboxDirectory) return {};

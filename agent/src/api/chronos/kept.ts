@@ -1,6 +1,11 @@
 /** Fields of Chronos without an effect here. Labels keep them, so that clients find them again. */
 import type { JobView } from "../../contract/index";
 import type { ChronosJob } from "./definition";
+import {
+  type DockerParameters,
+  dockerParameters,
+  type Parameter,
+} from "../mesos/tasks/docker-parameters";
 import { jobNameOf, namePattern } from "./names";
 
 const defaults = {
@@ -22,13 +27,21 @@ type Kept = {
 const prefix = "chronos.";
 const parametersLabel = `${prefix}parameters`;
 
-export function keptLabels(job: ChronosJob): Record<string, string> {
+/** `own` are the labels that the job asks for. Throws Error if one could pass for a field. */
+export function keptLabels(
+  job: ChronosJob,
+  own: Readonly<Record<string, string>>,
+): Record<string, string> {
+  const taken = Object.keys(own).find((name) => name.startsWith(prefix));
+  if (taken !== undefined)
+    throw new Error(`label '${taken}': labels that begin with ${prefix} are reserved`);
   const fields = Object.entries(defaults).flatMap(([field, value]) => {
     const given = job[field as keyof Kept];
     return given === value ? [] : [[prefix + field, String(given)]];
   });
   const { parameters = [] } = job.container ?? {};
   return {
+    ...own,
     ...(jobNameOf(job.name) !== job.name && { [`${prefix}name`]: job.name }),
     ...(Object.fromEntries(fields) as Record<string, string>),
     ...(parameters.length > 0 && { [parametersLabel]: JSON.stringify(parameters) }),
@@ -67,5 +80,15 @@ export function keptParameters({ containerLabels: labels = {} }: Spec): unknown[
   } catch {
     // Anybody may set a label.
     return [];
+  }
+}
+
+/** The settings that came from these options. A job shows them only there, as it was posted. */
+export function givenByParameters(spec: Spec): DockerParameters {
+  try {
+    return dockerParameters(keptParameters(spec) as Parameter[]);
+  } catch {
+    // Anybody may set a label.
+    return dockerParameters([]);
   }
 }

@@ -53,6 +53,52 @@ export async function slowestJobs(jobs: JobsCommands, percentile: string): Promi
   return found.sort((a, b) => b.time - a.time);
 }
 
+const taskManager = "org.apache.mesos.chronos.scheduler.jobs.TaskManager";
+
+/**
+ * As `GET /metrics`, in the form of Dropwizard Metrics 3 and with the names of JobMetrics.scala and
+ * TaskManager.scala. It counts the runs that are remembered.
+ */
+export async function metricsOf(jobs: JobsCommands): Promise<object> {
+  const counters: Record<string, object> = {};
+  const histograms: Record<string, object> = {};
+  let waiting = 0;
+  for (const { spec } of jobs.jobs()) {
+    const runs = await jobs.runs(spec.name);
+    const name = chronosName(spec);
+    const count = (...states: RunView["state"][]): number =>
+      runs.filter(({ state }) => states.includes(state)).length;
+    counters[`jobs.run.success.${name}`] = { count: count("succeeded") };
+    counters[`jobs.run.failure.${name}`] = { count: count("failed", "unknown") };
+    histograms[`jobs.run.time.${name}`] = histogramOf(durationsOf(runs));
+    waiting += count("waiting");
+  }
+  const gauges = {
+    [`${taskManager}.queueSize`]: { value: waiting },
+    // `highPriority` has no effect here, so all runs wait in the first queue.
+    [`${taskManager}.highQueueSize`]: { value: 0 },
+  };
+  return { version: "3.0.0", gauges, counters, histograms, meters: {}, timers: {} };
+}
+
+const quantiles = { p50: 0.5, p75: 0.75, p95: 0.95, p98: 0.98, p99: 0.99, p999: 0.999 } as const;
+
+function histogramOf(sorted: readonly number[]): object {
+  const count = sorted.length;
+  const mean = sorted.reduce((sum, ms) => sum + ms, 0) / Math.max(count, 1);
+  const squares = sorted.reduce((sum, ms) => sum + (ms - mean) ** 2, 0);
+  return {
+    count,
+    min: at(sorted, 0),
+    max: at(sorted, 1),
+    mean,
+    stddev: Math.sqrt(squares / Math.max(count - 1, 1)),
+    ...Object.fromEntries(
+      Object.entries(quantiles).map(([name, part]) => [name, at(sorted, part)]),
+    ),
+  };
+}
+
 /** In milliseconds, shortest first. */
 function durationsOf(runs: readonly RunView[]): number[] {
   return runs

@@ -13,7 +13,7 @@ import type { Artifact, Provision } from "../../model/task/provision";
 import { eachTaskKey, readProvision, sandboxDirectory } from "../../model/task/provision";
 import type { CommandUri, ContainerInfo } from "../mesos/messages";
 import { environmentOf } from "../mesos/tasks/task-command";
-import { taskContainer } from "../mesos/tasks/task-container";
+import { type TaskContainer, taskContainer } from "../mesos/tasks/task-container";
 import { uriArtifacts } from "../mesos/tasks/task-uris";
 import type { ChronosJob } from "./definition";
 import { keptLabels } from "./kept";
@@ -44,16 +44,16 @@ interface Place {
 export function toJob(job: ChronosJob, { nowMs, commandImage }: Place): MadeJob {
   refuseLost(job);
   const when = job.parents ? undefined : scheduleOf(job, nowMs);
-  const { options, provision, ...container } = containerOf(job, commandImage);
+  const { options, provision, env, labels, ...container } = containerOf(job, commandImage);
   const input: JobInput = {
     ...container,
     name: jobNameOf(job.name),
-    env: environment(job),
+    env: environment(job, env),
     cpus: job.cpus,
     memMiB: Math.ceil(job.mem),
     gpus: job.gpus,
     ...(Object.keys(options).length > 0 && { container: options }),
-    containerLabels: keptLabels(job),
+    containerLabels: keptLabels(job, labels),
     constraints: job.constraints.map(constraintOf),
     retries: job.retries,
     retryDelayMs,
@@ -126,7 +126,8 @@ function checked(input: JobInput): JobSpec {
   throw new Error(`${issue?.path.join(".") ?? ""}: ${issue?.message ?? ""}`);
 }
 
-interface JobContainer extends Pick<JobInput, "image" | "command" | "network"> {
+interface JobContainer
+  extends Pick<JobInput, "image" | "command" | "network">, Pick<TaskContainer, "env" | "labels"> {
   readonly options: NonNullable<JobInput["container"]>;
   readonly provision: Provision | undefined;
 }
@@ -142,6 +143,8 @@ function containerOf(job: ChronosJob, commandImage: string | undefined): JobCont
   return {
     image: made.image,
     network: made.network,
+    env: made.env,
+    labels: made.labels,
     ...(words && words.length > 0 && { command: [...words] }),
     options: {
       ...made.options,
@@ -212,7 +215,8 @@ function infoOf(container: Container): ContainerInfo {
     volumes,
     docker: {
       image,
-      network: network === undefined ? container.network : "BRIDGE",
+      // HOST is also the default of a job that names no network, which a parameter may replace.
+      ...(container.network !== "HOST" && { network: container.network }),
       parameters: [...container.parameters, ...own],
       force_pull_image: pulls,
     },
@@ -234,8 +238,12 @@ function dockerVolumes(
   });
 }
 
-function environment(job: ChronosJob): Record<string, string> {
-  return { ...environmentOf({ variables: job.environmentVariables }), ...ownEnvironment(job) };
+function environment(job: ChronosJob, ofParameters: TaskContainer["env"]): Record<string, string> {
+  return {
+    ...environmentOf({ variables: job.environmentVariables }),
+    ...ofParameters,
+    ...ownEnvironment(job),
+  };
 }
 
 /** The variables that Chronos gives each task. Runs and attempts are in Covey's own. */

@@ -1,5 +1,5 @@
 import type { FastifyRequest } from "fastify";
-import { recoverSchema } from "../../contract/index";
+import { pingPath, recoverSchema } from "../../contract/index";
 import { leaveSchema } from "../../contract/requests";
 import { type Route, serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -19,6 +19,7 @@ export const agentRoutes: readonly AgentRoute[] = [
   serve(api.health, (agent) => ({ ok: true, node: agent.status().node })),
   // Polled by load balancers; only the fact of an answer counts.
   { method: "GET", url: "/health", open: true, answer: () => undefined },
+  { method: "GET", url: pingPath, open: true, answer: () => "pong" },
   serve(api.status, (agent) => agent.status()),
   serve(api.agent, (agent) => agent.agent()),
   serve(api.members, (agent) => agent.members()),

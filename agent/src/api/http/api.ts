@@ -4,11 +4,10 @@
  */
 import fastify from "fastify";
 import { setMaxListeners } from "node:events";
-import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { errorMessage } from "../../model/error-message";
-import { chronosPath, knownPath, limits, mesosLists } from "../../contract/index";
+import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
 import type { ChronosDoor } from "../../ports/control/chronos-door";
@@ -35,6 +34,7 @@ import { Guard } from "./guard";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
+import { rewritten } from "./rewrite";
 import { type MesosApis, mesosPaths, SchedulerRoute } from "./scheduler-route";
 import type { TaskWorld } from "./send-output";
 import { outputRoutes, type TaskRoute, taskRoutes } from "./task-routes";
@@ -299,17 +299,4 @@ function portOf(app: App): number {
   if (address === null || typeof address === "string")
     throw new Error("the API does not listen yet");
   return address.port;
-}
-
-const known: ReadonlySet<string> = new Set([
-  ...mesosLists,
-  "/redirect",
-  "/health",
-  "/api/v1",
-  "/api/v1/scheduler",
-]);
-
-function rewritten({ url = "/" }: IncomingMessage): string {
-  const inner = knownPath(url);
-  return known.has(inner.split("?", 1)[0] ?? "") || inner.startsWith(chronosPath) ? inner : url;
 }

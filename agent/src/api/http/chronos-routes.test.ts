@@ -68,6 +68,25 @@ it("a refusal has Chronos' form and status", async () => {
   });
 });
 
+it("/metrics is Chronos' for its clients, and stays Prometheus' for all others", async () => {
+  const prometheus = { accept: "application/openmetrics-text;version=1.0.0,text/plain;q=0.5" };
+  const scraped = { token: undefined, headers: { ...basic.headers, ...prometheus } };
+  expect((await api.ask("GET", "/metrics")).status).toBe(200);
+  expect((await api.ask("GET", "/metrics", scraped)).status).toBe(200);
+  // chronos-python sends its password only after this challenge.
+  expect(await api.ask("GET", "/metrics", { token: undefined })).toMatchObject({
+    status: 401,
+    headers: { "www-authenticate": expect.stringContaining("Basic") as string },
+  });
+  expect(asked).toEqual([]);
+  await api.ask("GET", "/metrics", basic);
+  await api.ask("GET", "/metrics", { headers: { "covey-mesos-door": "127.0.0.1:4400" } });
+  expect(asked).toMatchObject([
+    { path: ["metrics"] },
+    { path: ["metrics"], leader: "127.0.0.1:4400" },
+  ]);
+});
+
 describe("an agent that is not the master", () => {
   const other = "127.77.5.33";
   const post = (port: number, body: object): Promise<Asked> => {

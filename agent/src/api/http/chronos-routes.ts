@@ -3,6 +3,7 @@ import { chronosPath, type Problem } from "../../contract/index";
 import type { ChronosDoor } from "../../ports/control/chronos-door";
 import type { Guard } from "./guard";
 import type { MasterRoute, Refusal } from "./master-routes";
+import { doorOf } from "./mesos-routes";
 
 interface ChronosRoutesOptions {
   readonly guard: Guard;
@@ -13,10 +14,12 @@ interface ChronosRoutesOptions {
 /** Routes for scripts and tools that ask Chronos. */
 export function chronosRoutes({ guard, load }: ChronosRoutesOptions): readonly MasterRoute[] {
   let door: Promise<ChronosDoor> | undefined;
-  const answer: MasterRoute["answer"] = async (master, request) => {
+  const answer: MasterRoute["answer"] = async (master, request, agent) => {
     door ??= load();
     const { commandImage } = guard.accessOf(request.raw);
-    return (await door).answer({ ...asked(request), commandImage }, master);
+    const api = agent.master()?.view.api;
+    const leader = doorOf(request) ?? (api === undefined ? request.host : new URL(api).host);
+    return (await door).answer({ ...asked(request), leader, commandImage }, master);
   };
   return (["GET", "PUT", "POST", "DELETE"] as const).map((method) => ({
     method,

@@ -9,6 +9,7 @@ import type { Log } from "../../ports/log";
 import { isConsolePath } from "./console-routes";
 import type { Guard } from "./guard";
 import { isNestedDeeper } from "./nesting";
+import { metricsPath } from "./poll-routes";
 import { clip, internalProblem, refuse, toProblem, type ProblemError } from "./problems";
 import { mesosPaths } from "./scheduler-route";
 
@@ -83,7 +84,7 @@ function tooDeep(): ProblemError {
 }
 
 function isList(path: string): boolean {
-  return mesosLists.some((one) => one === path);
+  return path === metricsPath || mesosLists.some((one) => one === path);
 }
 
 function isMesos(path: string): boolean {

@@ -50,6 +50,37 @@ describe("a tool made for Mesos", () => {
     },
   );
 
+  it.each(mesosLists)(
+    "gets %s by any method, with a final slash or a longer path",
+    async (path) => {
+      const { text } = await bench.get(path);
+      for (const method of ["GET", "POST", "PUT", "DELETE"])
+        for (const asked of [path, `${path}/`, `/master${path}/n1/x`]) {
+          expect([method, asked, (await bench.ask(method, asked)).text]).toEqual([
+            method,
+            asked,
+            text,
+          ]);
+        }
+      expect((await bench.ask("POST", `${path}/`, {})).status).toBe(401);
+      expect((await bench.get(`${path}x`)).status).toBe(404);
+    },
+  );
+
+  it("gets /health and /redirect in these forms too, and keeps its query", async () => {
+    expect((await bench.ask("POST", "/health/", {})).status).toBe(200);
+    expect((await bench.ask("POST", "/master/redirect/")).status).toBe(307);
+    expect(await get("/tasks/?task_id=c")).toMatchObject({ tasks: [{ id: "c" }] });
+  });
+
+  it("gets the version of the API, and Covey's beside it", async () => {
+    expect(await get("/version")).toEqual({ version: "1.11.0", covey_version: "0.1.0" });
+  });
+
+  it("gets pong without a token", async () => {
+    expect(await bench.getWithoutToken("/ping")).toMatchObject({ status: 200, text: "pong" });
+  });
+
   it("gets agents and frameworks, all or one", async () => {
     expect(await get("/slaves")).toMatchObject({ slaves: [{ id: "n1" }, { id: "n2" }] });
     expect(await get("/slaves?slave_id=n2")).toMatchObject({ slaves: [{ id: "n2" }] });

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from "fastify";
 import * as z from "zod";
 import { agentSamples, masterSamples, mesosSnapshot } from "../metrics/index";
-import { mesosDoorHeader, mesosLists } from "../../contract/index";
+import { mesosDoorHeader, mesosLists, mesosVersion } from "../../contract/index";
 import { ControlError, type AgentControl, type MasterControl } from "../../ports/control";
 import { parseQuery } from "./input";
 import type { MasterRoute } from "./master-routes";
@@ -61,7 +61,10 @@ const answers: Readonly<Record<(typeof mesosLists)[number], Answer>> = {
     return mesosTasks(master.inventory(), { page: { limit, offset }, order, framework, task });
   },
   "/roles": (master) => mesosRoles(master.roles()),
-  "/version": (_master, _request, agent) => ({ version: agent.status().version }),
+  "/version": (_master, _request, agent) => ({
+    version: mesosVersion,
+    covey_version: agent.status().version,
+  }),
 };
 
 /** Routes for tools that ask a Mesos master. */
@@ -107,7 +110,8 @@ function stateOf(master: MasterControl, { request, agent, asked }: Asked): Mesos
   });
 }
 
-function doorOf({ headers }: FastifyRequest): string | undefined {
+/** `HOST:PORT` of the door through which the request came; undefined: it came through none. */
+export function doorOf({ headers }: FastifyRequest): string | undefined {
   const said = String(headers[mesosDoorHeader] ?? "");
   return /^([\w.-]{1,253}|\[[0-9a-f:.]{2,45}\]):\d{1,5}$/i.test(said) ? said : undefined;
 }

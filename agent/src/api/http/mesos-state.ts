@@ -1,4 +1,4 @@
-import { agentPid } from "../../contract/index";
+import { agentPid, mesosVersion } from "../../contract/index";
 import type { MasterView, NodeView, StatusView } from "../../contract/index";
 import { grouped } from "../../model/groups";
 import { reservedRole } from "../../model/sharing/portion";
@@ -10,6 +10,7 @@ import {
   type Resources,
 } from "../../model/sharing/resources";
 import { isTerminal, taskResources, type TaskSpec } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import { mesosTaskNames, mesosTaskState } from "../../model/task/task-names";
 import type { Inventory, ListedTask } from "../../ports/control/figures";
 import type { ReservedOnNode } from "../../ports/control/operators";
@@ -66,7 +67,8 @@ export function mesosState(inventory: Inventory, facts: StateFacts): MesosState 
   const active = nodes.filter(isActive).length;
   return {
     id: `${status.node}-${status.term}`,
-    version: status.version,
+    version: mesosVersion,
+    covey_version: status.version,
     cluster: status.cluster,
     ...leaderOf(leader, facts.door),
     elected_time: electedAtMs / 1000,
@@ -206,26 +208,22 @@ export function taskOf({ spec, status, role }: ListedTask, addresses: Addresses)
         state: mesosTaskState(status),
         timestamp: status.atMs / 1000,
         healthy: status.healthy,
-        container_status: containerOf(
-          status.containerId,
-          spec.network === "host" ? addresses.get(status.node) : undefined,
-        ),
+        ...(status.state === "TASK_ERROR" && { message: status.message }),
+        container_status: containerOf(status.containerId, addresses.get(status.node)),
       },
     ],
   };
 }
 
 /** The name and ports that mesos-dns uses. */
-function discoveryOf({ catalogName: name, ports }: TaskSpec): object {
+function discoveryOf({ catalogName, labels, ports }: TaskSpec): object {
+  const name = labels[taskLabels.discoveryName] ?? catalogName;
   if (name === undefined) return {};
   const named = ports.map(({ hostPort: number, name, protocol }) => ({ number, name, protocol }));
   return { discovery: { visibility: "CLUSTER", name, ports: { ports: named } } };
 }
 
-/**
- * As in the statuses for frameworks: a container on its own network can be reached only through its
- * ports.
- */
+/** As in the statuses for frameworks, each container has the address of its node. */
 function containerOf(id: string | undefined, address: string | undefined): object | undefined {
   if (id === undefined) return undefined;
   const ip_addresses = [{ ip_address: address }];

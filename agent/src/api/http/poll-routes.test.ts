@@ -184,7 +184,8 @@ describe("/state", () => {
   test("is the cluster in Mesos' words, without nodes that are gone", async () => {
     expect(jsonOf(await bench.get("/state"))).toMatchObject({
       id: "n1-7",
-      version: "0.1.0",
+      version: "1.11.0",
+      covey_version: "0.1.0",
       cluster: "demo",
       leader: "master@127.77.5.9:7440",
       leader_info: { hostname: "127.77.5.9", port: 7440 },

@@ -19,7 +19,7 @@ const noMetrics: Metrics = {
   exposition: () => Promise.resolve({ contentType: "text/plain", text: "" }),
 };
 
-const metricsPath = "/metrics";
+export const metricsPath = "/metrics";
 const redirectPath = "/redirect";
 
 /** Routes that tools poll on any agent, besides agent-routes, and whose answers are not JSON. */

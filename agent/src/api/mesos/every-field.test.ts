@@ -32,10 +32,12 @@ const samples: Readonly<Record<string, Readonly<Record<string, object>>>> = {
     docker: inDocker({ image: "other:1" }),
     hostname: of({ hostname: "web" }),
     mesos: inImage({ docker: { name: "other:1" } }),
-    network_infos: { container: { type: "MESOS", network_infos: [{}] } },
-    linux_info: of({ linux_info: {} }),
+    network_infos: {
+      container: { type: "MESOS", mesos: { image }, network_infos: [{ name: "cni" }] },
+    },
+    linux_info: of({ linux_info: { shm_size: 128 } }),
     rlimit_info: of({ rlimit_info: { rlimits: [{ type: "RLMT_CORE" }] } }),
-    tty_info: of({ tty_info: {} }),
+    tty_info: of({ tty_info: { window_size: { rows: 25, columns: 80 } } }),
   },
   "ContainerInfo.DockerInfo": {
     image: inDocker({ image: "other:1" }),

@@ -1,10 +1,10 @@
 import type { AgentControl } from "../../ports/control";
-import { defaultPorts } from "../../contract/index";
+import { defaultPorts, mesosVersion } from "../../contract/index";
 import type { MasterInfo } from "./messages";
 
 /** Describes the asked agent, which is the master in this term. */
 export function masterInfo(agent: AgentControl, term: number): MasterInfo {
-  const { node, version } = agent.status();
+  const { node } = agent.status();
   const view = agent.master()?.view;
   const address = view?.address ?? "127.0.0.1";
   const port = view === undefined ? defaultPorts.api : Number(new URL(view.api).port || 443);
@@ -14,7 +14,7 @@ export function masterInfo(agent: AgentControl, term: number): MasterInfo {
     port,
     pid: `master@${address}:${port}`,
     hostname: address,
-    version,
+    version: mesosVersion,
     address: { hostname: address, ip: address, port },
   };
 }

@@ -44,10 +44,13 @@ describe("a status", () => {
     });
   });
 
-  /** @mesos event UPDATE also: a container has addresses only on the node's own network */
-  it("has no address of a container with a network of its own: only its ports lead there", () => {
+  /** @mesos event UPDATE also: each container has the address of its node, also on a network of its own */
+  it("has the node's address for a container with a network of its own: its ports are there", () => {
     const status = said("TASK_RUNNING", { containerId: "c1" }, [], "bridge");
-    expect(status?.container_status).toEqual({ container_id: { value: "c1" } });
+    expect(status?.container_status).toEqual({
+      container_id: { value: "c1" },
+      network_infos: [{ ip_addresses: [{ ip_address: "10.0.0.1" }] }],
+    });
   });
 
   it.each<[TaskState, string | undefined, string]>([

@@ -59,13 +59,10 @@ export function toMesosStatus(
     task_id: { value: mesosTaskId(framework, status.taskId) },
     state,
     source: uuid === "" ? "SOURCE_MASTER" : "SOURCE_AGENT",
-    agent_id: { value: status.node },
+    ...(status.node !== "" && { agent_id: { value: status.node } }),
     timestamp: status.atMs / 1000,
     ...saidOf(status),
-    ...containerOf(
-      status.containerId,
-      spec.network === "host" ? addressOf(status.node) : undefined,
-    ),
+    ...containerOf(status.containerId, addressOf(status.node)),
     ...labelsOf(spec.labels),
     ...(state === "TASK_UNREACHABLE"
       ? { unreachable_time: { nanoseconds: status.atMs * 1e6 } }
@@ -99,8 +96,8 @@ function reasonOf({ state, reason }: TaskStatus): string | undefined {
 }
 
 /**
- * A container on the node's network has the node's address. Other containers can be reached only
- * through their ports.
+ * Each container has the address of its node, where its ports are. Mesos' agents fill in theirs too
+ * (src/slave/slave.cpp), so frameworks read the first entry without a check.
  */
 function containerOf(id: string | undefined, address: string | undefined): Optional {
   if (id === undefined) return {};

@@ -352,8 +352,32 @@ export interface Volume {
   readonly mode: "RW" | "RO";
   readonly container_path: string;
   readonly host_path?: string;
-  readonly source?: object;
+  readonly source?: {
+    readonly type?: string;
+    readonly host_path?: { readonly path: string };
+    readonly docker_volume?: {
+      readonly name: string;
+      readonly driver?: string;
+      readonly driver_options?: { readonly parameter?: readonly object[] };
+    };
+  };
   readonly image?: object;
+}
+
+interface Capabilities {
+  readonly capabilities?: readonly string[];
+}
+
+export interface LinuxInfo {
+  /** The older name of `effective_capabilities`. */
+  readonly capability_info?: Capabilities;
+  readonly bounding_capabilities?: Capabilities;
+  readonly effective_capabilities?: Capabilities;
+  readonly share_pid_namespace?: boolean;
+  readonly seccomp?: { readonly profile_name?: string; readonly unconfined?: boolean };
+  readonly ipc_mode?: string;
+  /** MiB. */
+  readonly shm_size?: number;
 }
 
 export interface ContainerInfo {
@@ -388,9 +412,13 @@ export interface ContainerInfo {
       readonly hard?: number;
     }[];
   };
-  readonly network_infos?: readonly object[];
-  readonly linux_info?: object;
-  readonly tty_info?: object;
+  readonly network_infos?: readonly {
+    readonly name?: string;
+    readonly ip_addresses?: readonly { readonly ip_address?: string }[];
+    readonly port_mappings?: readonly object[];
+  }[];
+  readonly linux_info?: LinuxInfo;
+  readonly tty_info?: { readonly window_size?: object };
 }
 
 export interface HealthCheckInfo {

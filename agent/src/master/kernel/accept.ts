@@ -16,6 +16,7 @@ import { inRole } from "./framework-registry";
 import { conversionIn, queueUpdate } from "./reservation-changes";
 import type { HeldOffer, KernelFramework, KernelState } from "./state";
 import { unfitReason } from "./supply";
+import { noteInvalidTask } from "./task-errors";
 import { kindOf } from "../../model/sharing/reservations";
 
 type Accept = Extract<SchedulerCall, { kind: "accept" }>;
@@ -39,6 +40,7 @@ interface Plan {
  * returned.
  */
 export function accept(state: KernelState, framework: KernelFramework, call: Accept): void {
+  for (const task of call.invalid ?? []) noteInvalidTask(state, framework, task);
   const held = call.offerIds.map((id) => heldBy(state, framework, id));
   const offers = held.filter((offer) => offer !== undefined);
   const [first] = offers;

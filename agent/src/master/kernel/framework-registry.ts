@@ -53,6 +53,7 @@ export function newFramework(
     tasks: new Set(),
     offers: new Set(),
     endings: new EndedTaskCounts(),
+    errors: { latest: [], logged: 0, loggedSinceMs: 0 },
   };
 }
 

@@ -4,6 +4,7 @@ import { explainLack, subtractPortions, withKnownVolumes } from "../../model/sha
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import { taskPortions } from "../../model/task/task";
 import { exclusiveConflict, exclusiveName } from "./exclusive";
+import { noteTaskError } from "./task-errors";
 import { countEnding, addLaunched } from "./task-registry";
 import type { KernelFramework, KernelState, KernelTask } from "./state";
 import { ownStatus } from "./state";
@@ -122,7 +123,7 @@ export function launch(state: KernelState, { node, role }: Place, spec: TaskSpec
 
 export function refuseTask(
   state: KernelState,
-  { id: framework }: KernelFramework,
+  framework: KernelFramework,
   spec: TaskSpec,
   why: {
     readonly node: string;
@@ -132,9 +133,10 @@ export function refuseTask(
   },
 ): void {
   const task = { id: spec.id, node: why.node };
-  countEnding(state, framework, why.state);
+  countEnding(state, framework.id, why.state);
   const status = state.ownStatus(task, why.state, why.reason, why.message);
-  state.tellFramework(framework, { kind: "update", status, spec });
+  if (why.state === "TASK_ERROR") noteTaskError(state, framework, spec, status);
+  state.tellFramework(framework.id, { kind: "update", status, spec });
 }
 
 /**

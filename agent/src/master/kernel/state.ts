@@ -1,3 +1,4 @@
+import type { TaskErrorView } from "../../contract/index";
 import { Allocator } from "../allocation/index";
 import type { FrameworkInfo } from "../../model/sharing/framework";
 import type { Unavailability } from "../../model/node/maintenance";
@@ -105,6 +106,8 @@ export interface KernelFramework {
   readonly tasks: Set<string>;
   readonly offers: Set<string>;
   readonly endings: EndedTaskCounts;
+  /** Its last tasks with TASK_ERROR, newest first, and how many were met since a calendar time. */
+  readonly errors: { readonly latest: TaskErrorView[]; logged: number; loggedSinceMs: number };
 }
 
 export interface HeldOffer {

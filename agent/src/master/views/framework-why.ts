@@ -17,7 +17,14 @@ export function frameworkWhy(kernel: Kernel, id: string, at: Instant): Framework
   const summary = connected
     ? summaryOf(offers.size, refusals)
     : "its scheduler is not connected: nothing is offered to it";
-  return { framework: id, summary, offers: offers.size, roles };
+  const errors = [...framework.errors.latest];
+  return {
+    framework: id,
+    summary,
+    offers: offers.size,
+    roles,
+    ...(errors.length > 0 && { errors }),
+  };
 }
 
 /**

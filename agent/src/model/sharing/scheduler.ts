@@ -51,6 +51,8 @@ export type SchedulerCall =
       readonly kind: "accept";
       readonly offerIds: readonly string[];
       readonly operations: readonly OfferOperation[];
+      /** Tasks that the API has answered with TASK_ERROR itself. The kernel only records them. */
+      readonly invalid?: readonly InvalidTask[];
       readonly refuseMs: number;
     }
   | {
@@ -117,6 +119,14 @@ export interface InverseOffer {
   readonly framework: string;
   readonly node: string;
   readonly unavailability: Unavailability;
+}
+
+/** A task of which no specification could be made. */
+export interface InvalidTask {
+  readonly id: string;
+  readonly name: string;
+  readonly node: string;
+  readonly message: string;
 }
 
 export type OfferOperation =

@@ -45,8 +45,8 @@ export const containerPatterns = {
     rule: "an option of the log driver, such as syslog-address",
   },
   network: {
-    regex: /^(?!(host|none|bridge|default)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,127}$/,
-    rule: "the name of a Docker network that someone made on the nodes; for the node's own network there is `network`",
+    regex: /^(?!(host|bridge|default)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,127}$/,
+    rule: "the name of a Docker network that someone made on the nodes, or none; for the node's own network there is `network`",
   },
 } as const;
 const patterns = containerPatterns;
@@ -233,7 +233,7 @@ export const containerFields = {
     optional: true,
     wire: 14,
     pattern: patterns.network,
-    says: "A Docker network that exists on every node, instead of the usual one.",
+    says: "A Docker network that exists on every node, instead of the usual one. With `none`, the container has only its loopback interface.",
   }),
   entrypoint: list({
     optional: true,

@@ -33,6 +33,8 @@ export const taskLabels = {
    * the other tags.
    */
   commaTags: "covey.comma-tags",
+  /** The `discovery.name` of a Mesos task, if the catalog needs another form of it. */
+  discoveryName: "covey.discovery-name",
   /** At most one of a framework's tasks with the same value may run at a time. */
   exclusive: "covey.exclusive",
   /** The task may be taken back while its service or job has more tasks than this number. */

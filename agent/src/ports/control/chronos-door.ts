@@ -8,6 +8,8 @@ export interface ChronosRequest {
   readonly query: URLSearchParams;
   /** undefined: it has none. */
   readonly body: unknown;
+  /** `HOST:PORT` at which the sender reaches the master. */
+  readonly leader: string;
   /** The image for jobs that name none. undefined: the cluster's. */
   readonly commandImage: string | undefined;
 }

@@ -3,7 +3,7 @@ import type { ListedTask } from "../../../ports/control/figures";
 import type { SchedulerCluster } from "../../../ports/control/scheduler-door";
 import { agentsByName } from "./get-agents";
 import { frameworkOf, frameworksOf } from "./get-frameworks";
-import { statusOf, taskOf } from "./get-tasks";
+import { type Addresses, addressesOf, statusOf, taskOf } from "./get-tasks";
 
 /**
  * The most tasks in the first event, and the most that are added at one look; the others follow.
@@ -20,6 +20,7 @@ export class ClusterWatch {
   private agents: ReadonlySet<string> = new Set();
   private frameworks: ReadonlyMap<string, Told> = new Map();
   private readonly tasks = new Map<string, string>();
+  private addresses: Addresses = new Map();
   /** Number of the last reported change. */
   private told: number | undefined;
 
@@ -51,7 +52,8 @@ export class ClusterWatch {
   /** Throws ControlError if this agent is no longer the master, or cannot tell yet. */
   *changes(): Generator<object> {
     const { master } = this.cluster;
-    const { tasks, changes } = master.inventory();
+    const { tasks, changes, nodes } = master.inventory();
+    this.addresses = addressesOf(nodes);
     yield* this.changedAgents();
     yield* this.changedFrameworks();
     const { told } = this;
@@ -114,13 +116,14 @@ export class ClusterWatch {
     const known = this.tasks.get(id);
     if (known === text) return;
     this.tasks.set(id, text);
-    if (known === undefined) yield { type: "TASK_ADDED", task_added: { task: taskOf(task) } };
+    if (known === undefined)
+      yield { type: "TASK_ADDED", task_added: { task: taskOf(task, this.addresses) } };
     else
       yield {
         type: "TASK_UPDATED",
         task_updated: {
           framework_id: { value: framework },
-          status: statusOf(task),
+          status: statusOf(task, this.addresses),
           state: mesosTaskState(task.status),
         },
       };

@@ -1,4 +1,4 @@
-import { agentPid, agentPort } from "../../../contract/index";
+import { agentPid, agentPort, mesosVersion } from "../../../contract/index";
 import type { NodeView } from "../../../contract/index";
 import { grouped } from "../../../model/groups";
 import type { Offer } from "../../../model/sharing/offer";
@@ -40,7 +40,6 @@ export function agentsByName({ agent, master }: Cluster): ReadonlyMap<string, ()
   const reserved = new Map(master.reserved().map(({ node, portions }) => [node, portions]));
   const { offers, nodes } = master.allocations();
   const offered = grouped(offers, ({ node }) => node);
-  const { version } = agent.status();
   return new Map(
     master
       .nodes()
@@ -49,7 +48,6 @@ export function agentsByName({ agent, master }: Cluster): ReadonlyMap<string, ()
         const { name } = node;
         const tell = (): object =>
           agentOf(node, {
-            version,
             api: agent.apiOf(name),
             reserved: reserved.get(name) ?? [],
             offers: offered.get(name) ?? [],
@@ -61,7 +59,6 @@ export function agentsByName({ agent, master }: Cluster): ReadonlyMap<string, ()
 }
 
 interface AgentFacts {
-  readonly version: string;
   readonly api: string | undefined;
   readonly reserved: readonly Portion[];
   readonly offers: readonly Offer[];
@@ -70,14 +67,14 @@ interface AgentFacts {
 
 function agentOf(node: NodeView, facts: AgentFacts): object {
   const { address, total = noResources, used = noResources } = node;
-  const { version, api, reserved, offers, attendance } = facts;
+  const { api, reserved, offers, attendance } = facts;
   const deactivated = node.draining || node.deactivated;
   const free = portion(subtractResources(total, sumResources(reserved)));
   return {
     agent_info: agentInfoOf(node, api),
     active: node.attached && !deactivated && node.unhealthy === undefined,
     deactivated,
-    version,
+    version: mesosVersion,
     pid: agentPid(address, api),
     ...(attendance && { registered_time: { nanoseconds: attendance.attachedAtMs * 1e6 } }),
     total_resources: toMesosResources([free, ...reserved], toNobody).map(unallocated),

@@ -14,14 +14,15 @@ export interface Page {
 }
 
 /** Without environment and command, which may hold secrets. */
-export function tasksOf({ tasks, past }: Inventory, { offset, limit }: Page): object {
+export function tasksOf({ tasks, past, nodes }: Inventory, { offset, limit }: Page): object {
+  const addresses = addressesOf(nodes);
   const lists = {
     tasks: [] as object[],
     unreachable_tasks: [] as object[],
     completed_tasks: [] as object[],
   };
   for (const task of [...tasks, ...past].slice(offset, offset + limit))
-    lists[listOf(task)].push(taskOf(task));
+    lists[listOf(task)].push(taskOf(task, addresses));
   return lists;
 }
 
@@ -30,7 +31,14 @@ function listOf({ status }: ListedTask): "tasks" | "unreachable_tasks" | "comple
   return status.state === "TASK_UNREACHABLE" ? "unreachable_tasks" : "tasks";
 }
 
-export function taskOf(task: ListedTask): object {
+/** Addresses of nodes, by name. */
+export type Addresses = ReadonlyMap<string, string>;
+
+export function addressesOf(nodes: Inventory["nodes"]): Addresses {
+  return new Map(nodes.map(({ name, address }) => [name, address]));
+}
+
+export function taskOf(task: ListedTask, addresses: Addresses): object {
   const { spec, status, role } = task;
   const { id, name } = mesosTaskNames(spec);
   return {
@@ -40,17 +48,20 @@ export function taskOf(task: ListedTask): object {
     agent_id: { value: status.node },
     state: mesosTaskState(status),
     resources: toMesosResources([portion(taskResources(spec))], { role, refined: true }),
-    statuses: [statusOf(task)],
+    statuses: [statusOf(task, addresses)],
     labels: { labels: Object.entries(spec.labels).map(([key, value]) => ({ key, value })) },
   };
 }
 
 /** In Mesos' own states, whatever the caller's capabilities. */
-export function statusOf({ spec, status }: ListedTask): MesosTaskStatus | undefined {
+export function statusOf(
+  { spec, status }: ListedTask,
+  addresses: Addresses,
+): MesosTaskStatus | undefined {
   const reader = {
     capabilities: ["PARTITION_AWARE", "TASK_KILLING_STATE"],
     framework: spec.framework,
-    addressOf: () => undefined,
+    addressOf: (node: string) => addresses.get(node),
   } as const;
   return toMesosStatus({ kind: "update", status, spec }, reader);
 }

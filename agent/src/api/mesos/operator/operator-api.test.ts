@@ -56,9 +56,11 @@ describe("the operator API tells", () => {
     expect(await get(type)).toMatchObject(expected);
   });
 
-  /** @mesos operator-call GET_VERSION differs: Covey's `version`, without details of the build */
-  it("its version, and nothing of its build", async () => {
-    expect(await get("GET_VERSION")).toEqual({ version_info: { version: "0.1.0" } });
+  /** @mesos operator-call GET_VERSION differs: `version` is that of the API, 1.11.0; `git_tag` is `covey-VERSION` */
+  it("the version of its API, and Covey's beside it", async () => {
+    expect(await get("GET_VERSION")).toEqual({
+      version_info: { version: "1.11.0", git_tag: "covey-0.1.0" },
+    });
   });
 
   /** @mesos operator-call GET_MASTER differs: no `start_time`; `master_info` as in SUBSCRIBED of schedulers */

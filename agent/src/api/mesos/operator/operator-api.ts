@@ -1,6 +1,7 @@
 /**
  * Mesos' v1 operator API (src/master/http.cpp, `Master::Http::api`) on top of the master's control.
  */
+import { mesosVersion } from "../../../contract/index";
 import { agentSamples, masterSamples, mesosSnapshot } from "../../metrics/index";
 import type { Clock } from "../../../ports/clock";
 import type {
@@ -48,7 +49,9 @@ type Getter = (asked: Asked) => object;
 const getters: Readonly<Record<GetterType, Getter>> = {
   GET_HEALTH: () => ({ healthy: true }),
   GET_FLAGS: ({ agent }) => ({ flags: flagsOf(agent.status()) }),
-  GET_VERSION: ({ agent }) => ({ version_info: { version: agent.status().version } }),
+  GET_VERSION: ({ agent }) => ({
+    version_info: { version: mesosVersion, git_tag: `covey-${agent.status().version}` },
+  }),
   GET_METRICS: ({ agent, master }) => ({
     metrics: Object.entries(
       mesosSnapshot([...agentSamples(agent.figures()), ...masterSamples(master.masterFigures())]),

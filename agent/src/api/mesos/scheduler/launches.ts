@@ -1,9 +1,10 @@
-import type { OfferOperation, SchedulerCall } from "../../../model/sharing/scheduler";
+import type { InvalidTask, OfferOperation, SchedulerCall } from "../../../model/sharing/scheduler";
 import type { TaskSpec } from "../../../model/task/task";
 import type { MesosCall, MesosEvent, MesosTaskStatus, Operation, TaskInfo } from "../messages";
 import { changeOf, reservingTypes, toOperationStatus } from "../operations";
 import { CallRefused, clip, TaskRefused } from "../refusal";
 import { withExtras } from "../tasks/task-extras";
+import { kernelTaskId } from "../tasks/task-id";
 import type { TaskOrigin } from "../tasks/task-info";
 import { toTaskSpec } from "../tasks/task-info";
 import type { OfferBook } from "./offer-book";
@@ -34,7 +35,9 @@ export function launchesOf(
   const offerIds = ids.map(({ value }) => value);
   const origin = { ...framework, ...offers.place(offerIds) };
   const turnedDown: MesosEvent[] = [];
+  const invalid: InvalidTask[] = [];
   const turnDown = (task: TaskInfo, reason: string, message: string): void => {
+    invalid.push(invalidTask(task, origin, message));
     const status = { ...errorStatus(task, reason, message), timestamp };
     turnedDown.push({ type: "UPDATE", update: { status } });
   };
@@ -54,7 +57,16 @@ export function launchesOf(
     return [];
   });
   const call = { kind: "accept", offerIds, operations, refuseMs: refuseMs(filters) } as const;
-  return { call, turnedDown };
+  return { call: invalid.length === 0 ? call : { ...call, invalid }, turnedDown };
+}
+
+/** Its id may be what is wrong with it, so nothing of it is kept at full length. */
+function invalidTask(task: TaskInfo, origin: TaskOrigin, message: string): InvalidTask {
+  const { framework, node = clip(task.agent_id.value) } = origin;
+  const made = orReason(() => ({ id: kernelTaskId(framework, task.task_id.value) }));
+  const shortened = `${framework}.${clip(task.task_id.value).replaceAll(/[^\w.-]/g, "-")}`;
+  const id = typeof made === "string" ? shortened : made.id;
+  return { id, name: clip(task.name), node, message };
 }
 
 function specsOf(

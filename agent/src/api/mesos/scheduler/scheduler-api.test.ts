@@ -82,13 +82,66 @@ describe.each(["application/json", "application/x-protobuf"] as const)(
       expect(await states(client, 2)).toEqual(["a TASK_RUNNING", "a TASK_KILLED"]);
       expect(await bench.during(client.call({ type: "TEARDOWN" }))).toMatchObject({ status: 202 });
       await bench.until("the end", () => (client.ended ? true : undefined));
-      expect(client.events.at(-1)).toEqual({
-        type: "ERROR",
-        error: { message: "Framework has been removed" },
-      });
+      expect(client.of("ERROR")).toEqual([]);
+    });
+
+    it("gets no agent_id for a task that nobody knows", async () => {
+      const client = await bench.subscribed(sparkInfo, type);
+      const task_id = { value: "lost" };
+      await bench.during(client.call({ type: "RECONCILE", reconcile: { tasks: [{ task_id }] } }));
+      await bench.during(client.call({ type: "KILL", kill: { task_id } }));
+      await states(client, 2);
+      for (const { update } of client.of("UPDATE"))
+        expect(update.status).not.toHaveProperty("agent_id");
     });
   },
 );
+
+/** eremetic-framework/eremetic#212: a task fails, and no log says why. */
+describe("the operator learns why a task is TASK_ERROR", () => {
+  const privileged = { type: "DOCKER", docker: { image: "web:1", privileged: true } } as const;
+  const ended = (): string[] =>
+    bench
+      .control()
+      .master?.inventory()
+      .past.map(({ status }) => status.message) ?? [];
+  const errors = (): unknown => bench.control().master?.whyFramework("f1-1").errors;
+
+  /** @mesos state TASK_ERROR also: the master's log, `/tasks` and `covey why FRAMEWORK` have the reason */
+  it.each([
+    ["a", { container: privileged }, "docker.privileged is not supported"],
+    ["a", { resources: [scalar("cpus", 99), scalar("mem", 64)] }, "the offer does not cover"],
+    ["a/".repeat(5000), {}, "task_id must not be"],
+  ])("whether the API or the kernel refuses it (%#)", async (id, more, why) => {
+    const client = await bench.subscribed();
+    await bench.during(client.call(launch(client, [dockerTask(id, nodeOf(client), more)])));
+    await states(client, 1);
+    const message = expect.stringContaining(why) as string;
+    expect(ended()).toEqual([message]);
+    expect(errors()).toMatchObject([{ node: nodeOf(client), message }]);
+    expect(JSON.stringify(errors()).length).toBeLessThan(400);
+  });
+
+  it("of the last ten, if there are thousands", async () => {
+    const client = await bench.subscribed();
+    const tasks = Array.from({ length: 2000 }, (_, index) =>
+      dockerTask(`t${index}`, nodeOf(client), { container: privileged }),
+    );
+    await bench.during(client.call(launch(client, tasks)));
+    await states(client, 2000);
+    expect(errors()).toHaveLength(10);
+    expect(errors()).toHaveProperty("0.task", "t1999");
+  });
+
+  it("and a running task with the same id has not ended", async () => {
+    const client = await bench.subscribed();
+    const task = dockerTask("a", nodeOf(client));
+    await bench.during(client.call(launch(client, [task, task])));
+    await states(client, 2);
+    expect(errors()).toMatchObject([{ task: "a" }]);
+    expect(bench.control().master?.endedTasks()).toEqual([]);
+  });
+});
 
 describe("a call of a framework", () => {
   it("comes as one record a chunk, which clients depend on", async () => {

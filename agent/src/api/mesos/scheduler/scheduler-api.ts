@@ -185,7 +185,7 @@ class SchedulerApi implements SchedulerDoor {
       case "UNKNOWN":
         throw new CallRefused(501, "UNKNOWN is not a call");
       case "TEARDOWN":
-        await cluster.master.teardown(session.frameworkId);
+        await session.teardown(cluster.master);
         return accepted;
       case "ACCEPT":
         if (call.accept) {

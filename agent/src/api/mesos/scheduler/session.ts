@@ -3,7 +3,7 @@ import type { FrameworkInfo } from "../../../model/sharing/framework";
 import type { OfferWishes } from "../../../model/sharing/offer-wishes";
 import type { SchedulerCall, SchedulerEvent } from "../../../model/sharing/scheduler";
 import type { Clock, Timer } from "../../../ports/clock";
-import type { AgentControl } from "../../../ports/control";
+import type { AgentControl, MasterControl } from "../../../ports/control";
 import type { SchedulerListener, Subscription } from "../../../ports/control/frameworks";
 import type { EventStream } from "../../../ports/control/scheduler-door";
 import type { Log } from "../../../ports/log";
@@ -49,6 +49,8 @@ export class Session implements SchedulerListener {
   private over = false;
   /** The stream was cut. Events are dropped until its end is reported. */
   private lost = false;
+  /** The scheduler has asked for its own removal, which is therefore no error. */
+  private leaving = false;
   private readonly suppressed: Set<string>;
   private readonly stall = new Stall(stalledHeartbeats);
 
@@ -109,7 +111,7 @@ export class Session implements SchedulerListener {
 
   ended(cause: Cause, reason: string): void {
     if (this.over) return;
-    const message = farewells[cause];
+    const message = this.leaving && cause === "removed" ? undefined : farewells[cause];
     if (message !== undefined) this.send({ type: "ERROR", error: { message } });
     this.world.log.info("scheduler's stream ends", { framework: this.frameworkId, cause, reason });
     this.finish();
@@ -131,6 +133,17 @@ export class Session implements SchedulerListener {
     if (call.kind === "revive")
       for (const role of call.roles ?? roles) this.suppressed.delete(role);
     this.subscription?.call(call);
+  }
+
+  /** Removes the framework at its own request. Throws ControlError. */
+  async teardown(master: Pick<MasterControl, "teardown">): Promise<void> {
+    this.leaving = true;
+    try {
+      await master.teardown(this.frameworkId);
+    } catch (error) {
+      this.leaving = false;
+      throw error;
+    }
   }
 
   /** Like `Subscription.kill`. */

@@ -2,10 +2,14 @@ import { ulimitNames } from "../../../contract/index";
 import type { ContainerOptions } from "../../../model/task/container";
 import { sandboxDirectory } from "../../../model/task/provision";
 import type { TaskPort, TaskSpec } from "../../../model/task/task";
-import type { ContainerInfo, Volume } from "../messages";
+import type { ContainerInfo } from "../messages";
 import { clip, TaskRefused } from "../refusal";
 import { checkedOptions, dockerParameters } from "./docker-parameters";
 import { registryAuthOf } from "./registry-auth";
+import { isEmpty } from "./empty";
+import { linuxOptions } from "./task-linux";
+import { taskNetwork } from "./task-network";
+import { taskVolumes } from "./task-volumes";
 
 type Docker = NonNullable<ContainerInfo["docker"]>;
 
@@ -15,13 +19,11 @@ export interface TaskContainer {
   readonly ports: readonly TaskPort[];
   readonly options: ContainerOptions;
   readonly provision: NonNullable<TaskSpec["provision"]>;
+  /** Variables of `docker.parameters`. They replace those of the command, as in Mesos. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The labels of the container, not those of the task. */
+  readonly labels: Readonly<Record<string, string>>;
 }
-
-const absent = {
-  network_infos: "the only networks are HOST, BRIDGE and those in docker.parameters",
-  linux_info: "linux_info is not supported; use docker.parameters, such as cap-add",
-  tty_info: "tty_info is not supported; use `covey exec -it` to open a terminal in a task",
-} as const;
 
 /**
  * Throws TaskRefused. `held` are the ports among the task's resources; `commandImage` is for a
@@ -33,26 +35,37 @@ export function taskContainer(
   commandImage?: string,
 ): TaskContainer {
   const docker = dockerOf(info, commandImage);
-  const network = networkOf(docker);
-  const { volumes = [], hostname, rlimit_info: rlimits } = info ?? {};
+  const { volumes: listed = [], hostname = "", rlimit_info: rlimits } = info ?? {};
   const parameters = dockerParameters(docker.parameters ?? []);
-  const ulimits = ulimitsOf(rlimits, parameters.ulimits);
+  const { options: said, env, labels, pullsAlways = docker.force_pull_image } = parameters;
+  const { kind: network, name } = taskNetwork(info, parameters.network);
+  const ulimits = ulimitsOf(rlimits, said.ulimits);
+  const volumes = [...taskVolumes(listed, docker.volume_driver ?? ""), ...(said.volumes ?? [])];
   const options = checkedOptions({
     ...(isBareCommand(info) && { workdir: sandboxDirectory }),
-    ...parameters,
-    ...(ulimits.length === 0 ? {} : { ulimits }),
-    ...(hostname === undefined ? {} : { hostname }),
-    ...(volumes.length === 0 ? {} : { volumes: volumes.map(mountOf) }),
+    ...linuxOptions(info),
+    ...said,
+    ...given({ network: name ?? "", ulimits, hostname, volumes }),
   });
-  if (network === "host" && options.network !== undefined)
-    throw new TaskRefused("docker.network HOST contradicts the parameter 'network'");
   return {
     image: docker.image,
     network,
-    ports: portsOf(docker, network, held),
+    ports: name === "none" ? noPorts(held) : portsOf(docker, network, held),
     options,
-    provision: provisionOf(info, docker),
+    provision: provisionOf(info, docker.image, pullsAlways),
+    env,
+    labels,
   };
+}
+
+/** Leaves out empty texts and lists. */
+function given(options: Readonly<Record<string, { readonly length: number }>>): object {
+  return Object.fromEntries(Object.entries(options).filter(([, { length }]) => length > 0));
+}
+
+function noPorts(held: readonly number[]): readonly TaskPort[] {
+  if (held.length === 0) return [];
+  throw new TaskRefused("docker.network NONE: a task without a network cannot have ports");
 }
 
 /** Mesos runs such a command with the node's own files, and always in its sandbox. */
@@ -66,13 +79,15 @@ export function isBareCommand(info: ContainerInfo | undefined): boolean {
  */
 function provisionOf(
   info: ContainerInfo | undefined,
-  { image, force_pull_image: pulled }: Docker,
+  image: string,
+  pulled: boolean | undefined,
 ): TaskContainer["provision"] {
   if (info?.type === "DOCKER")
     return { ...(pulled === true && { pull: "always" }), sandbox: "open" };
   const own = info?.mesos?.image;
   if (own === undefined) return { sandbox: "open" };
-  const registryAuth = own.docker?.config && registryAuthOf(own.docker.config, image);
+  const config = own.docker?.config;
+  const registryAuth = config && !isEmpty(config) ? registryAuthOf(config, image) : undefined;
   return {
     ...(own.cached === false && { pull: "always" }),
     ...(registryAuth && { registryAuth }),
@@ -86,15 +101,14 @@ function dockerOf(info: ContainerInfo | undefined, commandImage: string | undefi
     throw new TaskRefused(
       "every task runs in a Docker container: set the image in container.docker.image, or set a command image for the principal (covey_framework, covey principals set) or the cluster (covey_cluster)",
     );
-  for (const field of ["linux_info", "tty_info"] as const)
-    if (info?.[field] !== undefined) throw new TaskRefused(`container.${absent[field]}`);
+  // Libraries send an empty tty_info with every task.
+  if (!isEmpty(info?.tty_info))
+    throw new TaskRefused(
+      "container.tty_info is not supported; use `covey exec -it` to open a terminal in a task",
+    );
   if (docker.privileged === true)
     throw new TaskRefused(
       "docker.privileged is not supported: list the needed capabilities and devices in docker.parameters (cap-add, device)",
-    );
-  if (docker.volume_driver !== undefined && docker.volume_driver !== "")
-    throw new TaskRefused(
-      "docker.volume_driver is not supported: only paths of the node and persistent volumes can be mounted",
     );
   if (docker.image === "" || docker.image.length > 512)
     throw new TaskRefused("the container's image must have 1 to 512 characters");
@@ -112,17 +126,8 @@ function mesosContainer(
   const named = info?.mesos?.image;
   if (named !== undefined && named.docker === undefined)
     throw new TaskRefused(`container.mesos.image.type ${named.type} is not supported; use DOCKER`);
-  if ((info?.network_infos ?? []).length > 0) throw new TaskRefused(absent.network_infos);
   const image = named?.docker?.name ?? commandImage;
   return image === undefined ? undefined : { image };
-}
-
-function networkOf({ network = "HOST", port_mappings: mappings = [] }: Docker): "host" | "bridge" {
-  if (network === "NONE" || network === "USER")
-    throw new TaskRefused(`docker.network ${network}: ${absent.network_infos}`);
-  if (network === "HOST" && mappings.length > 0)
-    throw new TaskRefused("docker.port_mappings belong to network BRIDGE, and this is HOST");
-  return network === "HOST" ? "host" : "bridge";
 }
 
 /**
@@ -157,22 +162,9 @@ function portNumber(port: number): number {
 
 function protocolOf(protocol: string): "tcp" | "udp" {
   const name = protocol.toLowerCase();
+  if (name === "") return "tcp";
   if (name === "tcp" || name === "udp") return name;
   throw new TaskRefused(`docker.port_mappings: protocol '${clip(protocol)}' must be tcp or udp`);
-}
-
-function mountOf(volume: Volume): { source: string; target: string; readOnly: boolean } {
-  const { host_path: source, container_path: target, mode } = volume;
-  if (!source?.startsWith("/") || volume.source !== undefined || volume.image !== undefined)
-    throw new TaskRefused(
-      `volume '${clip(target)}': only paths of the node can be mounted, by an absolute host_path`,
-    );
-  return { source, target: inSandbox(target), readOnly: mode === "RO" };
-}
-
-/** Relative paths are relative to the sandbox, as in Mesos. */
-function inSandbox(path: string): string {
-  return path.startsWith("/") ? path : `${sandboxDirectory}/${path}`;
 }
 
 type Ulimits = NonNullable<ContainerOptions["ulimits"]>;
@@ -185,7 +177,7 @@ const most = 1e15;
  * TaskRefused.
  */
 function ulimitsOf(info: ContainerInfo["rlimit_info"], said: Ulimits = []): Ulimits {
-  const asked = (info?.rlimits ?? []).map(ulimitOf);
+  const asked = (info?.rlimits ?? []).filter((one) => !isEmpty(one)).map(ulimitOf);
   return [...asked.filter(({ name }) => !said.some((one) => one.name === name)), ...said];
 }
 

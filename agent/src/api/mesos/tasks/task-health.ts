@@ -36,7 +36,7 @@ function askedOf(
   containerizer: Containerizer,
 ): Asked {
   const { type, http, tcp, command } = check;
-  const kind = type ?? (http ? "HTTP" : tcp ? "TCP" : "COMMAND");
+  const kind = (type === "UNKNOWN" ? undefined : type) ?? (http ? "HTTP" : tcp ? "TCP" : "COMMAND");
   if (kind === "COMMAND" && command) return ofCommand(command, containerizer);
   if (kind === "HTTP" && http) return ofHttp(http, ports);
   if (kind === "TCP" && tcp) return { kind: "tcp", port: portName(tcp.port, ports), path: "" };
@@ -55,9 +55,9 @@ function ofHttp(
   { scheme = "http", port, path = "/" }: NonNullable<HealthCheckInfo["http"]>,
   ports: readonly TaskPort[],
 ): Asked {
-  if (scheme !== "http")
+  if (scheme !== "http" && scheme !== "")
     throw new TaskRefused("health_check.http.scheme must be http: https is not supported");
-  return { kind: "http", port: portName(port, ports), path };
+  return { kind: "http", port: portName(port, ports), path: path === "" ? "/" : path };
 }
 
 /**

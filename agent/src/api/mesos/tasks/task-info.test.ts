@@ -190,10 +190,10 @@ describe("a TaskInfo becomes a task", () => {
 describe("a TaskInfo is refused, never run otherwise than it says,", () => {
   const command = { shell: false };
   it.each<[Partial<TaskInfo>, string]>([
-    [{ executor: {} }, "executors are not supported"],
-    [{ check: {} }, "check is not supported"],
+    [{ executor: { executor_id: { value: "e" } } }, "executors are not supported"],
+    [{ check: { type: "TCP" } }, "check is not supported"],
     [{ max_completion_time: { nanoseconds: 1 } }, "max_completion_time is not supported"],
-    [{ limits: { cpus: { value: 2 } } }, "limits are not supported"],
+    [{ limits: { cpus: { value: 2 } } }, "limits: cpus is 2, but must be"],
     [{ command: {} }, "command.shell is true, but command.value is missing"],
     [{ command: { ...command, arguments: Array<string>(257).fill("x") } }, "more than 256"],
     [{ container: own({}), command: { ...command, user: "a b" } }, "container: user must be"],
@@ -209,7 +209,10 @@ describe("a TaskInfo is refused, never run otherwise than it says,", () => {
     [{ task_id: { value: "../x" } }, "task_id must not be"],
     [{ task_id: { value: "x".repeat(201) } }, "task_id is too long"],
     [{ labels: { labels: [{ key: "covey.service" }] } }, "label 'covey.service'"],
-    [{ discovery: { name: "Not A Name" } }, "discovery.name 'Not A Name' cannot be a name"],
+    [
+      { discovery: { name: "a".repeat(254) } },
+      "cannot be a name of the catalog: must have at most 253",
+    ],
     [{ discovery: { name: "consul" } }, "discovery.name 'consul' cannot be a name"],
     [{ kill_policy: { grace_period: { nanoseconds: -1 } } }, "kill_policy.grace_period is -1 ns"],
     [{ container: { type: "MESOS" } }, "set the image in container.docker.image"],
@@ -217,18 +220,26 @@ describe("a TaskInfo is refused, never run otherwise than it says,", () => {
       { container: { type: "MESOS", mesos: { image: { type: "APPC" } } } },
       "container.mesos.image.type APPC is not supported; use DOCKER",
     ],
-    [{ container: { type: "MESOS", network_infos: [{}] } }, "the only networks are HOST"],
+    [{ container: { ...own({}), network_infos: [{ name: "cni" }] } }, "there are no CNI networks"],
     [{ container: { type: "DOCKER" } }, "set the image in container.docker.image"],
     [container({ image: "" }), "must have 1 to 512 characters"],
     [container({ privileged: true }), "docker.privileged is not supported"],
     [container({ network: "USER" }), "docker.network USER"],
-    [container({ network: "NONE" }), "docker.network NONE"],
-    [container({}, { linux_info: {} }), "container.linux_info is not supported"],
-    [container({}, { tty_info: {} }), "container.tty_info is not supported"],
-    [container({ parameters: [{ key: "privileged", value: "true" }] }), "'privileged' is not"],
+    [
+      { ...container({ network: "NONE" }), resources: [...needs, ports(31_000)] },
+      "docker.network NONE",
+    ],
+    [
+      container({}, { tty_info: { window_size: { rows: 25, columns: 80 } } }),
+      "container.tty_info is not supported",
+    ],
+    [container({ parameters: [{ key: "privileged", value: "true" }] }), "privileged is 'true'"],
     [container({ parameters: [{ key: "__proto__", value: "x" }] }), "'__proto__' is not supported"],
     [container({ parameters: [{ key: "ulimit", value: "x=1" }] }), "container: ulimits.0.name"],
-    [container({ parameters: [{ key: "network", value: "web" }] }), "HOST contradicts"],
+    [
+      container({ network: "HOST", parameters: [{ key: "network", value: "web" }] }),
+      "HOST contradicts",
+    ],
     [
       container({ port_mappings: [{ host_port: 31_000, container_port: 80 }] }),
       "docker.port_mappings belong to network BRIDGE",

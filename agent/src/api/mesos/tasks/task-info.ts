@@ -1,7 +1,8 @@
-import { nameSchema } from "../../../contract/index";
 import type { ContainerOptions } from "../../../model/task/container";
 import { readProvision, sandboxDirectory } from "../../../model/task/provision";
 import type { TaskSpec } from "../../../model/task/task";
+import { taskLabels } from "../../../model/task/task-labels";
+import { isEmpty } from "./empty";
 import { checkedOptions } from "./docker-parameters";
 import { labelRecord } from "../scheduler/framework-info";
 import type { CommandInfo, KillPolicy, TaskInfo } from "../messages";
@@ -9,9 +10,10 @@ import { clip, TaskRefused } from "../refusal";
 import { environmentOf, taskCommand } from "./task-command";
 import type { Containerizer } from "./task-command";
 import { isBareCommand, taskContainer } from "./task-container";
+import { catalogNameOf } from "./task-discovery";
 import { taskHealth } from "./task-health";
 import { kernelTaskId } from "./task-id";
-import { askedResources } from "./task-resources";
+import { askedLimits, askedResources } from "./task-resources";
 import { uriArtifacts } from "./task-uris";
 
 /**
@@ -39,20 +41,18 @@ export function toTaskSpec(info: TaskInfo, origin: TaskOrigin): TaskSpec {
   const { container, health_check: check, command = {} } = info;
   const containerizer = container?.type ?? "MESOS";
   const asked = askedResources(info.resources ?? [], origin.role);
-  const { image, network, ports, options, provision } = taskContainer(
+  const { image, network, ports, options, provision, env, labels } = taskContainer(
     container,
     asked.ports,
     origin.commandImage,
   );
-  if (isBareCommand(container)) refuseNoProgram(command);
+  refuseNoProgram(container, command);
   const id = kernelTaskId(origin.framework, info.task_id.value);
   const given = readProvision({ ...provision, artifacts: uriArtifacts(command.uris, id) });
   const { entrypoint, words } = taskCommand(command, containerizer);
-  const all = checkedOptions({
-    ...options,
-    ...(entrypoint && { entrypoint }),
-    ...(containerizer === "MESOS" && userOf(command)),
-  });
+  const { memLimitMiB, ...cpuLimit } = askedLimits(info.limits, asked.held);
+  const catalogName = catalogNameOf(info.discovery);
+  const all = { ...cpuLimit, ...options, ...(entrypoint && { entrypoint }) };
   return {
     id,
     framework: origin.framework,
@@ -64,17 +64,20 @@ export function toTaskSpec(info: TaskInfo, origin: TaskOrigin): TaskSpec {
       // The task's id in its framework, not the kernel's. The task's own variables take precedence.
       MESOS_TASK_ID: info.task_id.value,
       ...environmentOf(command.environment),
+      ...env,
       MESOS_SANDBOX: sandboxDirectory,
     },
-    labels: labelsOf(info),
+    labels: labelsOf(info, catalogName),
+    ...(Object.keys(labels).length > 0 && { containerLabels: labels }),
     ...asked.held,
+    ...(memLimitMiB !== undefined && { memLimitMiB }),
     ports,
     network,
-    health: check && taskHealth(check, ports, containerizer),
+    health: asksCheck(check) ? taskHealth(check, ports, containerizer) : undefined,
     killGraceMs: killGraceMs(info.kill_policy) ?? defaultKillGraceMs[containerizer],
-    container: Object.keys(all).length === 0 ? undefined : all,
+    container: containerOf(all, containerizer === "MESOS" ? command.user : undefined),
     ...(given && { provision: given }),
-    catalogName: catalogName(info),
+    catalogName,
   };
 }
 
@@ -85,8 +88,8 @@ function refuseOtherNode({ agent_id: agent }: TaskInfo, node: string | undefined
   );
 }
 
-function refuseNoProgram({ value }: CommandInfo): void {
-  if (value !== undefined) return;
+function refuseNoProgram(container: TaskInfo["container"], { value }: CommandInfo): void {
+  if (value !== undefined || !isBareCommand(container)) return;
   throw new TaskRefused(
     "command.value is missing: a task without its own image has no default command",
   );
@@ -97,28 +100,36 @@ function refuseNoProgram({ value }: CommandInfo): void {
  * sandbox alone, and runs each image as the image says. FrameworkInfo.user does not apply to
  * images.
  */
-function userOf({ user = "" }: CommandInfo): ContainerOptions {
-  return user === "" ? {} : { user };
+function containerOf(options: ContainerOptions, user = ""): ContainerOptions | undefined {
+  const all = checkedOptions({ ...options, ...(user !== "" && { user }) });
+  return Object.keys(all).length === 0 ? undefined : all;
 }
 
 function refuseAbsent(info: TaskInfo): void {
-  const { command, executor, limits = {} } = info;
-  if (executor !== undefined)
+  if (!isEmpty(info.executor))
     throw new TaskRefused("executors are not supported: give the task a command and a container");
-  if (command === undefined) throw new TaskRefused("a task must have a command");
-  if (info.check !== undefined)
+  if (info.command === undefined) throw new TaskRefused("a task must have a command");
+  if (asksCheck(info.check))
     throw new TaskRefused("check is not supported: use health_check or `covey exec`");
-  if (info.max_completion_time !== undefined)
+  if (!isEmpty(info.max_completion_time))
     throw new TaskRefused("max_completion_time is not supported: kill the task after that time");
-  if (Object.keys(limits).length > 0)
-    throw new TaskRefused("limits are not supported: a task's resources are its limits");
 }
 
-function labelsOf(info: TaskInfo): Record<string, string> {
+/** A check that has only times, which clients fill with their defaults, checks nothing. */
+function asksCheck<T extends object>(check: T | undefined): check is T {
+  const asking = ["type", "command", "http", "tcp"];
+  return Object.entries(check ?? {}).some(
+    ([name, part]) => asking.includes(name) && !isEmpty(part),
+  );
+}
+
+function labelsOf(info: TaskInfo, catalogName: string | undefined): Record<string, string> {
   const labels = labelRecord(info.labels);
   const ours = Object.keys(labels).find((key) => key.startsWith("covey."));
-  if (ours === undefined) return labels;
-  throw new TaskRefused(`label '${clip(ours)}': labels that begin with covey. are reserved`);
+  if (ours !== undefined)
+    throw new TaskRefused(`label '${clip(ours)}': labels that begin with covey. are reserved`);
+  const { name = "" } = info.discovery ?? {};
+  return name === (catalogName ?? "") ? labels : { ...labels, [taskLabels.discoveryName]: name };
 }
 
 function killGraceMs(policy: KillPolicy | undefined): number | undefined {
@@ -127,15 +138,4 @@ function killGraceMs(policy: KillPolicy | undefined): number | undefined {
   const milliseconds = Math.ceil(nanoseconds / 1e6);
   if (nanoseconds >= 0 && milliseconds <= longestKillGraceMs) return milliseconds;
   throw new TaskRefused(`kill_policy.grace_period is ${nanoseconds} ns: must be from 0 to a day`);
-}
-
-/** The service name in NAME.service.consul. */
-function catalogName({ discovery }: TaskInfo): string | undefined {
-  const name = discovery?.name;
-  if (name === undefined || name === "") return undefined;
-  const { success } = nameSchema.safeParse(name);
-  if (success && name !== "covey" && name !== "consul") return name;
-  throw new TaskRefused(
-    `discovery.name '${clip(name)}' cannot be a name of the catalog: must be a DNS label of a-z, 0-9 and '-', and neither covey nor consul`,
-  );
 }

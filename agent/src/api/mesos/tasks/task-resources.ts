@@ -1,7 +1,7 @@
 import { joinPortions } from "../../../model/sharing/portion";
 import { sumResources } from "../../../model/sharing/resources";
 import type { TaskSpec } from "../../../model/task/task";
-import type { Range, Resource } from "../messages";
+import type { Range, Resource, TaskInfo } from "../messages";
 import { limits } from "../../../contract/index";
 import { portionsOf } from "../portions";
 import { clip, TaskRefused } from "../refusal";
@@ -45,6 +45,30 @@ export function askedResources(
       ...(sets.length > 0 && { sets }),
       ...(!plain && { portions: joinPortions(portions) }),
     },
+  };
+}
+
+/** Translates `TaskInfo.limits`, which let a task use more than it holds. Throws TaskRefused. */
+export function askedLimits(
+  asked: TaskInfo["limits"],
+  held: Pick<TaskSpec, "cpus" | "memMiB">,
+): { readonly memLimitMiB?: number; readonly cpuHardLimit?: false } {
+  const { cpus = { value: held.cpus }, mem = { value: held.memMiB }, ...others } = asked ?? {};
+  const [other] = Object.keys(others);
+  if (other !== undefined)
+    throw new TaskRefused(`limits: '${clip(other)}' is not supported; use cpus or mem`);
+  if (cpus.value !== held.cpus && cpus.value !== Infinity)
+    throw new TaskRefused(
+      `limits: cpus is ${cpus.value}, but must be the task's ${held.cpus} cpus, or Infinity`,
+    );
+  const memLimitMiB = Math.floor(mem.value);
+  if (!(held.memMiB <= memLimitMiB && memLimitMiB <= Math.max(held.memMiB, limits.memoryMiB)))
+    throw new TaskRefused(
+      `limits: mem is ${mem.value}, but must be from the task's ${held.memMiB} to ${limits.memoryMiB} (MiB)`,
+    );
+  return {
+    ...(memLimitMiB > held.memMiB && { memLimitMiB }),
+    ...(cpus.value === Infinity && { cpuHardLimit: false }),
   };
 }
 

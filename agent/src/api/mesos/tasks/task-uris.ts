@@ -56,14 +56,14 @@ function isUnpacked(
 }
 
 /** Relative to the sandbox. */
-function fileName({ value, output_file: output }: CommandUri, said: string): string {
-  if (output === undefined && /[?#]/.test(value))
+function fileName({ value, output_file: output = "" }: CommandUri, said: string): string {
+  if (output === "" && /[?#]/.test(value))
     throw new TaskRefused(`command.uris: '${said}' has a query, so output_file must name the file`);
-  const name = output ?? lastPart(value);
+  const name = output === "" ? lastPart(value) : output;
   const { regex, rule } = containerPatterns.target;
   if (name !== "" && !name.startsWith("/") && regex.test(`/${name}`)) return name;
   throw new TaskRefused(
-    output === undefined
+    output === ""
       ? `command.uris: value '${said}' contains no file name: set output_file`
       : `command.uris: output_file '${clip(output)}' must be a path within the sandbox: ${rule}, without the first '/'`,
   );

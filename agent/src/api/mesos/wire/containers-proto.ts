@@ -133,13 +133,67 @@ message NetworkInfo {
   repeated PortMapping port_mappings = 7;
 }
 
+message CapabilityInfo {
+  enum Capability {
+    UNKNOWN = 0;
+    CHOWN = 1000;
+    DAC_OVERRIDE = 1001;
+    DAC_READ_SEARCH = 1002;
+    FOWNER = 1003;
+    FSETID = 1004;
+    KILL = 1005;
+    SETGID = 1006;
+    SETUID = 1007;
+    SETPCAP = 1008;
+    LINUX_IMMUTABLE = 1009;
+    NET_BIND_SERVICE = 1010;
+    NET_BROADCAST = 1011;
+    NET_ADMIN = 1012;
+    NET_RAW = 1013;
+    IPC_LOCK = 1014;
+    IPC_OWNER = 1015;
+    SYS_MODULE = 1016;
+    SYS_RAWIO = 1017;
+    SYS_CHROOT = 1018;
+    SYS_PTRACE = 1019;
+    SYS_PACCT = 1020;
+    SYS_ADMIN = 1021;
+    SYS_BOOT = 1022;
+    SYS_NICE = 1023;
+    SYS_RESOURCE = 1024;
+    SYS_TIME = 1025;
+    SYS_TTY_CONFIG = 1026;
+    MKNOD = 1027;
+    LEASE = 1028;
+    AUDIT_WRITE = 1029;
+    AUDIT_CONTROL = 1030;
+    SETFCAP = 1031;
+    MAC_OVERRIDE = 1032;
+    MAC_ADMIN = 1033;
+    SYSLOG = 1034;
+    WAKE_ALARM = 1035;
+    BLOCK_SUSPEND = 1036;
+    AUDIT_READ = 1037;
+  }
+  repeated Capability capabilities = 1;
+}
+
+message SeccompInfo {
+  optional string profile_name = 1;
+  optional bool unconfined = 2;
+}
+
 message LinuxInfo {
   enum IpcMode {
     UNKNOWN = 0;
     PRIVATE = 1;
     SHARE_PARENT = 2;
   }
+  optional CapabilityInfo capability_info = 1;
+  optional CapabilityInfo bounding_capabilities = 2;
+  optional CapabilityInfo effective_capabilities = 3;
   optional bool share_pid_namespace = 4;
+  optional SeccompInfo seccomp = 5;
   optional IpcMode ipc_mode = 6;
   optional uint32 shm_size = 7;
   optional bool share_cgroups = 8 [default = true];

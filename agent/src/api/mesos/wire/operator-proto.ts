@@ -103,7 +103,10 @@ message Role {
   repeated FrameworkID frameworks = 3;
   repeated Resource resources = 4;
 }
-message VersionInfo { required string version = 1; }
+message VersionInfo {
+  required string version = 1;
+  optional string git_tag = 7;
+}
 message Flag {
   required string name = 1;
   optional string value = 2;

@@ -1,0 +1,59 @@
+import type { TaskSpec } from "../../../model/task/task";
+import type { ContainerInfo } from "../messages";
+import { TaskRefused } from "../refusal";
+
+export interface TaskNetwork {
+  readonly kind: TaskSpec["network"];
+  /** A Docker network of the nodes, or `none`. undefined: the usual one of its kind. */
+  readonly name: string | undefined;
+}
+
+/**
+ * Finds the network that Mesos gives to `docker run` (src/docker/docker.cpp). `parameter` is the
+ * value of `net` or `network`, by which frameworks replace it. Throws TaskRefused.
+ */
+export function taskNetwork(
+  info: ContainerInfo | undefined,
+  parameter: string | undefined,
+): TaskNetwork {
+  if (info?.type !== "DOCKER") return hostNetwork(info);
+  const { network: mode, port_mappings: mappings = [] } = info.docker ?? {};
+  if (mode === "HOST" && parameter !== undefined && parameter !== "host")
+    throw new TaskRefused("docker.network HOST contradicts the parameter 'network'");
+  const name = parameter ?? (mode === "USER" ? userNetwork(info) : (mode ?? "HOST").toLowerCase());
+  if ((name === "host" || name === "none") && mappings.length > 0)
+    throw new TaskRefused(
+      `docker.port_mappings belong to network BRIDGE or USER, and this is ${name.toUpperCase()}`,
+    );
+  if (name === "host") return { kind: "host", name: undefined };
+  return { kind: "bridge", name: name === "bridge" || name === "default" ? undefined : name };
+}
+
+/** With Mesos' own containerizer, a NetworkInfo without a name means the node's network. */
+function hostNetwork(info: ContainerInfo | undefined): TaskNetwork {
+  const networks = info?.network_infos ?? [];
+  if (networks.some(({ name = "", port_mappings: ports = [] }) => name !== "" || ports.length > 0))
+    throw new TaskRefused(
+      "container.network_infos: there are no CNI networks; use type DOCKER with network BRIDGE or USER",
+    );
+  refuseAddresses(networks);
+  return { kind: "host", name: undefined };
+}
+
+function userNetwork({ network_infos: networks = [] }: ContainerInfo): string {
+  const [{ name = "" } = {}] = networks;
+  if (name === "" || networks.length > 1)
+    throw new TaskRefused(
+      "docker.network USER needs one entry in container.network_infos, with the name of a Docker network of the nodes",
+    );
+  refuseAddresses(networks);
+  return name;
+}
+
+function refuseAddresses(networks: NonNullable<ContainerInfo["network_infos"]>): void {
+  const addresses = networks.flatMap(({ ip_addresses: asked = [] }) => asked);
+  if (addresses.some(({ ip_address: address = "" }) => address !== ""))
+    throw new TaskRefused(
+      "container.network_infos: a task cannot choose its ip_address; find it by discovery.name",
+    );
+}
