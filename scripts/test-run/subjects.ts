@@ -75,8 +75,8 @@ export const subjects: readonly Subject[] = [
     tests: "pool pool-reports pool-sources",
   },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
-  { sources: agent("api/mesos/"), tests: "mesos-framework outside-services" },
-  { sources: agent("api/chronos/"), tests: "chronos" },
+  { sources: agent("api/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
+  { sources: agent("api/chronos/"), tests: "chronos mesos-clients" },
   {
     sources: ["console/src/", ...agent("api/console/")],
     tests: "console console-views console-streams",

@@ -8,8 +8,9 @@ import { createInterface } from "node:readline";
 import { consulProbe } from "../../agent/test/consul/consul-binary";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { LocalAgents } from "../../scripts/lab/local-agents";
-import { agentBundle, demoImage, repository } from "../../scripts/paths";
+import { demoImage, repository } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
+import { Door } from "./door";
 import { operatorCall } from "./operator-call";
 
 jest.setTimeout(180_000);
@@ -31,42 +32,6 @@ const instances = 3;
 /** Includes one task that is a command without an image. */
 const tasksInAll = instances + 1;
 const doorAddress = "127.77.30.50";
-
-/** The process of `covey mesos-door`. */
-class Door {
-  #process: ChildProcess | undefined;
-
-  constructor(private readonly cluster: LocalAgents) {}
-
-  /**
-   * Resolves when the door listens.
-   * @param first the agent that the door asks for the master first
-   */
-  async open(first: string): Promise<void> {
-    const names = new Set([first, ...this.cluster.agents.map(({ name }) => name)]);
-    const config = join(this.cluster.agent(first).dataDir, "agent.json");
-    const args = ["--config", config, "--listen", `${doorAddress}:5050`];
-    const started = spawn(process.execPath, [agentBundle, "mesos-door", ...args], {
-      env: {
-        ...process.env,
-        COVEY_API: [...names].map((name) => this.cluster.apiOf(name)).join(),
-      },
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    this.#process = started;
-    await once(started.stdout, "data");
-  }
-
-  /** Resolves to its exit code. */
-  async close(): Promise<number | null> {
-    const running = this.#process;
-    if (running?.exitCode === null) {
-      running.kill("SIGTERM");
-      await once(running, "exit");
-    }
-    return running?.exitCode ?? null;
-  }
-}
 
 /** The framework's process. */
 class Framework {
@@ -145,7 +110,7 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
       net: "127.77.30",
       mesos: { commandImage: demoImage },
     });
-    const door = new Door(cluster);
+    const door = new Door(cluster, `${doorAddress}:5050`);
     const framework = new Framework();
     let containers: string[] = [];
 

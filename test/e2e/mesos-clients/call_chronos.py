@@ -1,0 +1,11 @@
+"""Calls one method of chronos-python and prints its result: OPTIONS METHOD ARGUMENTS, as JSON."""
+
+import json
+import os
+import sys
+
+import chronos
+
+options, method, arguments = sys.argv[1:]
+client = chronos.connect(**json.loads(options), password=os.environ.get("CHRONOS_PASSWORD"))
+print(json.dumps(getattr(client, method)(*json.loads(arguments))))

@@ -1,0 +1,54 @@
+"""A scheduler on pymesos. It reads orders and writes what it hears, each as a line of JSON."""
+
+import json
+import queue
+import sys
+
+from pymesos import MesosSchedulerDriver, Scheduler
+
+waiting = queue.SimpleQueue()
+
+
+def say(what, more):
+    print(json.dumps({"what": what, "more": more}), flush=True)
+
+
+class Launcher(Scheduler):
+    def registered(self, driver, framework_id, master_info):
+        say("subscribed", master_info)
+
+    def reregistered(self, driver, master_info):
+        say("subscribed", master_info)
+
+    def resourceOffers(self, driver, offers):  # noqa: N802
+        for offer in offers:
+            tasks = [] if waiting.empty() else [{**waiting.get(), "agent_id": offer["agent_id"]}]
+            driver.launchTasks(offer["id"], tasks, {"refuse_seconds": 1})
+
+    def statusUpdate(self, driver, status):  # noqa: N802
+        say("update", status)
+
+    def error(self, driver, message):
+        say("error", message)
+
+
+def main():
+    framework = {"user": "root", "name": "pymesos", "failover_timeout": 600}
+    driver = MesosSchedulerDriver(Launcher(), framework, sys.argv[1])
+    driver.start()
+    orders = {
+        "launch": waiting.put,
+        "kill": driver.killTask,
+        "reconcile": driver.reconcileTasks,
+    }
+    for line in sys.stdin:
+        order, argument = json.loads(line)
+        try:
+            orders[order](argument)
+        except (OSError, RuntimeError) as error:
+            say("unsent", str(error))
+    driver.stop()
+    driver.join()
+
+
+main()
