@@ -91,7 +91,12 @@ it.each([
 });
 
 it("a check with nothing but its default times checks nothing", () => {
-  const times = { type: "UNKNOWN", delay_seconds: 15, interval_seconds: 10, http: { port: 0 } };
+  const times = {
+    type: "UNKNOWN",
+    delay_seconds: 15,
+    interval_seconds: 10,
+    http: { port: 0 },
+  } as const;
   const info = dockerTask("a", "n1", { check: times, health_check: times });
   expect(madeOf(info)).toEqual(madeOf(dockerTask("a", "n1")));
 });
