@@ -35,7 +35,7 @@ export interface VolumeMount {
 export interface Artifact {
   /** An http or https URL. Redirects are followed. */
   readonly url: string;
-  /** Digest of the downloaded file, as `sha256sum FILE` prints it. */
+  /** Digest of the downloaded file, as `sha256sum FILE` prints it. `"none"` checks nothing. */
   readonly sha256: string;
   /** Path of the file in the container, read-only. */
   readonly path: string;

@@ -58,6 +58,7 @@ export { digestedText, secretPurpose } from "./secret-digest";
 export {
   artifactDefaults,
   artifactPatterns,
+  noDigest,
   provisionInputFields,
   secretName,
   secretPatterns,

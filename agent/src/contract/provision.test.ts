@@ -33,6 +33,12 @@ describe("what a service's instances are provided with", () => {
     });
   });
 
+  it("may be a file without a digest, which its URL identifies, but only by the word 'none'", () => {
+    const [file] = stored({ artifacts: [{ ...tool, sha256: "none" }] })?.artifacts ?? [];
+    expect(file).toMatchObject({ sha256: "", key: `artifact: ${tool.url.length}` });
+    expect(refusal({ artifacts: [{ ...tool, sha256: "" }] })).toContain("or 'none'");
+  });
+
   it("has a digest of each secret, and the secrets by name", () => {
     expect(
       stored({ registryAuth: { username: "u", password: "pw" }, secrets: { b: "1", a: "" } }),

@@ -1,4 +1,4 @@
-import { readProvision } from "../model/task/provision";
+import { noDigest, readProvision } from "../model/task/provision";
 import type { Provision, provisionInputFields } from "../model/task/provision";
 import { provisionLimits } from "../model/task/limits";
 import type { ParsedOf } from "./from-definition";
@@ -51,6 +51,8 @@ export function toProvision(input: Input | undefined, digestOf: DigestOf): Provi
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([name, value]) => ({ name, ...withDigest(secretPurpose.secret(name), value) })),
     secretEnv,
-    artifacts,
+    artifacts: artifacts.map((one) =>
+      one.sha256 === noDigest ? { ...one, sha256: "", key: digestOf("artifact", one.url) } : one,
+    ),
   });
 }

@@ -10,12 +10,18 @@ export const sandboxDirectory = "/mnt/mesos/sandbox";
 /** Where containers find their secrets. */
 export const secretsDirectory = "/run/secrets";
 
+/** In place of an artifact's digest: the file is not checked. It is stored as ''. */
+export const noDigest = "none";
+
 export const artifactPatterns = {
   url: {
     regex: /^https?:\/\/[^\s/@]+(\/\S*)?$/,
     rule: "a URL of http or https, without a user or password, which everybody could read",
   },
-  sha256: { regex: /^[0-9a-f]{64}$/, rule: "64 of 0-9 and a-f, as sha256sum prints" },
+  sha256: {
+    regex: /^([0-9a-f]{64}|none)$/,
+    rule: "64 of 0-9 and a-f, as sha256sum prints, or 'none'",
+  },
   mode: { regex: /^[0-7]{3}$/, rule: "three octal digits, such as 755" },
 } as const;
 
@@ -47,11 +53,11 @@ const artifactFields = {
     pattern: artifactPatterns.url,
     says: "Where the node fetches it, by http or https. Redirects are followed.",
   }),
-  /** '' for a Mesos task's file without a digest, which is identified by `key`. */
+  /** '' for a file without a digest, which is identified by `key`. */
   sha256: text({
     wire: 2,
     pattern: artifactPatterns.sha256,
-    says: "The digest of the file as it is downloaded (`sha256sum FILE`). A node that has the file already does not fetch it again.",
+    says: 'The digest of the file as it is downloaded (`sha256sum FILE`). A node that has the file already does not fetch it again. With `"none"`, nothing is checked, and a node keeps the file that the URL gave first.',
   }),
   path: text({
     wire: 3,

@@ -1,6 +1,7 @@
 import { createHmac } from "node:crypto";
 import {
   digestedText,
+  noDigest,
   provisionInputFields,
   saysNothing,
   secretPurpose,
@@ -48,8 +49,9 @@ export function provisionModel(
     const prior = state.secrets?.[name];
     return [name, value(secretPurpose.secret(name), digest, prior)] as const;
   });
+  const fetched = found?.artifacts?.map((one) => ({ ...one, sha256: one.sha256 || noDigest }));
   return {
-    ...modelOf(sameFields, found ?? {}, state),
+    ...modelOf(sameFields, { ...found, artifacts: fetched }, state),
     registry_auth: registryAuth
       ? {
           username: registryAuth.username,
