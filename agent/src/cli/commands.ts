@@ -103,9 +103,12 @@ export function registerCommands(
     add("mesos-door", "accept clients of Mesos and Chronos that use plain HTTP, on this machine"),
     { terminal, fail },
   );
-  registerImport(add("import", "make a program for a cluster from another scheduler's jobs"), {
-    ...{ terminal, fail },
-  });
+  registerImport(
+    add("import", "make a program for a cluster from the files of another scheduler"),
+    {
+      ...{ terminal, fail },
+    },
+  );
   registerHelp(program);
   endWithCodes(program, terminal);
 }

@@ -19,6 +19,20 @@ export function registerImport(command: Command, { terminal, fail }: Omit<World,
         fail(error, terminal);
       }
     });
+  command
+    .command("marathon <source>")
+    .description(
+      "print TypeScript that adds the apps of Marathon to a cluster; SOURCE is a file with apps or groups, - for the standard input, or the URL of a running Marathon",
+    )
+    .action(async (source: string) => {
+      try {
+        const { readSource } = await import("./marathon/source.js");
+        const { marathonProgram } = await import("./marathon/marathon-program.js");
+        printImport(marathonProgram(await readSource(source, process.env)), terminal);
+      } catch (error) {
+        fail(error, terminal);
+      }
+    });
 }
 
 function printImport({ program, summary }: Imported, { out, error }: Terminal): void {

@@ -138,6 +138,11 @@ export class Program {
 
   /** A text with sensitive variables in place of the passwords inside it. */
   masked(owner: string, text: string, key = "command"): string | Expression {
+    if (text !== text.normalize("NFC"))
+      this.remark(
+        owner,
+        `${key}: Terraform joins letters and accents (NFC); files keep them apart`,
+      );
     const parts: (string | Expression)[] = [];
     let done = 0;
     for (const { start, end } of passwordsIn(text, this.distinctive)) {
@@ -179,7 +184,7 @@ export class Program {
     const settings = secrets.map(({ name, source }) => `set TF_VAR_${name} to ${source}`);
     return {
       program: `${importsOf(used)}${top}\n${head} {${body && "\n"}${body}}\n`,
-      summary: [...this.summary, ...settings].map((line) =>
+      summary: [...new Set(this.summary), ...settings].map((line) =>
         escapedUnseen(line.replace(/\s+/g, " ")),
       ),
       variables: secrets.map(({ name }) => name),
