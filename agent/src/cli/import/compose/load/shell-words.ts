@@ -11,6 +11,8 @@ export interface Words {
   readonly vanished: string[];
 }
 
+const ESCAPED = new Map(Object.entries({ n: "\n", t: "\t" }));
+
 export function shellWords(line: Text, key: string): Words {
   const splitter = new Splitter(line, key);
   let offset = 0;
@@ -51,7 +53,7 @@ class Splitter {
     const { text } = char;
     if (this.isEscaped) {
       this.isEscaped = false;
-      this.keep(char);
+      this.keep({ ...char, text: ESCAPED.get(text) ?? text });
     } else if (text === "\\" && this.quote !== "'") this.isEscaped = true;
     else if (text === this.quote) {
       this.quote = "";
@@ -75,7 +77,7 @@ class Splitter {
     }
     // The digit of `2>file` belongs to the redirection.
     const word = textOf(this.word, this.line.at).text;
-    const isRedirected = ignored.startsWith(">") && /^\d/.test(word);
+    const isRedirected = ignored.startsWith(">") && /^\d+$/.test(word);
     if (!isRedirected) this.endWord();
     return {
       words: this.words,
@@ -91,13 +93,13 @@ class Splitter {
       this.endWord();
       return true;
     }
-    if (text === "(" && this.word.at(-1)?.text !== "$") {
+    if (text === ")" || (text === "(" && this.word.at(-1)?.text !== "$")) {
       throw refusal(
         this.line.at,
-        `${this.key} has a ( outside quotes: put the word in quotes, or write the words as a list`,
+        `${this.key} has a bracket outside quotes: put the word in quotes, or write the words as a list`,
       );
     }
-    if ("`()".includes(text)) this.closer = text === "`" ? "`" : ")";
+    if ("`(".includes(text)) this.closer = text === "`" ? "`" : ")";
     this.keep(char);
     return true;
   }

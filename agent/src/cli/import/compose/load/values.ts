@@ -111,7 +111,7 @@ export function isAnchored({ text, parts }: Text): boolean {
 /** A path on the host. One with a variable that has no value keeps that variable. */
 export const hostPath: Read<Text> = (node, key) => {
   const path = textIn(node, key);
-  const home = /^~(\/|$)/.test(path.text) ? node.scope.lookUp("HOME")?.value.text : undefined;
+  const home = path.text.startsWith("~") ? node.scope.lookUp("HOME")?.value.text : undefined;
   if (home === undefined && isAnchored(path)) return path;
   const base = home ?? node.scope.directory;
   const rest = slice(path, /^(~\/?|\.\/)?/.exec(path.text)?.[0].length ?? 0);

@@ -1,5 +1,6 @@
 // Compose reads YAML with go-yaml and prints numbers with Go's %v. A container sees the result, so
-// `0777` is 511 and `1.10` is 1.1, while `yes` and `22:22` stay as they are.
+// `0777` is 511 and `1.10` is 1.1, while `yes` and `22:22` stay as they are. A date stays
+// too, although Compose appends " 00:00:00 +0000 UTC" to it.
 import type { Scalar } from "./tree";
 
 const INTEGER = /^([-+]?)(0[xX][\da-fA-F]+|0[oO]?[0-7]+|0[bB][01]+|0|[1-9]\d*)$/;
@@ -10,7 +11,7 @@ export function plainScalar(source: string): { kind: Scalar["kind"]; text: strin
   if (/^(|~|null|Null|NULL)$/.test(source)) return { kind: "null", text: "" };
   if (/^(true|True|TRUE|false|False|FALSE)$/.test(source))
     return { kind: "boolean", text: source.toLowerCase() };
-  const digits = /^[-+.\d]/.test(source) ? source.replaceAll("_", "") : "";
+  const digits = /^([-+\d]|\.\d)/.test(source) ? source.replaceAll("_", "") : "";
   const number = integerIn(digits) ?? floatIn(digits);
   return number === undefined ? { kind: "string", text: source } : { kind: "number", text: number };
 }
