@@ -100,7 +100,10 @@ export function registerCommands(
     inquire,
   );
   registerMesosDoor(
-    add("mesos-door", "accept clients of Mesos and Chronos that use plain HTTP, on this machine"),
+    add(
+      "mesos-door",
+      "accept clients of Mesos, Marathon and Chronos in plain HTTP, on this machine",
+    ),
     { terminal, fail },
   );
   registerImport(

@@ -1,5 +1,5 @@
 /**
- * Offers the APIs of Mesos and Chronos in plain HTTP, for clients that support neither TLS nor
+ * Offers the APIs of Mesos, Marathon and Chronos in plain HTTP, for clients that support neither TLS nor
  * tokens. It runs beside them, and accepts every caller that can reach it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
@@ -9,6 +9,7 @@ import {
   errorMessage,
   knownPath,
   limits,
+  marathonPath,
   mesosDoorHeader,
   mesosLists,
   mesosReads,
@@ -125,10 +126,10 @@ export class MesosDoor {
   async #answer(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
     const path = pathOf(asked);
     if (!this.options.anyName) refuseForeignName(asked);
-    if (!paths.has(path) && !path.startsWith(chronosPath))
+    if (!paths.has(path) && !isRest(path))
       throw new Refused(
         404,
-        `${path} does not exist here: only the APIs of Mesos and Chronos are available`,
+        `${path} does not exist here: only the APIs of Mesos, Marathon and Chronos are available`,
       );
     if (path === redirectPath) {
       answer.writeHead(307, { location: `//${placeOf(asked)}/` }).end();
@@ -161,9 +162,8 @@ export class MesosDoor {
       },
       body,
       repeatable: subscribes || method === "GET" || method === "HEAD" || mesosReads.includes(path),
-      lasting: !ofStream && !path.startsWith(chronosPath),
-      patienceMs:
-        subscribes || path.startsWith(chronosPath) ? (this.options.patienceMs ?? patienceMs) : 0,
+      lasting: !ofStream && (!isRest(path) || path.startsWith(`${marathonPath}events`)),
+      patienceMs: subscribes || isRest(path) ? (this.options.patienceMs ?? patienceFor(path)) : 0,
     };
   }
 
@@ -215,6 +215,15 @@ export class MesosDoor {
       });
     from.pipe(answer, { end: false });
   }
+}
+
+function isRest(path: string): boolean {
+  return path.startsWith(chronosPath) || path.startsWith(marathonPath);
+}
+
+/** Marathon's answers also wait until a new master knows all tasks. */
+function patienceFor(path: string): number {
+  return path.startsWith(marathonPath) ? 20_000 : patienceMs;
 }
 
 /** The address at which schedulers find the leader, whichever agent that is. */

@@ -48,7 +48,7 @@ export type {
 export type { OffersQuery, OffersView, OfferView } from "./offers";
 export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
-export { mesosReads, mesosVersion, pingPath } from "./mesos-paths";
+export { marathonPath, mesosReads, mesosVersion, pingPath } from "./mesos-paths";
 export type { StandingProblem } from "./standing-problem";
 export { setPatterns } from "./set-patterns";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";

@@ -16,6 +16,9 @@ export const mesosLists = [
 /** Below it is Chronos' REST API, which accepts HTTP Basic too. */
 export const chronosPath = "/v1/scheduler/";
 
+/** Below it is Marathon's REST API, which accepts HTTP Basic too. */
+export const marathonPath = "/v2/";
+
 /** Monitors of Chronos and Marathon poll it. */
 export const pingPath = "/ping";
 
@@ -31,10 +34,13 @@ const mesosEndpoints = ["/api/v1/scheduler", "/api/v1", ...mesosReads];
 /**
  * The path under which agents know a request of a client of Mesos or Chronos. Mesos' master answers
  * each path also below `/master/`, and its tools use either form. It ignores a final slash, and takes
- * the longest prefix that it knows (libprocess, process.cpp). Chronos 2 had no `/v1`. A query stays.
+ * the longest prefix that it knows (libprocess, process.cpp). Chronos 2 had no `/v1`. DC/OS has
+ * Marathon below `/service/marathon/` and `/marathon/`. A query stays.
  */
 export function knownPath(url: string): string {
-  const inner = url.replace(/^\/master(?=\/)/, "").replace(/^\/scheduler\//, chronosPath);
+  const inner = url
+    .replace(/^\/(master|service\/marathon|marathon)(?=\/)/, "")
+    .replace(/^\/scheduler\//, chronosPath);
   const [path = ""] = inner.split("?", 1);
   const endpoint = mesosEndpoints.find((one) => path.startsWith(`${one}/`) || path === one);
   return endpoint === undefined ? inner : endpoint + inner.slice(path.length);

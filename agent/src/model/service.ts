@@ -133,6 +133,20 @@ const certificateFields = {
   }),
 } as const;
 
+const time = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
+
+/** The app of Marathon that a service stands for. Times are calendar times. */
+const marathonFields = {
+  /** The definition as JSON. */
+  posted: text({}),
+  createdMs: time,
+  /** The last change that replaced the instances. */
+  configuredMs: time,
+  changedMs: time,
+  /** A new version starts when these services have all their instances ready. */
+  after: list({ optional: true, of: text({}), max: serviceLimits.instances }),
+} as const;
+
 /** A long-running program of several instances, as it is stored. */
 export const serviceFields = {
   name: text({ pattern: servicePattern, says: "The service is found as `NAME.service.consul`." }),
@@ -156,6 +170,14 @@ export const serviceFields = {
     unless: false,
     since: "0.3.0",
     withoutIt: "the node's agent decides whether a new instance gets `HOST`",
+  }),
+  /** Marathon's API made the service. A definition from elsewhere takes it over. */
+  marathon: object({
+    inPlace: true,
+    internal: true,
+    optional: true,
+    since: "0.3.0",
+    fields: marathonFields,
   }),
   instances: whole({
     inPlace: true,

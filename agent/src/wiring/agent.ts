@@ -35,7 +35,7 @@ import { VolumeClient } from "../api/grpc/volume-service";
 import { CopyClient } from "../api/grpc/copy-client";
 import { createMasterDialer } from "../api/grpc/dialer";
 import { type GrpcServer, startGrpc } from "../api/grpc/gate";
-import { createApi } from "../api/http/api";
+import { type ApiOptions, createApi } from "../api/http/api";
 import type { LoadConsole } from "../api/http/console-routes";
 import type { MesosApis } from "../api/http/scheduler-route";
 import { loadConfig } from "../config/config";
@@ -48,6 +48,7 @@ import {
   frameworksWith,
 } from "../frameworks/built-in";
 import { jobsFramework } from "../frameworks/jobs/jobs";
+import { servicesFramework } from "../frameworks/services/services";
 import { membershipPresets } from "../cluster/membership/options";
 import { ConsulStart } from "../runtime/consul-start";
 import { CoveyNode, type NodeWorld } from "../runtime/node";
@@ -62,7 +63,6 @@ import { OutputKeeper } from "../node/job-logs/output-keeper";
 import { OutputNodes } from "../node/job-logs/output-nodes";
 import type { Containers } from "../ports/containers";
 import type { Control } from "../ports/control";
-import type { ChronosDoor } from "../ports/control/chronos-door";
 import type { Disk } from "../ports/disk";
 import type { Log, RootLog } from "../ports/log";
 import type { Metrics } from "../ports/metrics";
@@ -137,7 +137,7 @@ async function startAgent(config: PlacedConfig, hash: string, log: RootLog): Pro
   const over = new AbortController();
   const world = { clock: systemClock, log };
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
-  const known = { principals, frameworks, chronos: chronosApi(config), console: webConsole(disk) };
+  const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
   const greeted = firewall && hearKnocks(tls.ca, (from) => firewall.admit(from));
   const shown = { ...doors, archive: copies.archive, greeted };
   const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
@@ -238,11 +238,21 @@ function mesosApis({ mesos }: AgentConfig, log: RootLog, output: TaskOutput): Me
   };
 }
 
-/** Loaded at the first request, as Mesos' APIs are. */
-function chronosApi({ mesos }: AgentConfig): () => Promise<ChronosDoor> {
-  return async () => {
-    const { createChronosApi } = await import("../api/chronos/chronos-api.js");
-    return createChronosApi({ jobs: jobsFramework, wallMs: () => systemClock.wallMs(), ...mesos });
+/** Each is loaded at its first request, as Mesos' APIs are. */
+function restApis({ mesos }: AgentConfig): Pick<ApiOptions, "chronos" | "marathon"> {
+  return {
+    chronos: async () => {
+      const { createChronosApi } = await import("../api/chronos/chronos-api.js");
+      return createChronosApi({
+        jobs: jobsFramework,
+        wallMs: () => systemClock.wallMs(),
+        ...mesos,
+      });
+    },
+    marathon: async () => {
+      const { createMarathonApi } = await import("../api/marathon/marathon-api.js");
+      return createMarathonApi({ services: servicesFramework, clock: systemClock, ...mesos });
+    },
   };
 }
 

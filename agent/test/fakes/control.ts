@@ -463,6 +463,22 @@ export class FakeControl
     return Promise.resolve(this.history);
   }
 
+  prepareChange(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  allServices(): ServiceView[] {
+    return this.services();
+  }
+
+  editService(name: string): Promise<ServiceView> {
+    return this.changeService(name, `edit ${name}`);
+  }
+
+  earlierDefinitions(): Promise<ServiceView["spec"][]> {
+    return Promise.resolve([]);
+  }
+
   private async changeService(name: string, change: string): Promise<ServiceView> {
     await this.change(change);
     const view = this.serviceViews.find((one) => one.spec.name === name);

@@ -11,6 +11,7 @@ import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
 import type { ChronosDoor } from "../../ports/control/chronos-door";
+import type { MarathonDoor } from "../../ports/control/marathon-door";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { Log } from "../../ports/log";
 import type { Metrics } from "../../ports/metrics";
@@ -31,6 +32,7 @@ import { ExecDoor } from "./exec-door";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
+import { MarathonRoutes } from "./marathon-routes";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
@@ -61,6 +63,8 @@ export interface ApiOptions {
   readonly mesos?: MesosApis;
   /** Chronos' REST API, loaded at its first request. undefined: there is none. */
   readonly chronos?: () => Promise<ChronosDoor>;
+  /** Marathon's REST API, loaded at its first request. undefined: there is none. */
+  readonly marathon?: () => Promise<MarathonDoor>;
   /** The web console and its streams, loaded at the first request. undefined: there is none. */
   readonly console?: LoadConsole;
   /** Called with each client after its handshake. */
@@ -200,7 +204,7 @@ function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
 
 type Guarded = ApiOptions & { readonly guard: Guard };
 
-/** The parts that hold connections open: commands in tasks, and the console. */
+/** The parts that hold connections open: commands in tasks, the console, and Marathon's events. */
 function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): void } {
   const { control, token, frameworks, log, exec = noExec } = options;
   const closing = new AbortController();
@@ -219,6 +223,8 @@ function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): v
     options.console &&
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
   lazyConsole?.attach(app);
+  const { marathon: load, tls } = options;
+  if (load) new MarathonRoutes({ ...world, log, ca: tls.ca, load, signal }).attach(app);
   app.server.on("upgrade", (request, socket, head) => {
     if (lazyConsole && isConsolePath(request.url ?? ""))
       void lazyConsole.upgrade(request, socket, head);

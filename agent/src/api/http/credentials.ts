@@ -13,10 +13,10 @@ export interface Credentials {
 
 /**
  * Reads an `Authorization` header: with Basic, the password is the token and the user name the
- * principal.
+ * principal. Clients of DC/OS write `token=` for `Bearer `.
  */
 export function credentialsOf(authorization = ""): Credentials | undefined {
-  const [, bearer] = /^Bearer +(\S+)$/i.exec(authorization) ?? [];
+  const [, bearer] = /^(?:Bearer +|token=)(\S+)$/i.exec(authorization) ?? [];
   if (bearer !== undefined) return { scheme: "Bearer", token: bearer, principal: undefined };
   const [, basic] = /^Basic +([A-Za-z0-9+/]+=*)$/i.exec(authorization) ?? [];
   if (basic === undefined) return undefined;

@@ -4,7 +4,7 @@
  */
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { chronosPath, limits, mesosLists } from "../../contract/index";
+import { chronosPath, limits, marathonPath, mesosLists } from "../../contract/index";
 import type { Log } from "../../ports/log";
 import { isConsolePath } from "./console-routes";
 import type { Guard } from "./guard";
@@ -41,7 +41,7 @@ export function addGates(
   acceptEmptyJson(app);
   app.addHook("onRequest", async (request) => {
     const path = pathOf(request);
-    const isTheirs = isMesos(path) || isList(path) || path.startsWith(chronosPath);
+    const isTheirs = isMesos(path) || isList(path) || isRest(path);
     const schemes = isTheirs ? (["Bearer", "Basic"] as const) : undefined;
     if (!open.has(path) && !isConsolePath(path)) await guard.admit(request.raw, schemes);
   });
@@ -85,6 +85,10 @@ function tooDeep(): ProblemError {
 
 function isList(path: string): boolean {
   return path === metricsPath || mesosLists.some((one) => one === path);
+}
+
+function isRest(path: string): boolean {
+  return path.startsWith(chronosPath) || path.startsWith(marathonPath);
 }
 
 function isMesos(path: string): boolean {

@@ -1,11 +1,18 @@
 /** Leads the requests of Mesos' and Chronos' clients to the routes that answer them. */
 import type { IncomingMessage } from "node:http";
-import { chronosPath, knownPath, mesosDoorHeader, mesosReads } from "../../contract/index";
+import {
+  chronosPath,
+  marathonPath,
+  pingPath,
+  knownPath,
+  mesosDoorHeader,
+  mesosReads,
+} from "../../contract/index";
 import { credentialsOf } from "./credentials";
 import { metricsPath } from "./poll-routes";
 import { mesosPaths } from "./scheduler-route";
 
-const known: ReadonlySet<string> = new Set([...mesosReads, ...mesosPaths]);
+const known: ReadonlySet<string> = new Set([pingPath, ...mesosReads, ...mesosPaths]);
 
 /**
  * Returns the URL by which a request is routed. It also makes a GET of each request for one of
@@ -17,7 +24,8 @@ export function rewritten(request: IncomingMessage): string {
   const [path = ""] = inner.split("?", 1);
   if (mesosReads.includes(path) && request.method !== "HEAD") request.method = "GET";
   if (path === metricsPath && wantsChronosMetrics(request)) return `${chronosPath}metrics`;
-  return known.has(path) || inner.startsWith(chronosPath) ? inner : url;
+  const isRest = [chronosPath, marathonPath].some((one) => inner.startsWith(one));
+  return known.has(path) || isRest ? inner : url;
 }
 
 /**

@@ -8,7 +8,9 @@ export interface GroupDefinition {
   readonly id: string;
   /** Absolute ids of apps or groups. */
   readonly dependencies: readonly string[];
-  /** The keys that no version of Marathon has. */
+  /** The keys that it was posted with. */
+  readonly given: readonly string[];
+  /** The keys that Covey does not know. */
   readonly unknown: readonly string[];
 }
 
@@ -92,7 +94,7 @@ function addGroup(tree: Tree, json: unknown, parentId: string, depth: number): v
   const dependencies = group.dependencies.map((one) =>
     absoluteId(one, parentOf(id), "dependencies"),
   );
-  tree.groups.push({ id, dependencies, unknown });
+  tree.groups.push({ id, dependencies, given: Object.keys(json as Json), unknown });
   tree.pods.push(...group.pods.map(podId));
   for (const app of group.apps) addApp(tree, app, id);
   for (const inner of group.groups) addGroup(tree, inner, id, depth + 1);

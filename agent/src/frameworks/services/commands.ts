@@ -23,6 +23,18 @@ export interface ServicesCommands {
   scaledServices(): ServiceView[];
   /** `by`: the principal that wants it so. undefined: it used the cluster's own token. */
   putService(spec: ServiceSpec, by?: string): Promise<ServiceView>;
+  /** Resolves when the caller may change services, and `services` shows what the store holds. */
+  prepareChange(): Promise<void>;
+  /** As `services`, but a caller who may not see them is refused. */
+  allServices(): ServiceView[];
+  /** Stores what `change` makes of the stored service, which has the values of its secrets. */
+  editService(
+    name: string,
+    change: (stored: ServiceSpec) => ServiceSpec,
+    by?: string,
+  ): Promise<ServiceView>;
+  /** The definitions of `serviceHistory`, without their provision. */
+  earlierDefinitions(name: string): Promise<ServiceView["spec"][]>;
   /** Replaces all instances as an update does, though nothing of the service changes. */
   restartService(name: string, by?: string): Promise<ServiceView>;
   /** Stops one instance without asking it. Another takes its place. */
@@ -63,6 +75,14 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     doing: ({ name }) => `run service '${name}'`,
     done: ({ name }) => deed("deployed", name),
   },
+  prepareChange: { right: "launch", doing: () => "change services" },
+  allServices: { right: "read", doing: () => "see services" },
+  editService: {
+    right: "launch",
+    doing: (name) => `change service '${name}'`,
+    done: (name) => deed("changed", name),
+  },
+  earlierDefinitions: { right: "read", doing: (name) => `see service '${name}'` },
   restartService: {
     right: "launch",
     doing: (name) => `restart service '${name}'`,

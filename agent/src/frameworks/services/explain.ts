@@ -64,7 +64,10 @@ export function viewService(input: ViewInput): ServiceView {
     version: service.version,
     phase,
     ...troubleOf(input, phase),
-    ...(service.step && { step: { ...service.step, job: service.spec.beforeUpdate ?? "" } }),
+    ...(service.step &&
+      !service.spec.marathon && {
+        step: { ...service.step, job: service.spec.beforeUpdate ?? "" },
+      }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
@@ -197,9 +200,11 @@ function explainNoPlace({ service, everywhere, refusals: ofMaster }: ViewInput):
 
 /** The old version stays until the job has succeeded. */
 function stepSentence(
-  { spec: { beforeUpdate = "" } }: ServiceState,
+  { spec: { beforeUpdate = "", marathon } }: ServiceState,
   step: NonNullable<ServiceState["step"]>,
 ): string {
+  if (marathon)
+    return `the new version starts when its dependencies have all their instances ready: ${marathon.after?.join(", ") ?? ""}`;
   if (step.state === "running")
     return `job '${beforeUpdate}' runs first: the new version starts when it has succeeded`;
   if (step.run === undefined)

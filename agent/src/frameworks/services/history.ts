@@ -101,6 +101,11 @@ export class History {
     return found && { ...readStored(serviceFields, { ...found.spec, imageBuild }), version };
   }
 
+  /** Newest first. The provision is left out, because it holds secrets. */
+  async definitions(name: string): Promise<Omit<ServiceSpec, "provision">[]> {
+    return (await this.entries(name)).map(({ spec: { provision: _provision, ...open } }) => open);
+  }
+
   async isEmpty(name: string): Promise<boolean> {
     return (await this.entries(name)).length === 0;
   }

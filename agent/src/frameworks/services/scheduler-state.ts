@@ -239,14 +239,16 @@ export class SchedulerState {
       : all;
   }
 
-  /** Whether the job that comes before this version has yet to succeed. */
+  /** Whether the job or the services that come before this version have yet to succeed. */
   awaitsStep({ spec, version, step }: ServiceState): boolean {
-    return spec.beforeUpdate !== undefined && step !== undefined && !this.hasBegun(spec, version);
+    const hasStep = (spec.beforeUpdate ?? spec.marathon) !== undefined;
+    return hasStep && step !== undefined && !this.hasBegun(spec, version);
   }
 
   /** Runs the job that comes before the first instance of a version. */
   takeStep(name: string, at: Instant): void {
     const service = this.services.get(name);
+    if (service?.spec.marathon) this.awaitDependencies(service, at);
     if (service?.spec.beforeUpdate === undefined) return;
     const { spec, version } = service;
     const state = this.hasBegun(spec, version)
@@ -255,6 +257,22 @@ export class SchedulerState {
     const step = state.state === "succeeded" ? undefined : state;
     // The time that the job takes does not count against the version.
     this.change(name, { step, ...(service.step && { progress: undefined }) });
+  }
+
+  /** An app of Marathon waits for its dependencies, and for theirs, as for a job. */
+  private awaitDependencies({ spec, version, step }: ServiceState, at: Instant): void {
+    if (!spec.marathon?.after && !step) return;
+    const names = new Set(spec.instances > 0 ? spec.marathon?.after : []);
+    const isAwaited = (name: string): boolean => {
+      const other = name === spec.name ? undefined : this.services.get(name);
+      if (!other) return false;
+      for (const further of other.spec.marathon?.after ?? []) names.add(further);
+      return !isWhole(other, this.counts(name), this.everywherePlan(other, at.nowMs));
+    };
+    let waits = false;
+    if (!this.hasBegun(spec, version)) for (const name of names) waits ||= isAwaited(name);
+    if (waits === (step !== undefined)) return;
+    this.change(spec.name, { step: waits ? { state: "running" } : undefined, progress: undefined });
   }
 
   /**

@@ -170,6 +170,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
           .names()
           .flatMap((name) => (this.scheduler.specOf(name)?.scale ? this.view(name) : [])),
       putService: (spec, by) => this.put(spec, by),
+      allServices: () => this.list(),
+      prepareChange: () => this.host.settled(),
+      editService: async (name, change, by) =>
+        this.put(change(await this.stored(name, "changed")), by),
+      earlierDefinitions: (name) => this.history.definitions(name),
       restartService: (name, by) => this.restart(name, by),
       killInstance: (name, taskId) => this.kill(name, taskId),
       promoteService: (name) => this.promote(name),

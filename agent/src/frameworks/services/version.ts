@@ -19,7 +19,13 @@ export function specVersion(spec: ServiceSpec): string {
 
 /** The definition without what the master has added to it. */
 export function asWritten(spec: ServiceSpec): ServiceSpec {
-  const { version: _version, imageBuild: _build, keepsHost: _host, ...written } = spec;
+  const {
+    version: _version,
+    imageBuild: _build,
+    keepsHost: _host,
+    marathon: _app,
+    ...written
+  } = spec;
   return written;
 }
 

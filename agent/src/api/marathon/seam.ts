@@ -1,0 +1,74 @@
+/** The types that the routes of apps and groups share with those of `watch/`. */
+import { createHash } from "node:crypto";
+import type { ServicesCommands } from "../../frameworks/services/commands";
+import type { Semaphore } from "../../model/semaphore";
+import type { MarathonAnswer, MarathonRequest } from "../../ports/control/marathon-door";
+import type { App } from "./apps";
+
+export interface Asked {
+  readonly request: MarathonRequest;
+  readonly services: ServicesCommands;
+  /** Calendar time. */
+  wallMs(): number;
+  readonly watch: Watch;
+  /** Changes go one at a time, so that each merges into the result of the one before. */
+  readonly changing: Semaphore;
+}
+
+export type Route = (asked: Asked, ...parts: string[]) => MarathonAnswer | Promise<MarathonAnswer>;
+
+/**
+ * By method and path, such as `DELETE apps/ID/tasks/*`. `*` is one part of the path. `ID` is one or
+ * more, which the route gets as `/a/b`.
+ */
+export type Routes = Readonly<Record<string, Route>>;
+
+export interface Deployed {
+  readonly deploymentId: string;
+  readonly version: string;
+}
+
+/** New apps are only in `after`, and deleted ones only in `before`. */
+export interface Change extends Deployed {
+  readonly before: readonly App[];
+  readonly after: readonly App[];
+}
+
+/** Knows the tasks and deployments of apps. */
+export interface Watch {
+  readonly routes: Routes;
+  /** Called once a request. Its result gives the keys that `embed` adds to an app. */
+  status(asked: Asked): (app: App, embeds: ReadonlySet<string>) => object;
+  /** The ids of the apps' open deployments. */
+  locks(asked: Asked, apps: readonly App[]): string[];
+  /** Called after the services are stored, and before the answer. */
+  changed(asked: Asked, change: Change): void;
+}
+
+/** A refusal in Marathon's form. `more` has the keys beside `message`. */
+export class MarathonRefusal extends Error {
+  override readonly name = "MarathonRefusal";
+
+  constructor(
+    readonly status: number,
+    message: string,
+    readonly more: object = {},
+  ) {
+    super(message);
+  }
+}
+
+/** marathon-python sends `True`. */
+export function isSet(query: URLSearchParams, name: string): boolean {
+  return query.get(name)?.toLowerCase() === "true";
+}
+
+/** The id follows from the version, so that every master knows it. */
+export function deploymentOf(version: string): Deployed {
+  return { deploymentId: uuidOf(version), version };
+}
+
+export function uuidOf(text: string): string {
+  const hex = createHash("sha256").update(text).digest("hex");
+  return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
+}
