@@ -363,6 +363,8 @@ describe("refusals", () => {
     ["user: ${hunter2", "begins no variable"],
     ["user: {{ hunter2 }}", "template"],
     ["user: &self [*self]", "no anchor"],
+    ["user:\u00a0hunter2", "no-break spaces"],
+    ["\u00a0\u00a0user: hunter2", "no-break spaces"],
     ["image: hunter2", "appears twice"],
     ["command: echo 'hunter2", "within quotes"],
     ["environment: [A: hunter2]", "NAME=value"],
@@ -390,6 +392,11 @@ describe("refusals", () => {
   test.each<[string, Texts, RegExp]>([
     ["no file", {}, /has none of compose\.yaml/],
     ["an empty file", { "compose.yaml": "# nothing" }, /^compose\.yaml:1: there is no service/],
+    [
+      "a Markdown fence",
+      { "compose.yaml": `\`\`\`yaml\n${file()}` },
+      /^compose\.yaml:1: .*Markdown/,
+    ],
     ["a list", { "compose.yaml": "- a" }, /^compose\.yaml:1: this is not a compose file/],
     [
       "an open quote in .env",

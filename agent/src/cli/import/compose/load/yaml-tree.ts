@@ -17,6 +17,7 @@ import { plainScalar } from "./yaml-scalar";
 
 const MAX_DEPTH = 64;
 const QUOTE_IT = "put the value in quotes";
+const NO_BREAK_SPACE = "the text has no-break spaces (U+00A0): replace them with plain spaces";
 const TOO_DEEP = `values are nested more than ${MAX_DEPTH} deep: nest fewer`;
 
 // The library's own messages quote the file, and so could show a password.
@@ -48,11 +49,19 @@ export function parseYaml(file: string, text: string, scope: Scope): Node[] {
   return YAML.parseAllDocuments(text, options).map((document) => {
     const [error] = document.errors;
     if (error) {
-      const advice = ADVICE[error.code] ?? "check its indentation, quotes and brackets";
-      throw refusal(placeOf(error.pos[0]), `this is not valid YAML: ${advice}`);
+      const at = placeOf(error.pos[0]);
+      const pasted = pastedIn(text.split("\n").slice(at.line - 1, at.line + 1));
+      const advice = pasted ?? ADVICE[error.code] ?? "check its indentation, quotes and brackets";
+      throw refusal(at, `this is not valid YAML: ${advice}`);
     }
     return converter.convert(document.contents, placeOf(document.contents?.range[0] ?? 0), 0);
   });
+}
+
+/** Text from a web page brings faults that are hard to see. The parser may report the line before. */
+function pastedIn(lines: readonly string[]): string | undefined {
+  if (lines.some((line) => line.startsWith("```"))) return "remove the ``` lines of Markdown";
+  return lines.some((line) => line.includes("\u00a0")) ? NO_BREAK_SPACE : undefined;
 }
 
 class Converter {
@@ -133,6 +142,7 @@ class Converter {
         `a key is a ${key.kind}, as in a template's {{ name }}: render the template first, or ${QUOTE_IT}`,
       );
     }
+    if (key.value.text.startsWith("\u00a0")) throw refusal(at, NO_BREAK_SPACE);
     return YAML.isScalar(source) ? source.source : key.value.text;
   }
 }
