@@ -69,10 +69,10 @@ function refuseLocked(asked: Asked, apps: readonly App[]): void {
     );
 }
 
-/** Only the stored service shows whether a change to it is valid. */
+/** Only the stored service shows whether a change to it is valid, so it is tried before any write. */
 async function tryAmendments({ services }: Asked, steps: readonly Step[]): Promise<void> {
   for (const step of steps)
-    if (step.kind === "amend")
+    if (step.kind === "amend" && steps.length > 1)
       await services.editService(step.before.view.spec.name, (stored) => {
         step.change(stored);
         return stored;

@@ -3,9 +3,9 @@ import type { MarathonAnswer } from "../../ports/control/marathon-door";
 import { answerOf, objectIn, refuseOtherId, showing } from "./app-routes";
 import { type App, appsOf, versionsOf } from "./apps";
 import { deploy, planned } from "./change";
-import { absoluteId, invalid, readApp } from "./definition";
+import { absoluteId, type AppDefinition, invalid, readApp } from "./definition";
 import { readGroup, type Tree } from "./groups";
-import type { Json } from "./json";
+import { isObject, type Json } from "./json";
 import { isWithin, parentOf } from "./names";
 import type { Step, Wish } from "./plan";
 import { type Asked, isSet, MarathonRefusal, type Route, type Routes } from "./seam";
@@ -136,7 +136,8 @@ function treeOf(body: Json, parent: string): Tree {
 
 /** Each of `apps`, `groups` and `dependencies` that a group has replaces that part of it. */
 function wishOf({ apps, groups }: Tree, present: readonly App[]): Wish {
-  const named = new Set([...apps.map(({ app }) => app.id)]);
+  const named = new Set(apps.map(({ app }) => app.id));
+  const counts = new Map(present.map(({ id, posted }) => [id, posted.app.instances]));
   const isReplaced = ({ id }: App): boolean => {
     const parent = parentOf(id);
     const [nearest] = groups
@@ -147,11 +148,21 @@ function wishOf({ apps, groups }: Tree, present: readonly App[]): Wish {
   const others = own(below(present, groups[0]?.id ?? "/")).filter(({ id }) => !named.has(id));
   const remove = others.filter(isReplaced);
   const staying = others.filter((app) => !isReplaced(app)).map((app) => readApp(app.posted.app));
-  const put = [...apps.map(({ app }) => app), ...staying];
+  const put = [...apps.map((one) => withCount(one, counts)), ...staying];
   const ids = [...put, ...present].map(({ id }) => parentOf(id));
   const empty = groups.find(({ id }) => id !== "/" && !ids.some((one) => isWithin(one, id)));
   if (empty) throw invalid("apps", `group ${empty.id} exists only through its apps: give it one`);
   return { put, remove, groups: groups.filter(({ given }) => given.includes("dependencies")) };
+}
+
+/** An app that is sent without `instances` keeps their number, which an autoscaler may have set. */
+function withCount(
+  { posted, app }: Tree["apps"][number],
+  counts: ReadonlyMap<string, number>,
+): AppDefinition {
+  const instances = counts.get(app.id);
+  if (instances === undefined || (isObject(posted) && "instances" in posted)) return app;
+  return { ...app, instances, posted: { ...app.posted, instances } };
 }
 
 /** The apps as they were at that time. Those that have been deleted since are not known. */

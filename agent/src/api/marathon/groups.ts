@@ -2,7 +2,7 @@
 import * as z from "zod";
 import { absoluteId, type AppDefinition, invalid, InvalidDefinition, readApp } from "./definition";
 import { isBlank, isObject, type Json, pathText, withoutNulls } from "./json";
-import { isWithin, parentOf } from "./names";
+import { isWithin, parentOf, resolveId } from "./names";
 
 export interface GroupDefinition {
   readonly id: string;
@@ -52,7 +52,7 @@ export function flatten(json: unknown): Omit<Tree, "apps"> & { readonly apps: Fl
     if (isObject(item) && "containers" in item) tree.pods.push(podId(item));
     else if (isGroup(item)) addGroup(tree, item, "/", 0);
     else addApp(tree, item, "/");
-  refuseTwice(tree);
+  settle(tree);
   const ids = tree.apps.map(({ app }) => app.id);
   const apps = tree.apps.map(({ posted, app }) => {
     const wanted = dependenciesOf(app, tree.groups);
@@ -66,7 +66,7 @@ export function flatten(json: unknown): Omit<Tree, "apps"> & { readonly apps: Fl
 export function readGroup(json: unknown, parentId: string): Tree {
   const tree: Tree = { apps: [], groups: [], pods: [] };
   addGroup(tree, json, parentId, 0);
-  refuseTwice(tree);
+  settle(tree);
   return tree;
 }
 
@@ -91,8 +91,9 @@ function addGroup(tree: Tree, json: unknown, parentId: string, depth: number): v
   const unknown = Object.entries(json as Json).flatMap(([key, value]) =>
     Object.hasOwn(groupSchema.shape, key) || isBlank(value) ? [] : [key],
   );
+  // Marathon resolves them from the group itself, so `../db` is its sibling. `db` can only mean that too.
   const dependencies = group.dependencies.map((one) =>
-    absoluteId(one, parentOf(id), "dependencies"),
+    absoluteId(one, one.startsWith("..") ? id : parentOf(id), "dependencies"),
   );
   tree.groups.push({ id, dependencies, given: Object.keys(json as Json), unknown });
   tree.pods.push(...group.pods.map(podId));
@@ -119,12 +120,30 @@ export function ofApp(id: string, { details }: InvalidDefinition): InvalidDefini
   );
 }
 
-function refuseTwice({ apps }: Tree): void {
-  const seen = new Set<string>();
+function settle({ apps }: Tree): void {
+  const ids = new Set<string>();
   for (const { app } of apps) {
-    if (seen.has(app.id)) throw invalid("id", `'${app.id}' is defined twice: remove one`);
-    seen.add(app.id);
+    if (ids.has(app.id)) throw invalid("id", `'${app.id}' is defined twice: remove one`);
+    ids.add(app.id);
   }
+  for (const [index, one] of apps.entries()) apps[index] = withSiblings(one, ids);
+}
+
+/**
+ * Marathon's manual writes `../db` for an app of the same group, while its code looks in the group
+ * above. The document shows which of the two is meant.
+ */
+function withSiblings(entry: Tree["apps"][number], ids: ReadonlySet<string>): typeof entry {
+  const { posted, app } = entry;
+  const written = isObject(posted) ? posted["dependencies"] : undefined;
+  if (!Array.isArray(written)) return entry;
+  const exists = (wanted: string): boolean => [...ids].some((id) => isWithin(id, wanted));
+  const dependencies = app.dependencies.map((resolved, index) => {
+    const text = String(written[index]);
+    const sibling = text.startsWith("../") ? resolveId(text, app.id) : undefined;
+    return sibling !== undefined && !exists(resolved) && exists(sibling) ? sibling : resolved;
+  });
+  return { posted, app: { ...app, dependencies, posted: { ...app.posted, dependencies } } };
 }
 
 /** An app also waits for the dependencies of each group that it lies in. */
