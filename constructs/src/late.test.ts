@@ -230,7 +230,7 @@ describe("whatever Terraform knows only later", () => {
     });
   });
 
-  const workload = (): Omit<Required<WorkloadProps>, "port"> => {
+  const workload = (): Omit<Required<WorkloadProps>, "port" | "dependsOn"> => {
     const container: Required<ContainerOptions> = {
       user: "1",
       readOnlyRoot: true,
@@ -284,7 +284,10 @@ describe("whatever Terraform knows only later", () => {
 
   it("may be in a service", () => {
     const sample: Named<
-      Omit<ServiceProps, "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale">
+      Omit<
+        ServiceProps,
+        "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale" | "dependsOn"
+      >
     > = {
       ...workload(),
       name: "web",
@@ -322,7 +325,7 @@ describe("whatever Terraform knows only later", () => {
   });
 
   it("may be in a job", () => {
-    const sample: Named<Omit<JobProps, "port" | "after">> = {
+    const sample: Named<Omit<JobProps, "port" | "after" | "dependsOn">> = {
       ...workload(),
       name: "nightly",
       schedule: Schedule.cron("@daily"),
@@ -333,6 +336,7 @@ describe("whatever Terraform knows only later", () => {
       missed: "all",
       missedWithin: Duration.days(1),
       mayRepeat: true,
+      runOnDeploy: true,
       yields: true,
       everywhere: false,
       parallel: 3,

@@ -1,10 +1,12 @@
 import type { Command } from "commander";
 import type { Terminal } from "../terminal";
 import type { World } from "../world";
+import type { ComposeOptions } from "./compose/import-compose";
 import type { Imported } from "./program";
 
 /** Programs for clusters, made from what other schedulers export. */
 export function registerImport(command: Command, { terminal, fail }: Omit<World, "screen">): void {
+  registerCompose(command, { terminal, fail });
   command
     .command("chronos <file>")
     .description(
@@ -38,4 +40,27 @@ export function registerImport(command: Command, { terminal, fail }: Omit<World,
 function printImport({ program, summary }: Imported, { out, error }: Terminal): void {
   out(program);
   for (const line of summary) error(`covey: ${line}\n`);
+}
+
+function registerCompose(command: Command, { terminal, fail }: Omit<World, "screen">): void {
+  const collect = (value: string, before: string[] = []): string[] => [...before, value];
+  command
+    .command("compose [file...]")
+    .description(
+      "print TypeScript that adds the services of a compose project to a cluster; later files override earlier ones; default: compose.yaml and its override",
+    )
+    .option("--env-file <file>", "take variables from this file, not from .env", collect)
+    .option("--profile <name>", "also import the services of this profile", collect)
+    .option("--project-name <name>", "the project's name, which begins the names of its volumes")
+    .option("--save-secrets", "write the passwords to secrets.auto.tfvars.json")
+    .action(async (files: string[], options: ComposeOptions) => {
+      try {
+        const { importCompose, offerSecrets } = await import("./compose/import-compose.js");
+        const imported = importCompose(files, options, terminal);
+        const saves = options.saveSecrets === true;
+        printImport(offerSecrets(imported, saves, terminal.folder), terminal);
+      } catch (error) {
+        fail(error, terminal);
+      }
+    });
 }

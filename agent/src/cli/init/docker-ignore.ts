@@ -10,8 +10,13 @@ const heading = "# Covey's project. Terraform's state holds the cluster's keys."
  * Keeps a project that lies in the build's folder out of the image. Otherwise `COPY . .` would copy
  * the cluster's keys, and each deploy would change the image.
  */
-export function planIgnoreFile(around: Surroundings, app: OwnApp, program: string): Step {
-  const wanted = patternsFor(around, app, program);
+export function planIgnoreFile(
+  around: Surroundings,
+  app: Pick<OwnApp, "folder">,
+  program: string,
+  more: readonly string[] = [],
+): Step {
+  const wanted = [...patternsFor(around, app, program), ...(app.folder === "." ? more : [])];
   const special = `${app.folder}/Dockerfile.dockerignore`;
   const file = (around.has(special) ? special : `${app.folder}/.dockerignore`).replace(/^\.\//, "");
   const text = wanted.length === 0 ? undefined : around.read(file);
@@ -32,7 +37,11 @@ export function planIgnoreFile(around: Surroundings, app: OwnApp, program: strin
   };
 }
 
-function patternsFor({ folder }: Surroundings, app: OwnApp, program: string): string[] {
+function patternsFor(
+  { folder }: Surroundings,
+  app: Pick<OwnApp, "folder">,
+  program: string,
+): string[] {
   // The slash keeps a name that starts with # or ! from being a comment or an exception.
   if (app.folder === "..") return [`/${basename(folder).replaceAll(/[[\]*?\\]/g, "\\$&")}`];
   if (app.folder !== ".") return [];

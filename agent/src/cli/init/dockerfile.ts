@@ -14,17 +14,35 @@ export interface Exposed {
 }
 
 interface Stage {
+  /** The image that its first ancestor starts from. */
+  readonly base: string;
   /** ENV wins over an ARG of the same name. */
   readonly env: Map<string, string>;
   readonly args: Map<string, string | undefined>;
   readonly exposed: (ExposedPort | string)[];
 }
 
+/** The values of `--build-arg`. */
+type Given = ReadonlyMap<string, string>;
+
 type Lookup = (name: string) => string | undefined;
 
 /** The ports that the last stage exposes. The file does not list a base image's ports. */
 export function exposedBy(dockerfile: string): Exposed {
-  const { exposed } = lastStageOf(instructionsOf(plainText(dockerfile)));
+  return exposedIn(findStage(instructionsOf(plainText(dockerfile)), undefined, new Map()));
+}
+
+/** The ports and the base image of a build with this target and these arguments. */
+export function stageOf(
+  dockerfile: string,
+  target: string | undefined,
+  given: Given,
+): Exposed & { readonly base: string } {
+  const stage = findStage(instructionsOf(plainText(dockerfile)), target, given);
+  return { ...exposedIn(stage), base: stage.base };
+}
+
+function exposedIn({ exposed }: Stage): Exposed {
   const all = exposed.filter((one) => typeof one !== "string");
   const ports = [...new Map(all.map((one) => [nameOf(one), one])).values()];
   return {
@@ -84,7 +102,11 @@ function wordsOf(text: string): string[] {
 
 const unquoted = (word: string): string => word.replaceAll(/["']/g, "");
 
-function lastStageOf(instructions: readonly string[]): Stage {
+function findStage(
+  instructions: readonly string[],
+  target: string | undefined,
+  given: Given,
+): Stage {
   // It holds the ARGs before the first FROM.
   const head = stageFrom(undefined);
   const named = new Map<string, Stage>();
@@ -93,17 +115,20 @@ function lastStageOf(instructions: readonly string[]): Stage {
     const [keyword = "", ...words] = wordsOf(instruction);
     if (keyword.toUpperCase() !== "FROM") {
       follow(stage, keyword.toUpperCase(), words, head);
+      for (const [name, value] of given) if (stage.args.has(name)) stage.args.set(name, value);
       continue;
     }
     const [base = "", , name] = words.filter((word) => !word.startsWith("--"));
-    stage = stageFrom(named.get(expand(base, lookupIn(head)).toLowerCase()));
+    const image = expand(base, lookupIn(head));
+    stage = stageFrom(named.get(image.toLowerCase()), image);
     if (name !== undefined) named.set(name.toLowerCase(), stage);
   }
-  return stage;
+  return named.get(target?.toLowerCase() ?? "") ?? stage;
 }
 
-function stageFrom(base: Stage | undefined): Stage {
+function stageFrom(base: Stage | undefined, image = ""): Stage {
   return {
+    base: base?.base ?? image,
     env: new Map(base?.env),
     args: new Map(base?.args),
     exposed: [...(base?.exposed ?? [])],

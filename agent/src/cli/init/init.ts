@@ -5,6 +5,7 @@ import { errorMessage } from "../../model/error-message";
 import { upwards } from "../look";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
+import { composeFolderOf } from "./compose-project";
 import { findMachine } from "./find-machine";
 import { refuseTwins } from "./machine";
 import { planProject, type Plan } from "./plan";
@@ -22,6 +23,7 @@ interface InitOptions {
   readonly engine?: Engine;
   readonly install: boolean;
   readonly domain?: string;
+  readonly compose?: boolean;
 }
 
 /** `covey init`: turns the current folder into a project. */
@@ -34,6 +36,12 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
       ).choices(["cdktf", "cdktn"]),
     )
     .option("--domain <name>", "serve the web service by HTTPS at this domain")
+    .addOption(
+      new Option(
+        "--compose",
+        "import the compose project of this folder or its parent, in place of the web service",
+      ).conflicts("domain"),
+    )
     .option("--no-install", "do not install packages")
     .action(async (hosts: readonly string[], options: InitOptions) => {
       try {
@@ -46,13 +54,18 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
 
 async function init(
   hosts: readonly string[],
-  { engine, install: installs, domain }: InitOptions,
+  { engine, install: installs, domain, compose }: InitOptions,
   { terminal, workbench }: Omit<World, "fail">,
 ): Promise<void> {
   const { folder, out } = terminal;
   const machines = await Promise.all(hosts.map((host) => findMachine(host, terminal, workbench)));
   refuseTwins(machines);
-  const plan = planProject(lookAround(terminal, workbench), {
+  const around = lookAround(terminal, workbench);
+  const importer =
+    compose === true ? await import("../import/compose/import-compose.js") : undefined;
+  const imported = importer?.importCompose([composeFolderOf(around)], {}, terminal);
+  const plan = planProject(around, {
+    compose: imported,
     machines,
     engine,
     installs,
@@ -60,7 +73,8 @@ async function init(
     projectId: randomUUID(),
   });
   write(plan.files, folder, workbench);
-  out(plan.lines.map((line) => `${line}\n`).join(""));
+  const summary = imported ? importer?.offerSecrets(imported, true, folder).summary : undefined;
+  out([...plan.lines, ...(summary ?? [])].map((line) => `${line}\n`).join(""));
   if (plan.install) await installPackages(plan.install, plan.next, { terminal, workbench });
   out(`\nNext: ${plan.next.join("\n      ")}\n`);
   if (plan.console !== undefined) out(`\nThe console will be at ${plan.console}\n`);

@@ -77,7 +77,8 @@ function describe(wish: Wish): string {
   const voters = votersAmong(nodes);
   const where = wish.machines.length === 0 ? " on this machine" : "";
   const from = wish.app ? ` from ${wish.app.folder}/Dockerfile` : "";
-  return `a cluster of ${nodes === 1 ? "one node" : `${nodes} nodes`}${where} and a web service${from}${remarkOn(nodes, voters)}`;
+  const services = wish.isCompose ? "the services of compose.ts" : `a web service${from}`;
+  return `a cluster of ${nodes === 1 ? "one node" : `${nodes} nodes`}${where} and ${services}${remarkOn(nodes, voters)}`;
 }
 
 /** Why not all nodes vote. */

@@ -1,5 +1,6 @@
 import { basename, join } from "node:path";
 import { UsageError } from "../usage-error";
+import { type ComposeProject, offerImport, planCompose } from "./compose-project";
 import { planIgnoreFile } from "./docker-ignore";
 import type { Machine } from "./machine";
 import { Manifest } from "./manifest";
@@ -19,6 +20,8 @@ export interface InitOptions {
   readonly installs: boolean;
   /** As the user typed it. */
   readonly domain?: string | undefined;
+  /** Its services take the place of the web service. */
+  readonly compose?: ComposeProject | undefined;
   /** A UUID by which the engine tells projects apart. */
   readonly projectId: string;
 }
@@ -50,7 +53,8 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     machines: options.machines,
     taken: around.addresses,
     domain: options.domain === undefined ? undefined : domainOf(options.domain),
-    app: findOwnApp(around),
+    app: options.compose ? undefined : findOwnApp(around),
+    isCompose: options.compose !== undefined,
   };
   const manager = packageManagerOf(around.names, around.userAgent);
   const program = planProgram(around, wish);
@@ -59,6 +63,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     settingsFiles(around, { ...options, run: manager.run, program: program.file }),
     planManifest(before, text, engine),
     ...stepsForApp(around, wish, program.file, before),
+    ...stepsForCompose(around, options, program),
     remarks(around, before, engine),
   ];
   const { dependencies, devDependencies } = packagesOf[engine];
@@ -76,6 +81,15 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     ],
     console: program.file in program.files ? consoleOf(wish) : undefined,
   };
+}
+
+function stepsForCompose(
+  around: Surroundings,
+  { compose }: InitOptions,
+  { file, files }: Step & { readonly file: string },
+): Step[] {
+  if (compose) return planCompose(around, compose, file);
+  return [offerImport(around, file in files ? file : undefined)];
 }
 
 function stepsForApp(around: Surroundings, wish: Wish, program: string, before: Manifest): Step[] {

@@ -17,6 +17,8 @@ export interface Wish {
   readonly domain?: string | undefined;
   /** The web service is built from it. undefined: it is nginx. */
   readonly app?: OwnApp | undefined;
+  /** The services of compose.ts take the place of the web service. */
+  readonly isCompose?: boolean;
 }
 
 const localNodes = 3;
@@ -36,7 +38,7 @@ export function nodesOf({ machines }: Wish): number {
 export function programOf(wish: Wish): string {
   const name = JSON.stringify(wish.name);
   return `${importsOf(wish)}import { App, ${wish.domain ? "TerraformOutput, " : ""}TerraformStack } from "${wish.engine}";
-
+${composeImportOf(wish)}
 const app = new App();
 const stack = new TerraformStack(app, ${name});
 
@@ -48,13 +50,18 @@ app.synth();
 /** The part to add to an existing program that has a stack. */
 export function additionOf(wish: Wish): string {
   const output = wish.domain ? `import { TerraformOutput } from "${wish.engine}";\n` : "";
-  return `${importsOf(wish)}${output}\n${clusterOf(wish)}`;
+  return `${importsOf(wish)}${output}${composeImportOf(wish)}\n${clusterOf(wish)}`;
 }
 
-function importsOf({ machines, app }: Wish): string {
+function composeImportOf({ isCompose }: Wish): string {
+  return isCompose ? 'import { addServices } from "./compose.js";\n' : "";
+}
+
+function importsOf({ machines, app, isCompose }: Wish): string {
   const files = machines.some(({ keyFile }) => keyFile?.startsWith("~/"))
     ? 'import { homedir } from "node:os";\nimport { join } from "node:path";\n'
     : "";
+  if (isCompose) return `${files}import { Cluster, Host } from "covey";\n`;
   const health = app === undefined || hasTcpPort(app) ? "Health, " : "";
   return `${files}import { Cluster, ${health}Host, ${app ? "Image, " : ""}Size } from "covey";\n`;
 }
@@ -63,7 +70,9 @@ function clusterOf(wish: Wish): string {
   const nodes = nodesOf(wish);
   const voters = votersAmong(nodes);
   const isLocal = wish.machines.length === 0;
-  const ofMachines = isLocal ? "" : ', mesh: "lan", firewall: true';
+  // Other machines cannot reach the addresses of local nodes.
+  const ofLocal = wish.isCompose ? ", trustedNetwork: true" : "";
+  const ofMachines = isLocal ? ofLocal : ', mesh: "lan", firewall: true';
   return `// ${survival(voters)}${isLocal ? "" : `\n// ${firewallRemark}`}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
@@ -72,7 +81,11 @@ ${hostsOf(wish)
   .map((host, index) => `  ${index + 1}: ${host},\n`)
   .join("")}});
 
-// Other services, and every node, find it as web.service.consul.
+${wish.isCompose ? "addServices(cluster);\n" : webOf(wish, nodes)}`;
+}
+
+function webOf(wish: Wish, nodes: number): string {
+  return `// Other services, and every node, find it as web.service.consul.
 ${wish.domain ? "const web = " : ""}cluster.addService("web", {
 ${wish.app ? propsOf(wish.app, nodes) : nginxProps}
 });

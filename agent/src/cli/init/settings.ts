@@ -6,6 +6,8 @@ interface Wanted {
   /** The program file that the engine runs. */
   readonly program: string;
   readonly projectId: string;
+  /** An imported project brings a file with its passwords. */
+  readonly compose?: object | undefined;
 }
 
 /** Files that must not be committed, and the word by which an existing line is recognised. */
@@ -28,7 +30,8 @@ export function settingsFiles({ read }: Pick<Surroundings, "read">, wanted: Want
       lines.push(`wrote ${name}`);
     } else lines.push(`${name} is unchanged`);
   const ignore = read(".gitignore");
-  const missing = ignored.filter(({ word }) => ignore?.includes(word) !== true);
+  const secrets = wanted.compose ? [{ line: "*.tfvars*", word: "tfvars" }] : [];
+  const missing = [...ignored, ...secrets].filter(({ word }) => ignore?.includes(word) !== true);
   if (ignore === undefined) {
     files[".gitignore"] = missing.map(({ line }) => `${line}\n`).join("");
     lines.push("wrote .gitignore: Terraform's state holds the cluster's keys");

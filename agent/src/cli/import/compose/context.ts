@@ -1,0 +1,44 @@
+import { relative, sep } from "node:path";
+import type { Program } from "../program";
+import type { Project, Service } from "./load/model";
+import type { Notes } from "./notes";
+import type { Survey } from "./survey";
+import type { Texts } from "./texts";
+
+/** The things that all parts of one import share. */
+export interface Context {
+  readonly project: Project;
+  readonly program: Program;
+  readonly survey: Survey;
+  readonly texts: Texts;
+  /** The folder in which the program will run. */
+  readonly folder: string;
+}
+
+/** A service of the compose file, on its way to a service or a job. */
+export interface Member {
+  readonly service: Service;
+  /** Its name in the cluster. */
+  readonly label: string;
+  readonly isJob: boolean;
+  readonly notes: Notes;
+}
+
+/** A path as the program names it. */
+export function pathFrom(folder: string, path: string): string {
+  const way = relative(folder, path).replaceAll(sep, "/");
+  if (way === "") return ".";
+  return /^\.\.(?:\/|$)/.test(way) ? way : `./${way}`;
+}
+
+export function isWithin(folder: string, path: string): boolean {
+  return !pathFrom(folder, path).startsWith("..");
+}
+
+export function mebibytesOf(bytes: number): number {
+  return Math.max(1, Math.ceil(bytes / 1024 / 1024));
+}
+
+export function isGlobal({ deploy }: Service): boolean {
+  return deploy.mode?.startsWith("global") === true;
+}

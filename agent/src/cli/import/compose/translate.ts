@@ -1,0 +1,157 @@
+/** Turns a compose project into a program. */
+import { call, type Expression, type Fields, filled } from "../../../contract/text/typescript";
+
+import { containerFields } from "./container";
+import type { Context, Member } from "./context";
+import { environmentFields } from "./environment";
+import { Images } from "./images";
+import type { Project } from "./load/model";
+import { membersOf } from "./members";
+import { Labels } from "./names";
+import { Network } from "./network";
+import { Notes } from "./notes";
+import { noteOtherKeys } from "./other-keys";
+import { PublishedPorts } from "./published-ports";
+import { RememberingProgram, type WithValues } from "./remembering-program";
+import { countFields, readinessOf, resourceFields } from "./scheduling";
+import { Storage } from "./storage";
+import type { Survey } from "./survey";
+import { Texts } from "./texts";
+
+interface Parts extends Context {
+  readonly images: Images;
+  readonly network: Network;
+  readonly storage: Storage;
+  readonly published: PublishedPorts;
+  /** The variables of the services so far, by their names in the compose file. */
+  readonly declared: ReadonlyMap<string, Expression>;
+}
+
+/**
+ * @param folder in which the program will run
+ * @throws UsageError if the project cannot run as it is
+ */
+export function composeProgram(project: Project, survey: Survey, folder: string): WithValues {
+  const program = new RememberingProgram("addServices");
+  const context = { project, program, survey, folder, texts: new Texts(program) };
+  const labels = new Labels(["covey", "consul"]);
+  const members = membersOf(context, labels);
+  // This finds all passwords first, so that none is printed where another service repeats it.
+  const all = members.map((member) => {
+    const comments = member.notes.take();
+    const environment = member.notes.above(environmentFields(context, member));
+    return { member, comments, environment };
+  });
+  const images = new Images(context);
+  const network = new Network(context, members, images);
+  const storage = new Storage(context, members, images);
+  const published = new PublishedPorts(context);
+  const declared = new Map<string, Expression>();
+  const parts = { ...context, images, network, storage, published, declared };
+  if (members.some((one) => PublishedPorts.hasPrivate(one, network.portsOf(one)))) {
+    const words = [`project '${project.name}'`, "has ports that Compose keeps private"];
+    program.add("firewall", call("cluster.requireFirewall", ...words));
+  }
+  storage.declareVolumes();
+  for (const { member, comments, environment } of all) {
+    const { label, isJob, service } = member;
+    const add = isJob ? "cluster.addJob" : "cluster.addService";
+    const value = call(add, label, propsOf(parts, member, environment));
+    declared.set(service.name, program.add(service.name, value, comments));
+  }
+  published.addLoadBalancer(labels.take(`${project.name}-ports`), declared);
+  noteProject(context);
+  return program.print();
+}
+
+function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
+  const { images, network, storage, published, declared, texts } = parts;
+  const { service, notes } = member;
+  const ties = {
+    sharesVolume: storage.sharesVolume(member),
+    together: storage.whyTogether(member),
+  };
+  const container = (): Fields => ({
+    ...containerFields(parts, member, network.ownNameOf(member)),
+    ...storage.containerFields(member),
+    cpuHardLimit: service.limits.cpus ? undefined : false,
+  });
+  const ports = (): Fields => {
+    network.noteUnknownPorts(member);
+    return { network: modeOf(member), ...published.fieldsOf(member, network.portsOf(member)) };
+  };
+  return {
+    ...notes.above({ image: images.valueOf(member), pull: pullOf(member) }),
+    ...notes.above({ command: commandOf(parts, member) }),
+    ...notes.above(countFields(member, ties)),
+    ...notes.above(ports()),
+    ...notes.above(network.linkFields(member, declared)),
+    ...environment,
+    ...notes.above(storage.fieldsOf(member)),
+    ...notes.above({ readiness: readinessOf(parts, member) }),
+    ...notes.above({ labels: filled(texts.fields(member, service.labels)) }),
+    ...resourceFields(service),
+    ...notes.above({ container: filled(container()) }),
+  };
+}
+
+function commandOf({ texts }: Context, member: Member): Fields[string] {
+  const { command = [], entrypoint } = member.service;
+  const isCleared = entrypoint?.length === 0;
+  if (isCleared && command.length === 0)
+    member.notes.todo("entrypoint", "it cannot be empty: name the image's program in it");
+  return filled(texts.words(member, "command", isCleared ? command.slice(1) : command));
+}
+
+function pullOf({ service: { pullPolicy = "missing" }, notes }: Member): string | undefined {
+  if (pullPolicy === "always") return pullPolicy;
+  if (!["missing", "if_not_present", "build"].includes(pullPolicy))
+    notes.add("pull_policy", "a node pulls the image when it lacks it");
+  return undefined;
+}
+
+function modeOf({ service: { networkMode = "bridge" }, notes }: Member): string | undefined {
+  if (networkMode === "host") return networkMode;
+  if (!["bridge", "default"].includes(networkMode))
+    notes.todo(
+      "network_mode",
+      `each container has a network of its own, in place of ${networkMode}`,
+    );
+  return undefined;
+}
+
+function noteProject({ project, program }: Context): void {
+  for (const [name, { profiles }] of project.inactive)
+    program.leaveOut(name, `import with --profile ${profiles[0] ?? ""} to get it`);
+  const notes = new Notes(program, `project ${project.name}`);
+  if (project.networks.size > 1)
+    notes.add("networks", "they decide who gets links, but do not keep services apart");
+  for (const {
+    name,
+    external,
+    driver = "bridge",
+    driverOptions,
+    other,
+  } of project.networks.values()) {
+    const key = `networks.${name}`;
+    if (external) notes.add(key, "it is external: add links to the services of other projects");
+    if (!["bridge", "overlay"].includes(driver))
+      notes.todo(key, `links take the place of ${driver}`);
+    if (driverOptions.size > 0)
+      notes.add(`${key}.driver_opts`, "they have no effect; links are not encrypted");
+    noteOtherKeys(
+      notes,
+      other.map((one) => ({ ...one, key: `${key}.${one.key}` })),
+      "add",
+    );
+  }
+  for (const { name, other } of [...project.secrets.values(), ...project.configs.values()])
+    noteOtherKeys(
+      notes,
+      other.map((one) => ({ ...one, key: `${name}.${one.key}` })),
+      "add",
+    );
+  noteOtherKeys(notes, project.other, "todo");
+  const comments = notes.take();
+  if (comments.length > 0) program.add("notes", undefined, comments);
+}
