@@ -4,6 +4,7 @@
  */
 import { errorMessage } from "../../agent/src/model/error-message";
 import { ensureCephImage, ensureNodeJsImage } from "./ceph-image";
+import { ensureNginxImage, ensurePlainPostgresImage } from "./compose-images";
 import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
@@ -34,6 +35,8 @@ async function main(): Promise<void> {
     ensureNodeJsImage,
     ensureExampleShopImage,
     ensureRedisImage,
+    ensurePlainPostgresImage,
+    ensureNginxImage,
   ])
     say(`${await ensure(say)} is there`);
 }

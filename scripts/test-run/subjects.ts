@@ -54,6 +54,10 @@ export const subjects: readonly Subject[] = [
     sources: agent("node/links/ model/link- adapters/consul/catalog/instances.ts wiring/links.ts"),
     tests: "links",
   },
+  {
+    sources: [...agent("cli/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
+    tests: "compose-shop",
+  },
   { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial" },
   {
     sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],

@@ -8,11 +8,11 @@ import { ensurePostgresImage } from "../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
 import { Lab } from "../../scripts/lab/lab";
-import type { LabHost } from "../../scripts/lab/lab-host";
 import { binDir, dockerSocket, repository } from "../../scripts/paths";
 import { packForNpm } from "../../scripts/release/npm-package";
 import { NewUser, npmOfMachine, programOnPath } from "./new-user";
 import { stepsOf, type PageStep } from "./page-steps";
+import { standInForImages } from "./stand-in-images";
 
 jest.setTimeout(1_800_000);
 
@@ -28,19 +28,10 @@ let isBaseOurs = false;
 let substitutions: Readonly<Record<string, string>>;
 
 /** No registry can be reached, so local images get the names of the official ones. */
-async function standInForImages(images: Readonly<Record<string, string>>): Promise<void> {
+async function provideImages(images: Readonly<Record<string, string>>): Promise<void> {
   isBaseOurs = (await attempt("docker", [...docker, "inspect", base.official])).code !== 0;
   if (isBaseOurs) await run("docker", [...docker, "tag", base.local, base.official]);
-  const archive = join(user.home, "images.tar");
-  const patiently = { deadlineMs: 900_000 };
-  await run("docker", [...docker, "save", "-o", archive, ...Object.values(images)], patiently);
-  const load = async (host: LabHost): Promise<void> => {
-    const words = host.enterCommand(["docker", "load"]);
-    await run("sh", ["-c", 'exec "$@" <"$0"', archive, ...words], patiently);
-    for (const [official, local] of Object.entries(images))
-      await host.shell(`docker tag ${local} ${official}`);
-  };
-  await Promise.all(lab.hosts.map(load));
+  await standInForImages(lab, images, user.home);
 }
 
 /** The user has logged in to the hosts before, and the domain leads to them. */
@@ -74,7 +65,7 @@ beforeAll(async () => {
     "restic/restic:0.18.1": await ensureResticImage(quiet),
   };
   await lab.up({ hosts: 3, diskMib: 10_240 });
-  const [packed] = await Promise.all([packForNpm(user.folder), standInForImages(images)]);
+  const [packed] = await Promise.all([packForNpm(user.folder), provideImages(images)]);
   const authority = new AcmeServer(lab.host("h1"));
   const root = await authority.start();
   await introduce(root);

@@ -1,0 +1,28 @@
+import { join } from "node:path";
+import { run } from "../../scripts/command";
+import type { Lab } from "../../scripts/lab/lab";
+import type { LabHost } from "../../scripts/lab/lab-host";
+import { dockerSocket } from "../../scripts/paths";
+
+/**
+ * No registry can be reached, so local images get the names of the official ones on all hosts.
+ * @param images the local image for each official one
+ * @param scratch a folder for their archive
+ */
+export async function standInForImages(
+  lab: Lab,
+  images: Readonly<Record<string, string>>,
+  scratch: string,
+): Promise<void> {
+  const archive = join(scratch, "images.tar");
+  const patiently = { deadlineMs: 900_000 };
+  const save = ["-H", `unix://${dockerSocket}`, "save", "-o", archive];
+  await run("docker", [...save, ...Object.values(images)], patiently);
+  const load = async (host: LabHost): Promise<void> => {
+    const words = host.enterCommand(["docker", "load"]);
+    await run("sh", ["-c", 'exec "$@" <"$0"', archive, ...words], patiently);
+    for (const [official, local] of Object.entries(images))
+      await host.shell(`docker tag ${local} ${official}`);
+  };
+  await Promise.all(lab.hosts.map(load));
+}
