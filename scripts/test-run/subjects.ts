@@ -56,7 +56,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [...agent("cli/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
-    tests: "compose-shop",
+    tests: "compose-shop compose-programs",
   },
   { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial" },
   {
