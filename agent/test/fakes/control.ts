@@ -498,6 +498,19 @@ export class FakeControl
     return sampleWhy(service);
   }
 
+  rollouts(): never[] {
+    return [];
+  }
+
+  abandonRollout(name: string): Promise<void> {
+    this.enter(`abandon the rollout of ${name}`);
+    return Promise.resolve();
+  }
+
+  resetDelay(name: string): void {
+    this.enter(`reset the delay of ${name}`);
+  }
+
   dryRun(spec: ServiceSpec): DryRunView {
     this.enter(`dry run ${spec.name}`);
     return sampleDryRun(spec);

@@ -8,7 +8,8 @@ import { clip } from "../mesos/refusal";
 import { appRoutes } from "./app-routes";
 import { InvalidDefinition } from "./definition";
 import { groupRoutes, podRefusal } from "./group-routes";
-import { type Asked, MarathonRefusal, type Route, type Routes, type Watch } from "./seam";
+import { type Asked, MarathonRefusal, type Route, type Routes } from "./seam";
+import { createWatch } from "./watch/watch";
 
 interface MarathonApiOptions {
   readonly services: CommandedFramework<ServicesCommands>;
@@ -18,7 +19,7 @@ interface MarathonApiOptions {
 }
 
 export function createMarathonApi(options: MarathonApiOptions): MarathonDoor {
-  const watch: Watch = { routes: {}, status: () => () => ({}), locks: () => [], changed: () => {} };
+  const watch = createWatch(options.clock);
   const table = tableOf({ ...appRoutes, ...groupRoutes, ...watch.routes });
   const common = { watch, changing: new Semaphore(1), wallMs: () => options.clock.wallMs() };
   return {

@@ -275,5 +275,6 @@ export class GoodVersions {
 
 /** Differs between any two definitions that a user stores, even if their containers are the same. */
 function markOf(spec: ServiceSpec): string {
-  return `${specVersion(spec)}.${specVersion(asWritten(spec))}.${spec.instances}`;
+  const { instances, marathon } = spec;
+  return [specVersion(spec), specVersion(asWritten(spec)), instances, marathon?.changedMs].join();
 }
