@@ -89,7 +89,10 @@ async function carryOut(asked: Asked, round: readonly Step[]): Promise<App[]> {
 
 async function take({ services, request }: Asked, step: Step): Promise<App | undefined> {
   const { caller } = request;
-  if (step.kind === "put") return new App(await services.putService(step.spec, caller));
+  if (step.kind === "put") {
+    const view = await services.putService(step.spec, caller);
+    return new App({ ...view, spec: { ...view.spec, marathon: step.spec.marathon } });
+  }
   const { name } = step.before.view.spec;
   if (step.kind === "amend") return new App(await services.editService(name, step.change, caller));
   if (step.kind === "restart") return new App(await services.restartService(name, caller));

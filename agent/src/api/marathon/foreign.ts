@@ -48,8 +48,11 @@ export function foreignChange(app: App, next: AppDefinition): (stored: ServiceSp
 /** Applies the difference between `from` and `to`. */
 function patched(value: unknown, from: unknown, to: unknown): unknown {
   if (isDeepStrictEqual(from, to)) return value;
-  if (Array.isArray(value) && Array.isArray(from) && Array.isArray(to))
-    return patchedList(value, from, to);
+  const list = (items: unknown): unknown[] => (Array.isArray(items) ? items : []);
+  if (Array.isArray(value) && (to === undefined || Array.isArray(to))) {
+    const items = patchedList(value, list(from), list(to));
+    return items.length > 0 ? items : to;
+  }
   if (!isObject(value) || !isObject(to)) return to;
   const old = isObject(from) ? from : {};
   const at = (object: Json, key: string): unknown =>

@@ -170,10 +170,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
           .names()
           .flatMap((name) => (this.scheduler.specOf(name)?.scale ? this.view(name) : [])),
       putService: (spec, by) => this.put(spec, by),
-      allServices: () => this.list(),
+      allServices: () => this.list().map((view) => this.withFacts(view)),
       prepareChange: () => this.host.settled(),
       editService: async (name, change, by) =>
-        this.put(change(await this.stored(name, "changed")), by),
+        this.withFacts(await this.put(change(await this.stored(name, "changed")), by)),
       earlierDefinitions: (name) => this.history.definitions(name),
       restartService: (name, by) => this.restart(name, by),
       killInstance: (name, taskId) => this.kill(name, taskId),
@@ -420,6 +420,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.refuseUnread();
     const kernel = this.kernelView();
     return this.scheduler.names().map((name) => this.view(name, kernel));
+  }
+
+  private withFacts(view: ServiceView): ServiceView {
+    const { marathon, imageBuild } = this.host.desired().services[view.spec.name] ?? {};
+    return { ...view, spec: { ...view.spec, marathon, imageBuild } };
   }
 
   /** The problems that the service's own checks report. */
