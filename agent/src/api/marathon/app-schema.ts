@@ -50,7 +50,10 @@ const container = z.object({
       portMappings: portMappings.optional(),
       privileged: z.boolean().default(false),
       forcePullImage: z.boolean().default(false),
-      parameters: z.array(z.object({ key: z.string(), value: z.string() })).default([]),
+      parameters: z
+        .array(z.object({ key: z.string(), value: z.string() }))
+        .max(256)
+        .default([]),
       pullConfig: z.object({ secret: z.string() }).optional(),
       credential: anything,
     })

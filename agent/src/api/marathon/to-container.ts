@@ -2,12 +2,15 @@
 import type { ServiceInput } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import { sandboxDirectory } from "../../model/task/provision";
-import { dockerParameters } from "../mesos/tasks/docker-parameters";
+import {
+  dockerParameters,
+  type DockerParameters,
+  type Parameter,
+} from "../mesos/tasks/docker-parameters";
 import type { AppDefinition } from "./definition";
 import type { Findings } from "./findings";
 
 type Options = NonNullable<ServiceInput["container"]>;
-type Texts = Readonly<Record<string, string>>;
 
 /** A secret of DC/OS' store, and how the app gets it. */
 export interface AppSecret {
@@ -46,39 +49,42 @@ export function toProcess({ cmd = "", args = [], user = "", container }: AppDefi
 }
 
 /** Reads the options of `docker run`. One that cannot be read does not hide the others. */
-export function toParameters(
-  { container }: AppDefinition,
-  findings: Findings,
-): { readonly options: Options; readonly env: Texts; readonly labels: Texts } {
-  const { parameters = [] } = container?.docker ?? {};
-  const pairs = (wanted: string): Texts =>
-    Object.fromEntries(
-      parameters.flatMap(({ key, value }) => {
-        const [name = "", ...rest] = value.split("=");
-        return key === wanted ? [[name, rest.join("=")]] : [];
-      }),
-    );
-  let options: Options = {};
-  const read: typeof parameters = [];
-  for (const [index, parameter] of parameters.entries()) {
-    const path = `container.docker.parameters[${index}]`;
-    const { key } = parameter;
-    if (key === "name") findings.harmless(path, "Covey names containers by their tasks");
-    else if (key === "link")
+export function toParameters(app: AppDefinition, findings: Findings): DockerParameters {
+  const { parameters = [] } = app.container?.docker ?? {};
+  const pathOf = (one: Parameter): string =>
+    `container.docker.parameters[${parameters.indexOf(one)}]`;
+  const read: Parameter[] = [];
+  // The options of a log driver are judged by the driver, so they come last.
+  const isLate = ({ key }: Parameter): number => Number(key === "log-opt");
+  for (const parameter of [...parameters].sort((a, b) => isLate(a) - isLate(b))) {
+    const path = pathOf(parameter);
+    if (parameter.key === "name") findings.harmless(path, "Covey names containers by their tasks");
+    else if (parameter.key === "link")
       findings.refused(
         path,
         "Docker's links do not span nodes: use DNS, or links in a program",
         "link",
       );
-    else if (key !== "env" && key !== "label")
+    else
       try {
-        options = dockerParameters([...read, parameter]);
+        withNetwork(dockerParameters([...read, parameter]), app);
         read.push(parameter);
       } catch (error) {
         findings.refused(path, errorMessage(error));
       }
   }
-  return { options, env: pairs("env"), labels: pairs("label") };
+  return withNetwork(dockerParameters(read), app);
+}
+
+/** A parameter may name one of Docker's networks in place of the usual bridge. Throws Error. */
+function withNetwork(parameters: DockerParameters, app: AppDefinition): DockerParameters {
+  const { network, options } = parameters;
+  if (network === undefined || network === app.network) return parameters;
+  if (app.network === "bridge" && network !== "host")
+    return { ...parameters, options: { ...options, network } };
+  throw new Error(
+    `'${network}' contradicts the app's network, ${app.network}: change that instead`,
+  );
 }
 
 export function toMounts(

@@ -36,7 +36,10 @@ export function toService(
   const plain = Object.entries(app.env).filter(([, value]) => typeof value === "string");
   const service: ServiceInput = {
     name: serviceNameOf(app.id),
-    ...imageOf(app, commandImage, findings),
+    image: imageOf(app, commandImage, findings),
+    ...((parameters.pullsAlways ?? app.container?.docker?.forcePullImage) && {
+      provision: { pull: "always" },
+    }),
     instances: app.instances,
     ...resourcesOf(app, findings),
     ...(command && { command }),
@@ -63,15 +66,15 @@ function imageOf(
   { container }: AppDefinition,
   commandImage: string | undefined,
   findings: Findings,
-): Pick<ServiceInput, "image" | "provision"> {
-  const { image = commandImage, forcePullImage } = container?.docker ?? {};
+): string {
+  const { image = commandImage } = container?.docker ?? {};
   if (image === undefined)
     findings.refused(
       "container.docker.image",
       "every task runs in a container: name an image, or set a command image for the principal or the cluster",
       "image",
     );
-  return { image: image ?? "", ...(forcePullImage && { provision: { pull: "always" } }) };
+  return image ?? "";
 }
 
 function resourcesOf(

@@ -2,7 +2,7 @@
 import { serviceSchema, toServiceSpec } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { ServiceSpec } from "../../model/service";
-import { readProvision, sandboxDirectory } from "../../model/task/provision";
+import { type Artifact, readProvision, sandboxDirectory } from "../../model/task/provision";
 import { uriArtifacts } from "../mesos/tasks/task-uris";
 import { type AppDefinition, invalid, InvalidDefinition } from "./definition";
 import { pathText } from "./json";
@@ -24,9 +24,26 @@ export function toSpec(app: AppDefinition, terms: Terms): ServiceSpec {
     env: { ...service.env, ...variables, ...own },
     rollback: false,
   });
-  const artifacts = filesOf(app, terms.version);
+  const files = filesOf(app, terms.version);
+  const { cmd = "" } = app;
+  const isCopied = files.length > 0 && cmd !== "";
+  const artifacts = isCopied ? files.map(setAside) : files;
   const sandbox = app.container?.type === "MESOS" ? "home" : "open";
-  return { ...spec, provision: readProvision({ ...spec.provision, artifacts, sandbox }) };
+  return {
+    ...spec,
+    ...(isCopied && {
+      command: [`cp -R ${asideDirectory}/*/. ${sandboxDirectory} || exit; ${cmd}`],
+    }),
+    provision: readProvision({ ...spec.provision, artifacts, sandbox }),
+  };
+}
+
+const asideDirectory = "/mnt/mesos/fetched";
+
+/** Artifacts are read-only, but many a `cmd` begins with `chmod +x`. So its shell copies them. */
+function setAside({ beside: _beside, ...file }: Artifact, index: number): Artifact {
+  const place = `${asideDirectory}/${String(index).padStart(2, "0")}`;
+  return { ...file, path: place + file.path.slice(sandboxDirectory.length) };
 }
 
 /** Throws InvalidDefinition. */
@@ -66,7 +83,7 @@ export function checked(input: object): ServiceSpec {
 }
 
 /** A node fetches each file once for all tasks of a version, or once for ever with `cache`. */
-function filesOf({ id, fetch }: AppDefinition, version: string): ReturnType<typeof uriArtifacts> {
+function filesOf({ id, fetch }: AppDefinition, version: string): readonly Artifact[] {
   const uris = fetch.map(({ uri: value, destPath, extract, executable, cache }) => ({
     value,
     extract,
