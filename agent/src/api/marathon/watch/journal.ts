@@ -10,6 +10,8 @@ interface Deletion {
 
 /** Remembers the facts about recent requests that the stored services do not show. */
 export class Journal {
+  /** Grows with each cancellation, which the master's revision does not count. */
+  cancellations = 0;
   private readonly deletions = new Map<string, Deletion>();
   private readonly failed = new Map<string, boolean>();
 
@@ -26,6 +28,7 @@ export class Journal {
 
   noteCancelled(id: string): void {
     remember(this.failed, id, true);
+    this.cancellations += 1;
   }
 
   deletionOf(service: string): Deletion | undefined {

@@ -27,14 +27,14 @@ export class Reader {
 
   constructor(
     private readonly asked: Asked,
-    journal: Journal,
+    private readonly journal: Journal,
   ) {
     const isLight = asked.request.query.get("plan-format") === "light";
     this.deployments = new DeploymentEvents(journal, isLight);
   }
 
   hasNews(): boolean {
-    return this.changes.length > 0 || this.asked.request.master.revision() !== this.revision;
+    return this.changes.length > 0 || this.presentRevision() !== this.revision;
   }
 
   /**
@@ -44,12 +44,16 @@ export class Reader {
   look(): MarathonEvent[] {
     try {
       const events = this.compare(liveFor(this.asked));
-      this.revision = this.asked.request.master.revision();
+      this.revision = this.presentRevision();
       return events;
     } catch (error) {
       if (error instanceof ControlError && passingFaults.has(error.fault)) return [];
       throw error;
     }
+  }
+
+  private presentRevision(): number {
+    return this.asked.request.master.revision() + this.journal.cancellations;
   }
 
   private compare(live: Live): MarathonEvent[] {
