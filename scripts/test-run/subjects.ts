@@ -81,6 +81,7 @@ export const subjects: readonly Subject[] = [
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
   { sources: agent("api/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
   { sources: agent("api/chronos/"), tests: "chronos mesos-clients" },
+  { sources: agent("cli/import/ contract/text/ api/marathon/"), tests: "marathon-import" },
   {
     sources: ["console/src/", ...agent("api/console/")],
     tests: "console console-views console-streams",

@@ -2,6 +2,7 @@
 import { isShell } from "../../api/chronos/shell";
 import { ownEnvironment } from "../../api/chronos/to-job";
 import type { JobSpec } from "../../model/job";
+import { noDigest } from "../../model/task/provision";
 import { equalCron } from "../../calendar/equal-cron";
 import { next } from "../../calendar/schedule";
 import {
@@ -54,6 +55,8 @@ export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
 function notesOn({ chronos, spec, isDue, dropped }: ImportedJob, isScheduled: boolean): string[] {
   const notes =
     dropped.length > 0 ? [`Covey does not know these fields: ${dropped.join(", ")}.`] : [];
+  if (spec.provision?.artifacts?.length)
+    notes.push("A node fetches each URL once, and not for each run. Set sha256 to check a file.");
   if (chronos.disabled) return [...notes, "It was disabled, so it runs on request."];
   if (!isScheduled && !spec.after)
     notes.push("Its schedule has no time left, so it runs on request.");
@@ -111,11 +114,10 @@ function containerOf(container: JobSpec["container"] = {}): Fields {
 
 type Artifact = NonNullable<NonNullable<JobSpec["provision"]>["artifacts"]>[number];
 
-/** Covey fetches only what it can check. The plan refuses this digest until somebody sets it. */
 function artifactOf({ url, path, extract, mode }: Artifact): Fields {
   return {
     url,
-    sha256: "the first word that sha256sum prints for the file",
+    sha256: noDigest,
     path,
     ...(extract ? { extract } : mode !== "644" && { mode }),
   };

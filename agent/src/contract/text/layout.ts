@@ -59,7 +59,7 @@ export function comment(text: string, indent: string): string {
     const last = lines.at(-1);
     if (last !== undefined && indent.length + last.length + word.length + 4 <= lineWidth)
       lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(/^(?:@|\/|prettier-|eslint-)/.test(word) ? `'${word}'` : word);
+    else lines.push(/^(?:@|prettier-|eslint-)/.test(word) ? `'${word}'` : word);
   }
   return lines.map((line) => `${indent}// ${line}`.trimEnd() + "\n").join("");
 }
@@ -185,7 +185,7 @@ function keyOf(name: string, reading: Reading): string {
   const { kind, flat } = nodeOf(name, reading);
   // Without brackets, `__proto__` would set the object's prototype.
   if (kind === "call" || name === "__proto__") return `[${flat}]`;
-  return /^[A-Za-z_$][\w$]*$/.test(name) ? name : flat;
+  return /^[\p{L}_$][\p{L}\d_$]*$/u.test(name) && !/[\ud800-\udfff]/.test(name) ? name : flat;
 }
 
 function fits(text: string, { before, after }: Place): boolean {
@@ -255,7 +255,8 @@ function mayHug(last: Node, others: readonly Node[]): last is Block {
 function assignment(left: string, node: Node, indent: string): string {
   const place = { indent, before: indent.length + widthOf(left) + 1, after: 1 };
   const hasShortKey = left.endsWith(":") && widthOf(left) <= 5;
-  if (hasShortKey || fits(firstPiece(node), { ...place, after: 0 }))
+  const staysBeside = hasShortKey || node.kind === "number" || node.kind === "fixed";
+  if (staysBeside || fits(firstPiece(node), { ...place, after: 0 }))
     return `${indent}${left} ${laidOut(node, place)}`;
   const inner = `${indent}  `;
   return `${indent}${left}\n${inner}${laidOut(node, { indent: inner, before: inner.length, after: 1 })}`;
@@ -263,7 +264,6 @@ function assignment(left: string, node: Node, indent: string): string {
 
 /** The start of a value that must fit beside its name. Otherwise the value goes to the next line. */
 function firstPiece(node: Node): string {
-  if (node.kind === "number" || node.kind === "fixed") return "";
   if ("entries" in node && node.entries.length > 0) return "{";
   return node.kind === "call" && !isShortCall(node.values) ? `${node.name}(` : `${node.flat},`;
 }

@@ -220,7 +220,7 @@ class AppWriter {
     for (const { source, variable, path, isPullConfig, name: secret } of secrets) {
       const variableOf = (part: string): Expression =>
         this.program.secret(
-          `${source} ${part}`,
+          part === "" ? `${name} ${variable ?? `${secret} file`}` : `${source} ${part}`,
           `the ${part || "value"} in the secret ${source}`,
           `\0${source} ${part}`,
         );

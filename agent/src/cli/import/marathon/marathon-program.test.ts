@@ -1,0 +1,231 @@
+import { marathonProgram } from "./marathon-program";
+
+const imported = (json: unknown) => marathonProgram({ name: "apps.json", json });
+const oneLine = (json: unknown): string =>
+  imported(json)
+    .program.replace(/,\n\s*\]/g, "]")
+    .replace(/\[\n\s*/g, "[")
+    .replace(/,?\n\s*\}/g, " }")
+    .replace(/\n\s*(?:\/\/ )?/g, " ");
+
+function app(id: string, more: object = {}, servicePort = 0): object {
+  const portMappings = [{ containerPort: 80, servicePort }];
+  return {
+    id,
+    container: { docker: { image: "web:1", network: "BRIDGE", portMappings } },
+    ...more,
+  };
+}
+
+function published(id: string, own: Record<string, string>, servicePort = 0): object {
+  const labels = Object.entries(own).map(([name, value]) => [`HAPROXY_0_${name}`, value] as const);
+  return app(
+    id,
+    { labels: { HAPROXY_GROUP: "external", ...Object.fromEntries(labels) } },
+    servicePort,
+  );
+}
+
+const db = {
+  id: "db",
+  mem: 1024,
+  disk: 10,
+  env: { POSTGRES_PASSWORD: { secret: "pw" } },
+  secrets: { pw: { source: "/shop/db" } },
+  networks: [{ mode: "container/bridge" }],
+  container: {
+    docker: { image: "postgres:16" },
+    portMappings: [{ containerPort: 5432 }],
+    volumes: [
+      { containerPath: "data", persistent: { size: 2048 } },
+      { containerPath: "/var/lib/postgresql/data", hostPath: "data" },
+    ],
+  },
+};
+const web = {
+  id: "web",
+  cmd: "python3 -m http.server ${PORT0}",
+  instances: 2,
+  dependencies: ["db"],
+  env: { DB: "db-shop.marathon.mesos" },
+  labels: { HAPROXY_GROUP: "external", HAPROXY_0_VHOST: "shop.example.org", team: "a" },
+};
+const shop = { id: "/shop", apps: [web, db] };
+
+it("writes a group as a program, and sums up what the user must know", () => {
+  const { program, summary } = imported(shop);
+  expect(program).toMatchInlineSnapshot(`
+   "import { type Cluster, literal, secretVariable, Size } from "covey";
+
+   // These apps ran with the files of Mesos' agents. Name an image that has what they call.
+   const pythonImage = "python:3";
+
+   export function addApps(cluster: Cluster): void {
+     const shopDbPostgresPassword = secretVariable(cluster, "shop_db_postgres_password");
+
+     const shopDbData = cluster.addVolume("shop-db-data", { size: Size.gibibytes(2) });
+
+     const shopDb = cluster.addService("shop-db", {
+       image: "postgres:16",
+       cpus: 1,
+       // disk: Covey reserves no disk for a service
+       memory: Size.gibibytes(1),
+       port: 5432,
+       env: { MARATHON_APP_ID: "/shop/db" },
+       secretEnv: { POSTGRES_PASSWORD: shopDbPostgresPassword },
+       // container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' into it
+       volumes: [shopDbData.at("/var/lib/postgresql/data")],
+       container: { cpuHardLimit: false, marathonVariables: true },
+     });
+
+     const shopWeb = cluster.addService("shop-web", {
+       image: pythonImage,
+       command: [literal("python3 -m http.server \${PORT0}")],
+       instances: 2,
+       cpus: 1,
+       memory: Size.mebibytes(128),
+       network: "host",
+       port: 0,
+       links: { "db-shop.marathon.mesos": shopDb },
+       env: { DB: "db-shop.marathon.mesos", MARATHON_APP_ID: "/shop/web" },
+       labels: { team: "a" },
+       container: {
+         workdir: "/mnt/mesos/sandbox",
+         entrypoint: ["/bin/sh", "-c"],
+         cpuHardLimit: false,
+       },
+       dependsOn: [shopDb],
+     });
+
+     cluster.addLoadBalancer("lb-external", {
+       listeners: [{ port: 80, rules: [{ host: "shop.example.org", service: shopWeb }] }],
+     });
+   }
+   "
+  `);
+  expect(summary).toMatchInlineSnapshot(`
+   [
+     "/shop/db: disk: Covey reserves no disk for a service",
+     "/shop/db: container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' into it",
+     "/shop/web: it has no image: check that python:3 has all that it calls",
+     "lb-external: this load balancer listens on 80",
+     "set TF_VAR_shop_db_postgres_password to the value in the secret /shop/db",
+   ]
+  `);
+});
+
+it("gives the same program for a list, for Marathon's answers and for a group", () => {
+  const apps = shop.apps.map((one) => ({ ...one, id: `/shop/${one.id}`, tasksRunning: 1 }));
+  for (const json of [apps, { apps }, { id: "/", groups: [shop] }])
+    expect(imported(json)).toEqual(imported(shop));
+  expect(imported({ app: app("a") })).toEqual(imported(app("a")));
+});
+
+it("keeps apps apart whose ids make one name, in any order of the file", () => {
+  const apps = ["/a/b", "/a-b", "/a-b-2"].map((id) => app(id));
+  for (const list of [apps, apps.toReversed()])
+    expect(imported(list).summary).toEqual([
+      "/a/b: another app has the name 'a-b', so this one is 'a-b-3'",
+    ]);
+});
+
+it.each<[unknown, RegExp]>([
+  [{ id: "/p", containers: [] }, /apps.json has no app to import: \/p is left out: it is a pod/],
+  [[], /no app to import: it must hold an app/],
+  [app("a", { cpus: "many" }), /apps.json: cpus: app a:/],
+  [[app("a", { dependencies: ["b"] }), app("b", { dependencies: ["a"] })], /cycle/],
+])("refuses %j", (json, message) => expect(() => imported(json)).toThrow(message));
+
+it.each<[object, string]>([
+  [{ cpu: 2 }, "TODO cpu: Marathon has no such key"],
+  [{ dependencies: ["/db"] }, "does not wait for /db"],
+  [
+    { constraints: [["hostname", "LIKE", "10.0.0.1"]] },
+    "TODO constraints[0]: write the node's name",
+  ],
+  [{ uris: ["hdfs://a/b"] }, "TODO uris[0]: 'hdfs://a/b' cannot be fetched"],
+  [{ uris: ["https://a:hunter@b/c"] }, "'https://a:***@b/c' cannot be fetched"],
+  [{ env: { A: "db.prod.marathon.mesos:1" } }, "check that its service is 'prod-db'"],
+  [{ labels: { HAPROXY_GROUP: "a", HAPROXY_0_USE_HSTS: "true" } }, "HAPROXY_0_USE_HSTS: set https"],
+  [{ labels: { HAPROXY_3_VHOST: "a" } }, "HAPROXY_3_VHOST: the app has no port with this index"],
+])("names %j in the program and in the summary", (more, said) => {
+  expect(oneLine(app("a", more))).toContain(said);
+  expect(imported(app("a", more)).summary.join("\n")).toContain(said);
+});
+
+it("links the names of VIPs and of Docker's links, and says where a port differs", () => {
+  const server = (id: string, vip: string): object => {
+    const portMappings = [{ containerPort: 6379, labels: { VIP_0: vip } }];
+    const parameters = [{ key: "name", value: `old-${id}` }];
+    return {
+      id,
+      container: { docker: { image: "a", network: "BRIDGE", portMappings, parameters } },
+    };
+  };
+  const env = { A: "a.marathon.l4lb.thisdcos.directory", B: "b.marathon.l4lb.thisdcos.directory" };
+  const docker = { image: "c", parameters: [{ key: "link", value: "old-a:redis" }] };
+  const text = oneLine([
+    server("a", "/a:6379"),
+    { id: "c", env, container: { docker } },
+    server("b", "b:80"),
+  ]);
+  expect(text).toContain(`links: { "${env.A}": a, "${env.B}": "b", redis: a }`);
+  expect(text).toContain("use 6379 for 80");
+});
+
+describe("load balancers", () => {
+  it("put longer paths and exact hosts first", () => {
+    const text = oneLine([
+      published("any", { VHOST: "*.a.org", PATH: "/very/long" }),
+      published("site", { VHOST: "w.a.org" }),
+      published("api", { VHOST: "W.a.org, b.org", PATH: "/api/" }),
+    ]);
+    expect(
+      [...text.matchAll(/host: "(.*?)",(?: path: "(.*?)",)? service: (\w+)/g)].map((one) =>
+        one.slice(1).join(),
+      ),
+    ).toEqual(["w.a.org,/api,api", "b.org,/api,api", "w.a.org,,site", "*.a.org,/very/long,any"]);
+  });
+
+  it("serve two apps that both ask for port 80 by their hosts alone", () => {
+    const apps = ["a", "b"].map((id) => published(id, { VHOST: `${id}.org`, PORT: "80" }));
+    expect(oneLine(apps)).toContain(
+      'listeners: [{ port: 80, rules: [{ host: "a.org", service: a }, { host: "b.org", service: b }] }]',
+    );
+    expect(oneLine(apps)).not.toContain("TODO");
+  });
+
+  it("name the app that has a host or a port already", () => {
+    const text = oneLine(["a", "b"].map((id) => published(id, { VHOST: "a.org" }, 10_000)));
+    expect(text).toContain("/a serves a.org already");
+    expect(text).toContain("/a has the listener on port 10000");
+  });
+
+  it.each([
+    { AUTH: "ops:hunter" },
+    { SSL_CERT: "/a.pem" },
+    { BACKEND_NETWORK_ALLOWED_ACL: "office" },
+    { ENABLED: "false" },
+  ])("do not open a port with %j", (labels) => {
+    const text = oneLine(published("a", { VHOST: "a.org", ...labels }, 10_000));
+    expect(text).not.toMatch(/addLoadBalancer|hunter/);
+  });
+
+  it("serve a port without a group only if no app has one, and only to private networks", () => {
+    expect(oneLine(app("a", {}, 9000))).toContain(
+      '{ port: 9000, mode: "tcp", service: a, allow: privateNetworks }',
+    );
+    expect(oneLine([app("a", {}, 9000), published("b", {}, 9001)])).toContain(
+      'listeners: [{ port: 9001, mode: "tcp", service: b }]',
+    );
+  });
+
+  it("reach a second port by its name in DNS, and take the place of marathon-lb", () => {
+    const text = oneLine([
+      { id: "a", cmd: "x", portDefinitions: [{}, { name: "admin", port: 9001 }] },
+      { id: "lb", container: { docker: { image: "mesosphere/marathon-lb:v1.14" } } },
+    ]);
+    expect(text).toContain('service: "a--admin"');
+    expect(text).toContain("/lb is left out: it is marathon-lb");
+  });
+});
