@@ -41,6 +41,12 @@ it("of a framework is told node by node, in each of its roles", async () => {
   );
 });
 
+it("of a framework lists its last tasks with TASK_ERROR", () => {
+  const errors = [{ task: "web.1", node: "n1", atMs: 0, message: "it has\nno image" }];
+  const why = { framework: "f7-1", summary: "it holds 1 offers", offers: 1, roles: [], errors };
+  expect(whyQuestion("f7-1").show(why)).toContain("web.1  n1    it has no image\n");
+});
+
 it("of what is neither a service nor a framework is the refusal of the service", async () => {
   await expect(whyQuestion("wbe").ask(client(), {})).rejects.toThrow("there is no service");
 });

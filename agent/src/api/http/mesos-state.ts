@@ -11,7 +11,7 @@ import {
 } from "../../model/sharing/resources";
 import { isTerminal, taskResources, type TaskSpec } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
-import { mesosTaskNames, mesosTaskState } from "../../model/task/task-names";
+import { mesosContainerStatus, mesosTaskNames, mesosTaskState } from "../../model/task/task-names";
 import type { Inventory, ListedTask } from "../../ports/control/figures";
 import type { ReservedOnNode } from "../../ports/control/operators";
 import { turnTo, type Page } from "../../contract/page";
@@ -209,7 +209,10 @@ export function taskOf({ spec, status, role }: ListedTask, addresses: Addresses)
         timestamp: status.atMs / 1000,
         healthy: status.healthy,
         ...(status.state === "TASK_ERROR" && { message: status.message }),
-        container_status: containerOf(status.containerId, addresses.get(status.node)),
+        container_status:
+          status.containerId === undefined
+            ? undefined
+            : mesosContainerStatus(spec, status.containerId, addresses.get(status.node)),
       },
     ],
   };
@@ -221,16 +224,6 @@ function discoveryOf({ catalogName, labels, ports }: TaskSpec): object {
   if (name === undefined) return {};
   const named = ports.map(({ hostPort: number, name, protocol }) => ({ number, name, protocol }));
   return { discovery: { visibility: "CLUSTER", name, ports: { ports: named } } };
-}
-
-/** As in the statuses for frameworks, each container has the address of its node. */
-function containerOf(id: string | undefined, address: string | undefined): object | undefined {
-  if (id === undefined) return undefined;
-  const ip_addresses = [{ ip_address: address }];
-  return {
-    container_id: { value: id },
-    ...(address !== undefined && { network_infos: [{ ip_addresses }] }),
-  };
 }
 
 function mesosResources({ cpus, memMiB, diskMiB, gpus, ports, sets }: Resources): object {

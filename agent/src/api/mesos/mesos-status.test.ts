@@ -49,7 +49,7 @@ describe("a status", () => {
     const status = said("TASK_RUNNING", { containerId: "c1" }, [], "bridge");
     expect(status?.container_status).toEqual({
       container_id: { value: "c1" },
-      network_infos: [{ ip_addresses: [{ ip_address: "10.0.0.1" }] }],
+      network_infos: [{ name: "bridge", ip_addresses: [{ ip_address: "10.0.0.1" }] }],
     });
   });
 

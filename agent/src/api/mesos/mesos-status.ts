@@ -1,7 +1,7 @@
 import type { FrameworkCapability } from "../../model/sharing/framework";
 import type { SchedulerEvent } from "../../model/sharing/scheduler";
 import type { TaskReason, TaskState, TaskStatus } from "../../model/task/task";
-import { mesosTaskId, mesosTaskState } from "../../model/task/task-names";
+import { mesosContainerStatus, mesosTaskId, mesosTaskState } from "../../model/task/task-names";
 import type { MesosTaskStatus } from "./messages";
 
 export interface StatusReader {
@@ -54,7 +54,7 @@ export function toMesosStatus(
   if (status.state === "TASK_KILLING" && !capabilities.includes("TASK_KILLING_STATE"))
     return undefined;
   const state = shownState(mesosTaskState(status), capabilities);
-  const { uuid } = status;
+  const { uuid, containerId } = status;
   return {
     task_id: { value: mesosTaskId(framework, status.taskId) },
     state,
@@ -62,7 +62,9 @@ export function toMesosStatus(
     ...(status.node !== "" && { agent_id: { value: status.node } }),
     timestamp: status.atMs / 1000,
     ...saidOf(status),
-    ...containerOf(status.containerId, addressOf(status.node)),
+    ...(containerId !== undefined && {
+      container_status: mesosContainerStatus(spec, containerId, addressOf(status.node)),
+    }),
     ...labelsOf(spec.labels),
     ...(state === "TASK_UNREACHABLE"
       ? { unreachable_time: { nanoseconds: status.atMs * 1e6 } }
@@ -93,19 +95,4 @@ function reasonOf({ state, reason }: TaskStatus): string | undefined {
   if (reason === "node-lost" && state === "TASK_GONE_BY_OPERATOR")
     return "REASON_AGENT_REMOVED_BY_OPERATOR";
   return reason === undefined ? undefined : mesosReasons[reason];
-}
-
-/**
- * Each container has the address of its node, where its ports are. Mesos' agents fill in theirs too
- * (src/slave/slave.cpp), so frameworks read the first entry without a check.
- */
-function containerOf(id: string | undefined, address: string | undefined): Optional {
-  if (id === undefined) return {};
-  const ip_addresses = address === undefined ? [] : [{ ip_address: address }];
-  return {
-    container_status: {
-      container_id: { value: id },
-      ...(address === undefined ? {} : { network_infos: [{ ip_addresses }] }),
-    },
-  };
 }

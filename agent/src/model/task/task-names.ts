@@ -33,3 +33,30 @@ export const servicePattern = {
   regex: /^[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/,
   rule: "a DNS label: 1 to 63 of a-z, 0-9 and '-', starting with a letter, not ending with '-'",
 } as const;
+
+/**
+ * Mesos' `container_status`. Each container has the address of its node, where its ports are. Mesos'
+ * agents fill in theirs too (src/slave/slave.cpp), so frameworks read the first entry without a check.
+ * The entry names a Docker network, because frameworks launch the task's successor with it.
+ */
+export function mesosContainerStatus(
+  { network, container }: TaskSpec,
+  id: string,
+  address: string | undefined,
+): {
+  readonly container_id: { readonly value: string };
+  readonly network_infos?: readonly MesosNetwork[];
+} {
+  const name = network === "bridge" ? { name: container?.network ?? "bridge" } : {};
+  return {
+    container_id: { value: id },
+    ...(address !== undefined && {
+      network_infos: [{ ...name, ip_addresses: [{ ip_address: address }] }],
+    }),
+  };
+}
+
+interface MesosNetwork {
+  readonly name?: string;
+  readonly ip_addresses: readonly { readonly ip_address: string }[];
+}

@@ -1,8 +1,9 @@
 /** Docker's parameters, networks and volumes, and the other fields that are translated. */
 import fc from "fast-check";
 import { dockerTask } from "../../../../test/benches/scheduler-bench";
-import { nameSchema, newestPart } from "../../../contract/index";
+import { nameSchema, newestPart, serviceSchema } from "../../../contract/index";
 import type { TaskSpec } from "../../../model/task/task";
+import { mesosContainerStatus } from "../../../model/task/task-names";
 import { decodeCall } from "../codec";
 import { TaskRefused } from "../refusal";
 import { assignment } from "./parameter-values";
@@ -128,12 +129,31 @@ describe("the network", () => {
     expect(newestPart("services", docker({ network: "NONE" }))?.since).toBe("0.3.0");
   });
 
-  it.each([
-    [[{ name: "a" }, { name: "b" }], "needs one entry"],
-    [[{ name: "a", ip_addresses: [{ ip_address: "10.0.0.9" }] }], "cannot choose its ip_address"],
-  ])("USER with %j is refused", (infos, why) => {
-    expect(() => docker({ network: "USER" }, { network_infos: infos })).toThrow(why);
+  it("none is refused for a service with a port, which Docker would drop", () => {
+    const container = { network: "none" };
+    const service = { name: "a", image: "a:1", instances: 1, cpus: 1, memMiB: 64, container };
+    expect(serviceSchema.safeParse(service).error).toBeUndefined();
+    const { error } = serviceSchema.safeParse({
+      ...service,
+      ports: [{ name: "p", containerPort: 80 }],
+    });
+    expect(error?.message).toContain("no ports and no links");
   });
+
+  it("USER with two networks is refused", () => {
+    const network_infos = [{ name: "a" }, { name: "b" }];
+    expect(() => docker({ network: "USER" }, { network_infos })).toThrow("needs one entry");
+  });
+
+  // mesos-compose restarts its tasks in this way.
+  it.each(["default", "shop"])(
+    "USER %s is the same with the entry of the task's status",
+    (name) => {
+      const first = docker({ network: "USER" }, named(name));
+      const { network_infos } = mesosContainerStatus(first, "c1", "10.0.0.1");
+      expect(docker({ network: "USER" }, { network_infos })).toEqual(first);
+    },
+  );
 });
 
 describe("a volume", () => {

@@ -36,24 +36,18 @@ function hostNetwork(info: ContainerInfo | undefined): TaskNetwork {
     throw new TaskRefused(
       "container.network_infos: there are no CNI networks; use type DOCKER with network BRIDGE or USER",
     );
-  refuseAddresses(networks);
   return { kind: "host", name: undefined };
 }
 
+/**
+ * Mesos' Docker containerizer reads only the name. Addresses are no wish: frameworks send the entry
+ * of a task's status again with its successor.
+ */
 function userNetwork({ network_infos: networks = [] }: ContainerInfo): string {
   const [{ name = "" } = {}] = networks;
   if (name === "" || networks.length > 1)
     throw new TaskRefused(
       "docker.network USER needs one entry in container.network_infos, with the name of a Docker network of the nodes",
     );
-  refuseAddresses(networks);
   return name;
-}
-
-function refuseAddresses(networks: NonNullable<ContainerInfo["network_infos"]>): void {
-  const addresses = networks.flatMap(({ ip_addresses: asked = [] }) => asked);
-  if (addresses.some(({ ip_address: address = "" }) => address !== ""))
-    throw new TaskRefused(
-      "container.network_infos: a task cannot choose its ip_address; find it by discovery.name",
-    );
 }
