@@ -23,6 +23,19 @@ const volume = "mesos-clients-data";
 const programs = join(__dirname, "mesos-clients");
 const wait = { deadlineMs: 90_000, everyMs: 500 };
 
+const job = {
+  name: "Nightly_Sum",
+  command: 'test "$WORD" = hello',
+  owner: "ann@example.com",
+  disabled: false,
+  schedule: "R//PT24H",
+  container: {
+    type: "DOCKER",
+    image: demoImage,
+    parameters: [{ key: "env", value: "WORD=hello" }],
+  },
+};
+
 interface Status {
   readonly state: string;
   readonly task_id: { readonly value: string };
@@ -117,7 +130,7 @@ describeWith("Docker", dockerProbe, "clients from PyPI", () => {
       await cluster.startAll();
       await door.open((await cluster.master()).name);
       const started = spawn(python, [join(programs, "scheduler.py"), doorAt], {
-        stdio: ["pipe", "pipe", "ignore"],
+        stdio: ["pipe", "pipe", "inherit"],
       });
       scheduler = started;
       createInterface({ input: started.stdout }).on("line", (line) => {
@@ -180,15 +193,7 @@ describeWith("Docker", dockerProbe, "clients from PyPI", () => {
     });
 
     it("chronos-python adds a job, and reads its metrics at the door and at each agent", async () => {
-      const parameters = [{ key: "env", value: "WORD=hello" }];
-      await chronos("add", {
-        name: "Nightly_Sum",
-        command: 'test "$WORD" = hello',
-        owner: "ann@example.com",
-        disabled: false,
-        schedule: "R//PT24H",
-        container: { type: "DOCKER", image: demoImage, parameters },
-      });
+      await chronos("add", job);
       await successes(1);
       for (const { name, dataDir } of cluster.agents) {
         const config = readFileSync(join(dataDir, "agent.json"), "utf8");
@@ -227,11 +232,16 @@ describeWith("Docker", dockerProbe, "clients from PyPI", () => {
     });
 
     it("chronos-python runs its job under the new master, and deletes it", async () => {
+      // The store elects a leader of its own, which may take longer than the door waits.
+      await waitFor({ ...wait, what: "the new master to store a job" }, async () => {
+        await chronos("add", { ...job, name: "later", disabled: true });
+        return true;
+      });
       await chronos("run", "Nightly_Sum");
       await successes(2);
       expect(await chronos("job_stat", "Nightly_Sum")).toMatchObject({ histogram: { count: 2 } });
       await chronos("delete", "Nightly_Sum");
-      expect(await chronos("list")).toEqual([]);
+      expect(await chronos("list")).toMatchObject([{ name: "later" }]);
     });
 
     it("pymesos tears its framework down without an error", async () => {

@@ -105,8 +105,9 @@ export class MasterProxy {
     const failed: FailedAttempt[] = [];
     let refused: IncomingMessage | undefined;
     for (const endpoint of this.#endpoints.order(true)) {
-      const leftMs =
-        call.patienceMs === 0 ? Infinity : Math.max(endMs - performance.now(), pauseMs);
+      // A call that cannot be repeated keeps its time, or nobody would know whether it was taken.
+      const isHurried = call.patienceMs > 0 && call.repeatable;
+      const leftMs = isHurried ? Math.max(endMs - performance.now(), pauseMs) : Infinity;
       const timeoutMs = Math.min(this.options.timeoutMs, leftMs);
       try {
         const { answer, origin } = await this.#follow(endpoint, call, timeoutMs);

@@ -7,5 +7,5 @@ import sys
 import chronos
 
 options, method, arguments = sys.argv[1:]
-client = chronos.connect(**json.loads(options), password=os.environ.get("CHRONOS_PASSWORD"))
+client = chronos.ChronosClient(**json.loads(options), password=os.environ["CHRONOS_PASSWORD"])
 print(json.dumps(getattr(client, method)(*json.loads(arguments))))

@@ -1,5 +1,6 @@
 import { request } from "node:http";
 import { request as httpsRequest } from "node:https";
+import { setTimeout as sleep } from "node:timers/promises";
 import { OpenApi, readAnswer, token, type Asked } from "../../../test/benches/open-api";
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { FakeControl } from "../../../test/fakes/control";
@@ -163,4 +164,19 @@ it("covey mesos-door lets clients in that know neither TLS nor tokens", async ()
   expect((await ask("PUT", "/scheduler/job/a")).status).toBe(204);
   expect(asked.map(({ path }) => path)).toEqual([["jobs"], ["job", "a"]]);
   await door.close();
+});
+
+it("the door awaits the answer to a change, even after its time to wait for a master", async () => {
+  // The door gives a request that it may repeat 250 ms once that time is over.
+  api.chronos = { answer: () => sleep(500, undefined) };
+  const endpoints = [`https://${address}:${api.port}`];
+  const reach = { endpoints, ca: api.ca, identity: { token }, timeoutMs: 10_000 };
+  const door = new MesosDoor({ ...reach, anyName: false, patienceMs: 1 });
+  const url = `http://${address}:${await door.listen(address, 0)}/v1/scheduler/job/a`;
+  try {
+    const sent = request(url, { method: "PUT", agent: false }).end();
+    expect((await readAnswer(sent)).status).toBe(204);
+  } finally {
+    await door.close();
+  }
 });
