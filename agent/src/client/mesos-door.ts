@@ -161,7 +161,7 @@ export class MesosDoor {
         [mesosDoorHeader]: placeOf(asked),
       },
       body,
-      repeatable: subscribes || method === "GET" || method === "HEAD" || mesosReads.includes(path),
+      repeatable: subscribes || onlyReads(method, path),
       lasting: !ofStream && (!isRest(path) || path.startsWith(`${marathonPath}events`)),
       patienceMs: subscribes || isRest(path) ? (this.options.patienceMs ?? patienceFor(path)) : 0,
     };
@@ -229,6 +229,10 @@ function patienceFor(path: string): number {
 /** The address at which schedulers find the leader, whichever agent that is. */
 function placeOf({ socket: { localAddress = "", localPort = 0 } }: IncomingMessage): string {
   return `${isIPv6(localAddress) ? `[${localAddress}]` : localAddress}:${localPort}`;
+}
+
+function onlyReads(method: string, path: string): boolean {
+  return method === "GET" || method === "HEAD" || mesosReads.includes(path);
 }
 
 function pathOf({ url = "/" }: IncomingMessage): string {

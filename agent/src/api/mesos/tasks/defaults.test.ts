@@ -40,23 +40,33 @@ function emptyOf(of: Content): unknown {
   return Object.fromEntries(required.map(({ name, of: inner }) => [name, emptyOf(inner)]));
 }
 
+function isMeant(path: string): boolean {
+  const ends = [...Object.keys(meant), ...(path.startsWith("MESOS") ? meantForMesos : [])];
+  return ends.some((end) => path.endsWith(`.${end}`));
+}
+
 /** Each way to add one empty field to a message or to one inside of it. */
 function* variants(shape: Shape, message: Message, path: string): Generator<[string, Message]> {
   for (const { name, rule, of } of shape.fields) {
     const at = `${path}.${name}`;
-    if (Object.keys(meant).some((end) => at.endsWith(`.${end}`)) && !(name in message)) continue;
-    if (of.kind === "message" && meantForMesos.includes(name) && path.startsWith("MESOS")) continue;
     const value = message[name] ?? { repeated: [], map: {} }[rule as string] ?? emptyOf(of);
-    if (value === undefined) continue;
-    if (!(name in message)) yield [at, { ...message, [name]: value }];
+    if (!(name in message)) {
+      if (isMeant(at)) continue;
+      yield [at, { ...message, [name]: value }];
+      // The defaults inside of these are not empty, and have a test of their own.
+      if (["executor", "check", "health_check"].includes(name)) continue;
+    }
     if (of.kind !== "message" || rule === "map") continue;
-    const [first, ...rest] = Array.isArray(value) ? (value as Message[]) : [value as Message];
-    // An empty check has no parts in which anything could be left out.
-    const isAbsent = !(name in message) && ["executor", "check", "health_check"].includes(name);
-    if (first === undefined || isAbsent) continue;
-    for (const [inner, changed] of variants(of.shape, first, at))
-      yield [inner, { ...message, [name]: Array.isArray(value) ? [changed, ...rest] : changed }];
+    for (const [inner, changed] of variantsInside(of.shape, value, at))
+      yield [inner, { ...message, [name]: changed }];
   }
+}
+
+/** Changes a message, or the first of a list. */
+function variantsInside(shape: Shape, value: unknown, path: string): [string, unknown][] {
+  if (!Array.isArray(value)) return [...variants(shape, value as Message, path)];
+  const [first, ...rest] = value as Message[];
+  return first ? [...variants(shape, first, path)].map(([at, one]) => [at, [one, ...rest]]) : [];
 }
 
 function madeOf(info: TaskInfo): unknown {

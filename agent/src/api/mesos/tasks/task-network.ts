@@ -17,16 +17,21 @@ export function taskNetwork(
   parameter: string | undefined,
 ): TaskNetwork {
   if (info?.type !== "DOCKER") return hostNetwork(info);
-  const { network: mode, port_mappings: mappings = [] } = info.docker ?? {};
-  if (mode === "HOST" && parameter !== undefined && parameter !== "host")
-    throw new TaskRefused("docker.network HOST contradicts the parameter 'network'");
-  const name = parameter ?? (mode === "USER" ? userNetwork(info) : (mode ?? "HOST").toLowerCase());
-  if ((name === "host" || name === "none") && mappings.length > 0)
+  const { port_mappings: mappings = [] } = info.docker ?? {};
+  const name = dockerNetwork(info, parameter);
+  if (["host", "none"].includes(name) && mappings.length > 0)
     throw new TaskRefused(
       `docker.port_mappings belong to network BRIDGE or USER, and this is ${name.toUpperCase()}`,
     );
   if (name === "host") return { kind: "host", name: undefined };
   return { kind: "bridge", name: name === "bridge" || name === "default" ? undefined : name };
+}
+
+function dockerNetwork(info: ContainerInfo, parameter: string | undefined): string {
+  const mode = info.docker?.network;
+  if (mode === "HOST" && parameter !== undefined && parameter !== "host")
+    throw new TaskRefused("docker.network HOST contradicts the parameter 'network'");
+  return parameter ?? (mode === "USER" ? userNetwork(info) : (mode ?? "HOST").toLowerCase());
 }
 
 /** With Mesos' own containerizer, a NetworkInfo without a name means the node's network. */

@@ -22,7 +22,8 @@ const onlyLocal =
 /** With a volume driver, a relative `host_path` names a Docker volume (src/docker/docker.cpp). */
 function sourceOf(volume: Volume, driver: string): string {
   const { host_path: given = "", source = {}, image } = volume;
-  const path = given === "" ? (source.host_path?.path ?? "") : given;
+  const { host_path: { path: other } = { path: "" } } = source;
+  const path = given === "" ? other : given;
   const isPath = [undefined, "UNKNOWN", "HOST_PATH"].includes(source.type) && isEmpty(image);
   if (isPath && (path.startsWith("/") || (given !== "" && driver !== ""))) return path;
   if (source.docker_volume && given === "") return dockerVolume(source.docker_volume);
