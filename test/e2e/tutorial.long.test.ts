@@ -24,6 +24,7 @@ const quiet = (): void => undefined;
 let user: NewUser;
 let lab: Lab;
 let isBaseOurs = false;
+let lastSaid = "";
 /** All that differs from the page, besides the images: a text of the page, and what replaces it. */
 let substitutions: Readonly<Record<string, string>>;
 
@@ -113,10 +114,18 @@ async function type(command: string, shows: readonly string[] = []): Promise<str
   const startMs = performance.now();
   const said = command.endsWith(" -f")
     ? await user.follows(shows, "bash", ...words)
-    : await user.runs("bash", ...words);
+    : await user.runs("bash", ...words).catch(explain);
+  lastSaid = said;
   const seconds = ((performance.now() - startMs) / 1000).toFixed(0);
   process.stderr.write(`tutorial: ${seconds} s: ${command}\n`);
   return said;
+}
+
+/** The cause of a failure often lies in the step before, and the cluster is gone after the test. */
+async function explain(cause: unknown): Promise<never> {
+  const look = "npx covey status; npx covey tasks; npx covey why front";
+  const { stdout } = await user.tries("bash", join(__dirname, "typed-line.sh"), look);
+  throw new Error(`the step before said:\n${lastSaid.slice(-2500)}\n${stdout}`, { cause });
 }
 
 it("leads from an empty folder to a restored database", async () => {
