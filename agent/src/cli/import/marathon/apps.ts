@@ -39,7 +39,11 @@ export function importApps(json: unknown): ImportedApps {
     const made = toService(app, { commandImage: imageFor(app).image });
     const service = { ...made.service, name: nameOf.get(app.id) ?? "" };
     const [issue] = serviceSchema.safeParse(service).error?.issues ?? [];
-    const findings = [...made.findings.map((one) => sharpened(one, app)), ...portLabels(app)];
+    const findings = [
+      ...made.findings.map((one) => sharpened(one, app)),
+      ...portLabels(app),
+      ...placeholders(app),
+    ];
     if (!issue) return [{ ...made, findings, service, app, after, missing }];
     leftOut.push([app.id, `its service's ${issue.path.join(".")} ${issue.message}`]);
     return [];
@@ -53,6 +57,13 @@ function sharpened(finding: Finding, { constraints }: AppDefinition): Finding {
   const [field = "", , value = ""] = constraints[Number(index)] ?? [];
   if (!/^@?hostname$/.test(field) || !/\w\\?\.\w/.test(value)) return finding;
   return { ...finding, kind: "refused", why: `write the node's name in place of ${value}` };
+}
+
+/** Teams often keep a template, which their deploy script fills in. */
+function placeholders({ container }: AppDefinition): Finding[] {
+  if (!/[$<{]/.test(container?.docker?.image ?? "")) return [];
+  const why = "it has a placeholder, which nothing replaces: write the image's name";
+  return [{ path: "container.docker.image", why, kind: "refused" }];
 }
 
 /** The translation reports VIPs. Marathon's API keeps the other labels, but a program cannot. */
@@ -92,10 +103,13 @@ interface CommandImage {
 const interpreters: readonly (CommandImage & { readonly calls: RegExp })[] = [
   { name: "python2", image: "python:2.7", calls: /python2|python -m SimpleHTTPServer/ },
   { name: "python", image: "python:3", calls: /python[\d.]*|pip3?/ },
-  { name: "java", image: "eclipse-temurin:8", calls: /java/ },
+  { name: "java", image: "eclipse-temurin:8", calls: /java|-D\w+\.[\w.]+=\S*/ },
   { name: "node", image: "node:22", calls: /node|npm/ },
   { name: "ruby", image: "ruby:3", calls: /ruby|bundle/ },
-].map((one) => ({ ...one, calls: new RegExp(`(?:^|[\\s;&|(])(?:${one.calls.source})(?:\\s|$)`) }));
+].map((one) => ({
+  ...one,
+  calls: new RegExp(`(?:^|[\\s;&|(]|/bin/)(?:${one.calls.source})(?:\\s|$)`),
+}));
 
 /** An app without an image ran with the programs of Mesos' agents. Its command says which. */
 export function imageFor({ cmd = "", args = [] }: AppDefinition): CommandImage {

@@ -138,6 +138,7 @@ it.each<[unknown, RegExp]>([
 
 it.each<[object, string]>([
   [{ cpu: 2 }, "TODO cpu: Marathon has no such key"],
+  [{ container: { docker: { image: "a:$TAG" } } }, "TODO container.docker.image: it has a place"],
   [{ dependencies: ["/db"] }, "does not wait for /db"],
   [
     { constraints: [["hostname", "LIKE", "10.0.0.1"]] },

@@ -55,6 +55,7 @@ function appsOf({ name, json }: Source): ImportedApps {
 
 /** The prop above which a comment on a key of the app belongs. The others come last. */
 const places: readonly (readonly [RegExp, string])[] = [
+  [/^container\.docker\.image/, "image"],
   [/^(?:cmd|args|executor)/, "command"],
   [/^(?:cpus|resourceLimits)/, "cpus"],
   [/^(?:mem|disk)/, "memory"],
