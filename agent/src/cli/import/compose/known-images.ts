@@ -1,4 +1,5 @@
 import type { ExposedPort } from "../../init/dockerfile";
+import type { Service } from "./load/model";
 
 /** Servers that keep data and call no other service by themselves. */
 const stores: readonly (readonly [RegExp, ...number[]])[] = [
@@ -42,6 +43,16 @@ export function usualPorts(image: string): ExposedPort[] {
   const php = /^(?:php|wordpress|nextcloud)$/.test(plainName(image));
   const all = php ? [image.includes("fpm") ? 9000 : 80] : ports;
   return all.map((port) => ({ port, protocol: "tcp" }));
+}
+
+/** Whether it runs the image's server, and not a client such as a backup. */
+export function runsStore({ image, entrypoint, command = [] }: Service): boolean {
+  const [first] = command;
+  return (
+    isStore(image?.text) &&
+    !entrypoint &&
+    /^(?:-|postgres$|m\w+d$|\w+-server$)/.test(first?.text ?? "-")
+  );
 }
 
 export function isStore(image: string | undefined): boolean {

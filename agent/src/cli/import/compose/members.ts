@@ -1,4 +1,5 @@
 import type { Context, Member } from "./context";
+import { runsStore } from "./known-images";
 import type { Project, Service } from "./load/model";
 import { labelOf, type Labels } from "./names";
 import { Notes } from "./notes";
@@ -6,7 +7,7 @@ import { Notes } from "./notes";
 const setsUp =
   /(?:^|[_.-])(?:init|migrat(?:e|ions?|or)|setup|seed|bootstrap)(?:$|[_.-]|container)/i;
 
-/** The services in the order of the file, but each after those that it depends on. */
+/** Databases first, then the order of the file, but each service after those that it depends on. */
 export function membersOf({ project, program }: Context, labels: Labels): Member[] {
   const all = [...project.services.values()];
   // A name that is valid as it is must not go to another service.
@@ -50,6 +51,7 @@ function inOrder({ services }: Project): Service[] {
     for (const other of service.dependsOn.keys()) visit(services.get(other));
     done.add(service);
   };
-  for (const service of services.values()) visit(service);
+  const all = [...services.values()];
+  for (const service of [...all.filter(runsStore), ...all]) visit(service);
   return [...done];
 }

@@ -4,7 +4,7 @@ import { taskLimits } from "../../../model/task/limits";
 import type { ExposedPort } from "../../init/dockerfile";
 import type { Context, Member } from "./context";
 import type { Images } from "./images";
-import { isStore } from "./known-images";
+import { isStore, runsStore } from "./known-images";
 import { checkedPorts, type Mentions, mentionsOf } from "./mentions";
 import { routeOf } from "./routes";
 
@@ -59,9 +59,10 @@ export class Network {
     const links = this.chosenLinks(client);
     const { dependsOn } = client.service;
     // A link to a service's variable orders the deploy, and a link to its name does not.
-    const ordering = links.filter(
-      ({ target }) => dependsOn.has(target.service.name) && this.portsOf(target).length > 0,
-    );
+    // Compose restarts a client until its database answers, but a deploy gives up on such a service.
+    const waits = ({ target: { service }, isUsed }: Link): boolean =>
+      dependsOn.has(service.name) || (isUsed && runsStore(service) && declared.has(service.name));
+    const ordering = links.filter((link) => waits(link) && this.portsOf(link.target).length > 0);
     const others = [...dependsOn.keys()].filter(
       (name) => !ordering.some(({ target }) => target.service.name === name),
     );

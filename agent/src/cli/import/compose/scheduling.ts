@@ -7,7 +7,9 @@ import {
   size,
   type Value,
 } from "../../../contract/text/typescript";
+import type { ExposedPort } from "../../init/dockerfile";
 import { type Context, isGlobal, mebibytesOf, type Member } from "./context";
+import { runsStore, usualPorts } from "./known-images";
 import type { Service } from "./load/model";
 
 /** Compose sets no limit, so a container reserves little and may take much. */
@@ -100,9 +102,14 @@ function constraintsOf({ service, notes }: Member, together: string | undefined)
 }
 
 /** Compose never replaces an unhealthy container, so its check is `readiness`, not `health`. */
-export function readinessOf({ texts }: Context, member: Member): Value {
+export function readinessOf(
+  { texts }: Context,
+  member: Member,
+  ports: readonly ExposedPort[],
+): Value {
   const { healthcheck } = member.service;
-  if (!healthcheck || healthcheck.disabled) return undefined;
+  if (!healthcheck) return storeReadiness(member, ports);
+  if (healthcheck.disabled) return undefined;
   const { test = [], intervalMs, timeoutMs, retries } = healthcheck;
   const [kind, ...words] = test;
   if (member.isJob || words.length === 0) {
@@ -116,6 +123,15 @@ export function readinessOf({ texts }: Context, member: Member): Value {
     timeoutMs: between(50, timeoutMs, 60_000) ?? composeTimeoutMs,
     minFailures: retries === 3 ? undefined : between(1, retries, 100),
   });
+}
+
+/** A new database listens only when it has made its files, and its clients must wait for that. */
+function storeReadiness({ service, isJob }: Member, ports: readonly ExposedPort[]): Value {
+  const [usualPort] = usualPorts(service.image?.text ?? "");
+  const isPlain = runsStore(service) && !isJob && ports.length === 1;
+  return isPlain && ports[0]?.port === usualPort?.port
+    ? call("Health.tcp", { intervalMs: usualIntervalMs })
+    : undefined;
 }
 
 /** In Compose, 0 means the default. */

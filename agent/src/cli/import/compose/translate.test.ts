@@ -263,3 +263,14 @@ test("an image that needs a variable without a value is refused with its line", 
     /compose.yaml:4: the image of service 'db' needs TAG/,
   );
 });
+
+test("a client is deployed after its database listens, also without depends_on", () => {
+  const { of } = imported({
+    web: { image, environment: { DB_HOST: "db" } },
+    db: { image: "postgres" },
+    backup: { image: "postgres", command: "pg_dump -h db" },
+  });
+  expect(of("web")).toContain("links: { db: db, ");
+  expect(of("db")).toContain("readiness: Health.tcp(");
+  expect(of("backup")).not.toContain("readiness");
+});

@@ -88,7 +88,7 @@ function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
     ...notes.above(network.linkFields(member, declared)),
     ...environment,
     ...notes.above(storage.fieldsOf(member)),
-    ...notes.above({ readiness: readinessOf(parts, member) }),
+    ...notes.above({ readiness: readinessOf(parts, member, network.portsOf(member)) }),
     ...notes.above({ labels: filled(texts.fields(member, service.labels)) }),
     ...resourceFields(service),
     ...notes.above({ container: filled(container()) }),
