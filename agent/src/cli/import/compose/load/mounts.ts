@@ -61,19 +61,17 @@ export function mountsOf(service: Fields): Mount[] {
   return lastOfEach([...volumes, ...tmpfs], (mount) => mount.target);
 }
 
-function shortMount(node: Node, key: string): { mount: Mount; options: string[] } {
-  const whole = textIn(node, key);
-  const sections = sectionsOf(whole);
-  const [source, target, flags] = sections.length === 1 ? [undefined, whole] : sections;
-  if (
-    target === undefined ||
-    target.text === "" ||
-    sections.length > 3 ||
-    source?.parts.length === 0
-  ) {
-    throw refusal(node.at, `${key} is ${shown(whole)}, but must be [SOURCE:]TARGET[:OPTIONS]`);
+function splitMount(whole: Text, key: string): { source?: Text; target: Text; options: string[] } {
+  const [first, target, flags, surplus] = sectionsOf(whole);
+  if (!first?.parts.length || (target ?? first).text === "" || surplus) {
+    throw refusal(whole.at, `${key} is ${shown(whole)}, but must be [SOURCE:]TARGET[:OPTIONS]`);
   }
-  const options = flags?.text.split(",").filter(Boolean) ?? [];
+  if (target === undefined) return { target: first, options: [] };
+  return { source: first, target, options: flags?.text.split(",").filter(Boolean) ?? [] };
+}
+
+function shortMount(node: Node, key: string): { mount: Mount; options: string[] } {
+  const { source, target, options } = splitMount(textIn(node, key), key);
   const type = source && (source.text.startsWith(".") || isAnchored(source)) ? "bind" : "volume";
   const mount = {
     type,
