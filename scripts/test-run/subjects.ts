@@ -22,6 +22,7 @@ const system = (name: string) => below("constructs", `systems/${name}/`);
 export const subjects: readonly Subject[] = [
   { sources: ["agent/src/"], tests: "simulations" },
   { sources: ["agent/src/", "provider/src/", "constructs/src/"], tests: "properties" },
+  { sources: agent("cli/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests: "voters all-voters recover keys names paused-master lab lab-faults chaos dead-server",
