@@ -48,7 +48,6 @@ export const services: readonly ServiceInput[] = [
       shmMiB: 64,
       pidsLimit: 100,
       cpuHardLimit: false,
-      marathonVariables: true,
       tmpfs: [{ path: "/tmp", sizeMiB: 16 }],
       volumes: [
         { source: "/srv/data", target: "/data", readOnly: true },
