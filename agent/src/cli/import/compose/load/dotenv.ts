@@ -4,7 +4,7 @@ import type { Place, Text } from "./model";
 import { refusal } from "./refusal";
 import { literal } from "./text";
 
-export interface EnvFile {
+interface EnvFile {
   readonly file: string;
   readonly text: string;
   /** `format: raw`: quotes and dollar signs are a part of the value. */

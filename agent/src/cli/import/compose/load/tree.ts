@@ -21,7 +21,7 @@ export interface Scalar extends Located {
   readonly value: Text;
 }
 
-export interface List extends Located {
+interface List extends Located {
   readonly kind: "list";
   readonly items: readonly Node[];
 }

@@ -97,7 +97,7 @@ export function oneOf<const T extends string>(...choices: T[]): Read<T> {
   );
 }
 
-export function isWindowsPath(text: string): boolean {
+function isWindowsPath(text: string): boolean {
   return /^([A-Za-z]:|\\\\)/.test(text);
 }
 
