@@ -46,6 +46,8 @@ export interface LocalAgentsOptions {
   /** The resources of each agent. */
   readonly resources?: RawAgentConfig["resources"];
   readonly logLevel?: RawAgentConfig["logLevel"];
+  /** Default: `local`, whose short timeouts change the master on a busy machine. */
+  readonly preset?: RawAgentConfig["preset"];
   readonly mesos?: RawAgentConfig["mesos"];
   /** Consul's DNS port; with 53, tasks use it as their resolver. Default 8600. */
   readonly dnsPort?: number;
@@ -304,7 +306,7 @@ export class LocalAgents {
         recursors: ["127.0.0.1"],
       },
       mesos: this.options.mesos,
-      preset: "local",
+      preset: this.options.preset ?? "local",
       logLevel: this.options.logLevel ?? "debug",
     };
   }

@@ -98,5 +98,5 @@ interface Definition {
 }
 
 export function definitionOf(app: App): Definition {
-  return app.definition as Definition;
+  return app.definition;
 }

@@ -266,7 +266,8 @@ describe("the events", () => {
   });
 
   it("end for a reader that falls too far behind, while a reader that keeps up gets them all", async () => {
-    const limit = jest.replaceProperty(eventLimits as { changes: number }, "changes", 5);
+    const limits: { changes: number } = eventLimits;
+    const limit = jest.replaceProperty(limits, "changes", 5);
     let wake = (): void => undefined;
     const asleep = new Promise<void>((resolve) => (wake = resolve));
     const slow = await bench.listen("", {}, () => asleep);
