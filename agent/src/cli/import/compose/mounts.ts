@@ -34,7 +34,7 @@ export function fatesOf(context: Context, member: Member, images: Images): Fate[
 }
 
 function choose(context: Context, member: Member, mount: Mount, images: Images): Choice {
-  const { type, source, target } = mount;
+  const { type, source } = mount;
   if (type === "tmpfs") return { kind: "tmpfs" };
   if (type === "volume") return ofVolume(context, member, mount);
   if (type !== "bind" || !source)
@@ -47,14 +47,20 @@ function choose(context: Context, member: Member, mount: Mount, images: Images):
     };
   const isOwn = mount.relative || isWithin(context.project.directory, source.text);
   if (!isOwn) return ofMachine(member, mount, source.text);
-  const found = context.survey.look(source.text);
-  const path = pathFrom(context.folder, source.text);
-  if (isBuiltIn(member, source.text, found, images))
+  return ofOwnPath(context, member, mount, images);
+}
+
+function ofOwnPath(context: Context, member: Member, mount: Mount, images: Images): Choice {
+  const { target } = mount;
+  const source = mount.source?.text ?? "";
+  const found = context.survey.look(source);
+  const path = pathFrom(context.folder, source);
+  if (isBuiltIn(member, source, found, images))
     return {
       kind: "none",
       note: `${path} is not mounted at ${target}: the image is built from it`,
     };
-  if (found && isWithin(source.text, context.folder))
+  if (found && isWithin(source, context.folder))
     return { kind: "none", todo: `${path} holds Terraform's state: mount the folders below it` };
   return found ? ofProject(mount, found, path) : ofMissing(mount, path);
 }

@@ -88,12 +88,7 @@ export class Network {
       if (name.startsWith("tasks."))
         client.notes.todo("links", `${name} has one address, not one for each instance`);
     }
-    if (chosen.size <= taskLimits.links) return [...chosen.values()];
-    const all = [...chosen.values()].sort((a, b) => Number(b.isUsed) - Number(a.isUsed));
-    const lost = all.splice(taskLimits.links);
-    const why = `a service has at most ${taskLimits.links}, so ${lost.length} names have none, such as ${lost[0]?.name ?? ""}`;
-    client.notes[lost[0]?.isUsed ? "todo" : "add"]("links", why);
-    return all;
+    return withinLimit(client, [...chosen.values()]);
   }
 
   private findLinks(client: Member): Link[] {
@@ -174,4 +169,15 @@ export class Network {
       );
     return [...ports.values()].slice(0, taskLimits.ports);
   }
+}
+
+/** The links that are used come first. */
+function withinLimit({ notes }: Member, links: Link[]): Link[] {
+  const all = links.toSorted((a, b) => Number(b.isUsed) - Number(a.isUsed));
+  const lost = all.splice(taskLimits.links);
+  const [first] = lost;
+  if (!first) return links;
+  const why = `a service has at most ${taskLimits.links}, so ${lost.length} names have none, such as ${first.name}`;
+  notes[first.isUsed ? "todo" : "add"]("links", why);
+  return all;
 }
