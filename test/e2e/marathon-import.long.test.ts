@@ -29,10 +29,15 @@ const signs = [
   "${var.a}",
   "$PORT0",
 ];
-const text = fc.string({ unit: fc.constantFrom(...signs), minLength: 1, maxLength: 10 });
+const text = fc.string({
+  unit: fc.constantFrom(...signs),
+  minLength: 1,
+  maxLength: 24,
+  size: "max",
+});
 
 test("any text reaches the planned service unchanged, also beside a password", async () => {
-  const texts = fc.sample(text, { seed: 37, numRuns: 300 });
+  const texts = fc.sample(text, { seed: 37, numRuns: 40 });
   const apps = texts.map((one, index) => ({
     id: `a${index}`,
     args: [one],

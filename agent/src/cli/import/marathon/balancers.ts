@@ -96,12 +96,11 @@ export class Balancers {
   }
 
   private addPort(route: Route, labels: Labels, common: string | undefined): void {
-    const { path = "", servicePort = 0, protocol } = route.app.app.ports[route.index] ?? {};
+    const { ports } = route.app.app;
     const groups = listIn(labels.take("GROUP") ?? common);
-    if (!labels.isOn("ENABLED", true) || groups.length === 0 || protocol === "udp") {
-      const why = "no load balancer serves this port; other services reach it by links or DNS";
-      if (servicePort > 0) labels.findings.push({ path, why, kind: "harmless" });
-      for (const name of labels.names()) labels.note(name, why, "harmless");
+    const isUdp = ports[route.index]?.protocol === "udp";
+    if (!labels.isOn("ENABLED", true) || groups.length === 0 || isUdp) {
+      noteUnserved(route, labels);
       return;
     }
     const settings = settingsOf(route, labels);
@@ -122,41 +121,58 @@ export class Balancers {
       );
   }
 
-  private listen(group: string, wanted: Route & Settings, labels: Labels): void {
-    const { app, index, port, mode, hosts, paths, balance, sticky } = wanted;
+  private listen(group: string, given: Route & Settings, labels: Labels): void {
     const isPrivate = group === allServicePorts || group === "internal";
-    const route = { app, index, allow: wanted.allow ?? (isPrivate ? privateNetworks : undefined) };
+    const wanted = { ...given, allow: given.allow ?? (isPrivate ? privateNetworks : undefined) };
     const listeners = this.groups.get(group) ?? new Map<number, Listener>();
-    const refuse = (why: string, kind: Finding["kind"] = "refused"): number =>
-      labels.findings.push({ path: app.app.ports[index]?.path ?? "", why, kind });
-    if (hosts.length > 0) {
-      const shared = listeners.get(hostPort) ?? { port: hostPort, mode: "http", rules: [] };
-      if (shared.mode === "tcp")
-        refuse(`its hosts get no rules, because port ${hostPort} serves TCP`);
-      else listeners.set(hostPort, { ...shared, sticky: sticky ?? shared.sticky });
-      for (const host of shared.mode === "tcp" ? [] : hosts)
-        for (const path of paths.length > 0 ? paths : [undefined]) {
-          const same = shared.rules.find((one) => one.host === host && one.path === path);
-          if (same) refuse(`${same.app.app.id} serves ${host}${path ?? ""} already`);
-          else shared.rules.push({ ...route, host, path });
-        }
-    }
-    // Its rules serve it there, and requests for other hosts must not reach it.
-    const isByRules = port === hostPort && hosts.length > 0;
-    const why = isByRules ? undefined : portProblem(wanted, listeners.get(port));
-    if (why) refuse(...why);
-    else if (port > 0 && !isByRules)
-      listeners.set(port, {
-        rules: [],
-        ...listeners.get(port),
-        port,
-        mode,
-        balance,
-        sticky,
-        only: route,
-      });
+    const path = given.app.app.ports[given.index]?.path ?? "";
+    for (const [why, kind] of [...addRules(wanted, listeners), ...addListener(wanted, listeners)])
+      labels.findings.push({ path, why, kind });
     if (listeners.size > 0) this.groups.set(group, listeners);
   }
+}
+
+type Problem = readonly [why: string, kind: Finding["kind"]];
+
+function noteUnserved({ app: { app }, index }: Route, labels: Labels): void {
+  const { path = "", servicePort = 0 } = app.ports[index] ?? {};
+  const why = "no load balancer serves this port; other services reach it by links or DNS";
+  if (servicePort > 0) labels.findings.push({ path, why, kind: "harmless" });
+  for (const name of labels.names()) labels.note(name, why, "harmless");
+}
+
+function addRules(wanted: Route & Settings, listeners: Map<number, Listener>): Problem[] {
+  const { app, index, allow, hosts, paths, sticky } = wanted;
+  if (hosts.length === 0) return [];
+  const shared = listeners.get(hostPort) ?? { port: hostPort, mode: "http", rules: [] };
+  if (shared.mode === "tcp")
+    return [[`its hosts get no rules, because port ${hostPort} serves TCP`, "refused"]];
+  listeners.set(hostPort, { ...shared, sticky: sticky ?? shared.sticky });
+  const problems: Problem[] = [];
+  for (const host of hosts)
+    for (const path of paths.length > 0 ? paths : [undefined]) {
+      const same = shared.rules.find((one) => one.host === host && one.path === path);
+      if (same)
+        problems.push([`${same.app.app.id} serves ${host}${path ?? ""} already`, "refused"]);
+      else shared.rules.push({ app, index, allow, host, path });
+    }
+  return problems;
+}
+
+function addListener(wanted: Route & Settings, listeners: Map<number, Listener>): Problem[] {
+  const { app, index, allow, port, mode, hosts, balance, sticky } = wanted;
+  // Its rules serve it, and requests for other hosts must not reach it.
+  if (hosts.length > 0 && [0, hostPort].includes(port)) return [];
+  if (port === 0)
+    return Object.keys(app.app.labels).some(isBalancerLabel)
+      ? [["Marathon chose its service port: add a listener with that number", "changed"]]
+      : [];
+  const other = listeners.get(port);
+  const problem = portProblem(wanted, other);
+  if (problem) return [problem];
+  const only = { app, index, allow };
+  listeners.set(port, { rules: other?.rules ?? [], port, mode, balance, sticky, only });
+  return [];
 }
 
 export function isBalancerLabel(name: string): boolean {
@@ -170,15 +186,9 @@ type Settings = Pick<Listener, "port" | "mode" | "balance" | "sticky"> & {
 };
 
 function portProblem(
-  { app, index, port, mode, hosts }: Route & Settings,
+  { app, index, port, mode }: Route & Settings,
   other: Listener | undefined,
-): [string, Finding["kind"]] | undefined {
-  if (port === 0) {
-    const isAsked = hosts.length === 0 && Object.keys(app.app.labels).some(isBalancerLabel);
-    return isAsked
-      ? ["Marathon chose its service port: add a listener with that number", "changed"]
-      : undefined;
-  }
+): Problem | undefined {
   if (app.service.ports?.[index]?.hostPort === port)
     return [`the app itself has port ${port} on its nodes, so no listener does`, "harmless"];
   if (port >= taskPorts.first && port <= taskPorts.last)
@@ -188,7 +198,7 @@ function portProblem(
 }
 
 /** undefined: the clients that may connect are not known. */
-function settingsOf({ app: { app, service }, index }: Route, labels: Labels): Settings | undefined {
+function settingsOf(route: Route, labels: Labels): Settings | undefined {
   const valid = (name: string, isValid: (one: string) => boolean, rule: string): string[] => {
     const [good, bad] = split(listIn(labels.take(name)), isValid);
     if (bad.length > 0) labels.note(name, `'${bad.join(" ")}' must be ${rule}`);
@@ -203,9 +213,10 @@ function settingsOf({ app: { app, service }, index }: Route, labels: Labels): Se
     (one) => /^(?:roundrobin|leastconn|source)$/.test(one),
     "roundrobin, leastconn or source",
   );
-  const { health } = service;
-  const isAsked = health?.kind === "http" && health.port === service.ports?.[index]?.name;
-  const isHttp = given === undefined ? hosts.length > 0 || isAsked : given.toLowerCase() === "http";
+  const isHttp =
+    given === undefined
+      ? hosts.length > 0 || isCheckedByHttp(route)
+      : given.toLowerCase() === "http";
   const before = labels.findings.length;
   const allow = valid(
     "BACKEND_NETWORK_ALLOWED_ACL",
@@ -215,7 +226,7 @@ function settingsOf({ app: { app, service }, index }: Route, labels: Labels): Se
   if (labels.findings.length > before) return undefined;
   if (hosts.length === 0 && paths.length > 0) labels.note("PATH", "a path needs a VHOST here");
   return {
-    port: Number(port ?? app.ports[index]?.servicePort),
+    port: Number(port ?? route.app.app.ports[route.index]?.servicePort),
     mode: isHttp ? "http" : "tcp",
     hosts: hosts.map((host) => host.toLowerCase()),
     paths: paths.filter((path) => path !== "-i").map((path) => path.replace(/(?<=.)\/$/, "")),
@@ -223,6 +234,10 @@ function settingsOf({ app: { app, service }, index }: Route, labels: Labels): Se
     sticky: (labels.isOn("STICKY", false) && isHttp) || undefined,
     allow: allow.length > 0 ? allow : undefined,
   };
+}
+
+function isCheckedByHttp({ app: { service }, index }: Route): boolean {
+  return service.health?.kind === "http" && service.health.port === service.ports?.[index]?.name;
 }
 
 function isNetwork(text: string): boolean {

@@ -196,6 +196,14 @@ describe("load balancers", () => {
     expect(oneLine(apps)).not.toContain("TODO");
   });
 
+  it("share more ports than one can have, and say when there are too many rules", () => {
+    const { summary } = imported(
+      Array.from({ length: 101 }, (_, i) => published(`a${i}`, { VHOST: `a${i}.org` }, 10_000 + i)),
+    );
+    expect(summary[1]).toMatch(/^lb-external: TODO a listener has at most 100 rules/);
+    expect(summary.at(-1)).toMatch(/^lb-external-4: this load balancer listens on 10092, /);
+  });
+
   it("name the app that has a host or a port already", () => {
     const text = oneLine(["a", "b"].map((id) => published(id, { VHOST: "a.org" }, 10_000)));
     expect(text).toContain("/a serves a.org already");

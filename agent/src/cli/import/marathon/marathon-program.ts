@@ -74,6 +74,9 @@ const places: readonly (readonly [RegExp, string])[] = [
 ];
 
 const defaultVolumeMiB = 16 * 1024;
+/** The provider's limits for one load balancer. */
+const mostListeners = 31;
+const mostRules = 100;
 
 class AppWriter {
   private readonly program = new Program("addApps");
@@ -190,10 +193,8 @@ class AppWriter {
   }
 
   /** An image may read the app's id. It gets Marathon's other variables if the app names them. */
-  private environmentOf(
-    { app, service, variables, secrets }: ImportedApp,
-    findings: Finding[],
-  ): Fields {
+  private environmentOf(imported: ImportedApp, findings: Finding[]): Fields {
+    const { app, service, variables } = imported;
     const { name, env: own = {}, command, health, readiness } = service;
     const words = new Set(
       JSON.stringify([command, own, health, readiness]).match(/(?:MARATHON|MESOS)_\w+/g),
@@ -207,6 +208,15 @@ class AppWriter {
       ...own,
       ...Object.fromEntries(named),
     });
+    return { env, ...this.secretsOf(imported, secretEnv, findings) };
+  }
+
+  private secretsOf(
+    { app, service, secrets }: ImportedApp,
+    secretEnv: Fields | undefined,
+    findings: Finding[],
+  ): Fields {
+    const { name } = service;
     const stored: [string, Value][] = [];
     const files: [string, Value][] = [];
     const login = (part: string): Expression =>
@@ -240,7 +250,6 @@ class AppWriter {
         });
     }
     return {
-      env,
       secretEnv: filled({ ...secretEnv, ...Object.fromEntries(stored) }),
       secrets: filled(Object.fromEntries(files)),
       registryAuth,
@@ -280,12 +289,18 @@ class AppWriter {
 
   private addBalancer(group: string, listeners: ReadonlyMap<number, Listener>): void {
     const word = group.toLowerCase().replace(/[^a-z\d]+/g, "-");
-    const name = freeName(`lb-${word}`, this.names);
     const sorted = [...listeners.values()].sort((a, b) => a.port - b.port);
-    const props = { listeners: sorted.map((listener) => this.listenerOf(listener)) };
-    const ports = sorted.map(({ port }) => port).join(", ");
-    this.program.remark(name, `this load balancer listens on ${ports}`);
-    this.program.add(name, call("cluster.addLoadBalancer", name, props));
+    for (let first = 0; first < sorted.length; first += mostListeners) {
+      const name = freeName(`lb-${word}`, this.names);
+      const own = sorted.slice(first, first + mostListeners);
+      const ports = own.map(({ port }) => port).join(", ");
+      this.program.remark(name, `this load balancer listens on ${ports}`);
+      const why = `TODO a listener has at most ${mostRules} rules: move some to another load balancer`;
+      const isFull = own.some(({ rules }) => rules.length > mostRules);
+      const props = { listeners: own.map((listener) => this.listenerOf(listener)) };
+      const comments = isFull ? [this.program.remark(name, why)] : [];
+      this.program.add(name, call("cluster.addLoadBalancer", name, props), comments);
+    }
   }
 
   private listenerOf({ port, mode, only, rules, balance, sticky }: Listener): Fields {
