@@ -249,14 +249,15 @@ it("a deployment without room stays listed, is explained, allows kills and is ro
 });
 
 it("all clients go on when the master is killed during a deployment", async () => {
-  const master = await otherMaster();
+  await otherMaster();
   const id = "/steady";
-  const elsewhere = { constraints: [["hostname", "UNLIKE", master]] };
-  await finished("agent", await create("agent", id, elsewhere));
-  const slow = { ...elsewhere, cmd: `sleep 8; ${exporter.cmd}` };
+  const pinned = { constraints: [["hostname", "CLUSTER", asked]] };
+  await finished("agent", await create("agent", id, pinned));
+  const slow = { ...pinned, cmd: `sleep 8; ${exporter.cmd}` };
   const open = await create("door", "/slow", slow);
   const { tasks } = await appOf("agent", id);
 
+  const master = await otherMaster();
   await cluster.kill(master);
   // The first answer already has every task with its health, so no load balancer drops one.
   for (const app of await Promise.all(ways.map((way) => appOf(way, id)))) {
