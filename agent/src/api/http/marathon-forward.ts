@@ -14,7 +14,14 @@ import { refuse } from "./problems";
 export const untouched = "covey-untouched";
 
 const askedHeaders = ["authorization", "accept", mesosDoorHeader];
-const answeredHeaders = [untouched, "location", "allow", "retry-after", "marathon-deployment-id"];
+const answeredHeaders = [
+  untouched,
+  "content-type",
+  "location",
+  "allow",
+  "retry-after",
+  "marathon-deployment-id",
+];
 const lookMs = 250;
 
 interface Term {

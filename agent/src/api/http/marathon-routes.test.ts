@@ -98,6 +98,16 @@ it("a request reaches the master with its path, query and body", async () => {
   expect((await ask(other, "POST /v2/apps", "{")).status).toBe(400);
 });
 
+it("a text stays a text", async () => {
+  answer = () => ({ body: "web\t10000\n" });
+  const { url } = await agent(await agent());
+  const options = { headers: { authorization: bearer }, ca: authority.ca, agent: false };
+  const sent = httpsRequest(`${url}/v2/tasks`, options).end();
+  const [given] = (await once(sent, "response")) as [IncomingMessage];
+  expect(given.headers["content-type"]).toMatch(/^text\/plain/);
+  expect((await given.toArray()).join("")).toBe("web\t10000\n");
+});
+
 it("a change waits for the next master, and then until that knows its tasks", async () => {
   const [dead, next] = [await agent(), await agent()];
   const other = await agent(dead);

@@ -130,7 +130,9 @@ export class MarathonRoutes {
 function send(reply: FastifyReply, { status, headers = {}, body }: MarathonAnswer): FastifyReply {
   void reply.code(status ?? (body === undefined ? 204 : 200)).headers(headers);
   if (body === undefined) return reply.send();
-  return reply.type("application/json").send(Buffer.isBuffer(body) ? body : JSON.stringify(body));
+  const isText = typeof body === "string";
+  const type = headers["content-type"] ?? (isText ? "text/plain" : "application/json");
+  return reply.type(type).send(isText || Buffer.isBuffer(body) ? body : JSON.stringify(body));
 }
 
 /** Clients read `message`, and only from `application/json`. */
