@@ -77,8 +77,8 @@ describe("a tool made for Mesos", () => {
     expect(await get("/version")).toEqual({ version: "1.11.0", covey_version: "0.1.0" });
   });
 
-  it("gets pong without a token", async () => {
-    expect(await bench.getWithoutToken("/ping")).toMatchObject({ status: 200, text: "pong" });
+  it.each(["/ping", "/service/marathon/ping"])("gets pong at %s without a token", async (path) => {
+    expect(await bench.getWithoutToken(path)).toMatchObject({ status: 200, text: "pong" });
   });
 
   it("gets agents and frameworks, all or one", async () => {
