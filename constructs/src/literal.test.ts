@@ -74,3 +74,8 @@ describe("a text that Terraform cannot read", () => {
     expect(serviceWith(() => ({ command: [text] }))?.["command"]).toEqual([text]);
   });
 });
+
+it("writes a CR without LF as an expression if an escape depends on it", () => {
+  expect(literal("a$\r${b}\r\n")).toBe('a${"$\\r"}${"$"}{b}\r\n');
+  expect(literal("a\rb")).toBe("a\rb");
+});

@@ -10,12 +10,16 @@ const token = /(\$\{TfToken\[[^\]]+\]\})/;
  */
 export function literal(text: string): string {
   const parts = text.split(token);
-  if (parts.length === 1) return text.replace(/([$%])\{/g, "$1$1{");
+  // After a CR without LF, Terraform reads neither templates nor their escapes.
+  const hidesEscapes = /\r(?!\n)/.test(text) && /[$%]\{/.test(text);
+  if (parts.length === 1 && !hidesEscapes) return text.replace(/([$%])\{/g, "$1$1{");
   // Within a template that starts here, the engine would write late values without their braces. So
   // the escapes do not open one.
   return parts
     .map((part, index) =>
-      index % 2 === 1 ? part : part.replace(/[$%]+(?=\{|$)/g, (signs) => `\${"${signs}"}`),
+      index % 2 === 1
+        ? part
+        : part.replace(/[$%]*\r(?!\n)|[$%]+(?=\{|$)/g, (signs) => `\${${JSON.stringify(signs)}}`),
     )
     .join("");
 }

@@ -139,7 +139,9 @@ function templateOf(parts: readonly (string | Expression)[], reading: Reading): 
     nodeOf(part, reading);
     return `\${${nameOf(part)}}`;
   });
-  const hasSigns = parts.some((part) => typeof part === "string" && /[$%](?:\{|$)/.test(part));
+  const hasSigns = parts.some(
+    (part) => typeof part === "string" && /[$%](?:\{|$)|\r(?!\n)/.test(part),
+  );
   return kept(atom("fixed", `\`${inner.join("")}\``), hasSigns, reading);
 }
 
