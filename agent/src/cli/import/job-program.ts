@@ -109,7 +109,7 @@ function environmentOf({ env, command = [] }: JobSpec): Record<string, string> {
 function containerOf(container: JobSpec["container"] = {}): Fields {
   const { entrypoint, ...options } = container;
   // The longer form is for arguments of Chronos' API.
-  return { ...options, entrypoint: isShell(entrypoint) ? ["/bin/sh", "-c"] : entrypoint } as Fields;
+  return { ...options, entrypoint: isShell(entrypoint) ? ["/bin/sh", "-c"] : entrypoint };
 }
 
 type Artifact = NonNullable<NonNullable<JobSpec["provision"]>["artifacts"]>[number];

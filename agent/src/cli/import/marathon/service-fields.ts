@@ -65,7 +65,7 @@ export function policyFields(service: ServiceInput): Fields {
   const { constraints = [], update, exclusive, killGraceMs } = service;
   return {
     constraints: filled(constraints.map(constraint)),
-    update: update as Fields | undefined,
+    update,
     exclusive,
     killGraceMs,
   };
