@@ -52,6 +52,8 @@ services:
 
   visit_cache:
     image: redis:7
+    # The official image has this default, and the stand-in from Debian does not.
+    command: --protected-mode no
 
 volumes:
   db_data:
