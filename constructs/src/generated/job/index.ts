@@ -191,7 +191,7 @@ export interface JobArtifacts {
   */
   readonly path: string;
   /**
-  * The digest of the file as it is downloaded (`sha256sum FILE`). A node that has the file already does not fetch it again.
+  * The digest of the file as it is downloaded (`sha256sum FILE`). A node that has the file already does not fetch it again. With `"none"`, nothing is checked, and a node keeps the file that the URL gave first.
   */
   readonly sha256: string;
   /**
@@ -1379,7 +1379,7 @@ export interface JobContainer {
   */
   readonly marathonVariables?: boolean | cdktf.IResolvable;
   /**
-  * A Docker network that exists on every node, instead of the usual one.
+  * A Docker network that exists on every node, instead of the usual one. With `none`, the container has only its loopback interface.
   */
   readonly network?: string;
   /**
