@@ -30,10 +30,6 @@ export function call(name: string, ...values: Value[]): Expression {
   return new Expression({ kind: "call", name, values: values.slice(0, count) });
 }
 
-export function member(variable: Expression, name: string): Expression {
-  return named(`${nameOf(variable)}.${name}`);
-}
-
 export function method(variable: Expression, name: string, ...values: Value[]): Expression {
   return call(`${nameOf(variable)}.${name}`, ...values);
 }

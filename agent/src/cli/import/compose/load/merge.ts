@@ -8,7 +8,7 @@ const PAIRS = /^services\/[^/]*\/(environment|labels|sysctls|build\/args|deploy\
 const LOGGING = /^services\/[^/]*\/logging$/;
 
 /** The result keeps the tags of `over`, because they also apply to earlier files. */
-export function merge(base: Node | undefined, over: Node, path: readonly string[]): Node {
+function merge(base: Node | undefined, over: Node, path: readonly string[]): Node {
   const where = path.map((key) => key.replaceAll("/", "_")).join("/");
   if (base === undefined || over.tag || replaces(base, over, where)) return over;
   if (over.kind === "null") return base;
