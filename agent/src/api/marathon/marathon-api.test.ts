@@ -449,3 +449,28 @@ describe("a service of a program", () => {
     expect(await ids()).toEqual(["/db"]);
   });
 });
+
+describe("without a store", () => {
+  it("a change is to be repeated, unless its write has begun", async () => {
+    bench.store.away = "no leader";
+    await expect(ask("POST apps", app("a"))).rejects.toMatchObject({ fault: "store-unavailable" });
+    await expect(ask("POST apps", app("a"))).rejects.toMatchObject({ fault: "recovering" });
+    await bench.changeMaster();
+    await bench.pass(5000);
+    await expect(ask("POST apps", app("a"))).rejects.toMatchObject({ fault: "recovering" });
+    bench.store.away = undefined;
+    await bench.pass(60_000);
+    expect((await ask("POST apps", app("a"))).status).toBe(201);
+  });
+
+  it("a kill that also scales kills nothing", async () => {
+    await done("POST apps", app("a"));
+    const ids = bench.tasks();
+    bench.store.away = "no leader";
+    await expect(ask("POST apps", app("b"))).rejects.toThrow("no leader");
+    const killing = ask("POST tasks/delete?scale=true", { ids });
+    await expect(killing).rejects.toMatchObject({ fault: "recovering" });
+    await bench.pass(5000);
+    expect(bench.tasks()).toEqual(ids);
+  });
+});

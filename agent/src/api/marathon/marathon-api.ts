@@ -10,6 +10,7 @@ import { InvalidDefinition } from "./definition";
 import { groupRoutes, podRefusal } from "./group-routes";
 import { type Asked, MarathonRefusal, type Route, type Routes } from "./seam";
 import { createWatch } from "./watch/watch";
+import { notingWrites } from "./writes";
 
 interface MarathonApiOptions {
   readonly services: CommandedFramework<ServicesCommands>;
@@ -25,9 +26,10 @@ export function createMarathonApi(options: MarathonApiOptions): MarathonDoor {
   return {
     answer: async (given) => {
       const request = { ...given, commandImage: given.commandImage ?? options.commandImage };
-      const services = request.master.commandsOf(options.services);
       try {
-        return await answer(table, { ...common, request, services });
+        return await notingWrites(request.master.commandsOf(options.services), (services) =>
+          answer(table, { ...common, request, services }),
+        );
       } catch (error) {
         return refusalOf(error);
       }

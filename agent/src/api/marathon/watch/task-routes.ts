@@ -124,6 +124,7 @@ async function kill(
   const byApp = grouped(victims, ({ app }) => app);
   if (isSet(query, "wipe")) refuseWipe([...byApp.keys()], scales);
   if (scales && !isSet(query, "force")) for (const app of byApp.keys()) refuseLocked(live, app);
+  if (scales) await asked.services.prepareChange();
   // The kills come first, because a lower number would make the scheduler choose other tasks.
   for (const { app, task } of victims) asked.services.killInstance(app.view.spec.name, task.id);
   if (!scales) return undefined;
