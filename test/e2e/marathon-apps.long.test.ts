@@ -115,7 +115,7 @@ it("a task behind a bridge gets Marathon's variables, and survives a repeated de
   };
   const { version } = await ask<App>("POST", "apps", posted);
   const app = await deployed("/site/web");
-  const [{ id = "", host = "", ports = [] } = {}] = app.tasks;
+  const { id, host, ports } = app.tasks[0] ?? { id: "", host: "", ports: [] };
   const [first, second] = ports.map(String);
   expect(await variablesOf(app)).toMatchObject({
     ...{ MARATHON_APP_ID: "/site/web", MARATHON_APP_VERSION: version, MESOS_TASK_ID: id },

@@ -99,21 +99,17 @@ export function registerCommands(
     add("recover [voter...]", "name new voters when most voters are lost for good"),
     inquire,
   );
-  registerMesosDoor(
-    add(
-      "mesos-door",
-      "accept clients of Mesos, Marathon and Chronos in plain HTTP, on this machine",
-    ),
-    { terminal, fail },
-  );
-  registerImport(
-    add("import", "make a program for a cluster from the files of another scheduler"),
-    {
-      ...{ terminal, fail },
-    },
-  );
+  addComingOver(add, terminal);
   registerHelp(program);
   endWithCodes(program, terminal);
+}
+
+/** The commands for users of other schedulers. */
+function addComingOver(add: (name: string, text: string) => Command, terminal: Terminal): void {
+  const door = "accept clients of Mesos, Marathon and Chronos in plain HTTP, on this machine";
+  registerMesosDoor(add("mesos-door", door), { terminal, fail });
+  const imports = "make a program for a cluster from the files of another scheduler";
+  registerImport(add("import", imports), { terminal, fail });
 }
 
 /** Remarks go to stderr, so that programs get only the answer. */

@@ -109,10 +109,7 @@ class World {
     if (before && !before.isOwn) return this.#foreignStep(before, wanted);
     const app = complete(wanted, this.#ports.assign(wanted, before?.servicePorts ?? []));
     const groups = this.#groups.filter((group) => isWithin(id, group.id));
-    const keys = before && changedKeys(before.posted.app, app);
-    const isKept = keys?.every((key) => key === "instances") === true && !this.wish.restarts;
-    const isSame =
-      keys?.length === 0 && JSON.stringify(before?.posted.groups) === JSON.stringify(groups);
+    const { isKept, isSame } = this.#compared(before, { app, groups });
     // A key that Covey refuses does not survive completing, so the app is read again with it.
     const spec = specOf(
       { ...readApp(app), unknown: wanted.unknown },
@@ -122,6 +119,16 @@ class World {
     if (isKept && isSame) return undefined;
     const marathon = this.#record({ app, groups }, { before, isKept, atMs: terms.atMs });
     return { kind: "put", id, before, spec: { ...spec, marathon } };
+  }
+
+  /** `isKept`: the tasks may stay. `isSame`: the definition and its groups are unchanged. */
+  #compared(before: App | undefined, { app, groups }: Posted) {
+    if (!before) return { isKept: false, isSame: false };
+    const keys = changedKeys(before.posted.app, app);
+    return {
+      isKept: keys.every((key) => key === "instances") && !this.wish.restarts,
+      isSame: keys.length === 0 && JSON.stringify(before.posted.groups) === JSON.stringify(groups),
+    };
   }
 
   #foreignStep(before: App, wanted: AppDefinition): Step | undefined {
