@@ -83,7 +83,7 @@ export const subjects: readonly Subject[] = [
   { sources: agent("api/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
   { sources: agent("api/chronos/"), tests: "chronos mesos-clients" },
   { sources: agent("cli/import/ contract/text/ api/marathon/"), tests: "marathon-import" },
-  { sources: agent("api/marathon/"), tests: "marathon-apps marathon-clients" },
+  { sources: agent("api/marathon/"), tests: "marathon-apps marathon-reports marathon-clients" },
   {
     sources: ["console/src/", ...agent("api/console/")],
     tests: "console console-views console-streams",
