@@ -2,27 +2,26 @@
  * A deploy script for Marathon on a real cluster, through `covey mesos-door`: tasks get Marathon's
  * variables and files, and a group keeps its order when the master dies in the middle of it.
  */
-import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
-import { join } from "node:path";
 import { buildTestImage, testImage } from "../../agent/test/docker/engine";
 import { LocalAgents } from "../../scripts/lab/local-agents";
-import { agentBundle } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
+import { Door } from "./door";
+import { type App, marathonScript, patiently, taskIds } from "./marathon-script";
 
 jest.setTimeout(300_000);
 
 const net = "127.78.138";
-const door = `${net}.10:8080`;
+const listen = `${net}.10:8080`;
 const files = { host: `${net}.11`, port: 8080 };
 const cluster = new LocalAgents({
   title: "marathon-apps",
   net,
   mesos: { commandImage: testImage },
 });
-const patiently = { deadlineMs: 120_000, everyMs: 200 };
-let doorProcess: ChildProcess | undefined;
+const door = new Door(cluster, listen);
+const { ask, appOf, deployed } = marathonScript(listen);
 let isGateOpen = false;
 
 /** Serves a script, and a gate that a task waits at. */
@@ -30,34 +29,6 @@ const server = createServer(({ url }, answer) => {
   if (url === "/gate") answer.writeHead(isGateOpen ? 200 : 503).end();
   else answer.end("#!/bin/sh\nmkdir /www; env > /www/env; exec httpd -f -h /www -p $HOST:$PORT0\n");
 });
-
-interface App {
-  readonly version: string;
-  readonly deployments: readonly unknown[];
-  readonly tasks: readonly { id: string; host: string; ports: number[] }[];
-}
-
-async function ask<T>(method: string, path: string, body?: unknown): Promise<T> {
-  const answer = await fetch(`http://${door}/service/marathon/v2/${path}`, {
-    method,
-    ...(body !== undefined && {
-      headers: { "content-type": "application/json" },
-      body: JSON.stringify(body),
-    }),
-  });
-  if (answer.ok) return (await answer.json()) as T;
-  throw new Error(`${answer.status} ${await answer.text()}`);
-}
-
-const appOf = async (id: string): Promise<App> => (await ask<{ app: App }>("GET", `apps${id}`)).app;
-const taskIds = ({ tasks }: App): string[] => tasks.map(({ id }) => id).sort();
-
-function deployed(id: string): Promise<App> {
-  return waitFor({ what: `the deployment of ${id}`, ...patiently }, async () => {
-    const app = await appOf(id);
-    return app.deployments.length === 0 ? app : undefined;
-  });
-}
 
 async function variablesOf({ tasks: [task] }: App): Promise<Record<string, string>> {
   const text = await (await fetch(`http://${task?.host}:${task?.ports[0]}/env`)).text();
@@ -86,22 +57,11 @@ beforeAll(async () => {
   await once(server.listen(files), "listening");
   await cluster.startAll();
   const { name: master } = await cluster.master();
-  const { dataDir = "" } = cluster.agents.find(({ name }) => name !== master) ?? {};
-  const words = [
-    agentBundle,
-    "mesos-door",
-    "--listen",
-    door,
-    "--config",
-    join(dataDir, "agent.json"),
-  ];
-  const started = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
-  doorProcess = started;
-  await once(started.stdout, "data");
+  await door.open(cluster.agents.find(({ name }) => name !== master)?.name ?? "");
 });
 
 afterAll(async () => {
-  if (doorProcess?.kill("SIGKILL")) await once(doorProcess, "exit");
+  await door.close();
   server.close();
   await cluster.close();
 });
