@@ -203,7 +203,7 @@ function laidOut(node: Node, place: Place): string {
 function block({ kind, entries, flat }: Block, indent: string): string {
   if (entries.length === 0) return flat;
   const inner = `${indent}  `;
-  const lines = isNumbers(entries) ? filledLines(nodesOf(entries), inner) : linesOf(entries, inner);
+  const lines = isNumbers(entries) ? filledLines(entries, inner) : linesOf(entries, inner);
   return kind === "list" ? `[\n${lines}${indent}]` : `{\n${lines}${indent}}`;
 }
 
@@ -220,17 +220,23 @@ function linesOf(entries: readonly Entry[], indent: string): string {
 }
 
 function isNumbers(entries: readonly Entry[]): boolean {
-  return entries.every(
-    ({ key, node, comments }) => key === undefined && node?.kind === "number" && !comments.length,
-  );
+  const nodes = nodesOf(entries);
+  const isList = entries.every(({ key }) => key === undefined);
+  return isList && nodes.length > 0 && nodes.every(({ kind }) => kind === "number");
 }
 
-function filledLines(numbers: readonly Node[], indent: string): string {
+/** Numbers share a line, and a comment begins a new one. */
+function filledLines(entries: readonly Entry[], indent: string): string {
   const lines: string[] = [];
-  for (const { flat } of numbers) {
-    const longer = `${lines.at(-1) ?? ""} ${flat},`;
-    if (lines.length > 0 && longer.length <= lineWidth) lines[lines.length - 1] = longer;
-    else lines.push(`${indent}${flat},`);
+  let isOpen = false;
+  for (const { comments, node } of entries) {
+    lines.push(...comments.map((text) => comment(text, indent).trimEnd()));
+    isOpen &&= comments.length === 0;
+    if (!node) continue;
+    const longer = `${lines.at(-1) ?? ""} ${node.flat},`;
+    if (isOpen && longer.length <= lineWidth) lines[lines.length - 1] = longer;
+    else lines.push(`${indent}${node.flat},`);
+    isOpen = true;
   }
   return `${lines.join("\n")}\n`;
 }
@@ -258,7 +264,8 @@ function assignment(left: string, node: Node, indent: string): string {
   const place = { indent, before: indent.length + widthOf(left) + 1, after: 1 };
   const hasShortKey = left.endsWith(":") && widthOf(left) <= 5;
   const staysBeside = hasShortKey || node.kind === "number" || node.kind === "fixed";
-  if (staysBeside || fits(firstPiece(node), { ...place, after: 0 }))
+  const isKeyCall = left.startsWith("[literal(");
+  if ((staysBeside && !isKeyCall) || fits(firstPiece(node), { ...place, after: 0 }))
     return `${indent}${left} ${laidOut(node, place)}`;
   const inner = `${indent}  `;
   return `${indent}${left}\n${inner}${laidOut(node, { indent: inner, before: inner.length, after: 1 })}`;
@@ -272,6 +279,7 @@ function firstPiece(node: Node): string {
 
 function isShortCall([only, second]: readonly Node[]): boolean {
   if (!only) return true;
+  if (only.flat.startsWith("`")) return false;
   return (
     !second &&
     (only.kind === "number" ||
