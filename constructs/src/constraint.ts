@@ -56,10 +56,46 @@ export class Constraint {
     return new Constraint(attribute, "UNLIKE", patternOf(pattern));
   }
 
+  /**
+   * Only those of the nodes, such as `cluster.nodes`, whose address matches the regular expression.
+   * @throws Error if none does, or if an address is known only at the deploy
+   */
+  static atAddress(
+    nodes: readonly { readonly name: string; readonly address: string }[],
+    pattern: string,
+  ): Constraint {
+    const names = namesAt(nodes, pattern);
+    if (names.length > 0) return Constraint.like("node", names.join("|"));
+    const all = nodes.map(({ address }) => address).join(", ") || "none";
+    throw new Error(
+      `Constraint.atAddress: no node's address matches '${pattern}': add that node first, or name one of the addresses (${all})`,
+    );
+  }
+
+  /**
+   * Keeps instances off those of the nodes whose address matches the regular expression.
+   * @throws Error if an address is known only at the deploy
+   */
+  static notAtAddress(
+    nodes: readonly { readonly name: string; readonly address: string }[],
+    pattern: string,
+  ): Constraint {
+    return Constraint.unlike("node", namesAt(nodes, pattern).join("|"));
+  }
+
   /** At most `count` instances with the same value. */
   static maxPer(attribute: string, count: number): Constraint {
     return new Constraint(attribute, "MAX_PER", counted("maxPer", count));
   }
+}
+
+function namesAt(nodes: Parameters<typeof Constraint.atAddress>[0], pattern: string): string[] {
+  if ([pattern, ...nodes.map(({ address }) => address)].some((one) => isLate(one)))
+    throw new Error(
+      `a constraint on the address '${pattern}' needs addresses that are known before the deploy: use Constraint.like("node", NAME)`,
+    );
+  const expression = new RegExp(`^(?:${pattern})$`);
+  return nodes.filter(({ address }) => expression.test(address)).map(({ name }) => name);
 }
 
 function patternOf(text: string): string {

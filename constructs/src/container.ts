@@ -47,6 +47,13 @@ export interface ContainerOptions {
    */
   readonly marathonVariables?: boolean | Late;
   /**
+   * Kernel parameters that each container has for itself, such as `net.core.somaxconn`.
+   * @default Docker's
+   */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** A runtime that Docker has on the nodes, such as `runsc`. @default Docker's */
+  readonly runtime?: string;
+  /**
    * Directories in memory, path to size. Their content counts as the instance's memory.
    * @default none
    */
@@ -89,7 +96,7 @@ export interface ContainerOptions {
  */
 export function containerConfig(title: string, options: ContainerOptions): ServiceContainer {
   checkMounts(title, options);
-  const { shm, tmpfs, volumes, logs, ulimits, extraHosts, ...words } = options;
+  const { shm, tmpfs, volumes, logs, ulimits, extraHosts, sysctls, ...words } = options;
   const { capAdd, capDrop, stopSignal, devices, dnsSearch, entrypoint, logDriver, ...same } = words;
   return {
     ...same,
@@ -100,13 +107,20 @@ export function containerConfig(title: string, options: ContainerOptions): Servi
     ...(dnsSearch && { dnsSearch: listOf(dnsSearch) }),
     ...(entrypoint && { entrypoint: listOf(entrypoint) }),
     ...(ulimits && { ulimits: itemsOf(ulimits) }),
-    ...(extraHosts && { extraHosts: mapOf(extraHosts) }),
+    ...mapsConfig({ extraHosts, sysctls }),
     ...(shm && { shmMib: shm.toMebibytes() }),
     ...(tmpfs && {
       tmpfs: Object.entries(tmpfs).map(([path, size]) => ({ path, sizeMib: size.toMebibytes() })),
     }),
     ...(volumes && { volumes: itemsOf(volumes) }),
     ...outputConfig({ logs, logDriver }),
+  };
+}
+
+function mapsConfig({ extraHosts, sysctls }: Given<"extraHosts" | "sysctls">): ServiceContainer {
+  return {
+    ...(extraHosts && { extraHosts: mapOf(extraHosts) }),
+    ...(sysctls && { sysctls: mapOf(sysctls) }),
   };
 }
 
@@ -119,7 +133,10 @@ function withoutPrefix(prefix: string, name: string): string {
   return name.startsWith(prefix) ? name.slice(prefix.length) : name;
 }
 
-function outputConfig({ logs, logDriver }: Outputs): Pick<ServiceContainer, "logs" | "logDriver"> {
+function outputConfig({
+  logs,
+  logDriver,
+}: Given<"logs" | "logDriver">): Pick<ServiceContainer, "logs" | "logDriver"> {
   return {
     ...(logDriver && {
       logDriver: { name: logDriver.name, options: mapOf(logDriver.options) },
@@ -128,7 +145,9 @@ function outputConfig({ logs, logDriver }: Outputs): Pick<ServiceContainer, "log
   };
 }
 
-type Outputs = { readonly [K in "logs" | "logDriver"]: ContainerOptions[K] | undefined };
+type Given<Keys extends keyof ContainerOptions> = {
+  readonly [K in Keys]: ContainerOptions[K] | undefined;
+};
 
 function checkMounts(title: string, { tmpfs = {}, volumes = [] }: ContainerOptions): void {
   const mounts = isLate(volumes) ? [] : volumes;

@@ -35,7 +35,7 @@ export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export { Role } from "./role";
 export type { RoleAmounts, RoleProps } from "./role";
 export { Schedule } from "./schedule";
-export { secretVariable } from "./secret-variable";
+export { secretVariable, textVariable } from "./secret-variable";
 export type { ServicePort } from "./ports";
 export type { SshOptions } from "./ssh";
 export { Hdfs } from "./systems/hadoop/hdfs/hdfs";

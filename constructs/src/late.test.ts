@@ -242,6 +242,8 @@ describe("whatever Terraform knows only later", () => {
       ulimits: [{ name: "core", soft: 1, hard: 2 }],
       cpuHardLimit: false,
       marathonVariables: true,
+      sysctls: { "net.core.somaxconn": "9" },
+      runtime: "runc",
       tmpfs: { "/t": MiB },
       volumes: [{ source: "/s", target: "/d", readOnly: true }],
       devices: ["/dev/fuse"],

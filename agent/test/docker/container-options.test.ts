@@ -80,6 +80,33 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     expect((await containers.look(spec.id))?.spec).toEqual(spec);
   });
 
+  it("have kernel parameters of their own", async () => {
+    const spec = engine.task("sysctls", {
+      command: ["cat", "/proc/sys/net/core/somaxconn", "/proc/sys/kernel/msgmax"],
+      container: {
+        sysctls: [
+          { name: "kernel.msgmax", value: "4321" },
+          { name: "net.core.somaxconn", value: "1234" },
+        ],
+      },
+    });
+    const id = await containers.create(spec);
+    await containers.start(id);
+    await eventually("its words", 20_000, () => docker("logs", id).includes("4321") || undefined);
+    expect(docker("logs", id).split("\n")).toEqual(["1234", "4321"]);
+  });
+
+  it("run with the runtime that they name, and fail if the node lacks it", async () => {
+    const runtime = "io.containerd.runc.v2";
+    const spec = engine.task("runtime", { command: ["echo", "ran"], container: { runtime } });
+    const id = await containers.create(spec);
+    await containers.start(id);
+    await eventually("its word", 20_000, () => docker("logs", id).includes("ran") || undefined);
+    expect(engine.inspect(spec, ".HostConfig.Runtime")).toBe(runtime);
+    const lacking = engine.task("lacking", { container: { runtime: "absent" } });
+    await expect(containers.create(lacking)).rejects.toThrow(/runtime.*absent/);
+  });
+
   it("send their output through the log driver that they name, and can still be read", async () => {
     const options = [{ name: "syslog-address", value: "udp://127.77.3.7:51400" }];
     const spec = engine.task("sent", {

@@ -190,8 +190,18 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
     ...hostsOf(spec, place),
     ...logConfigOf(options),
     ...rightsOf(options),
+    ...kernelOf(options),
     ...devicesOf(options, given),
     ...mountsOf(options, given, spec.provision?.sandbox !== undefined),
+  };
+}
+
+function kernelOf({ sysctls, runtime }: ContainerOptions): HostConfig {
+  return {
+    ...(sysctls && {
+      Sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name, value])),
+    }),
+    ...(runtime !== undefined && { Runtime: runtime }),
   };
 }
 

@@ -44,6 +44,16 @@ export const containerPatterns = {
     regex: /^[a-z][\w-]{0,63}$/,
     rule: "an option of the log driver, such as syslog-address",
   },
+  /** The kernel keeps these for each namespace, so they do not change the node. */
+  sysctl: {
+    regex:
+      /^(net\.[\w.-]{1,120}|fs\.mqueue\.\w{1,40}|kernel\.(msg(max|mnb|mni)|sem|shm(all|max|mni|_rmid_forced)))$/,
+    rule: "a kernel parameter that each container has for itself: net.*, fs.mqueue.*, kernel.msg*, kernel.sem or kernel.shm*",
+  },
+  runtime: {
+    regex: /^[A-Za-z0-9][\w.-]{0,127}$/,
+    rule: "the name of a runtime of Docker's, such as runsc or io.containerd.wasmedge.v1",
+  },
   network: {
     regex: /^(?!(host|bridge|default)$)[A-Za-z0-9][A-Za-z0-9_.-]{0,127}$/,
     rule: "the name of a Docker network that someone made on the nodes, or none; for the node's own network there is `network`",
@@ -164,6 +174,23 @@ export const containerFields = {
     wire: 22,
     since: "0.3.0",
     says: "Sets `HOST`, `PORT` and `PORT_<container port>` behind a bridge too, as Marathon does. They name the node's address and ports, on which the process cannot listen.",
+  }),
+  sysctls: pairs({
+    optional: true,
+    wire: 23,
+    since: "0.3.0",
+    names: ["name", "value"],
+    keys: patterns.sysctl,
+    of: text({ min: 1, max: 256 }),
+    max: limits.listed,
+    says: "Kernel parameters of the container, such as `net.core.somaxconn`. On the node's network, Docker refuses those of `net`.",
+  }),
+  runtime: text({
+    optional: true,
+    wire: 24,
+    since: "0.3.0",
+    pattern: patterns.runtime,
+    says: "The runtime with which Docker starts the container, such as `runsc`. The node must have it. Default: Docker's.",
   }),
   tmpfs: list({
     optional: true,

@@ -1737,6 +1737,10 @@ export interface ServiceContainer {
   */
   readonly readOnlyRoot?: boolean | cdktf.IResolvable;
   /**
+  * The runtime with which Docker starts the container, such as `runsc`. The node must have it. Default: Docker's.
+  */
+  readonly runtime?: string;
+  /**
   * Size of `/dev/shm`. Default: 64.
   */
   readonly shmMib?: number;
@@ -1744,6 +1748,10 @@ export interface ServiceContainer {
   * The signal that asks the process to end, such as `INT`. Default: the image's, or `TERM`.
   */
   readonly stopSignal?: string;
+  /**
+  * Kernel parameters of the container, such as `net.core.somaxconn`. On the node's network, Docker refuses those of `net`.
+  */
+  readonly sysctls?: { [key: string]: string };
   /**
   * Directories in memory.
   */
@@ -1787,8 +1795,10 @@ export function serviceContainerToTerraform(struct?: ServiceContainer | cdktf.IR
     network: cdktf.stringToTerraform(struct!.network),
     pids_limit: cdktf.numberToTerraform(struct!.pidsLimit),
     read_only_root: cdktf.booleanToTerraform(struct!.readOnlyRoot),
+    runtime: cdktf.stringToTerraform(struct!.runtime),
     shm_mib: cdktf.numberToTerraform(struct!.shmMib),
     stop_signal: cdktf.stringToTerraform(struct!.stopSignal),
+    sysctls: cdktf.hashMapper(cdktf.stringToTerraform)(struct!.sysctls),
     tmpfs: cdktf.listMapper(serviceContainerTmpfsToTerraform, false)(struct!.tmpfs),
     ulimits: cdktf.listMapper(serviceContainerUlimitsToTerraform, false)(struct!.ulimits),
     user: cdktf.stringToTerraform(struct!.user),
@@ -1894,6 +1904,12 @@ export function serviceContainerToHclTerraform(struct?: ServiceContainer | cdktf
       type: "simple",
       storageClassType: "boolean",
     },
+    runtime: {
+      value: cdktf.stringToHclTerraform(struct!.runtime),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
     shm_mib: {
       value: cdktf.numberToHclTerraform(struct!.shmMib),
       isBlock: false,
@@ -1905,6 +1921,12 @@ export function serviceContainerToHclTerraform(struct?: ServiceContainer | cdktf
       isBlock: false,
       type: "simple",
       storageClassType: "string",
+    },
+    sysctls: {
+      value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(struct!.sysctls),
+      isBlock: false,
+      type: "map",
+      storageClassType: "stringMap",
     },
     tmpfs: {
       value: cdktf.listMapperHcl(serviceContainerTmpfsToHclTerraform, false)(struct!.tmpfs),
@@ -2020,6 +2042,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.readOnlyRoot = this._readOnlyRoot;
     }
+    if (this._runtime !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.runtime = this._runtime;
+    }
     if (this._shmMib !== undefined) {
       hasAnyValues = true;
       internalValueResult.shmMib = this._shmMib;
@@ -2027,6 +2053,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     if (this._stopSignal !== undefined) {
       hasAnyValues = true;
       internalValueResult.stopSignal = this._stopSignal;
+    }
+    if (this._sysctls !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.sysctls = this._sysctls;
     }
     if (this._tmpfs?.internalValue !== undefined) {
       hasAnyValues = true;
@@ -2070,8 +2100,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       this._network = undefined;
       this._pidsLimit = undefined;
       this._readOnlyRoot = undefined;
+      this._runtime = undefined;
       this._shmMib = undefined;
       this._stopSignal = undefined;
+      this._sysctls = undefined;
       this._tmpfs.internalValue = undefined;
       this._ulimits.internalValue = undefined;
       this._user = undefined;
@@ -2100,8 +2132,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       this._network = value.network;
       this._pidsLimit = value.pidsLimit;
       this._readOnlyRoot = value.readOnlyRoot;
+      this._runtime = value.runtime;
       this._shmMib = value.shmMib;
       this._stopSignal = value.stopSignal;
+      this._sysctls = value.sysctls;
       this._tmpfs.internalValue = value.tmpfs;
       this._ulimits.internalValue = value.ulimits;
       this._user = value.user;
@@ -2350,6 +2384,22 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     return this._readOnlyRoot;
   }
 
+  // runtime - computed: false, optional: true, required: false
+  private _runtime?: string;
+  public get runtime() {
+    return this.getStringAttribute('runtime');
+  }
+  public set runtime(value: string) {
+    this._runtime = value;
+  }
+  public resetRuntime() {
+    this._runtime = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get runtimeInput() {
+    return this._runtime;
+  }
+
   // shm_mib - computed: false, optional: true, required: false
   private _shmMib?: number;
   public get shmMib() {
@@ -2380,6 +2430,22 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get stopSignalInput() {
     return this._stopSignal;
+  }
+
+  // sysctls - computed: false, optional: true, required: false
+  private _sysctls?: { [key: string]: string };
+  public get sysctls() {
+    return this.getStringMapAttribute('sysctls');
+  }
+  public set sysctls(value: { [key: string]: string }) {
+    this._sysctls = value;
+  }
+  public resetSysctls() {
+    this._sysctls = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get sysctlsInput() {
+    return this._sysctls;
   }
 
   // tmpfs - computed: false, optional: true, required: false
