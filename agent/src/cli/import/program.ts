@@ -32,9 +32,10 @@ interface Secret {
   readonly name: string;
   readonly variable: string;
   readonly source: string;
+  readonly declare: "secretVariable" | "textVariable";
 }
 
-const functions = ["dependOn", "literal", "secretVariable"];
+const functions = ["dependOn", "literal", "secretVariable", "textVariable"];
 const reservedWords =
   "arguments await break case catch class cluster const continue debugger default delete do else enum eval export exports extends false finally for function if implements import in instanceof interface let module new null package private protected public require return static super switch this throw true try typeof undefined var void while with yield";
 /** Terraform refuses these names for variables. */
@@ -102,14 +103,16 @@ export class Program {
   secret(wanted: string, source: string, value?: string): Expression {
     const known = value === undefined ? undefined : this.secretsByValue.get(value);
     if (known) return known;
-    const words = wordsOf(wanted).join("_").slice(0, 60);
-    const plain = /^[a-z]/.test(words) ? words : `secret_${words}`;
-    const name = unused(plain, "_", this.secretNames);
-    const variable = this.identifier(name);
-    this.secrets.push({ name, variable, source });
-    if (value !== undefined) this.secretsByValue.set(value, named(variable));
+    const variable = this.declared(wanted, source, "secretVariable");
+    if (value !== undefined) this.secretsByValue.set(value, variable);
     if (value !== undefined && isDistinctive(value)) this.distinctive.push(value);
-    return named(variable);
+    return variable;
+  }
+
+  /** A variable of Terraform for a value that the files leave open. */
+  input(wanted: string, source: string): Expression {
+    const isHidden = isSecret(wanted, "any value");
+    return this.declared(wanted, source, isHidden ? "secretVariable" : "textVariable");
   }
 
   /** Splits variables into the props `env` and `secretEnv`. */
@@ -168,8 +171,8 @@ export class Program {
     const inBody = namesIn(this.statements.map(({ value }) => value));
     const constants = this.constants.filter(({ variable = "" }) => inBody.has(variable));
     const secrets = this.secrets.filter(({ variable }) => inBody.has(variable));
-    const declared = secrets.map(({ name, variable }) => ({
-      value: call("secretVariable", named("cluster"), name),
+    const declared = secrets.map(({ name, variable, declare }) => ({
+      value: call(declare, named("cluster"), name),
       variable,
       comments: [],
       isAttached: true,
@@ -189,6 +192,15 @@ export class Program {
       ),
       variables: secrets.map(({ name }) => name),
     };
+  }
+
+  private declared(wanted: string, source: string, declare: Secret["declare"]): Expression {
+    const words = wordsOf(wanted).join("_").slice(0, 60);
+    const plain = /^[a-z]/.test(words) ? words : `secret_${words}`;
+    const name = unused(plain, "_", this.secretNames);
+    const variable = this.identifier(name);
+    this.secrets.push({ name, variable, source, declare });
+    return named(variable);
   }
 
   private withoutPasswords(text: string): string {

@@ -28,6 +28,7 @@ export function containerFields(context: Context, member: Member, ownName?: stri
     pidsLimit: (limits.pids ?? 0) > 1 ? limits.pids : undefined,
     ...processFields(member),
     ...loggingFields(context, member),
+    sysctls: sysctlsOf(context, member),
     ...fromOtherKeys(member),
   };
 }
@@ -63,10 +64,20 @@ function processFields(member: Member): Fields {
   });
   if (service.privileged === true)
     notes.todo("privileged", "Covey has no such containers; use capAdd and devices");
-  for (const name of service.sysctls.keys()) notes.todo(`sysctls ${name}`, "Covey sets none");
   if (service.platform !== undefined)
     notes.add("platform", "each node runs the image for its own processor");
   return { stopSignal, ulimits: filled(ulimits), extraHosts: filled(Object.fromEntries(hosts)) };
+}
+
+function sysctlsOf({ texts }: Context, member: Member): Fields | undefined {
+  const all = [...member.service.sysctls].flatMap(([name, text]) => {
+    if (!valid(member, "sysctls", name, containerPatterns.sysctl)) return [];
+    const value = texts.plain(member, `sysctls ${name}`, text);
+    if (value !== "") return [[name, value] as const];
+    member.notes.todo(`sysctls ${name}`, "it is left out, because it has no value");
+    return [];
+  });
+  return filled(Object.fromEntries(all));
 }
 
 function loggingFields({ texts }: Context, member: Member): Fields {
@@ -93,7 +104,11 @@ function fromOtherKeys({ service, notes }: Member): Fields {
   const fields = {
     devices: take("devices", (text) => /^(\/dev\/[^:]+)(?::\1(?::rwm)?)?$/.exec(text)?.[1]),
     dnsSearch: take("dns_search", (text) => containerPatterns.hostName.regex.exec(text)?.[0]),
+    runtime: take("runtime", (text) => containerPatterns.runtime.regex.exec(text)?.[0])?.[0],
   };
+  if (fields.runtime !== undefined)
+    notes.add("runtime", "Docker must have it on every node that may run the service");
   noteOtherKeys(notes, [...rest], "todo");
-  return fields;
+  // Docker's init is a program for Linux, which would take the place of the WebAssembly module.
+  return /wasm|\.spin\./.test(fields.runtime ?? "") ? { ...fields, init: false } : fields;
 }

@@ -23,6 +23,7 @@ const harmless: readonly (readonly [RegExp, string])[] = [
 
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/^networks\..*address$/, "a container has no fixed address; use the name of its link"],
+  [/^runtime$/, "it must be a runtime's name, such as runsc"],
   [/^volumes_from/, "mount the same volumes here"],
   [/^gpus|^deploy\.resources\.reservations\.devices/, "ask for GPUs by the prop gpus"],
 ];

@@ -7,6 +7,7 @@ import {
 import type { Program } from "../program";
 import { isSecret } from "../secrets";
 import type { Member } from "./context";
+import { isCutPassword } from "./load/cut-password";
 import type { Part, Text } from "./load/model";
 
 /**
@@ -45,6 +46,14 @@ export class Texts {
 
   /** undefined: no part is a secret or a variable that the user must still give. */
   private withVariables(member: Member, key: string, text: Text): string | Expression | undefined {
+    const why = "has a $ before a name that is not set, so that part is lost, as in Compose";
+    if (text.parts.length > 1 && isCutPassword(key, text)) {
+      member.notes.add(key, `a password ${why}: write $$ for a dollar sign`);
+      return undefined;
+    }
+    for (const { variable } of text.parts)
+      if (variable?.isCut)
+        member.notes.add(key, `the value of ${variable.name} ${why}: put it in single quotes`);
     const secrets = text.parts.map((part) => this.secretOf(part, key));
     const parts = text.parts.filter((_, index) => !secrets[index]);
     this.plain(member, key, { ...text, parts });

@@ -216,13 +216,51 @@ test("Swarm's deploy gives instances, constraints and limits", () => {
 });
 
 test("each key without a match is a comment in its service and a line of the summary", () => {
-  const lost = { privileged: true, sysctls: { a: "1" }, tty: true, runtime: "secret-value" };
+  const lost = { privileged: true, sysctls: { a: "1" }, tty: true, runtime: "/secret-value" };
   const { of, summary, program } = imported({ web: { image, ...lost } });
   for (const key of Object.keys(lost)) {
     expect(of("web")).toContain(key);
     expect(summary).toContainEqual(expect.stringMatching(`^web: (TODO )?${key}`));
   }
   expect(program + summary.join()).not.toContain("secret-value");
+});
+
+test("sysctls and a runtime become options of the container, but no parameter of the node", () => {
+  const { of, todos, summary } = imported({
+    vpn: { image, sysctls: ["net.ipv4.ip_forward=1", "vm.swappiness=0"], runtime: "runsc" },
+    wasm: { image, runtime: "io.containerd.wasmedge.v1" },
+  });
+  expect(of("vpn")).toContain('sysctls: { "net.ipv4.ip_forward": "1" }, runtime: "runsc"');
+  expect(of("vpn")).not.toContain("init:");
+  expect(of("wasm")).toMatch(/init: false, runtime: "io.containerd.wasmedge.v1"/);
+  expect(todos).toEqual([expect.stringContaining("'vm.swappiness' is left out")]);
+  expect(summary).toContainEqual(expect.stringMatching(/^wasm: runtime: Docker must have it/));
+});
+
+describe("a dollar sign inside a password (docker/compose#11058)", () => {
+  it.each<[string, object, string]>([
+    ["a variable", { environment: { PASSWORD: "${PASSWORD}" } }, 'PASSWORD="qzx$wvk"'],
+    ["a command", { command: "serve -a ${PASSWORD}" }, "PASSWORD=qzx$WVK"],
+    ["an env_file", { env_file: ".env" }, "PASSWORD=qzx${wvk}"],
+    ["its start", { env_file: ".env" }, "PASSWORD=$wvk"],
+    ["a URL", { environment: { DB: "${URL}" } }, "URL=pg://u:qzx$wvk@db"],
+    ["the compose file", { environment: { PASSWORD: "qzx$wvk" } }, ""],
+    ["a URL of the compose file", { command: "serve pg://u:qzx$wvk@db" }, ""],
+  ])("shows no part of it, in %s", (_, service, env) => {
+    const { program, summary } = imported({ web: { image, ...service } }, {}, { ".env": env });
+    expect(program + summary.join()).not.toMatch(/qzx|wvk/i);
+    expect(summary).toContainEqual(
+      expect.stringContaining("has a $ before a name that is not set"),
+    );
+  });
+
+  it("keeps the value that Compose gives, and still names a password that is not set", () => {
+    const environment = { PASSWORD: "${PASSWORD}", TOKEN: "Bearer ${API_TOKEN}", DB: "${URL}" };
+    const env = "PASSWORD=qzx$wvk\nURL=pg://u:${DB_PASSWORD}@db";
+    const { values, variables } = imported({ web: { image, environment } }, {}, { ".env": env });
+    expect([...values]).toEqual([["password", "qzx"]]);
+    expect(variables).toEqual(["password", "api_token", "db_password"]);
+  });
 });
 
 describe("passwords", () => {

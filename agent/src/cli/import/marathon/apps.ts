@@ -5,6 +5,8 @@ import { flatten } from "../../../api/marathon/groups";
 import { serviceNameOf } from "../../../api/marathon/names";
 import { toService, type Translation } from "../../../api/marathon/to-service";
 import { serviceSchema } from "../../../contract/index";
+import { addressPattern } from "./addresses";
+import { hasOtherTemplate } from "./placeholders";
 
 export interface ImportedApp extends Translation {
   readonly app: AppDefinition;
@@ -51,18 +53,19 @@ export function importApps(json: unknown): ImportedApps {
   return { apps, leftOut, groups };
 }
 
-/** No node's name has a dot, so a constraint on a host's address matches none. */
+/** No node's name has a dot, so a constraint on a host's domain name matches none. */
 function sharpened(finding: Finding, { constraints }: AppDefinition): Finding {
   const [, index] = /^constraints\[(\d+)\]$/.exec(finding.path) ?? [];
-  const [field = "", , value = ""] = constraints[Number(index)] ?? [];
+  const [field = "", operator = "", value = ""] = constraints[Number(index)] ?? [];
   if (!/^@?hostname$/.test(field) || !/\w\\?\.\w/.test(value)) return finding;
+  if (finding.kind !== "refused" && addressPattern(operator, value) !== undefined)
+    return { ...finding, why: `it is compared with the addresses of the cluster's nodes` };
   return { ...finding, kind: "refused", why: `write the node's name in place of ${value}` };
 }
 
-/** Teams often keep a template, which their deploy script fills in. */
 function placeholders({ container }: AppDefinition): Finding[] {
-  if (!/[$<{]/.test(container?.docker?.image ?? "")) return [];
-  const why = "it has a placeholder, which nothing replaces: write the image's name";
+  if (!hasOtherTemplate(container?.docker?.image ?? "")) return [];
+  const why = "it has a template, which nothing replaces: write the image's name";
   return [{ path: "container.docker.image", why, kind: "refused" }];
 }
 

@@ -7,6 +7,7 @@ import { provisionLimits } from "../../../contract/index";
 import type { Fields } from "../../../contract/text/typescript";
 import { errorMessage } from "../../../model/error-message";
 import { type Artifact, noDigest, sandboxDirectory } from "../../../model/task/provision";
+import { disguised } from "./placeholders";
 
 export interface FetchedFiles {
   readonly artifacts: readonly (Fields & { readonly url: string })[];
@@ -37,6 +38,10 @@ export function fetchedFiles(app: AppDefinition): FetchedFiles {
     try {
       if (index >= provisionLimits.artifacts)
         throw new Error(`a service has at most ${provisionLimits.artifacts} artifacts`);
+      if (file.extract && /(?:[>}]|\$[A-Z][A-Z\d_]*)$/.test(file.uri)) {
+        const why = "the URL ends with a placeholder, so the file is not unpacked";
+        findings.push({ path: `${key}[${index}]`, why, kind: "changed" });
+      }
       return artifactsOf(file);
     } catch (error) {
       findings.push({ path: `${key}[${index}]`, why: reasonOf(error), kind: "refused" });
@@ -71,7 +76,9 @@ function artifactsOf({
   destPath,
   ...how
 }: AppDefinition["fetch"][number]): readonly Artifact[] {
-  return uriArtifacts([{ value: uri, ...how, ...(destPath && { output_file: destPath }) }], "");
+  const { url: value, restore } = disguised(uri);
+  const all = uriArtifacts([{ value, ...how, ...(destPath && { output_file: destPath }) }], "");
+  return all.map((one) => ({ ...one, url: restore(one.url), path: restore(one.path) }));
 }
 
 /** Mesos read the login for a private registry from such a file of the node. */

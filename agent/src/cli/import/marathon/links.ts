@@ -14,6 +14,8 @@ export interface Links {
   /** A text names a service that is defined elsewhere. */
   readonly links: ReadonlyMap<string, ImportedApp | string>;
   readonly findings: readonly Finding[];
+  /** The client's service, with links in place of the service ports at localhost. */
+  readonly service: ImportedApp["service"];
 }
 
 const clusterName =
@@ -24,7 +26,9 @@ export function linksAmong(apps: readonly ImportedApp[]): (client: ImportedApp) 
   const known = new Map(apps.flatMap(destinationsOf));
   const servicePorts = new Map(
     apps.flatMap((one) =>
-      one.app.ports.map(({ servicePort }) => [String(servicePort), one] as const),
+      one.app.ports.flatMap(({ servicePort }) =>
+        servicePort === 0 ? [] : [[String(servicePort), one] as const],
+      ),
     ),
   );
   return (client) => {
@@ -42,8 +46,45 @@ export function linksAmong(apps: readonly ImportedApp[]): (client: ImportedApp) 
       if (moved !== undefined)
         note("refused", `${host} leads to the container's own ports: ${moved}`);
     }
-    return { links, findings: [...findings, ...localUses(client, servicePorts)] };
+    const service = withoutLocalhost(client.service, (port, path) => {
+      const target = servicePorts.get(port);
+      const own = target?.app.ports.findIndex((one) => String(one.servicePort) === port) ?? -1;
+      const to = target?.service.ports?.[own]?.containerPort;
+      if (!target || target === client || !to) return undefined;
+      const host = target.service.name;
+      const isFree = links.has(host) ? links.get(host) === target : links.size < limits.links;
+      if (!isFree) return undefined;
+      links.set(host, target);
+      const why = `the link ${host}:${to} takes the place of localhost:${port}`;
+      findings.push({ path, why, kind: "changed" });
+      return { host, port: to };
+    });
+    const left = localUses({ ...client, service }, servicePorts);
+    return { links, service, findings: [...findings, ...left] };
   };
+}
+
+/** Rewrites `localhost:PORT`, and pairs of variables such as `DB_HOST` and `DB_PORT`. */
+function withoutLocalhost(
+  service: ImportedApp["service"],
+  linkFor: (port: string, path: string) => { host: string; port: number } | undefined,
+): ImportedApp["service"] {
+  const rewritten = (text: string, path: string): string =>
+    text.replace(/(?<![\w.-])(?:localhost|127\.0\.0\.1):(\d+)\b/g, (all, port: string) => {
+      const link = linkFor(port, path);
+      return link ? `${link.host}:${link.port}` : all;
+    });
+  const env = new Map(
+    Object.entries(service.env ?? {}).map(([name, text]) => [name, rewritten(text, `env.${name}`)]),
+  );
+  for (const [name, text] of env) {
+    if (!name.endsWith("HOST") || !["localhost", "127.0.0.1"].includes(text)) continue;
+    const portName = name.replace(/HOST$/, "PORT");
+    const link = linkFor(env.get(portName) ?? "", `env.${name}`);
+    if (link) env.set(name, link.host).set(portName, String(link.port));
+  }
+  const command = service.command?.map((word) => rewritten(word, "cmd"));
+  return { ...service, env: Object.fromEntries(env), ...(command && { command }) };
 }
 
 /** The HAProxy bridge served every service port at localhost of every node. */

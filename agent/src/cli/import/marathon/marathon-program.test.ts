@@ -138,10 +138,10 @@ it.each<[unknown, RegExp]>([
 
 it.each<[object, string]>([
   [{ cpu: 2 }, "TODO cpu: Marathon has no such key"],
-  [{ container: { docker: { image: "a:$TAG" } } }, "TODO container.docker.image: it has a place"],
+  [{ container: { docker: { image: "a:$(tag)" } } }, "TODO container.docker.image: it has a templ"],
   [{ dependencies: ["/db"] }, "does not wait for /db"],
   [
-    { constraints: [["hostname", "LIKE", "10.0.0.1"]] },
+    { constraints: [["hostname", "LIKE", "a.example"]] },
     "TODO constraints[0]: write the node's name",
   ],
   [{ uris: ["hdfs://a/b"] }, "TODO uris[0]: 'hdfs://a/b' cannot be fetched"],
@@ -237,4 +237,72 @@ describe("load balancers", () => {
     expect(text).toContain('service: "a--admin"');
     expect(text).toContain("/lb is left out: it is marathon-lb");
   });
+});
+
+describe("constraints on the host name", () => {
+  const constrained = (...constraint: string[]) => app("a", { constraints: [constraint] });
+
+  it.each([
+    ["CLUSTER", "10.0.0.1", String.raw`atAddress(cluster.nodes, "10\\.0\\.0\\.1")`],
+    ["LIKE", "10.0.0.[12]", 'atAddress(cluster.nodes, "10.0.0.[12]")'],
+    ["UNLIKE", "10.0.0.1", 'notAtAddress(cluster.nodes, "10.0.0.1")'],
+  ])("compare %s %s with the nodes' addresses", (operator, value, code) => {
+    const text = oneLine(constrained("hostname", operator, value));
+    expect(text).toContain(`Constraint.${code}`);
+    expect(text).not.toContain("TODO");
+  });
+
+  it("leave a domain name to the user, and another attribute as it is", () => {
+    expect(oneLine(constrained("hostname", "CLUSTER", "a1.example.org"))).toContain("TODO");
+    expect(oneLine(constrained("ip", "CLUSTER", "10.0.0.1"))).toContain(
+      'cluster("ip", "10.0.0.1")',
+    );
+  });
+});
+
+describe("placeholders", () => {
+  const withImage = (id: string, image: string, more = {}) => ({
+    id,
+    container: { docker: { image } },
+    ...more,
+  });
+
+  it("become variables that the apps share, but a shell keeps its own", () => {
+    const apps = [
+      withImage("a", "a:$TAG", { cmd: "echo $TAG <b>" }),
+      withImage("b", "b:{{ TAG }}"),
+    ];
+    const text = oneLine(apps);
+    expect(text).toContain('const tag = textVariable(cluster, "tag")');
+    expect(text).toMatch(/image: `a:\$\{tag\}`.*"echo \$TAG <b>".*image: `b:\$\{tag\}`/);
+    expect(imported(apps).variables).toEqual(["tag"]);
+    expect(text).not.toContain("TODO");
+  });
+
+  it("are filled in a URL, in the file's path and in the command", () => {
+    const fetch = [{ uri: "http://<REPO>/<FILE>" }, { uri: "http://h/<TOKEN>/a.jar" }];
+    const text = oneLine(withImage("a", "java:8", { cmd: "java -jar <FILE>", fetch }));
+    expect(text).toContain("url: `http://${repo}/${file}`");
+    expect(text).toContain("path: `/mnt/mesos/sandbox/${file}`");
+    expect(text).toContain("`java -jar ${file}`");
+    expect(text).toContain('secretVariable(cluster, "token")');
+    expect(text).toContain("fetch[0]: the URL ends with a placeholder");
+  });
+
+  it("stay the user's work if they hold more than a name", () => {
+    expect(oneLine(withImage("a", "a:${TAG:-1}"))).toContain("TODO container.docker.image");
+  });
+});
+
+it("puts a link in place of a service port at localhost", () => {
+  const env = {
+    DB_HOST: "localhost",
+    DB_PORT: "9000",
+    A: "http://127.0.0.1:9000/",
+    B: "localhost:81",
+  };
+  const text = oneLine([app("db", {}, 9000), app("web", { env })]);
+  expect(text).toContain("links: { db: db }");
+  expect(text).toContain('DB_HOST: "db", DB_PORT: "80", A: "http://db:80/", B: "localhost:81"');
+  expect(text).not.toContain("TODO");
 });

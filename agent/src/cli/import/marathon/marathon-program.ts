@@ -26,6 +26,7 @@ import {
 } from "./balancers";
 import { fetchedFiles, isRegistryLogin } from "./fetched-files";
 import { linksAmong } from "./links";
+import { Placeholders } from "./placeholders";
 import {
   checkFields,
   containerFields,
@@ -80,6 +81,7 @@ const mostRules = 100;
 
 class AppWriter {
   private readonly program = new Program("addApps");
+  private readonly placeholders = new Placeholders(this.program);
   private readonly variables = new Map<string, Expression>();
   private readonly constants = new Map<string, Expression>();
   private readonly names: Set<string>;
@@ -106,11 +108,12 @@ class AppWriter {
     return this.program.print();
   }
 
-  private addService(imported: ImportedApp): void {
+  private addService(original: ImportedApp): void {
+    const linked = this.linksOf(original);
+    const imported = { ...original, service: linked.service };
     const { app, service } = imported;
     const { name, command } = service;
     const fetched = fetchedFiles(app);
-    const linked = this.linksOf(imported);
     const findings = [
       ...imported.findings.filter(({ topic }) => !topic),
       ...fetched.findings,
@@ -149,7 +152,8 @@ class AppWriter {
     };
     const renamed = `another app has the name '${serviceNameOf(app.id)}', so this one is '${name}'`;
     const comments = name === serviceNameOf(app.id) ? [] : [this.program.remark(app.id, renamed)];
-    const added = call("cluster.addService", name, this.withComments(app.id, fields, findings));
+    const props = this.withComments(app.id, this.placeholders.fill(app, fields), findings);
+    const added = call("cluster.addService", name, props);
     this.variables.set(app.id, this.program.add(name, added, comments));
   }
 

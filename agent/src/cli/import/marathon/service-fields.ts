@@ -1,14 +1,8 @@
 /** The props of `addService` that follow from a translated app alone. */
 import type { ServiceInput } from "../../../contract/index";
-import {
-  call,
-  constraint,
-  type Fields,
-  filled,
-  size,
-  type Value,
-} from "../../../contract/text/typescript";
+import { call, type Fields, filled, size, type Value } from "../../../contract/text/typescript";
 import type { Program } from "../program";
+import { constraintOf } from "./addresses";
 import type { ImportedApp } from "./apps";
 
 type Check = NonNullable<ServiceInput["health"]>;
@@ -64,7 +58,7 @@ export function checkFields({ service }: ImportedApp, program: Program): Fields 
 export function policyFields(service: ServiceInput): Fields {
   const { constraints = [], update, exclusive, killGraceMs } = service;
   return {
-    constraints: filled(constraints.map(constraint)),
+    constraints: filled(constraints.map(constraintOf)),
     update,
     exclusive,
     killGraceMs,

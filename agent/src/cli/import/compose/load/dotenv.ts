@@ -1,4 +1,5 @@
 // Env files, read as compose-go's dotenv/parser.go reads them.
+import { isCutPassword } from "./cut-password";
 import { interpolate, type Setting, valueOf, type Variables } from "./interpolate";
 import type { Place, Text } from "./model";
 import { refusal } from "./refusal";
@@ -37,6 +38,10 @@ export function readEnvFile(source: EnvFile, into: Map<string, Setting>, outer: 
     let text: Text | undefined;
     if (value === undefined) text = valueOf(name, at, outer);
     else text = expands ? interpolate(value, at, variables) : literal(value, at);
+    if (text && isCutPassword(name, text)) {
+      const variable = { name, state: "set", file: source.file, isCut: true } as const;
+      text = { ...text, parts: [{ text: text.text, variable }] };
+    }
     if (text) into.set(name, { value: text, file: source.file });
   }
 }

@@ -20,6 +20,8 @@ export interface Variable {
   readonly file?: string;
   /** For `required`: the message of the file's author. */
   readonly message?: string;
+  /** For `set`: a `$` inside a password began a name that is not set, so the value lacks a part. */
+  readonly isCut?: boolean;
 }
 
 /** A variable whose value spans several words of a command has a part in each of them. */
