@@ -14,7 +14,7 @@ function synthesized(folder: string, index: number): unknown {
   process.chdir(folder);
   const stack = new TerraformStack(new App({ outdir: join(work, "out") }), "imported");
   new CoveyProvider(stack, "covey");
-  const cluster = new Cluster(stack, "imported", { voters: 3 });
+  const cluster = new Cluster(stack, "imported", { voters: 3, trustedNetwork: true });
   for (const node of [1, 2, 3])
     cluster.addNode(`n${node}`, Host.local({ address: `127.78.237.${node}` }));
   const exported = load(`./p${index}.js`) as Record<string, (cluster: Cluster) => void>;

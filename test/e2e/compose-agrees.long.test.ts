@@ -68,9 +68,7 @@ beforeAll(async () => {
       {},
       { ...processTerminal, env, folder: cwd },
     );
-    // The cluster of the check has no firewall, which has no bearing on the compared resources.
-    const open = program.replace(/^ {2}cluster\.requireFirewall\([^;]*;\n+/m, "");
-    return { name, folder: cwd, program: open, summary, values: Object.fromEntries(values) };
+    return { name, folder: cwd, program, summary, values: Object.fromEntries(values) };
   });
   const checked = await checkPrograms(programs, { plan: true });
   for (const [index, { name, summary }] of programs.entries())
