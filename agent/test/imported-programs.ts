@@ -53,9 +53,12 @@ export async function checkPrograms(
   try {
     await compile(work, programs, checked);
     const configs = await synthesize(work, programs, checked);
+    // The folders of builds are relative to the stack's folder.
+    const stack = join(work, "out/stacks/imported");
+    mkdirSync(stack, { recursive: true });
     if (plan)
       await planAll(
-        work,
+        stack,
         programs.map((one, index) => ({ ...one, config: configs[index] })),
         checked,
       );

@@ -10,6 +10,7 @@ import { diskFiles } from "../../agent/src/cli/import/compose/load/disk-files";
 import { findComposeFiles } from "../../agent/src/cli/import/compose/load/find-files";
 import { loadProject } from "../../agent/src/cli/import/compose/load/load";
 import { processTerminal } from "../../agent/src/cli/terminal";
+import { UsageError } from "../../agent/src/cli/usage-error";
 import { type CheckedProgram, checkPrograms } from "../../agent/test/imported-programs";
 import { type Difference, differences } from "./compose-agrees/differences";
 import { factsOfConfig, factsOfModel } from "./compose-agrees/model-facts";
@@ -53,6 +54,22 @@ const imports = new Map<
 >();
 const counts = { projects: names.length, acceptedByCompose: 0, equal: 0, differAsReported: 0 };
 
+/** Compose's `config` accepts some projects that cannot run, such as one with the image `app:`. */
+const refusals = new Map<string, string>();
+
+function programOf(name: string) {
+  const { cwd, files } = requestOf(name);
+  try {
+    const terminal = { ...processTerminal, env, folder: cwd };
+    const { program, summary, values } = importCompose(files, {}, terminal);
+    return [{ name, folder: cwd, program, summary, values: Object.fromEntries(values) }];
+  } catch (error) {
+    if (otherFolder === undefined || !(error instanceof UsageError)) throw error;
+    refusals.set(name, error.message);
+    return [];
+  }
+}
+
 beforeAll(async () => {
   const compose = await installCompose();
   for (const name of names) {
@@ -61,15 +78,7 @@ beforeAll(async () => {
     else if (otherFolder === undefined) throw new Error(`Compose refuses ${name}: ${config}`);
   }
   counts.acceptedByCompose = configs.size;
-  const programs = [...configs.keys()].map((name) => {
-    const { cwd, files } = requestOf(name);
-    const { program, summary, values } = importCompose(
-      files,
-      {},
-      { ...processTerminal, env, folder: cwd },
-    );
-    return { name, folder: cwd, program, summary, values: Object.fromEntries(values) };
-  });
+  const programs = [...configs.keys()].flatMap(programOf);
   const checked = await checkPrograms(programs, { plan: true });
   for (const [index, { name, summary }] of programs.entries())
     imports.set(name, { summary, checked: checked[index] });
@@ -77,6 +86,7 @@ beforeAll(async () => {
 
 afterAll(() => {
   process.stderr.write(`compose-agrees: ${JSON.stringify(counts)}\n`);
+  for (const [name, why] of refusals) process.stderr.write(`the import refuses ${name}: ${why}\n`);
 });
 
 function isReported({ service, key, item }: Difference, summary: readonly string[]): boolean {
@@ -101,6 +111,7 @@ test("the loader reads each project as Compose does", () => {
 test("each planned program runs what Compose would run, or its summary names the difference", () => {
   const faults: unknown[] = [];
   for (const [name, config] of configs) {
+    if (refusals.has(name)) continue;
     const { summary = [], checked } = imports.get(name) ?? {};
     if (checked?.errors.length !== 0) {
       faults.push({ name, errors: checked?.errors });

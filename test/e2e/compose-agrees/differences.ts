@@ -56,7 +56,9 @@ export function differences(config: Config, planned: Planned): Difference[] {
   >;
   const volumes = new Map<string, string>();
   const found = Object.entries(config.services).flatMap(([service, real]) => {
-    const workload = workloads[labelOf(service)];
+    // The cluster keeps these two names for itself.
+    const suffix = ["covey", "consul"].includes(service) ? "-2" : "";
+    const workload = workloads[labelOf(service) + suffix];
     if (!workload) return [{ service, key: "services", item: "missing" }];
     const isBuilt = Object.values(config.services).some((one) =>
       one === real ? one.build : one.build && one.image === real.image,
