@@ -31,7 +31,7 @@ interface Workload {
       }[]
     | null;
   readonly volumes?: (Mounted & { volume: string })[] | null;
-  readonly files?: { path: string; text: string }[] | null;
+  readonly files?: { path: string; text: string; base64?: boolean | null }[] | null;
   readonly container?: {
     entrypoint?: string[] | null;
     volumes?: (Mounted & { source: string })[] | null;
@@ -187,11 +187,11 @@ function hasFiles(source: string, target: string, { files }: Workload): boolean 
   const below = (files ?? []).filter(({ path }) => `${path}/`.startsWith(`${target}/`));
   return (
     below.length > 0 &&
-    below.every(({ path, text }) => {
+    below.every(({ path, text, base64 }) => {
       const file = join(source, posix.relative(target, path));
       return (
         statSync(file, { throwIfNoEntry: false })?.isFile() === true &&
-        readFileSync(file, "utf8") === text
+        readFileSync(file, base64 === true ? "base64" : "utf8") === text
       );
     })
   );
