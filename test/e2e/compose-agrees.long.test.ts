@@ -11,7 +11,7 @@ import { findComposeFiles } from "../../agent/src/cli/import/compose/load/find-f
 import { loadProject } from "../../agent/src/cli/import/compose/load/load";
 import { processTerminal } from "../../agent/src/cli/terminal";
 import { UsageError } from "../../agent/src/cli/usage-error";
-import { type CheckedProgram, checkPrograms } from "../../agent/test/imported-programs";
+import { type CheckedProgram, checkPrograms } from "./imported-programs";
 import { type Difference, differences } from "./compose-agrees/differences";
 import { factsOfConfig, factsOfModel } from "./compose-agrees/model-facts";
 import { composeConfig, type Config, installCompose } from "./compose-agrees/real-compose";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { importCompose } from "../../agent/src/cli/import/compose/import-compose";
 import { processTerminal } from "../../agent/src/cli/terminal";
-import { checkPrograms } from "../../agent/test/imported-programs";
+import { checkPrograms } from "./imported-programs";
 
 jest.setTimeout(900_000);
 

@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import fc from "fast-check";
 import { marathonProgram } from "../../agent/src/cli/import/marathon/marathon-program";
-import { checkPrograms, type ProgramToCheck } from "../../agent/test/imported-programs";
+import { checkPrograms, type ProgramToCheck } from "./imported-programs";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { attempt } from "../../scripts/command";
 import { demoImage, haproxyImage } from "../../scripts/paths";

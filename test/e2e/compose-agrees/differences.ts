@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { labelOf } from "../../../agent/src/cli/import/compose/names";
-import type { CheckedProgram } from "../../../agent/test/imported-programs";
+import type { CheckedProgram } from "../imported-programs";
 import type { Config, ConfigService } from "./real-compose";
 
 type Strings = Readonly<Record<string, string>>;

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { App, TerraformStack } from "cdktf";
 import { Cluster, CoveyProvider, Host } from "@covey/constructs";
-import { errorMessage } from "../src/model/error-message";
+import { errorMessage } from "../../agent/src/model/error-message";
 
 const [work = ""] = process.argv.slice(2);
 const load = createRequire(join(work, "main.js"));
