@@ -124,7 +124,7 @@ it("an app waits until its dependency is healthy, also when the master dies mean
   // This change has to wait for the next master, and shows that it launches tasks.
   await ask("POST", "apps", { ...bridged, id: "later" });
   await deployed("/later");
-  expect(await ask("GET", "leader")).toEqual({ leader: door });
+  expect(await ask("GET", "leader")).toEqual({ leader: `${net}.10:8080` });
   expect(await appOf("/shop/web")).toMatchObject({ tasks: [], deployments: [{}] });
   isGateOpen = true;
   expect((await deployed("/shop/web")).tasks).toHaveLength(1);
