@@ -172,15 +172,17 @@ function hasMount(mount: ConfigMount, workload: Workload, volumes: Map<string, s
   const isSame = (one: Mounted) => one.target === target && !!one.read_only === !!mount.read_only;
   if (type === "tmpfs") return tmpfsOf(workload).some(isSame);
   const volume = workload.volumes?.find(isSame)?.volume;
-  if (volume !== undefined) {
-    if (!volumes.has(source) && ![...volumes.values()].includes(volume))
-      volumes.set(source, volume);
-    return volumes.get(source) === volume;
-  }
+  if (volume !== undefined) return pairs(volumes, source, volume);
   const ofNode = container?.volumes?.find(isSame)?.source;
   if (ofNode !== undefined)
     return type === "volume" ? ofNode.endsWith(`_${source}`) : ofNode === source;
   return hasFiles(source, target, workload);
+}
+
+/** Each source of Compose has one volume, and no two share one. Remembers a new pair. */
+function pairs(volumes: Map<string, string>, source: string, volume: string): boolean {
+  if (!volumes.has(source) && ![...volumes.values()].includes(volume)) volumes.set(source, volume);
+  return volumes.get(source) === volume;
 }
 
 function hasFiles(source: string, target: string, { files }: Workload): boolean {
