@@ -157,7 +157,7 @@ export class Program {
     return template(...parts, text.slice(done));
   }
 
-  /** As `masked`, for the words of a command: a password may be the word after its option. */
+  /** Masks the words of a command, where a password may be the word after its option. */
   maskedWords(owner: string, words: readonly string[]): Value[] {
     return words.map((word, index) => {
       const option = words[index - 1] ?? "";

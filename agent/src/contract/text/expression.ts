@@ -50,7 +50,7 @@ export function template(...all: (string | Expression)[]): string | Expression {
   return parts.length > 1 ? new Expression({ kind: "template", parts }) : (parts[0] ?? "");
 }
 
-/** For texts that Terraform never reads as templates, such as `files`: they get no `literal`. */
+/** Marks texts that need no `literal`, such as `files`: Terraform never reads them as templates. */
 export function verbatim(value: Value): Expression {
   return new Expression({ kind: "verbatim", value });
 }

@@ -25,7 +25,7 @@ export interface ServicesCommands {
   putService(spec: ServiceSpec, by?: string): Promise<ServiceView>;
   /** Resolves when the caller may change services, and `services` shows what the store holds. */
   prepareChange(): Promise<void>;
-  /** As `services`, with `marathon` and `imageBuild`. A caller who may not see them is refused. */
+  /** Lists services with `marathon` and `imageBuild`. A caller who may not see them is refused. */
   allServices(): ServiceView[];
   /** Stores what `change` makes of the stored service, which has the values of its secrets. */
   editService(

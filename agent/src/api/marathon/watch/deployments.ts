@@ -68,7 +68,7 @@ function stops(live: Live, journal: Journal): Part[] {
   return [...parts.values()];
 }
 
-/** For a deletion that another master or another API has begun: nothing is stored of a deleted service. */
+/** Names a deletion that another master or API has begun, because the store keeps no trace of it. */
 function idOfStop(task: ListedTask): string {
   return uuidOf(`stop ${serviceOf(task)} ${task.spec.labels[taskLabels.version] ?? ""}`);
 }

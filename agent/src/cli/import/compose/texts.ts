@@ -37,7 +37,7 @@ export class Texts {
     return known.map((value, index) => value ?? masked[index]);
   }
 
-  /** For a text that cannot hold a secret. */
+  /** Reads a text that cannot hold a secret. */
   plain({ notes }: Member, key: string, { text, parts }: Text): string {
     for (const name of unsetIn(parts))
       notes.add(key, `the variable ${name} is not set, so it is empty, as in Compose`);

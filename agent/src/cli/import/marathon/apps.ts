@@ -98,7 +98,7 @@ function distinctNames(ids: readonly string[]): ReadonlyMap<string, string> {
 }
 
 interface CommandImage {
-  /** For the program's constant. */
+  /** Names the program's constant. */
   readonly name: string;
   readonly image: string;
 }

@@ -24,7 +24,7 @@ export interface Listener {
 /** No label has asked to publish these ports, so they stay closed to the internet. */
 export const privateNetworks = ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "127.0.0.0/8"];
 
-/** For files without labels of marathon-lb: the older HAProxy bridge served every service port. */
+/** Files without marathon-lb's labels get this group: the older bridge served every service port. */
 const allServicePorts = "service-ports";
 const hostPort = 80;
 const taskPorts = { first: 31_000, last: 32_000 };

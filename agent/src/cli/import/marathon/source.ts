@@ -7,7 +7,7 @@ import { decodeText, mostImportBytes, parseJson, readJsonFile, tooLarge } from "
 type Variables = Readonly<Record<string, string | undefined>>;
 
 export interface Source {
-  /** For messages. It has no credentials. */
+  /** Messages show this name, so it has no credentials. */
   readonly name: string;
   readonly json: unknown;
 }
