@@ -1,7 +1,7 @@
 import { guardedMaster } from "../../src/api/access/guarded-master";
 import { principalAccess } from "../../src/api/access/access";
 import { createMarathonApi } from "../../src/api/marathon/marathon-api";
-import type { Deployed } from "../../src/api/marathon/seam";
+import type { Deployed } from "../../src/api/marathon/deployment-id";
 import type { MarathonEvent } from "../../src/api/marathon/watch/events/event";
 import type { Task } from "../../src/api/marathon/watch/tasks";
 import { servicesFramework } from "../../src/frameworks/services/services";

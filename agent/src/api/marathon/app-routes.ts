@@ -6,7 +6,9 @@ import { absoluteId, type AppDefinition, invalid, readApp } from "./definition";
 import { isObject, type Json, withoutNulls } from "./json";
 import { merged } from "./merge";
 import { isWithin, parentOf, resolveId } from "./names";
-import { type Asked, type Deployed, MarathonRefusal, type Routes } from "./seam";
+import { MarathonRefusal } from "./refusal";
+import type { Deployed } from "./deployment-id";
+import type { Asked, Routes } from "./seam";
 import { readSelector } from "./selector";
 
 export const appRoutes: Routes = {

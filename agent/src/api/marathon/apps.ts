@@ -6,7 +6,8 @@ import { servicePortsOf } from "./complete";
 import { fromService } from "./from-service";
 import type { GroupDefinition } from "./groups";
 import { isIdPart, serviceNameOf } from "./names";
-import { deploymentOf, MarathonRefusal, uuidOf } from "./seam";
+import { MarathonRefusal } from "./refusal";
+import { deploymentOf, uuidOf } from "./deployment-id";
 
 type Spec = ServiceView["spec"];
 

@@ -3,8 +3,10 @@ import { Semaphore } from "../../model/semaphore";
 import { App, appsOf, unknownApp, versionsOf } from "./apps";
 import { readApp } from "./definition";
 import { planOf, type Step, type Wish } from "./plan";
-import { type Asked, type Change, type Deployed, deploymentOf } from "./seam";
-import { isSet, MarathonRefusal } from "./seam";
+import { type Deployed, deploymentOf } from "./deployment-id";
+import type { Asked, Change } from "./seam";
+import { MarathonRefusal } from "./refusal";
+import { isSet } from "./seam";
 
 type Wishing = (apps: readonly App[]) => Wish | Promise<Wish>;
 

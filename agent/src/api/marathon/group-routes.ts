@@ -8,7 +8,8 @@ import { readGroup, type Tree } from "./groups";
 import { isObject, type Json } from "./json";
 import { isWithin, parentOf } from "./names";
 import type { Step, Wish } from "./plan";
-import { type Asked, isSet, MarathonRefusal, type Route, type Routes } from "./seam";
+import { MarathonRefusal } from "./refusal";
+import { type Asked, isSet, type Route, type Routes } from "./seam";
 
 const ofGroup: Routes = {
   "GET @": (asked, id) => ({ body: shown(asked, id, members(appsOf(asked.services), id)) }),

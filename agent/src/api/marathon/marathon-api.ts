@@ -8,7 +8,8 @@ import { clip } from "../mesos/refusal";
 import { appRoutes } from "./app-routes";
 import { InvalidDefinition } from "./definition";
 import { groupRoutes, podRefusal } from "./group-routes";
-import { type Asked, MarathonRefusal, type Route, type Routes } from "./seam";
+import { MarathonRefusal } from "./refusal";
+import type { Asked, Route, Routes } from "./seam";
 import { createWatch } from "./watch/watch";
 import { notingWrites } from "./writes";
 

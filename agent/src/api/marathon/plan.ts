@@ -7,7 +7,7 @@ import { type AppDefinition, invalid, InvalidDefinition, readApp } from "./defin
 import { changedKeys, foreignChange } from "./foreign";
 import { appsNamed, dependenciesOf, inOrder, ofApp } from "./groups";
 import { isWithin, parentOf, serviceNameOf } from "./names";
-import { MarathonRefusal } from "./seam";
+import { MarathonRefusal } from "./refusal";
 import { toSpec } from "./to-spec";
 
 /** A request, as the apps that it wants to have and to lose. */

@@ -1,9 +1,9 @@
 /** The types that the routes of apps and groups share with those of `watch/`. */
-import { createHash } from "node:crypto";
 import type { ServicesCommands } from "../../frameworks/services/commands";
 import type { Semaphore } from "../../model/semaphore";
 import type { MarathonAnswer, MarathonRequest } from "../../ports/control/marathon-door";
 import type { App } from "./apps";
+import type { Deployed } from "./deployment-id";
 
 export interface Asked {
   readonly request: MarathonRequest;
@@ -23,11 +23,6 @@ export type Route = (asked: Asked, ...parts: string[]) => MarathonAnswer | Promi
  */
 export type Routes = Readonly<Record<string, Route>>;
 
-export interface Deployed {
-  readonly deploymentId: string;
-  readonly version: string;
-}
-
 /** New apps are only in `after`, and deleted ones only in `before`. */
 export interface Change extends Deployed {
   readonly before: readonly App[];
@@ -45,30 +40,7 @@ export interface Watch {
   changed(asked: Asked, change: Change): void;
 }
 
-/** A refusal in Marathon's form. `more` has the keys beside `message`. */
-export class MarathonRefusal extends Error {
-  override readonly name = "MarathonRefusal";
-
-  constructor(
-    readonly status: number,
-    message: string,
-    readonly more: object = {},
-  ) {
-    super(message);
-  }
-}
-
 /** marathon-python sends `True`. */
 export function isSet(query: URLSearchParams, name: string): boolean {
   return query.get(name)?.toLowerCase() === "true";
-}
-
-/** The id follows from the version, so that every master knows it. */
-export function deploymentOf(version: string): Deployed {
-  return { deploymentId: uuidOf(version), version };
-}
-
-export function uuidOf(text: string): string {
-  const hex = createHash("sha256").update(text).digest("hex");
-  return hex.replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
 }

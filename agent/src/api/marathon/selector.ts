@@ -1,6 +1,6 @@
 /** Marathon's label selectors (LabelSelectorParsers.scala), such as `tier in (web, db), env != test`. */
 import { clip } from "../mesos/refusal";
-import { MarathonRefusal } from "./seam";
+import { MarathonRefusal } from "./refusal";
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -3,9 +3,9 @@ import { serviceSchema, toServiceSpec } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { ServiceSpec } from "../../model/service";
 import { type Artifact, readProvision, sandboxDirectory } from "../../model/task/provision";
-import { uriArtifacts } from "../mesos/tasks/task-uris";
 import { type AppDefinition, invalid, InvalidDefinition } from "./definition";
 import { pathText } from "./json";
+import { toArtifacts } from "./to-artifacts";
 import { toService } from "./to-service";
 
 interface Terms {
@@ -84,15 +84,8 @@ export function checked(input: object): ServiceSpec {
 
 /** A node fetches each file once for all tasks of a version, or once for ever with `cache`. */
 function filesOf({ id, fetch }: AppDefinition, version: string): readonly Artifact[] {
-  const uris = fetch.map(({ uri: value, destPath, extract, executable, cache }) => ({
-    value,
-    extract,
-    executable,
-    cache,
-    ...(destPath !== undefined && { output_file: destPath }),
-  }));
   try {
-    return uriArtifacts(uris, `${id} ${version}`);
+    return toArtifacts(fetch, `${id} ${version}`);
   } catch (error) {
     const why = errorMessage(error).replace(/^command\.uris:? /, "");
     throw invalid("fetch", why.replaceAll("output_file", "destPath"));

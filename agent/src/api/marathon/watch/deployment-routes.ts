@@ -1,5 +1,6 @@
 import { revertApps } from "../change";
-import { type Asked, isSet, MarathonRefusal, type Routes } from "../seam";
+import { MarathonRefusal } from "../refusal";
+import { type Asked, isSet, type Routes } from "../seam";
 import { type Deployment, openDeployments, shownDeployment } from "./deployments";
 import type { Journal } from "./journal";
 import { liveFor } from "./live";

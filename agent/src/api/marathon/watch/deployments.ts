@@ -6,7 +6,7 @@ import { grouped } from "../../../model/groups";
 import { taskLabels } from "../../../model/task/task-labels";
 import type { ListedTask } from "../../../ports/control/figures";
 import type { App } from "../apps";
-import { uuidOf } from "../seam";
+import { uuidOf } from "../deployment-id";
 import type { Journal } from "./journal";
 import type { Live } from "./live";
 import { serviceOf } from "./tasks";

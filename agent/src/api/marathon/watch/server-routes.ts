@@ -1,6 +1,7 @@
 /** The routes that describe Marathon itself. Covey's master stands for its leader. */
 import { servicesRole } from "../../../model/sharing/role";
-import { type Asked, MarathonRefusal, type Routes } from "../seam";
+import { MarathonRefusal } from "../refusal";
+import type { Asked, Routes } from "../seam";
 
 /** The release whose API this is. Clients choose their requests by it. */
 const marathonVersion = "1.11.0";

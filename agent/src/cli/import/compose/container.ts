@@ -1,7 +1,8 @@
 /** The prop `container`, and the keys of Docker's that it lacks. */
 import { type Fields, filled, size } from "../../../contract/text/typescript";
 import { containerPatterns, stopSignals, ulimitNames } from "../../../model/task/container";
-import { type Context, mebibytesOf, type Member } from "./context";
+import type { Member } from "./member";
+import { type Context, mebibytesOf } from "./context";
 import type { OtherKey } from "./load/model";
 import { noteOtherKeys } from "./other-keys";
 

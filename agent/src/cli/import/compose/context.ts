@@ -1,7 +1,6 @@
 import { relative, sep } from "node:path";
 import type { Program } from "../program";
 import type { Project, Service } from "./load/model";
-import type { Notes } from "./notes";
 import type { Survey } from "./survey";
 import type { Texts } from "./texts";
 
@@ -13,15 +12,6 @@ export interface Context {
   readonly texts: Texts;
   /** The folder in which the program will run. */
   readonly folder: string;
-}
-
-/** A service of the compose file, on its way to a service or a job. */
-export interface Member {
-  readonly service: Service;
-  /** Its name in the cluster. */
-  readonly label: string;
-  readonly isJob: boolean;
-  readonly notes: Notes;
 }
 
 /** A path as the program names it. */

@@ -2,7 +2,8 @@
 import { type Fields, filled, type Value } from "../../../contract/text/typescript";
 import { provisionLimits } from "../../../model/task/limits";
 import { secretName } from "../../../model/task/provision";
-import { type Context, type Member, pathFrom } from "./context";
+import type { Member } from "./member";
+import { type Context, pathFrom } from "./context";
 import type { Grant } from "./load/model";
 
 export function environmentFields(context: Context, member: Member): Fields {

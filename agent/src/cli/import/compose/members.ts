@@ -1,4 +1,5 @@
-import type { Context, Member } from "./context";
+import type { Member } from "./member";
+import type { Context } from "./context";
 import { runsStore } from "./known-images";
 import type { Project, Service } from "./load/model";
 import { labelOf, type Labels } from "./names";

@@ -1,6 +1,7 @@
 /** Decides what each mount of a service becomes. */
 import { basename, isAbsolute } from "node:path";
-import { type Context, isGlobal, isWithin, type Member, pathFrom } from "./context";
+import type { Member } from "./member";
+import { type Context, isGlobal, isWithin, pathFrom } from "./context";
 import type { Images } from "./images";
 import { isStore } from "./known-images";
 import type { Mount } from "./load/model";

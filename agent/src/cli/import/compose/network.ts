@@ -2,7 +2,8 @@
 import { type Expression, type Fields, filled } from "../../../contract/text/typescript";
 import { taskLimits } from "../../../model/task/limits";
 import type { ExposedPort } from "../../init/dockerfile";
-import type { Context, Member } from "./context";
+import type { Member } from "./member";
+import type { Context } from "./context";
 import type { Images } from "./images";
 import { isStore, runsStore } from "./known-images";
 import { checkedPorts, type Mentions, mentionsOf } from "./mentions";

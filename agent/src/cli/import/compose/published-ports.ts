@@ -9,7 +9,8 @@ import {
   type Value,
 } from "../../../contract/text/typescript";
 import type { ExposedPort } from "../../init/dockerfile";
-import { type Context, isGlobal, type Member } from "./context";
+import type { Member } from "./member";
+import { type Context, isGlobal } from "./context";
 import type { Port } from "./load/model";
 import { type Route, routeOf } from "./routes";
 

@@ -8,7 +8,8 @@ import {
   type Value,
 } from "../../../contract/text/typescript";
 import type { ExposedPort } from "../../init/dockerfile";
-import { type Context, isGlobal, mebibytesOf, type Member } from "./context";
+import type { Member } from "./member";
+import { type Context, isGlobal, mebibytesOf } from "./context";
 import { runsStore, usualPorts } from "./known-images";
 import type { Service } from "./load/model";
 

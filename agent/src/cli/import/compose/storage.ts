@@ -11,7 +11,8 @@ import {
   verbatim,
 } from "../../../contract/text/typescript";
 import { provisionLimits, taskLimits } from "../../../model/task/limits";
-import { type Context, mebibytesOf, type Member, pathFrom } from "./context";
+import type { Member } from "./member";
+import { type Context, mebibytesOf, pathFrom } from "./context";
 import type { Images } from "./images";
 import { isStore } from "./known-images";
 import type { Grant, Service } from "./load/model";

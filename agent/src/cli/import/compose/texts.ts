@@ -6,7 +6,7 @@ import {
 } from "../../../contract/text/typescript";
 import type { Program } from "../program";
 import { isSecret } from "../secrets";
-import type { Member } from "./context";
+import type { Member } from "./member";
 import { isCutPassword } from "./load/cut-password";
 import type { Part, Text } from "./load/model";
 

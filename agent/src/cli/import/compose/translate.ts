@@ -2,7 +2,8 @@
 import { call, type Expression, type Fields, filled } from "../../../contract/text/typescript";
 
 import { containerFields } from "./container";
-import type { Context, Member } from "./context";
+import type { Member } from "./member";
+import type { Context } from "./context";
 import { environmentFields } from "./environment";
 import { Images } from "./images";
 import type { Project } from "./load/model";

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { AppDefinition } from "../../../api/marathon/definition";
 import type { Finding } from "../../../api/marathon/findings";
-import { uriArtifacts } from "../../../api/mesos/tasks/task-uris";
+import { toArtifacts } from "../../../api/marathon/to-artifacts";
 import { provisionLimits } from "../../../contract/index";
 import type { Fields } from "../../../contract/text/typescript";
 import { errorMessage } from "../../../model/error-message";
@@ -71,13 +71,9 @@ export function fetchedFiles(app: AppDefinition): FetchedFiles {
   };
 }
 
-function artifactsOf({
-  uri,
-  destPath,
-  ...how
-}: AppDefinition["fetch"][number]): readonly Artifact[] {
-  const { url: value, restore } = disguised(uri);
-  const all = uriArtifacts([{ value, ...how, ...(destPath && { output_file: destPath }) }], "");
+function artifactsOf({ uri, ...how }: AppDefinition["fetch"][number]): readonly Artifact[] {
+  const { url, restore } = disguised(uri);
+  const all = toArtifacts([{ uri: url, ...how }], "");
   return all.map((one) => ({ ...one, url: restore(one.url), path: restore(one.path) }));
 }
 

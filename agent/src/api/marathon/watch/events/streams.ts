@@ -1,7 +1,8 @@
 /** `GET /v2/events`. Each reader looks at the cluster with its own rights, and at its own pace. */
 import type { Clock } from "../../../../ports/clock";
 import type { MarathonAnswer } from "../../../../ports/control/marathon-door";
-import { type Asked, type Change, MarathonRefusal } from "../../seam";
+import { MarathonRefusal } from "../../refusal";
+import type { Asked, Change } from "../../seam";
 import type { Journal } from "../journal";
 import { isoTime } from "../tasks";
 import type { MarathonEvent } from "./event";
