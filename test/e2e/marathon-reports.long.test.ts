@@ -31,7 +31,7 @@ async function put(id: string, change: object, query = ""): Promise<App> {
 }
 
 /** Waits until Docker runs this many containers of the service. */
-async function runs(service: string, count: number): Promise<void> {
+async function expectContainers(service: string, count: number): Promise<void> {
   await waitFor({ what: `${count} containers of ${service}`, ...patiently }, async () => {
     const ids = await run("docker", ["ps", "-q", "--filter", `name=covey-${service}\\.`]);
     expect(ids.split("\n").filter(Boolean)).toHaveLength(count);
@@ -62,7 +62,7 @@ it("a list creates its apps, and scaling keeps their container (#5211, #221)", a
   await deployed("/listed/one");
   const { container } = app("");
   expect(await put("/listed/one", { instances: 2 })).toMatchObject({ container });
-  await runs("listed-one", 2);
+  await expectContainers("listed-one", 2);
 });
 
 it("a group's update restarts only what changes, also when updates chase each other (#1007, #2381)", async () => {
@@ -76,7 +76,7 @@ it("a group's update restarts only what changes, also when updates chase each ot
   await allDone();
   expect(taskIds(await appOf("/chase/still"))).toEqual(before);
   expect(await appOf("/chase/moving")).toMatchObject({ env: { ROUND: "4" }, tasksRunning: 2 });
-  await runs("chase-moving", 2);
+  await expectContainers("chase-moving", 2);
 });
 
 it("an app that is created and deleted ten times in a row runs at the end (#1317)", async () => {
@@ -85,15 +85,15 @@ it("an app that is created and deleted ten times in a row runs at the end (#1317
     await ask("DELETE", "apps/again?force=true");
   }
   expect((await put("/again", app("again"), "?force=true")).tasks).toHaveLength(1);
-  await runs("again", 1);
+  await expectContainers("again", 1);
 });
 
 it("scaling to 0 leaves no container, and scaling from 0 to 0 ends (#102, #919)", async () => {
   const unique = { instances: 5, constraints: [["hostname", "UNIQUE"]] };
   await ask("POST", "apps", app("crowd", unique));
-  await runs("crowd", 3);
+  await expectContainers("crowd", 3);
   await put("/crowd", { instances: 0 }, "?force=true");
-  await runs("crowd", 0);
+  await expectContainers("crowd", 0);
   expect(await put("/crowd", { instances: 0 })).toMatchObject({ tasks: [] });
 });
 
@@ -102,16 +102,16 @@ it("an app grows again after a kill with scale (#1868)", async () => {
   await ask("DELETE", `apps/shrunk/tasks/${victim}?scale=true`);
   expect(await deployed("/shrunk")).toMatchObject({ instances: 1 });
   await put("/shrunk", { instances: 2 });
-  await runs("shrunk", 2);
+  await expectContainers("shrunk", 2);
 });
 
 it("an app whose task never gets healthy can be deleted (#4264)", async () => {
   const healthChecks = [{ protocol: "TCP", gracePeriodSeconds: 300 }];
   await ask("POST", "apps", app("staged", { ports: [0], healthChecks }));
-  await runs("staged", 1);
+  await expectContainers("staged", 1);
   await ask("DELETE", "apps/staged?force=true");
   await allDone();
-  await runs("staged", 0);
+  await expectContainers("staged", 0);
 });
 
 it("a port mapping that is taken out is gone (#5149)", async () => {
@@ -153,5 +153,5 @@ it("a new master keeps the tasks, and has no deployment for them (#2477)", async
     before.version,
     [],
   ]);
-  await runs("kept", 1);
+  await expectContainers("kept", 1);
 });

@@ -7,12 +7,19 @@ export interface App {
   readonly tasks: readonly { id: string; host: string; ports: number[] }[];
 }
 
+interface Script {
+  readonly ask: <T>(method: string, path: string, body?: unknown) => Promise<T>;
+  readonly appOf: (id: string) => Promise<App>;
+  /** Resolves when the app has no deployment. */
+  readonly deployed: (id: string) => Promise<App>;
+}
+
 export const patiently = { deadlineMs: 120_000, everyMs: 200 };
 
 export const taskIds = ({ tasks }: App): string[] => tasks.map(({ id }) => id).sort();
 
 /** The calls of a deploy script that speaks to the door at `ADDRESS:PORT`. */
-export function marathonScript(door: string) {
+export function marathonScript(door: string): Script {
   async function ask<T>(method: string, path: string, body?: unknown): Promise<T> {
     const answer = await fetch(`http://${door}/service/marathon/v2/${path}`, {
       method,

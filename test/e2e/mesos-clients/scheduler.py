@@ -43,9 +43,7 @@ class Launcher(Scheduler):
 
 def main():
     framework = {"user": "root", "name": "pymesos", "failover_timeout": 600}
-    driver = MesosSchedulerDriver(
-        Launcher(), framework, sys.argv[1], implicit_acknowledgements=False
-    )
+    driver = MesosSchedulerDriver(Launcher(), framework, sys.argv[1], implicit_acknowledgements=False)
     driver.start()
     orders = {
         "launch": waiting.put,
