@@ -67,6 +67,8 @@ test("every command that changes something has words for the activity log", () =
       return rule?.right !== "read" && !rule?.done;
     }),
   );
+  const onlyWaits = ["prepareChange"];
   // A deploy repeats these many times, so the framework notes only the image that is stored at last.
-  expect(silent).toEqual(["putImage", "putPiece"]);
+  const uploads = ["putImage", "putPiece"];
+  expect(silent).toEqual([...onlyWaits, ...uploads]);
 });

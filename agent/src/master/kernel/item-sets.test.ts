@@ -51,7 +51,9 @@ describe("items of a node", () => {
     kernel.launch(["7-1"], [task("one", "a"), task("two", "a"), task("three", "c")], "f");
     expect(kernel.take()).toEqual([
       "n1 < launch one",
+      "note task 'two' of framework 'f' is TASK_ERROR: the offer does not cover task 'two': needs 'a' of set 'licences', free is 'b'",
       "f < update two TASK_ERROR task-invalid",
+      "note task 'three' of framework 'f' is TASK_ERROR: the offer does not cover task 'three': needs 'c' of set 'licences', free is 'b'",
       "f < update three TASK_ERROR task-invalid",
     ]);
   });
