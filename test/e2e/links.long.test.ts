@@ -187,6 +187,8 @@ describeWith("Docker", dockerProbe, "links", () => {
     });
 
     it("keep strangers from the name server while the rules of a front are missing", async () => {
+      // A living agent on h1 would drop the backend on h3 once that node counts as dead.
+      await host("h1").shell(killAgent);
       await host("h3").shell(`${killAgent}; nft delete table inet covey_lab_h3_links`);
       const question = ["+time=3", "+tries=1", `@${host("h3").address}`, "far.service.consul"];
       const fromNode = await host("h2").exec(["dig", ...question]);
@@ -195,7 +197,6 @@ describeWith("Docker", dockerProbe, "links", () => {
     });
 
     it("go on without agents and Consul, and come back after a flush", async () => {
-      await host("h1").shell(killAgent);
       for (const node of ["h1", "h3"]) await host(node).shell("kill -KILL $(pgrep -x consul)");
       expect(await inside("shop", "probe ask tcp db 80")).toBe("far h3");
       expect(await inside("shop", "probe ask udp db 53")).toBe("far h3");
