@@ -73,11 +73,14 @@ describe.each(["0.1.0", "0.2.0"] as const)("release %s and today's version", (re
       afterAll(() => cluster.close());
 
       /** As an apply does, it waits while Consul elects a leader. */
-      const putAll = (): Promise<void> =>
-        cluster.withClient(async (client) => {
-          for (const service of services)
-            await client.putService(service, { signal: AbortSignal.timeout(60_000) });
-        });
+      const putAll = (): Promise<boolean> =>
+        waitFor({ what: "the store to take the services", deadlineMs: 60_000, everyMs: 500 }, () =>
+          cluster.withClient(async (client) => {
+            for (const service of services)
+              await client.putService(service, { signal: AbortSignal.timeout(60_000) });
+            return true;
+          }),
+        );
 
       test("keeps every container, with masters of both versions in turn", async () => {
         await replaceAgent("n1", agentBundle);
