@@ -1,4 +1,4 @@
-/** Who reaches whom by which name, and on which ports. */
+/** Finds the names and ports by which the services of a project reach each other. */
 import { type Expression, type Fields, filled } from "../../../contract/text/typescript";
 import { taskLimits } from "../../../model/task/limits";
 import type { ExposedPort } from "../../init/dockerfile";
