@@ -11,7 +11,7 @@ export interface ConfigProblem {
 type Path = readonly PropertyKey[];
 
 /** Fields whose value never appears in a message. */
-const secretFields = new Set(["token", "gossipKey", "otherGossipKeys", "key"]);
+const secretFields = new Set(["token", "seed", "gossipKey", "otherGossipKeys", "key"]);
 const maxValueLength = 80;
 
 /** Turns each issue from zod into what a person needs to correct it. */

@@ -128,6 +128,10 @@ export const agentConfigSchema = z
     otherGossipKeys: z.array(key32).max(4).optional(),
     /** Bearer token of the HTTP API. */
     token: z.string().min(16),
+    /** The cluster's first token, if it has been replaced: the key of the digests of secrets. */
+    seed: z.string().min(16).optional(),
+    /** Fingerprint of the cluster's first authority, if it has been replaced. */
+    origin: z.string().optional(),
     tls: z.strictObject({
       ca: z.string().includes("BEGIN CERTIFICATE"),
       cert: z.string().includes("BEGIN CERTIFICATE"),

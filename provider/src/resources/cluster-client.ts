@@ -1,7 +1,7 @@
 import { CoveyClient } from "../client";
 import { reasonOf } from "../connection";
 import { PluginError } from "../plugin";
-import { decodeAccessKey } from "./keys/access-key";
+import { decodeAccessKey, originOf } from "./keys/access-key";
 import type { AccessKey } from "./keys/access-key";
 import { isPassing } from "./problems";
 import { pause } from "./waiting";
@@ -29,6 +29,11 @@ export function accessOf(text: string): AccessKey {
       ["cluster"],
     );
   }
+}
+
+/** Whether two access keys belong to one cluster, whose voters or secrets may have changed. */
+export function isSameCluster(one: string, other: string): boolean {
+  return one === other || originOf(accessOf(one)) === originOf(accessOf(other));
 }
 
 interface Shared {

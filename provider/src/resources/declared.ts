@@ -2,7 +2,7 @@ import type { CallOptions, TaskView } from "@covey/agent/contract";
 import type { CoveyClient } from "../client";
 import { isUnknown, PluginError, UNKNOWN } from "../plugin";
 import type { OperationContext, Unknown } from "../plugin";
-import { accessOf, persist, withCluster } from "./cluster-client";
+import { accessOf, isSameCluster, persist, withCluster } from "./cluster-client";
 import type { AccessKey } from "./keys/access-key";
 import { isPassing, told } from "./problems";
 import type { ProviderData } from "./provider-data";
@@ -128,7 +128,7 @@ export async function followCluster<View>(
   }: { readonly plan: Place; readonly state: Place; readonly deadline: Deadline },
 ): Promise<void> {
   const access = accessOf(plan.cluster);
-  if (accessOf(state.cluster).ca === access.ca) return;
+  if (isSameCluster(state.cluster, plan.cluster)) return;
   const timing = { ...withdrawTiming, silenceMs: 3000 };
   if (!declared.staysInOldCluster) await takeBack(declared, context, state, { deadline, timing });
   await refuseTakingOver(declared, access, plan.name, deadline);

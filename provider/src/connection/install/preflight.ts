@@ -23,6 +23,8 @@ export interface Owner extends NodeName {
    * owner.
    */
   readonly authority: string;
+  /** Fingerprints of the authorities that the same cluster had before. */
+  readonly formerAuthorities?: readonly string[] | undefined;
 }
 
 /**
@@ -53,10 +55,10 @@ export async function checkDataDirectory(
       paths,
       `belongs to node '${found.node}' of cluster '${found.cluster}'; give this node another data_dir`,
     );
-  if (found.authority !== owner.authority)
+  if (![owner.authority, ...(owner.formerAuthorities ?? [])].includes(found.authority))
     throw refused(
       paths,
-      `belongs to an earlier cluster that was also named '${owner.cluster}'. If nothing of that cluster is needed, stop its agent (kill the process in ${paths.supervisorPid}) and remove the directory`,
+      `belongs to an earlier cluster that was also named '${owner.cluster}', or has newer secrets than this state (docs/rotation.md). If nothing of that cluster is needed, stop its agent (kill the process in ${paths.supervisorPid}) and remove the directory`,
     );
   return config;
 }

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { ImageView } from "@covey/agent/contract";
 import { isUnknown, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
-import { accessOf, withCluster } from "../cluster-client";
+import { accessOf, isSameCluster, withCluster } from "../cluster-client";
 import {
   type Declared,
   declaredId,
@@ -107,11 +107,7 @@ async function planImage(
 }
 
 function isSamePlace({ name, cluster }: ImagePlan, prior: ImageModel): boolean {
-  return (
-    prior.name === name &&
-    !isUnknown(cluster) &&
-    accessOf(prior.cluster).ca === accessOf(cluster).ca
-  );
+  return prior.name === name && !isUnknown(cluster) && isSameCluster(prior.cluster, cluster);
 }
 
 async function build(

@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from "node:util";
 import { findCycle, formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
 import { isUnknown, PluginError, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { PlanRequest } from "../../plugin";
-import { accessOf } from "../cluster-client";
+import { accessOf, isSameCluster } from "../cluster-client";
 import { declaredId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import type { ProviderData } from "../provider-data";
@@ -52,8 +53,10 @@ export const jobResource = withProviderData<ProviderData>().resource({
   ...stored,
 
   create: async (context, plan) => runOnDeploy(context, await stored.create(context, plan)),
-  update: async (context, plan, state) =>
-    runOnDeploy(context, await stored.update(context, plan, state)),
+  async update(context, plan, state) {
+    const updated = await stored.update(context, plan, state);
+    return isOnlyKeyNew(plan, state) ? updated : runOnDeploy(context, updated);
+  },
 
   delete(context, state) {
     const ms = timeoutMs(jobTimeouts, state.timeouts, "delete");
@@ -70,6 +73,14 @@ export const jobResource = withProviderData<ProviderData>().resource({
     return { ...planJob(providerData.plannedJobs, request), schedule_in_words };
   },
 });
+
+/** New secrets or voters change the access key, which is no reason to run a migration again. */
+function isOnlyKeyNew(plan: JobModel, state: JobModel): boolean {
+  const { cluster } = state;
+  return (
+    isSameCluster(plan.cluster, cluster) && isDeepStrictEqual({ ...plan, cluster }, { ...state })
+  );
+}
 
 function planJob(
   plannedJobs: ProviderData["plannedJobs"],

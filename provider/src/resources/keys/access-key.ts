@@ -1,3 +1,4 @@
+import { fingerprint } from "../../connection";
 import { decodeKey, encodeKey, Facts } from "./key-text";
 
 /**
@@ -11,6 +12,10 @@ export interface AccessKey {
   /** The cluster's CA certificate, PEM. */
   readonly ca: string;
   readonly token: string;
+  /** The cluster's first token, if it has been replaced. A principal's key never has it. */
+  readonly seed?: string | undefined;
+  /** Fingerprint of the cluster's first authority, if it has been replaced. */
+  readonly origin?: string | undefined;
 }
 
 const prefix = "covey1a";
@@ -28,5 +33,17 @@ export function decodeAccessKey(text: string): AccessKey {
     endpoints: facts.strings("endpoints"),
     ca: facts.string("ca"),
     token: facts.string("token"),
+    ...(facts.has("seed") && { seed: facts.string("seed") }),
+    ...(facts.has("origin") && { origin: facts.string("origin") }),
   };
+}
+
+/** Distinguishes two clusters of the same name, and stays when a cluster gets new secrets. */
+export function originOf({ origin, ca }: AccessKey): string {
+  return origin ?? fingerprint(ca);
+}
+
+/** The key of derived values that containers hold, which must outlast the token. */
+export function seedOf({ seed, token }: Pick<AccessKey, "seed" | "token">): string {
+  return seed ?? token;
 }

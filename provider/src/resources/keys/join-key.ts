@@ -37,6 +37,12 @@ export interface JoinKey {
    * other.
    */
   readonly token: string;
+  /** `secrets_version`; undefined: 1. */
+  readonly secretsVersion?: number | undefined;
+  /** The first token, if it has been replaced. Generated passwords follow from it. */
+  readonly seed?: string | undefined;
+  /** Fingerprints of the replaced authorities, the oldest first. */
+  readonly formerAuthorities?: readonly string[] | undefined;
   readonly consul: ConsulSettings;
   readonly mesh: MeshPreset;
   /**
@@ -44,6 +50,9 @@ export interface JoinKey {
    */
   readonly commandImage?: string | undefined;
 }
+
+/** The parts of a join key that a rotation replaces. */
+export type Secrets = Pick<JoinKey, "authority" | "gossipKey" | "token">;
 
 const prefix = "covey1j";
 const what = "join key";
@@ -55,24 +64,44 @@ export function encodeJoinKey(key: JoinKey): string {
 /** @throws KeyError */
 export function decodeJoinKey(text: string): JoinKey {
   const facts = new Facts(what, decodeKey(prefix, what, text));
-  const authority = facts.object("authority");
   const commandImage = facts.optional("commandImage");
   return {
     cluster: facts.string("cluster"),
     datacenter: facts.string("datacenter"),
     voters: facts.record("voters"),
     ...(facts.has("founders") && { founders: facts.strings("founders") }),
+    ...decodeSecrets(facts),
+    ...(facts.has("secretsVersion") && { secretsVersion: facts.number("secretsVersion") }),
+    ...(facts.has("seed") && {
+      seed: facts.string("seed"),
+      formerAuthorities: facts.strings("formerAuthorities"),
+    }),
+    consul: decodeConsul(facts.object("consul")),
+    // Keys of earlier versions do not contain it; all of their clusters were "local".
+    mesh: decodeMesh(facts.optional("mesh") ?? "local"),
+    ...(commandImage !== undefined && { commandImage }),
+  };
+}
+
+/** @throws KeyError */
+export function decodeSecrets(facts: Facts): Secrets {
+  const authority = facts.object("authority");
+  return {
     authority: {
       certificate: authority.string("certificate"),
       privateKey: authority.string("privateKey"),
     },
     gossipKey: facts.string("gossipKey"),
     token: facts.string("token"),
-    consul: decodeConsul(facts.object("consul")),
-    // Keys of earlier versions do not contain it; all of their clusters were "local".
-    mesh: decodeMesh(facts.optional("mesh") ?? "local"),
-    ...(commandImage !== undefined && { commandImage }),
   };
+}
+
+/** What clients and agents need of the cluster's first secrets; nothing while it still has them. */
+export function beginningOf({
+  seed,
+  formerAuthorities,
+}: JoinKey): Pick<AccessKey, "seed" | "origin"> {
+  return seed === undefined ? {} : { seed, origin: formerAuthorities?.[0] };
 }
 
 export function endpointsOf(voters: Readonly<Record<string, string>>): readonly string[] {
@@ -87,7 +116,13 @@ export function apiOf(address: string): string {
 
 export function accessKeyOf(key: JoinKey): AccessKey {
   const { cluster, voters, authority, token } = key;
-  return { cluster, endpoints: endpointsOf(voters), ca: authority.certificate, token };
+  return {
+    cluster,
+    endpoints: endpointsOf(voters),
+    ca: authority.certificate,
+    token,
+    ...beginningOf(key),
+  };
 }
 
 /**

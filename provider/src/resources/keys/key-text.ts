@@ -55,6 +55,11 @@ export class Facts {
     return typeof value === "string" && value !== "" ? value : this.#missing(name);
   }
 
+  number(name: string): number {
+    const value = this.facts[name];
+    return typeof value === "number" ? value : this.#missing(name);
+  }
+
   strings(name: string): readonly string[] {
     const value = this.facts[name];
     return Array.isArray(value) && value.length > 0 && value.every(isString)

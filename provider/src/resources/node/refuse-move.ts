@@ -1,6 +1,7 @@
 import type { MemberView, VolumeView } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
-import { decodeJoinKey } from "../keys/join-key";
+import { originOf } from "../keys/access-key";
+import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
 import { allKnown } from "../known";
 import { accessInState, clusterClient, othersOf } from "./node-access";
 import { volumesOn } from "./remove/kept-volumes";
@@ -34,10 +35,10 @@ export function isMoved(plan: Place, state: Place): boolean {
 
 /** After an import the state has no key; the installation checks which cluster owns the directory. */
 export function isOfOtherCluster(joinKey: string, state: NodeModel): boolean {
-  const access = accessInState(state);
-  if (!access) return false;
-  const { cluster, authority } = decodeJoinKey(joinKey);
-  return cluster !== access.cluster || authority.certificate !== access.ca;
+  if (!accessInState(state)) return false;
+  const next = accessKeyOf(decodeJoinKey(joinKey));
+  const prior = accessKeyOf(decodeJoinKey(state.cluster));
+  return next.cluster !== prior.cluster || originOf(next) !== originOf(prior);
 }
 
 /**

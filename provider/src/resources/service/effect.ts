@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { containerParts, provisionInputFields, serviceInputFields } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { Unknown } from "../../plugin";
-import { accessOf } from "../cluster-client";
+import { isSameCluster } from "../cluster-client";
 import { attributeName } from "../defined/attributes";
 import { inputOf, modelOf } from "../defined/convert";
 import { allKnown } from "../known";
@@ -27,7 +27,7 @@ export function plannedEffect(
 }
 
 function effectOf(prior: ServiceModel, next: ServiceModel): string {
-  if (accessOf(prior.cluster).ca !== accessOf(next.cluster).ca)
+  if (!isSameCluster(prior.cluster, next.cluster))
     return "instances end in the old cluster, then start in the new one";
   const causes = causesOf(prior, next);
   if (causes.length > 0) return `${howReplaced(next)}, because ${listed(causes)}`;

@@ -8,6 +8,7 @@ import {
 } from "@covey/agent/contract";
 import type { ServiceInput, ServiceView } from "@covey/agent/contract";
 import { accessOf } from "../cluster-client";
+import { seedOf } from "../keys/access-key";
 import { inputOf, modelOf } from "../defined/convert";
 import type { ServiceModel } from "./schema";
 
@@ -67,5 +68,7 @@ export function provisionModel(
 }
 
 function digestOf(cluster: string, text: string): string {
-  return createHmac("sha256", accessOf(cluster).token).update(text).digest("hex");
+  return createHmac("sha256", seedOf(accessOf(cluster)))
+    .update(text)
+    .digest("hex");
 }

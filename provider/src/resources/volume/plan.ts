@@ -1,7 +1,7 @@
 import { volumeInputFields, volumeProblems } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { DeferrableContext, PlanRequest } from "../../plugin";
-import { accessOf } from "../cluster-client";
+import { isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
@@ -24,7 +24,7 @@ export function planVolume(
   const said = { ...planned, id: "", cluster: "", uid: "", nodes: [] };
   if (allKnown(said)) check(context, said, same);
   // Services may have the uid in their definition, and must not seem to change with the volume's size.
-  const stays = same && !isUnknown(cluster) && accessOf(cluster).ca === accessOf(same.cluster).ca;
+  const stays = same && !isUnknown(cluster) && isSameCluster(cluster, same.cluster);
   return {
     ...planned,
     ...(stays ? { id: same.id, uid: same.uid } : { id: UNKNOWN, uid: UNKNOWN }),

@@ -4,7 +4,7 @@ import type { KeyPair, NodeCertificateRequest } from "../../../connection";
 import { inputOf } from "../../defined/convert";
 import { canonicalJson, isObject } from "../../keys/key-text";
 import { isIpv4 } from "../../validators";
-import { consulGossipKey } from "../../keys/join-key";
+import { beginningOf, consulGossipKey } from "../../keys/join-key";
 import type { JoinKey } from "../../keys/join-key";
 import { parsePortRanges } from "../schema/port-ranges";
 import { offeredFields } from "../schema/schema";
@@ -52,6 +52,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     dataDir: facts.dataDir,
     gossipKey: key.gossipKey,
     token: key.token,
+    ...beginningOf(key),
     tls: {
       ca: key.authority.certificate,
       cert: machine.certificate.certificate,
@@ -92,7 +93,9 @@ export function configHashOfFile(text: string): string | undefined {
 /**
  * The certificate's names include `covey` and `master.covey`, by which Consul's DNS finds the API.
  */
-export function certificateRequest(facts: NodeFacts): NodeCertificateRequest {
+export function certificateRequest(
+  facts: Pick<NodeFacts, "name" | "address" | "key">,
+): NodeCertificateRequest {
   const { name, address, key } = facts;
   const isAddress = isIpv4(address);
   return {

@@ -78,6 +78,7 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
     cluster: key.cluster,
     node: name,
     authority: fingerprint(key.authority.certificate),
+    formerAuthorities: key.formerAuthorities,
   });
   const { consulBinary: configured, programHash: hashOf, fetchConsul: fetch } = options;
   const consul =
