@@ -1,4 +1,5 @@
 import { agentConfigSchema, type AgentConfig } from "../contract/index";
+import { storedTlsName, storedUnder } from "../model/node/tls";
 import { UsageError } from "./usage-error";
 
 /**
@@ -20,6 +21,20 @@ export function parseAgentFile(text: string, file: string): AgentConfig {
 export function endpointsIn({ address, ports, voters }: AgentConfig): string[] {
   const addresses = new Set([address, ...Object.values(voters)]);
   return [...addresses].map((one) => `https://${one}:${ports.api}`);
+}
+
+/** The authorities that the node's agent trusts: two while the cluster changes its authority. */
+export function trustedBy(
+  { dataDir, tls }: AgentConfig,
+  read: (file: string) => string | undefined,
+): string {
+  try {
+    // The second line is a checksum.
+    const [json = "null"] = read(`${dataDir}/state/${storedTlsName}.json`)?.split("\n") ?? [];
+    return storedUnder(tls.ca, JSON.parse(json))?.ca ?? tls.ca;
+  } catch {
+    return tls.ca;
+  }
 }
 
 function parseJson(text: string, file: string): unknown {

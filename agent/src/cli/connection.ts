@@ -3,7 +3,7 @@ import type { Reach } from "../client/exec-connection";
 import { errorMessage } from "../model/error-message";
 import { ApiClient } from "../contract/index";
 import { httpsExchange } from "../client/index";
-import { endpointsIn, parseAgentFile } from "./agent-file";
+import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
 import { findCluster } from "./find-cluster";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -135,11 +135,11 @@ interface Pieces {
 function readConfig(file: string, terminal: Terminal, audience: Audience): Pieces {
   const config = parseAgentFile(readPiece(file, "configuration", terminal.readFile) ?? "", file);
   const endpoints = endpointsIn(config);
-  const { token, tls } = config;
+  const { token } = config;
   return {
     endpoints: audience === "cluster" ? endpoints : endpoints.slice(0, 1),
     token,
-    ca: tls.ca,
+    ca: trustedBy(config, terminal.readFile),
   };
 }
 

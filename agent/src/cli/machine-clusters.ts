@@ -1,5 +1,5 @@
 import { dirname, join } from "node:path";
-import { endpointsIn, parseAgentFile } from "./agent-file";
+import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
 import type { ClusterPlace } from "./cluster-place";
 import type { Look } from "./look";
 
@@ -21,8 +21,9 @@ function nodeAt(folder: string, look: Look): ClusterPlace[] {
   if (text === undefined) return [];
   try {
     const config = parseAgentFile(text, file);
-    const { cluster: name, token, tls } = config;
-    return [{ name, source: dirname(folder), endpoints: endpointsIn(config), token, ca: tls.ca }];
+    const { cluster: name, token } = config;
+    const ca = trustedBy(config, (path) => look.text(path));
+    return [{ name, source: dirname(folder), endpoints: endpointsIn(config), token, ca }];
   } catch {
     look.failures.push(`${file}, which this version cannot read as a configuration`);
     return [];

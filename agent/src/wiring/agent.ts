@@ -27,6 +27,7 @@ import { notifier } from "../adapters/system/notifier";
 import { createProber } from "../adapters/system/prober";
 import { systemRandom } from "../adapters/system/random";
 import { systemResolver } from "../adapters/system/resolver";
+import { TlsHolder } from "../adapters/tls/holder";
 import { openMeshSockets } from "../adapters/udp/transport";
 import { LocalDriver } from "../adapters/volumes/local-driver";
 import { findNamedVolume } from "../adapters/docker/volumes/named-volumes";
@@ -91,9 +92,12 @@ export async function runAgent(configFile: string): Promise<void> {
   const { config: declared, hash } = loadConfig(configFile);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);
-  const config = { ...declared, address, host: declared.address };
+  const hasRunBefore = existsSync(join(declared.dataDir, "state"));
+  const disk = openDisk(join(declared.dataDir, "state"));
+  const tls = new TlsHolder(declared.tls, disk, log);
+  const config = { ...declared, address, host: declared.address, tls };
   log.info("agent starts", { cluster: config.cluster, address: config.address, version });
-  const agent = await startAgent(config, hash, log);
+  const agent = await startAgent(config, log, { hash, disk, hasRunBefore });
   const world = { clock: systemClock, log, resolver: systemResolver };
   // The supervisor starts the agent again, and it then uses the new address.
   watchOwnAddress({ declared: config.host, address }, world, () => {
@@ -109,16 +113,22 @@ export async function runAgent(configFile: string): Promise<void> {
 /**
  * `address` is the node's address; `host` is what the configuration calls it, which may be a name.
  */
-type PlacedConfig = AgentConfig & { readonly host: string };
+type PlacedConfig = AgentConfig & { readonly host: string; readonly tls: TlsHolder };
 
 interface Running {
   stop(): Promise<void>;
 }
 
-async function startAgent(config: PlacedConfig, hash: string, log: RootLog): Promise<Running> {
+interface Start {
+  /** Of the configuration file. */
+  readonly hash: string;
+  readonly disk: Disk;
+  readonly hasRunBefore: boolean;
+}
+
+async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Promise<Running> {
+  const { hash, disk, hasRunBefore } = start;
   const { address, ports, tls, token } = config;
-  const hasRunBefore = existsSync(join(config.dataDir, "state"));
-  const disk = openDisk(join(config.dataDir, "state"));
   const firewall = await closePorts(config, { disk, log, hasRunBefore });
   const links = linksOf(config, accessToStore(config, log), disk, () => node.tasks());
   const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
@@ -138,7 +148,7 @@ async function startAgent(config: PlacedConfig, hash: string, log: RootLog): Pro
   const world = { clock: systemClock, log };
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
   const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
-  const greeted = firewall && hearKnocks(tls.ca, (from) => firewall.admit(from));
+  const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
   const shown = { ...doors, archive: copies.archive, greeted };
   const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
 

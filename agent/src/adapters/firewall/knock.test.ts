@@ -18,7 +18,7 @@ beforeAll(async () => {
   server = createServer({ cert, key, requestCert: true, rejectUnauthorized: false });
   server.on(
     "secureConnection",
-    hearKnocks(ours.ca, (address) => admitted.push(address)),
+    hearKnocks(ours, (address) => admitted.push(address)),
   );
   server.on("secureConnection", (socket) => socket.on("error", () => undefined).end());
   await once(server.listen(0, voter), "listening");

@@ -2,15 +2,15 @@
  * A node that the others do not know yet reaches only their APIs. It proves itself there by a TLS
  * handshake with its certificate, and sends no request. So an agent of any version can be knocked at.
  */
-import { X509Certificate } from "node:crypto";
 import { connect, type TLSSocket } from "node:tls";
 import type { Knock } from "../../ports/firewall";
+import type { Tls } from "../../ports/tls";
+import { issuerOf } from "../tls/holder";
 
 const deadlineMs = 4000;
 
 interface KnockOptions {
-  /** PEM. */
-  readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
+  readonly tls: Tls;
   /** The knock comes from the node's address, which is the one that the others must let in. */
   readonly address: string;
   readonly port: number;
@@ -20,7 +20,8 @@ export function knocker({ tls, address, port }: KnockOptions): Knock {
   const route = { port, localAddress: address, family: 4 };
   return (host) =>
     new Promise((resolve, reject) => {
-      const socket = connect({ ...tls, ...route, host, timeout: deadlineMs }, () => {
+      const { ca, cert, key } = tls;
+      const socket = connect({ ca, cert, key, ...route, host, timeout: deadlineMs }, () => {
         resolve(socket.remoteAddress ?? host);
         socket.end();
       });
@@ -34,13 +35,12 @@ export function knocker({ tls, address, port }: KnockOptions): Knock {
  * has proven that the client holds the key, and the cluster's authority signs only for nodes.
  */
 export function hearKnocks(
-  ca: string,
+  tls: Pick<Tls, "ca">,
   admit: (address: string) => void,
 ): (socket: TLSSocket) => void {
-  const { publicKey } = new X509Certificate(ca);
   return (socket) => {
     const shown = socket.getPeerX509Certificate();
-    const isNode = shown?.verify(publicKey) === true && Date.parse(shown.validTo) > Date.now();
+    const isNode = shown && issuerOf(shown, tls.ca) && Date.parse(shown.validTo) > Date.now();
     if (isNode && socket.remoteAddress !== undefined) admit(socket.remoteAddress);
   };
 }

@@ -5,7 +5,7 @@
 import { checkServerIdentity } from "node:tls";
 import {
   Client,
-  credentials,
+  experimental,
   status,
   type ChannelCredentials,
   type ClientDuplexStream,
@@ -20,6 +20,7 @@ import type {
   MasterDialer,
   MasterMessage,
 } from "../../ports/master-link";
+import type { Tls } from "../../ports/tls";
 import {
   attachMethod,
   channelOptions,
@@ -27,11 +28,11 @@ import {
   maxQueuedMessages,
   type Received,
 } from "./link-service";
+import { liveCertificates } from "./live-certificates";
 import { UnknownKind, WireError } from "./wire";
 
 export interface DialerOptions {
-  /** PEM; the certificate's common name is the node's name. */
-  readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
+  readonly tls: Tls;
   readonly log: Log;
   readonly maxMessageBytes?: number;
   readonly keepaliveMs?: number;
@@ -93,7 +94,8 @@ const serverName = "master.covey";
 
 /** The server must show a certificate of the cluster's CA for the address that was dialled. */
 function trust({ tls }: DialerOptions, address: string): ChannelCredentials {
-  return credentials.createSsl(Buffer.from(tls.ca), Buffer.from(tls.key), Buffer.from(tls.cert), {
+  const live = liveCertificates(tls);
+  return experimental.createCertificateProviderChannelCredentials(live, live, {
     checkServerIdentity: (_name, certificate) => checkServerIdentity(address, certificate),
   });
 }

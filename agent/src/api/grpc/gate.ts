@@ -1,6 +1,6 @@
 import {
   Server,
-  ServerCredentials,
+  experimental,
   logVerbosity,
   setLogVerbosity,
   status,
@@ -16,18 +16,20 @@ import type {
   AgentMessage,
   MasterMessage,
 } from "../../ports/master-link";
+import type { Tls } from "../../ports/tls";
 import { ArrivedStream } from "./arrived-stream";
 import { BlobDoor } from "./blob-service";
 import { CopyDoor } from "./copy-door";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
+import { liveCertificates } from "./live-certificates";
 import { VolumeDoor } from "./volume-service";
 
 export interface GrpcOptions {
   readonly address: string;
   /** 0: any free port. */
   readonly port: number;
-  /** PEM; clients must show a certificate of the same CA. */
-  readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
+  /** Clients must show a certificate of a trusted authority. */
+  readonly tls: Tls;
   readonly log: Log;
   readonly maxMessageBytes?: number;
   readonly keepaliveMs?: number;
@@ -131,8 +133,8 @@ class Gate implements AgentGate {
 }
 
 function bind(server: Server, { address, port, tls }: GrpcOptions): Promise<number> {
-  const pair = { private_key: Buffer.from(tls.key), cert_chain: Buffer.from(tls.cert) };
-  const secure = ServerCredentials.createSsl(Buffer.from(tls.ca), [pair], true);
+  const live = liveCertificates(tls);
+  const secure = experimental.createCertificateProviderServerCredentials(live, live, true);
   return new Promise((resolve, reject) => {
     server.bindAsync(`${address}:${port}`, secure, (cause, bound) => {
       if (cause)

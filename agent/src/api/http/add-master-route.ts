@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { guardedMaster } from "../access/guarded-master";
 import type { Control } from "../../ports/control";
 import type { Log } from "../../ports/log";
+import type { Tls } from "../../ports/tls";
 import { forward } from "./forward";
 import { problemOf } from "./gates";
 import type { Guard } from "./guard";
@@ -16,8 +17,7 @@ interface World {
   readonly log: Log;
   /** How long an answer may take. */
   readonly handlerMs: number;
-  /** PEM: the authority of all agents' certificates. */
-  readonly ca: string;
+  readonly tls: Tls;
 }
 
 /** Registers a route that the master answers. Other agents redirect to it or ask it themselves. */
@@ -45,7 +45,7 @@ export function addMasterRoute(
 function addRoute(
   app: FastifyInstance<Server>,
   route: MasterRoute,
-  { control, guard, log, handlerMs, ca }: World,
+  { control, guard, log, handlerMs, tls }: World,
 ): void {
   const { method, url, refusal } = route;
   const forwards = ({ headers }: FastifyRequest): boolean =>
@@ -64,7 +64,7 @@ function addRoute(
       const where = findMaster(control());
       if (where.kind === "elsewhere")
         return forwards(request)
-          ? forward(request, reply, { api: where.api, ca, timeoutMs: handlerMs })
+          ? forward(request, reply, { api: where.api, ca: tls.ca, timeoutMs: handlerMs })
           : reply.redirect(`${where.api}${request.raw.url ?? ""}`, 307);
       const access = guard.accessOf(request.raw);
       const master = guardedMaster(where.master, access);

@@ -5,7 +5,7 @@
 import fastify from "fastify";
 import { setMaxListeners } from "node:events";
 import type { Socket } from "node:net";
-import type { TLSSocket } from "node:tls";
+import type { SecureContextOptions, TLSSocket } from "node:tls";
 import { errorMessage } from "../../model/error-message";
 import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
@@ -19,6 +19,7 @@ import type { KnownPrincipals } from "../access/access";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";
+import type { Tls } from "../../ports/tls";
 import { activityRoutes, reportExec } from "./activity-routes";
 import { addMasterRoute } from "./add-master-route";
 import { type AgentRoute, agentRoutes } from "./agent-routes";
@@ -49,8 +50,7 @@ export interface ApiOptions {
   readonly frameworks: readonly BuiltInFramework[];
   /** Principals, who are admitted beside the cluster's own token; undefined: none. */
   readonly principals?: KnownPrincipals;
-  /** PEM. */
-  readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
+  readonly tls: Tls;
   readonly log: Log;
   /** undefined: this agent has no tasks. */
   readonly output?: TaskOutput | undefined;
@@ -135,7 +135,7 @@ export function createApi(options: ApiOptions): Api {
   for (const route of agentRoutes) addAgentRoute(app, route, { ...options, guard });
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
   for (const route of ofMaster)
-    addMasterRoute(app, route, { control, guard, log, handlerMs, ca: options.tls.ca });
+    addMasterRoute(app, route, { control, guard, log, handlerMs, tls: options.tls });
   const world: TaskWorld = { control, output, archive, guard, streams: new Set() };
   for (const route of ofTasks) addTaskRoute(app, route, world);
   const doors = addDoors(app, options, world);
@@ -175,14 +175,12 @@ function watchClients({ server }: App, { greeted }: ApiOptions): ReadonlySet<Soc
 
 function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
   const timeouts = { ...defaultTimeouts, ...chosen };
-  return fastify({
+  const app = fastify({
     https: {
-      cert: tls.cert,
-      key: tls.key,
+      ...identityOf(tls),
       // The certificate may be a principal's; the guard identifies it by its digest.
       requestCert: true,
       rejectUnauthorized: false,
-      minVersion: "TLSv1.2",
       handshakeTimeout: timeouts.handshakeMs,
       headersTimeout: timeouts.headersMs,
       connectionsCheckingInterval: Math.min(1000, timeouts.headersMs),
@@ -200,6 +198,12 @@ function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
       sendProblem(reply, problemOf(error, request, log));
     },
   });
+  tls.follow?.(() => app.server.setSecureContext(identityOf(tls)));
+  return app;
+}
+
+function identityOf({ cert, key }: Tls): SecureContextOptions {
+  return { cert, key, minVersion: "TLSv1.2" };
 }
 
 type Guarded = ApiOptions & { readonly guard: Guard };
@@ -211,7 +215,7 @@ function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): v
   const { signal } = closing;
   // Each open stream listens, and the streams have limits of their own.
   setMaxListeners(0, signal);
-  const asker = new AgentAsker(options.tls.ca);
+  const asker = new AgentAsker(options.tls);
   const commands = new ExecDoor({
     control,
     exec,
@@ -224,7 +228,7 @@ function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): v
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
   lazyConsole?.attach(app);
   const { marathon: load, tls } = options;
-  if (load) new MarathonRoutes({ ...world, log, ca: tls.ca, load, signal }).attach(app);
+  if (load) new MarathonRoutes({ ...world, log, tls, load, signal }).attach(app);
   app.server.on("upgrade", (request, socket, head) => {
     if (lazyConsole && isConsolePath(request.url ?? ""))
       void lazyConsole.upgrade(request, socket, head);

@@ -5,6 +5,7 @@ import type { Duplex } from "node:stream";
 import { json } from "node:stream/consumers";
 import { explainFault, followRedirects, redirectTarget } from "../../contract/index";
 import type { Problem } from "../../contract/index";
+import type { Tls } from "../../ports/tls";
 import { ProblemError, refuse } from "./problems";
 
 const connectWithinMs = 5000;
@@ -29,11 +30,9 @@ export interface AgentAnswer {
 /** Asks agents, and trusts only the cluster's authority. */
 export class AgentAsker {
   /** Keeps no connection, which might lead to a dead node, but resumes TLS sessions. */
-  private readonly pool: Agent;
+  private readonly pool = new Agent({ minVersion: "TLSv1.2" });
 
-  constructor(ca: string) {
-    this.pool = new Agent({ ca, minVersion: "TLSv1.2" });
-  }
+  constructor(private readonly tls: Pick<Tls, "ca">) {}
 
   /** Follows redirects. Throws ProblemError if an agent does not answer. */
   async ask(start: URL, asked: AgentRequest): Promise<AgentAnswer> {
@@ -64,7 +63,7 @@ export class AgentAsker {
         "content-length": Buffer.byteLength(text),
       }),
     };
-    const sent = request(url, { method, headers, signal, agent: this.pool });
+    const sent = request(url, { method, headers, signal, agent: this.pool, ca: this.tls.ca });
     const giveUpAfter = (ms: number): NodeJS.Timeout =>
       setTimeout(() => sent.destroy(new Error(`no answer within ${ms / 1000} s`)), ms);
     const connecting = giveUpAfter(connectWithinMs);

@@ -10,6 +10,7 @@ import type { Control } from "../../ports/control";
 import type { MarathonAnswer, MarathonDoor } from "../../ports/control/marathon-door";
 import type { Log } from "../../ports/log";
 import { guardedMaster } from "../access/guarded-master";
+import type { Tls } from "../../ports/tls";
 import { forwarded } from "./forward";
 import { problemOf } from "./gates";
 import type { Guard } from "./guard";
@@ -22,8 +23,7 @@ interface MarathonOptions {
   readonly control: () => Control;
   readonly guard: Guard;
   readonly log: Log;
-  /** PEM: the authority of all agents' certificates. */
-  readonly ca: string;
+  readonly tls: Tls;
   /** Called once, at the first request that this agent has to answer as master. */
   readonly load: () => Promise<MarathonDoor>;
   /** The API closes. */
@@ -75,7 +75,7 @@ export class MarathonRoutes {
   }
 
   async #ask(request: FastifyRequest, url: string, signal: AbortSignal): Promise<MarathonAnswer> {
-    const { control, ca, log } = this.options;
+    const { control, tls, log } = this.options;
     try {
       const where = findMaster(control());
       if (where.kind === "here") return await this.#answer(request, url, where.master);
@@ -84,7 +84,7 @@ export class MarathonRoutes {
       // Only the client can present its certificate to the master.
       if (request.headers.authorization === undefined)
         return { status: 307, headers: { location: where.api + url } };
-      return await askMaster(request, new URL(where.api + url), { control, ca, signal });
+      return await askMaster(request, new URL(where.api + url), { control, ca: tls.ca, signal });
     } catch (error) {
       return refusalOf(problemOf(error, request, log), request);
     }

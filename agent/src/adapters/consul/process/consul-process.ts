@@ -5,6 +5,7 @@ import { errorMessage } from "../../../model/error-message";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { type ConsulCall, createConsulCall, oneLine, parseAnswer } from "../http";
+import type { Tls } from "../../../ports/tls";
 import { ensureAnonymousReads } from "./anonymous-reads";
 import { putDamagedLogAside } from "./damaged-log";
 import { leaveCluster } from "./leave";
@@ -25,8 +26,8 @@ import { dropForgotten, resyncCatalog } from "./resync";
 export interface ConsulProcessOptions extends ProcessSettings {
   /** Absolute path of the Consul binary. */
   readonly binary: string;
-  /** PEM; mutual TLS between Consul agents. */
-  readonly tls: { readonly ca: string; readonly cert: string; readonly key: string };
+  /** For mutual TLS between Consul agents. */
+  readonly tls: Tls;
   readonly log: Log;
   readonly clock: Clock;
   /** Called before a running Consul is ended because its configuration changed. */
@@ -68,7 +69,9 @@ export class ConsulProcess {
   private readonly local: ConsulCall;
   private readonly address: string;
   private running: OsProcess | undefined;
+  private config: string | undefined;
   private digest = "";
+  private hasStaleTls = false;
   private timer: Timer | undefined;
   private looking: Promise<void> = Promise.resolve();
   private over = new AbortController();
@@ -156,11 +159,34 @@ export class ConsulProcess {
     this.readsEnsured = true;
   }
 
+  /**
+   * Makes Consul use the current authorities and certificate, without a restart. Throws Error if it
+   * does not; supervision then tries again.
+   */
+  async reloadTls(): Promise<void> {
+    if (this.config === undefined) return;
+    this.hasStaleTls = true;
+    const digest = (this.digest = this.disk.prepare(this.config, this.options.tls));
+    const { running } = this;
+    if (!running) throw new Error("Consul did not load the new certificates: it does not run");
+    const answer = await this.local({
+      method: "PUT",
+      path: "/v1/agent/reload",
+      deadlineMs: startDeadlineMs,
+      signal: this.over.signal,
+    });
+    if (answer.status !== 200)
+      throw new Error(`Consul did not load the new certificates: ${oneLine(answer.text, 200)}`);
+    // The next agent takes this Consul over only if the digest is that of the current files.
+    this.disk.remember(running, digest);
+    this.hasStaleTls = digest !== this.digest;
+  }
+
   private async takeOverOrLaunch(): Promise<void> {
     const { log, server } = this.options;
     const version = await versionForData(this.options);
-    const config = renderConfig(this.options, version);
-    this.digest = this.disk.prepare(config, this.options.tls);
+    this.config = renderConfig(this.options, version);
+    this.digest = this.disk.prepare(this.config, this.options.tls);
 
     const found = this.disk.findRunning();
     if (found?.digest === this.digest && (await this.answersWithin(found.process))) {
@@ -294,6 +320,7 @@ export class ConsulProcess {
   private async settle(): Promise<number> {
     const place = { ...this.options, address: this.address };
     try {
+      if (this.hasStaleTls) await this.reloadTls();
       if (!this.resynced) await resyncCatalog(this.manage, place);
       this.resynced = true;
       if (!this.readsEnsured) await this.ensureAnonymousReads();

@@ -31,6 +31,7 @@ export class ManagedConsul {
     // `start` tries again and reports a name server that fails. Consul must run without it, too.
     const beforeRestart = () => this.names.beforeConsulRestarts().catch(() => undefined);
     this.consul = new ConsulProcess({ ...options, dnsPort: consul.port, beforeRestart });
+    options.tls.follow?.(() => this.consul.reloadTls());
   }
 
   /** May be repeated after a failure. Throws Error if Consul or the name server cannot start. */

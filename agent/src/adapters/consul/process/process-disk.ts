@@ -15,6 +15,7 @@ import type { OsProcess } from "./os-process";
 import { findByConfig, isRunning, runsWithConfig } from "./os-process";
 import type { ProcessSettings } from "./process-config";
 import { processFiles } from "./process-config";
+import type { Tls } from "../../../ports/tls";
 
 /** Consul starts a new log file at every start; this many are kept. */
 const keptLogs = 4;
@@ -25,10 +26,7 @@ const toldBytes = 600;
  */
 export interface ProcessDisk {
   /** Writes configuration and certificates; returns their digest. */
-  prepare(
-    config: string,
-    tls: { readonly ca: string; readonly cert: string; readonly key: string },
-  ): string;
+  prepare(config: string, tls: Tls): string;
   /** Call this before each start. */
   clearForStart(): void;
   remember(running: OsProcess, digest: string): void;

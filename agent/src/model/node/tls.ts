@@ -1,0 +1,21 @@
+/** The name of the file in DATA_DIR/state. */
+export const storedTlsName = "tls";
+
+/** What replaced the `tls` of agent.json while an agent ran. PEM. */
+export interface StoredTls {
+  readonly ca: string;
+  readonly cert: string;
+  readonly key: string;
+  /** What agent.json had at that time. */
+  readonly under: { readonly ca: string; readonly cert: string };
+}
+
+/** The stored value counts only while agent.json has the authority under which it was stored. */
+export function storedUnder(declaredCa: string, value: unknown): StoredTls | undefined {
+  const stored = value as Partial<StoredTls> | null | undefined;
+  return stored?.under?.ca === declaredCa ? (stored as StoredTls) : undefined;
+}
+
+export function certificatesIn(bundle: string): string[] {
+  return bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+}
