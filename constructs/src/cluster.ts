@@ -97,6 +97,12 @@ export interface ClusterProps {
    * @default false
    */
   readonly trustedNetwork?: boolean;
+  /**
+   * Raise it to replace the cluster's token, authority and keys in the next deploy. Tasks keep
+   * running, and generated passwords stay.
+   * @default 1
+   */
+  readonly secretsVersion?: number;
 }
 
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
@@ -130,6 +136,7 @@ export class Cluster extends Construct {
       datacenter: this.datacenter,
       ...(props.mesh !== undefined && { mesh: props.mesh }),
       ...(props.commandImage !== undefined && { commandImage: props.commandImage }),
+      ...(props.secretsVersion !== undefined && { secretsVersion: props.secretsVersion }),
       ...(props.consul && { consul: { mode: "external", ...props.consul } }),
       // The nodes are added later, so the voters are resolved when the stack is synthesised.
       voters: Token.asStringMap(Lazy.anyValue({ produce: () => this.votersByName() })),
@@ -321,7 +328,9 @@ export class Cluster extends Construct {
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
-    return Fn.sha256(`${purpose}:${this.resource.token}`);
+    // Both are equal until the first rotation, and a provider of version 0.2.0 has no seed.
+    const seed = this.resource.secretsVersionInput === undefined ? "token" : "seed";
+    return Fn.sha256(`${purpose}:${this.resource[seed]}`);
   }
 
   /**

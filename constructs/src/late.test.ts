@@ -191,6 +191,7 @@ describe("whatever Terraform knows only later", () => {
       voters: 1,
       datacenter: "dc2",
       mesh: "lan",
+      secretsVersion: 2,
       commandImage: "sh",
       consul,
       firewall: { allow: ["10.1.0.0/16"] },

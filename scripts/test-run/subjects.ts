@@ -27,6 +27,13 @@ export const subjects: readonly Subject[] = [
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests: "voters all-voters recover keys names paused-master lab lab-faults chaos dead-server",
   },
+  {
+    sources: [
+      ...agent("runtime/secrets-holder.ts adapters/consul/process/"),
+      ...provider("resources/rotation/ resources/cluster/ resources/keys/"),
+    ],
+    tests: "new-secrets",
+  },
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),

@@ -16,6 +16,8 @@ export type Program = (cluster: Cluster, covey: typeof today) => void;
 export interface LabClusterOptions {
   /** @default 3 */
   readonly voters?: number;
+  /** @default none */
+  readonly secretsVersion?: number;
   /** The memory that each node offers. @default 2 GiB */
   readonly memory?: Size;
   /** The disk of each host, of which its node offers about half. @default 8192 */
@@ -75,6 +77,7 @@ export class LabCluster {
     const { voters = 3, memory = Size.gibibytes(2), firewall, attributes } = this.options;
     const cluster = new Cluster(stack, "c", {
       name: "lab",
+      ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
       voters,
       mesh: "lan",
       ...(firewall && { firewall }),

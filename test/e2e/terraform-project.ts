@@ -75,7 +75,10 @@ export class TerraformProject {
   }
 
   /** Starts Terraform and does not wait for its end. `interrupt` acts like Ctrl-C. */
-  start(...args: string[]): { interrupt(): void; readonly ended: Promise<Outcome> } {
+  start(...args: string[]): {
+    interrupt(signal?: NodeJS.Signals): void;
+    readonly ended: Promise<Outcome>;
+  } {
     // Its own process group, so that Ctrl-C reaches Terraform and the provider, as in a terminal.
     const child = spawn("terraform", [...args, "-no-color"], {
       cwd: this.dir,
@@ -91,7 +94,7 @@ export class TerraformProject {
       code: Number(code),
       text: plain(text),
     }));
-    return { interrupt: () => process.kill(-(child.pid ?? 0), "SIGINT"), ended };
+    return { interrupt: (signal = "SIGINT") => process.kill(-(child.pid ?? 0), signal), ended };
   }
 
   /** Attributes of a resource in the state; undefined if the state does not have it. */

@@ -54,6 +54,7 @@ export { setPatterns } from "./set-patterns";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { nameDockerApi, progressFault } from "../model/node/docker-api";
 export type { ProgressLine } from "../model/node/docker-api";
+export type { SecretsStep, SecretsView } from "./new-secrets";
 export { digestedText, secretPurpose } from "./secret-digest";
 export {
   artifactDefaults,

@@ -7,6 +7,7 @@ import { logsSchema } from "./task";
 export { roleSchema } from "./frameworks";
 export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, runRequestSchema } from "./job";
+export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { principalSchema } from "./principal";
 export { rollbackSchema, serviceSchema } from "./service";

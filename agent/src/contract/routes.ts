@@ -8,6 +8,7 @@ import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
+import type { SecretsView } from "./new-secrets";
 import type { OffersView } from "./offers";
 import { get, post, put, remove } from "./route";
 import type { ServiceVersionView, ServiceView } from "./service";
@@ -46,6 +47,12 @@ export const api = {
     ...agent,
     ...once,
   }).answers<views.ConsulRecoveryView>(),
+  /** How far this agent is in a rotation of the cluster's secrets. */
+  secrets: get("/v1/agent/secrets", agent).answers<SecretsView>(),
+  /** A deploy takes this agent one step towards new secrets. Needs the cluster's token. */
+  putSecrets: put("/v1/agent/secrets", { ...agent, body: "secretsStepSchema" }).answers<{
+    stage: SecretsView["stage"];
+  }>(),
   /** Makes this agent leave the mesh and exit. */
   leave: post("/v1/agent/leave", { ...agent, ...once, body: "leaveSchema", status: 202 }).answers<{
     leaving: string;

@@ -10,8 +10,8 @@ export const secretPurpose = {
 } as const;
 
 /**
- * The text to digest, with the cluster's token as the key (HMAC-SHA256, hexadecimal). Equal secrets
- * of two services get different digests.
+ * The text to digest, with the cluster's first token or a principal's own as the key (HMAC-SHA256,
+ * hexadecimal). Equal secrets of two services get different digests.
  */
 export function digestedText(service: string, what: string, value: string): string {
   return ["covey secret", service, what, value].join("\0");

@@ -6,7 +6,7 @@ import https from "node:https";
  * and an abort, transactions with Consul's own reasons, answers of bounded size.
  */
 interface ConsulRequest {
-  readonly method: "GET" | "PUT" | "DELETE";
+  readonly method: "GET" | "PUT" | "POST" | "DELETE";
   /** `/v1/...`, with each part encoded. */
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;

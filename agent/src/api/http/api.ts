@@ -12,6 +12,7 @@ import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
 import type { ChronosDoor } from "../../ports/control/chronos-door";
 import type { MarathonDoor } from "../../ports/control/marathon-door";
+import type { SecretsControl } from "../../ports/control/secrets";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { Log } from "../../ports/log";
 import type { Metrics } from "../../ports/metrics";
@@ -39,6 +40,7 @@ import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
 import { rewritten } from "./rewrite";
 import { type MesosApis, mesosPaths, SchedulerRoute } from "./scheduler-route";
+import { secretsRoutes } from "./secrets-routes";
 import type { TaskWorld } from "./send-output";
 import { outputRoutes, type TaskRoute, taskRoutes } from "./task-routes";
 
@@ -46,6 +48,8 @@ export interface ApiOptions {
   /** Read for every request, because the master may change. */
   readonly control: () => Control;
   readonly token: string;
+  /** undefined: the secrets never change. */
+  readonly secrets?: SecretsControl;
   /** The master's built-in frameworks, each with its own routes. */
   readonly frameworks: readonly BuiltInFramework[];
   /** Principals, who are admitted beside the cluster's own token; undefined: none. */
@@ -113,11 +117,12 @@ export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
   const sockets = watchClients(app, options);
   const { control, output = noOutput, archive = noArchive, log } = options;
-  const { principals = nobody } = options;
-  const guard = new Guard(options.token, principals, log);
+  const { principals = nobody, secrets } = options;
+  const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
+  const ofAgent = [...agentRoutes, ...secretsRoutes(secrets, guard)];
   const own = [
     ...masterRoutes,
-    ...builtInRoutes(options.frameworks),
+    ...builtInRoutes(options.frameworks, secrets),
     problemsRoute(options.frameworks),
     ...frameworkRoutes,
     ...activityRoutes,
@@ -129,10 +134,10 @@ export function createApi(options: ApiOptions): Api {
   ];
   const ofTasks = [...taskRoutes, ...outputRoutes(options.frameworks)];
   const ofConsole = options.console ? consoleRoutes : [];
-  const routes = [...agentRoutes, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
+  const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
   addGates(app, { guard, log, open: openPaths, routes });
   addPollRoutes(app, { ...options, guard });
-  for (const route of agentRoutes) addAgentRoute(app, route, { ...options, guard });
+  for (const route of ofAgent) addAgentRoute(app, route, { ...options, guard });
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
   for (const route of ofMaster)
     addMasterRoute(app, route, { control, guard, log, handlerMs, tls: options.tls });
@@ -210,7 +215,8 @@ type Guarded = ApiOptions & { readonly guard: Guard };
 
 /** The parts that hold connections open: commands in tasks, the console, and Marathon's events. */
 function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): void } {
-  const { control, token, frameworks, log, exec = noExec } = options;
+  const { control, frameworks, log, exec = noExec } = options;
+  const token = (): string => options.secrets?.token() ?? options.token;
   const closing = new AbortController();
   const { signal } = closing;
   // Each open stream listens, and the streams have limits of their own.
@@ -221,7 +227,7 @@ function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): v
     exec,
     guard: world.guard,
     log,
-    report: (report) => void reportExec({ control, asker, token, log, signal }, report),
+    report: (report) => void reportExec({ control, asker, token: token(), log, signal }, report),
   });
   const lazyConsole =
     options.console &&

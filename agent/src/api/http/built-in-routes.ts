@@ -2,6 +2,7 @@ import { createHmac } from "node:crypto";
 import type { FastifyRequest } from "fastify";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
+import type { SecretsControl } from "../../ports/control/secrets";
 import type { BuiltInFramework, FrameworkRequest } from "../../ports/framework";
 import { standingProblems } from "../../master/problems/standing-problems";
 import { credentialsOf } from "./credentials";
@@ -17,12 +18,15 @@ export function problemsRoute(frameworks: readonly BuiltInFramework[]): MasterRo
 }
 
 /** The routes that built-in frameworks bring along. */
-export function builtInRoutes(frameworks: readonly BuiltInFramework[]): readonly MasterRoute[] {
+export function builtInRoutes(
+  frameworks: readonly BuiltInFramework[],
+  secrets?: SecretsControl,
+): readonly MasterRoute[] {
   return frameworks.flatMap((framework) =>
     framework.routes.map((route): MasterRoute => ({
       ...route,
       answer: (master, request, _agent, caller) =>
-        route.answer(master.commandsOf(framework), frameworkRequest(request, caller)),
+        route.answer(master.commandsOf(framework), frameworkRequest(request, caller, secrets)),
     })),
   );
 }
@@ -30,6 +34,7 @@ export function builtInRoutes(frameworks: readonly BuiltInFramework[]): readonly
 export function frameworkRequest(
   request: FastifyRequest,
   caller: string | undefined,
+  secrets?: SecretsControl,
 ): FrameworkRequest {
   return {
     name: () => parseName(request),
@@ -39,7 +44,12 @@ export function frameworkRequest(
     query: (schema) => parseQuery(schema, request),
     bytes: () => (request.body instanceof Uint8Array ? request.body : new Uint8Array()),
     caller,
-    digest: (text) => createHmac("sha256", tokenOf(request)).update(text).digest("hex"),
+    digest: (text) => {
+      const token = tokenOf(request);
+      return createHmac("sha256", secrets?.digestKeyOf(token) ?? token)
+        .update(text)
+        .digest("hex");
+    },
   };
 }
 

@@ -38,6 +38,8 @@ export class Guard {
     token: string,
     private readonly principals: KnownPrincipals,
     private readonly log: Log,
+    /** The cluster's new token during a rotation. */
+    private readonly nextToken: () => string | undefined = () => undefined,
   ) {
     this.#digest = digestOf(token);
   }
@@ -96,8 +98,11 @@ export class Guard {
   }
 
   #ofCluster(given: Credentials | undefined): Access | undefined {
+    if (!given) return undefined;
+    const next = this.nextToken();
+    const accepted = next === undefined ? [this.#digest] : [this.#digest, digestOf(next)];
     // Digests have equal lengths, so the comparison reveals nothing about the token's length.
-    if (!given || !timingSafeEqual(digestOf(given.token), this.#digest)) return undefined;
+    if (!accepted.some((one) => timingSafeEqual(digestOf(given.token), one))) return undefined;
     return wholeAccess(given.principal);
   }
 

@@ -29,6 +29,10 @@ export interface ClusterConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
+  * A higher number replaces the token, the authority and the keys of the mesh and of a managed Consul. Agents restart, and tasks keep running. A lower number is refused.
+  */
+  readonly secretsVersion?: number;
+  /**
   * The nodes that elect the master, as a map of names to IPv4 addresses or DNS names: 1, 3, 5 or 7 of them. Each has a `covey_node` of the same name. Voters change in place, one at a time, if a majority of them stays; otherwise the cluster is replaced.
   */
   readonly voters: { [key: string]: string };
@@ -382,6 +386,7 @@ export class Cluster extends cdktf.TerraformResource {
     this._datacenter = config.datacenter;
     this._mesh = config.mesh;
     this._name = config.name;
+    this._secretsVersion = config.secretsVersion;
     this._voters = config.voters;
   }
 
@@ -501,6 +506,27 @@ export class Cluster extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // secrets_version - computed: true, optional: true, required: false
+  private _secretsVersion?: number;
+  public get secretsVersion() {
+    return this.getNumberAttribute('secrets_version');
+  }
+  public set secretsVersion(value: number) {
+    this._secretsVersion = value;
+  }
+  public resetSecretsVersion() {
+    this._secretsVersion = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get secretsVersionInput() {
+    return this._secretsVersion;
+  }
+
+  // seed - computed: true, optional: false, required: false
+  public get seed() {
+    return this.getStringAttribute('seed');
+  }
+
   // token - computed: true, optional: false, required: false
   public get token() {
     return this.getStringAttribute('token');
@@ -530,6 +556,7 @@ export class Cluster extends cdktf.TerraformResource {
       datacenter: cdktf.stringToTerraform(this._datacenter),
       mesh: cdktf.stringToTerraform(this._mesh),
       name: cdktf.stringToTerraform(this._name),
+      secrets_version: cdktf.numberToTerraform(this._secretsVersion),
       voters: cdktf.hashMapper(cdktf.stringToTerraform)(this._voters),
     };
   }
@@ -565,6 +592,12 @@ export class Cluster extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      secrets_version: {
+        value: cdktf.numberToHclTerraform(this._secretsVersion),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "number",
       },
       voters: {
         value: cdktf.hashMapperHcl(cdktf.stringToHclTerraform)(this._voters),

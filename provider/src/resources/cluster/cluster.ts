@@ -1,9 +1,8 @@
-import { randomBytes, randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { assertKeyPair, makeAuthority, reasonOf } from "../../connection";
+import { assertKeyPair, reasonOf } from "../../connection";
 import { isUnknown, PluginError, present, UNKNOWN, withProviderData } from "../../plugin";
 import type { Unknown } from "../../plugin";
-import { encodeAccessKey } from "../keys/access-key";
+import { encodeAccessKey, seedOf } from "../keys/access-key";
 import type { AccessKey } from "../keys/access-key";
 import {
   accessKeyOf,
@@ -12,41 +11,49 @@ import {
   endpointsOf,
   externalConsul,
 } from "../keys/join-key";
-import type { ConsulSettings, JoinKey, MeshPreset } from "../keys/join-key";
+import type { ConsulSettings, JoinKey, MeshPreset, Secrets } from "../keys/join-key";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
+import { forgetJournal, introduceSecrets, makeSecrets } from "../rotation/introduce";
 import { changeVoters, votersNow } from "./change-voters";
 import { foundersOf, isMajorityKept, isSame } from "./founders";
+import { planSecrets } from "./plan-secrets";
 import { clusterSchema, managedConsul } from "./schema";
 import type { ClusterModel, ClusterPlan } from "./schema";
 
 /**
- * Exists only in Terraform's state, except for changes of voters, which the running cluster carries
- * out.
+ * Exists only in Terraform's state, except for changes of voters and secrets, which the running
+ * cluster carries out.
  */
 export const clusterResource = withProviderData<ProviderData>().resource({
   type: "covey_cluster",
   schema: clusterSchema,
 
   async create(context, plan) {
-    const authority = await makeAuthority(`Covey ${plan.name}`, context.providerData.now());
-    return withDerived({
-      ...plan,
-      ca_certificate: authority.certificate,
-      ca_private_key: authority.privateKey,
-      gossip_key: randomBytes(32).toString("base64"),
-      token: randomUUID(),
-    });
+    const secrets = await makeSecrets(plan.name, plan.secrets_version, context.providerData.now());
+    return withDerived({ ...plan, ...attributesOf(secrets) });
   },
 
-  read: (_context, state) => Promise.resolve(state),
+  async read(_context, state) {
+    const key = keyOf(state);
+    await forgetJournal(key);
+    // The states of earlier releases lack these two.
+    return { ...state, secrets_version: key.secretsVersion ?? 1, seed: seedOf(key) };
+  },
 
-  async update(context, plan, state) {
+  async update(context, plan, prior) {
+    const { secrets_version } = plan;
+    let state = prior;
+    if (secrets_version !== (keyOf(prior).secretsVersion ?? 1)) {
+      const key = await introduceSecrets(context, keyOf(prior), secrets_version);
+      state = withDerived({ ...prior, ...attributesOf(key), secrets_version }, key);
+      context.saveState(state);
+    }
     if (!isSame(Object.keys(state.voters), Object.keys(plan.voters))) {
       if (!(await canChange(state, plan.voters))) throw tooManyAtOnce(plan, state);
       await changeVoters(context, accessOf(state, plan.voters), Object.keys(plan.voters));
     }
-    return withDerived(plan, keyOf(state));
+    return withDerived({ ...plan, ...attributesOf(keyOf(state)) }, keyOf(state));
   },
 
   delete: () => Promise.resolve(),
@@ -63,7 +70,8 @@ export const clusterResource = withProviderData<ProviderData>().resource({
       const { summary, detail } = tooManyAtOnce(planned, prior);
       context.diagnostics.warn(summary, `${detail} As written, this plan replaces the cluster.`);
     }
-    return planDerived(planned, prior && keyOf(prior));
+    const key = prior && keyOf(prior);
+    return planDerived(planSecrets(context, planned, key), key);
   },
 });
 
@@ -104,6 +112,19 @@ function keyOf(state: ClusterModel): JoinKey {
   return decodeJoinKey(present(state.join_key, "join_key"));
 }
 
+function attributesOf({
+  authority,
+  gossipKey,
+  token,
+}: Secrets): Pick<ClusterModel, "ca_certificate" | "ca_private_key" | "gossip_key" | "token"> {
+  return {
+    ca_certificate: authority.certificate,
+    ca_private_key: authority.privateKey,
+    gossip_key: gossipKey,
+    token,
+  };
+}
+
 /** @param prior the join key that the cluster's nodes have; undefined for a new cluster */
 function withDerived(model: ClusterModel, prior?: JoinKey): ClusterModel {
   const key = joinKeyOf(model, prior);
@@ -111,6 +132,7 @@ function withDerived(model: ClusterModel, prior?: JoinKey): ClusterModel {
     ...model,
     id: model.name,
     endpoints: endpointsOf(model.voters),
+    seed: seedOf(key),
     access_key: encodeAccessKey(accessKeyOf(key)),
     join_key: encodeJoinKey(key),
   };
@@ -150,6 +172,9 @@ function joinKeyOf(model: ClusterModel, prior: JoinKey | undefined): JoinKey {
     },
     gossipKey: present(model.gossip_key, "gossip_key"),
     token: present(model.token, "token"),
+    ...(model.secrets_version > 1 && { secretsVersion: model.secrets_version }),
+    seed: prior?.seed,
+    formerAuthorities: prior?.formerAuthorities,
     consul: consulOf(model.consul),
     // The schema's validator allows only these values.
     mesh: model.mesh as MeshPreset,
@@ -173,7 +198,7 @@ async function importCluster(path: string): Promise<ClusterModel> {
       `The ID of an import is the path of a file that contains a join key ('covey1j...', output join_key of the cluster). '${path}': ${reasonOf(error)}.`,
     );
   }
-  const { consul, authority } = key;
+  const { consul } = key;
   return withDerived(
     {
       id: key.cluster,
@@ -184,10 +209,9 @@ async function importCluster(path: string): Promise<ClusterModel> {
       mesh: key.mesh,
       command_image: key.commandImage ?? null,
       endpoints: null,
-      ca_certificate: authority.certificate,
-      ca_private_key: authority.privateKey,
-      gossip_key: key.gossipKey,
-      token: key.token,
+      secrets_version: key.secretsVersion ?? 1,
+      ...attributesOf(key),
+      seed: null,
       access_key: null,
       join_key: null,
     },

@@ -14,9 +14,9 @@ import {
 import type { Model, PlanModel, Validator } from "../../plugin";
 import { assertKeyPair, fingerprint, reasonOf } from "../../connection";
 import { meshPresets } from "../keys/join-key";
-import { dnsLabel, hostAddress, ipv4, isDnsLabel, pem } from "../validators";
+import { dnsLabel, hostAddress, ipv4, isDnsLabel, pem, whole } from "../validators";
 
-const { list, map, single, string } = attributes;
+const { list, map, number, single, string } = attributes;
 
 const voterCounts = [1, 3, 5, 7];
 
@@ -195,6 +195,13 @@ export const clusterSchema = {
       description:
         "Image with `/bin/sh` for commands that frameworks launch without an image, as those for Mesos do. The `command_image` of a `covey_framework` takes precedence. Without either, such commands are refused.",
     }),
+    secrets_version: number({
+      optional: true,
+      default: 1,
+      validators: whole(1, Number.MAX_SAFE_INTEGER),
+      description:
+        "A higher number replaces the token, the authority and the keys of the mesh and of a managed Consul. Agents restart, and tasks keep running. A lower number is refused.",
+    }),
     endpoints: list(types.string, {
       computed: true,
       description: "API of each voter. Any of them answers for the cluster.",
@@ -212,6 +219,11 @@ export const clusterSchema = {
     token: string({
       ...secret,
       description: "Bearer token of the API, and management token of a managed Consul.",
+    }),
+    seed: string({
+      ...secret,
+      description:
+        "The cluster's first token, which stays when `secrets_version` rises. Derive passwords from it, not from `token`.",
     }),
     access_key: string({
       computed: true,

@@ -5,6 +5,7 @@ import type { PlanRequest, WriteContext } from "../../plugin";
 import { apiOf, decodeJoinKey } from "../keys/join-key";
 import { redact } from "./redact";
 import type { ProviderData } from "../provider-data";
+import { completeRotation } from "../rotation/complete";
 import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
@@ -153,6 +154,8 @@ async function settle(
     // Outside of the turn, because the change of voters may wait for the next node's update.
     await voted();
   });
+  const facts = factsOf(plan);
+  await completeRotation(context, facts.key, accessOf(facts));
   return { ...plan, runtime_hash, status: "alive" };
 }
 

@@ -1,5 +1,5 @@
 import type { Catalog } from "../../../ports/catalog";
-import { type ConsulAccess, type ConsulCall, explainAnswer } from "../http";
+import { type ConsulAccess, type ConsulCall, explainAnswer, parseAnswer } from "../http";
 import { uuidFrom } from "../process/process-config";
 
 const deadlineMs = 5000;
@@ -12,7 +12,10 @@ export class ServiceKeys {
     private readonly access: ConsulAccess & { readonly cluster: string },
   ) {}
 
-  /** The token follows from the agents' own, so several nodes may create it at once. */
+  /**
+   * Several nodes may create the token at once. An existing one stays, also when the agents' own
+   * token has changed, because running tasks hold it.
+   */
   async grant(service: string): ReturnType<Catalog["grantKeys"]> {
     const { address: url, token: own } = this.access;
     const prefix = this.prefixOf(service);
@@ -22,13 +25,13 @@ export class ServiceKeys {
     const Description = `Covey: ${prefix}`;
     const Rules = `key_prefix "${prefix}" { policy = "write" }\nsession_prefix "" { policy = "write" }\n`;
     await this.ask("PUT", "policy", { ...policy, Description, Rules });
-    await this.ask("PUT", "token", {
+    const isNew = await this.ask("PUT", "token", {
       AccessorID: accessor,
       SecretID: token,
       Description,
       Policies: [policy],
     });
-    return { token, prefix, url };
+    return { token: isNew ? token : await this.secretOf(accessor), prefix, url };
   }
 
   async revoke(service: string): Promise<void> {
@@ -41,11 +44,25 @@ export class ServiceKeys {
     return `covey-services/${this.access.cluster}/${service}/`;
   }
 
-  private async ask(method: "PUT" | "DELETE", path: string, body?: object): Promise<void> {
+  private async secretOf(accessor: string): Promise<string> {
+    const answer = await this.call({
+      method: "GET",
+      path: `/v1/acl/token/${accessor}`,
+      deadlineMs,
+    });
+    if (answer.status === 200) return (parseAnswer(answer) as { SecretID: string }).SecretID;
+    throw new Error(
+      `the service's token cannot be read: ${explainAnswer(answer, this.access.address)}`,
+    );
+  }
+
+  /** Returns false if the change was made before. */
+  private async ask(method: "PUT" | "DELETE", path: string, body?: object): Promise<boolean> {
     const answer = await this.call({ method, path: `/v1/acl/${path}`, body, deadlineMs });
     if (answer.status !== 200 && !doneBefore[method].test(answer.text))
       throw new Error(
         `the service's token cannot be changed: ${explainAnswer(answer, this.access.address)}`,
       );
+    return answer.status === 200;
   }
 }

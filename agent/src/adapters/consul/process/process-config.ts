@@ -12,6 +12,8 @@ export interface ProcessSettings {
   readonly dnsPort: number;
   readonly datacenter: string;
   readonly gossipKey: string;
+  /** Whether a rotation is under way, so that Consul may use another key than `gossipKey`. */
+  readonly isRotating?: () => boolean;
   /** The cluster's management token. */
   readonly token: string;
   readonly server: boolean;

@@ -9,7 +9,7 @@ describe("the files of a managed Consul", () => {
   afterAll(() => rmSync(dataDir, { recursive: true, force: true }));
 
   it("are written again only where they change: a full disk would refuse it", () => {
-    const disk = openProcessDisk({ dataDir, cluster: "prod", node: "n1" });
+    const disk = openProcessDisk({ dataDir, cluster: "prod", node: "n1", token: "" });
     const files = processFiles(dataDir);
     const inodes = (): number[] => [files.config, files.key].map((path) => statSync(path).ino);
     const tls = { ca: "ca", cert: "cert", key: "key" };
@@ -25,7 +25,7 @@ describe("the files of a managed Consul", () => {
   it("tell of a panic its own line, not the end of its stacks", () => {
     const stacks = "goroutine 1 [running]:\ngithub.com/hashicorp/raft.NewRaft(0xc0000f2000)\n";
     writeFileSync(processFiles(dataDir).errors, `panic: log not found\n\n${stacks.repeat(20)}`);
-    const disk = openProcessDisk({ dataDir, cluster: "prod", node: "n1" });
+    const disk = openProcessDisk({ dataDir, cluster: "prod", node: "n1", token: "" });
     expect(disk.lastWords()).toBe("panic: log not found");
   });
 });

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import {
   chmodSync,
+  existsSync,
   mkdirSync,
   readFileSync,
   readdirSync,
@@ -41,7 +42,7 @@ export interface ProcessDisk {
 }
 
 export function openProcessDisk(
-  settings: Pick<ProcessSettings, "dataDir" | "cluster" | "node">,
+  settings: Pick<ProcessSettings, "dataDir" | "cluster" | "node" | "token" | "isRotating">,
 ): ProcessDisk {
   const { dataDir } = settings;
   const files = processFiles(dataDir);
@@ -70,8 +71,10 @@ export function openProcessDisk(
     clearForStart: () => {
       keepNodeId(settings);
       forgetHealthOfEarlierRuns(dataDir);
+      for (const kind of ["services", "checks"])
+        renewTokens(join(files.data, kind), settings.token);
       // Consul keeps its gossip keys there and would then ignore the configured one.
-      for (const ring of ["local", "remote"])
+      for (const ring of settings.isRotating?.() ? [] : ["local", "remote"])
         rmSync(join(files.data, "serf", `${ring}.keyring`), { force: true });
       const logs = readdirSync(files.logs).filter((name) => name.endsWith(".log"));
       for (const name of logs.sort().slice(0, -keptLogs)) rmSync(join(files.logs, name));
@@ -98,6 +101,20 @@ function whileItRuns(config: string): string {
   return JSON.stringify(JSON.parse(config), (name, value: unknown) =>
     startOnly.includes(name) ? undefined : value,
   );
+}
+
+/**
+ * Consul stores each entry with the token that registered it, and updates the catalog with that
+ * token. After the token's deletion, an entry could neither change its health nor leave DNS.
+ */
+function renewTokens(folder: string, token: string): void {
+  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
+    const path = join(folder, name);
+    const text = readText(path);
+    if (!/"(Service)?ID":"covey-/.test(text)) continue;
+    const renewed = text.replace(/"Token":"[\da-f-]{36}"/, `"Token":"${token}"`);
+    if (renewed !== text) replaceFile(path, renewed);
+  }
 }
 
 /** A simultaneous reader sees the old file or the new one, complete. */

@@ -5,6 +5,7 @@ import type { OuterEngine } from "../../../connection/docker";
 import { present } from "../../../plugin";
 import type { ResourceContext } from "../../../plugin";
 import type { ProviderData } from "../../provider-data";
+import { awaitsCompletion } from "../../rotation/complete";
 import { withEngine } from "../engine-of";
 import type { Context, DockerModel } from "../engine-of";
 import { explained, operationOf } from "../explained";
@@ -24,10 +25,10 @@ export async function readNode(
   context: ResourceContext<ProviderData>,
   state: NodeModel,
 ): Promise<NodeModel | undefined> {
-  const { machines, nodeTiming } = context.providerData;
+  const { machines } = context.providerData;
   const { docker } = state;
   const inside = (connection: Connection): Promise<NodeModel | undefined> =>
-    look(connection, state, nodeTiming.readMs);
+    look(context, connection, state);
   return explained(state.name, () =>
     docker === null
       ? machines.use(targetOf(state), operationOf(context), inside).catch((error: unknown) => {
@@ -39,10 +40,11 @@ export async function readNode(
 }
 
 async function look(
+  context: ResourceContext<ProviderData>,
   connection: Connection,
   state: NodeModel,
-  readMs: number,
 ): Promise<NodeModel | undefined> {
+  const { readMs } = context.providerData.nodeTiming;
   const paths = nodePaths(present(state.data_dir, "data_dir"));
   const [config = "", runtime, mark] = await connection.readFiles([
     paths.config,
@@ -58,8 +60,23 @@ async function look(
     status: answers ? "alive" : "down",
     agent_hash: (await connection.digest(paths.bundle)) ?? "",
     runtime_hash: await runtimeHash(connection, runtime),
-    config_hash: configHashOfFile(config) ?? "",
+    config_hash: await shownHash(context, config, answers),
   };
+}
+
+/** Without its hash, the next deploy updates the node, and that completes a rotation. */
+async function shownHash(
+  { diagnostics }: ResourceContext<ProviderData>,
+  config: string,
+  answers: boolean,
+): Promise<string> {
+  const access = answers && config.includes('"seed":') ? parseAccess(config) : undefined;
+  if (!access || !(await awaitsCompletion(access))) return configHashOfFile(config) ?? "";
+  diagnostics.warn(
+    `The old secrets of cluster '${access.cluster}' may still work`,
+    "Their rotation is complete when a deploy has updated every node.",
+  );
+  return "";
 }
 
 /**
