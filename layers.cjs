@@ -134,6 +134,7 @@ module.exports = {
     "wiring/agent.ts": { may: ["*"], node: true },
     "wiring/firewall.ts": { may: ["*"], node: true },
     "wiring/images.ts": { may: ["*"], node: true },
+    "wiring/secrets.ts": { may: ["*"] },
     "wiring/peers.ts": { may: ["*"] },
     "wiring/links.ts": { may: ["*"], node: true },
     "wiring/external-scheduler.ts": { may: ["*"], npm: ["commander"], node: true },

@@ -5,6 +5,7 @@ import { ControlError } from "../ports/control";
 import type { SecretsControl } from "../ports/control/secrets";
 import type { Disk } from "../ports/disk";
 import type { Log } from "../ports/log";
+import type { TlsTexts } from "../ports/tls";
 
 const file = "new-secrets";
 
@@ -20,12 +21,8 @@ interface Stored extends Omit<Step<"trust">, "step"> {
 export interface SecretsWorld {
   readonly disk: Disk;
   readonly log: Log;
-  /** Resolves when all of the node's servers and clients follow the change. */
-  changeTls(change: {
-    readonly ca?: string;
-    readonly cert?: string;
-    readonly key?: string;
-  }): Promise<void>;
+  /** `set` resolves when all of the node's servers and clients follow the change. */
+  readonly tls: { readonly ca: string; set(change: Partial<TlsTexts>): Promise<void> };
   /** undefined: this node runs no server of a managed Consul. */
   readonly consul: ConsulSecrets | undefined;
 }
@@ -101,9 +98,11 @@ export class SecretsHolder implements SecretsControl {
       if (this.next.token !== step.token) throw conflict("already uses other new secrets");
       return;
     }
-    const { ca } = this.config.tls;
-    await this.world.changeTls({ ca: `${ca.trim()}\n${step.authority.certificate}` });
-    this.store({ ...step, replaces: ca });
+    const { tls } = this.world;
+    const { certificate } = step.authority;
+    const ca = tls.ca.includes(certificate) ? tls.ca : `${tls.ca.trim()}\n${certificate}`;
+    await tls.set({ ca }).catch(failed);
+    this.store({ ...step, replaces: this.config.tls.ca });
   }
 
   private async use(step: Step<"use">): Promise<void> {
@@ -112,12 +111,12 @@ export class SecretsHolder implements SecretsControl {
     // Stored first, so that no later deploy can abandon secrets that are partly in use.
     this.store({ ...next, step: "use" });
     const { certificate: cert, privateKey: key } = step;
-    await this.world.changeTls({ cert, key });
-    await this.world.consul?.add(step.token, step.consulGossipKey).catch(consulFailed);
+    await this.world.tls.set({ cert, key }).catch(failed);
+    await this.world.consul?.add(step.token, step.consulGossipKey).catch(failed);
   }
 
   private async drop(): Promise<void> {
-    await this.world.consul?.dropOthers().catch(consulFailed);
+    await this.world.consul?.dropOthers().catch(failed);
     if (this.stored?.token === this.config.token) this.store({ ...this.stored, step: "drop" });
   }
 
@@ -135,7 +134,8 @@ function conflict(what: string): ControlError {
   );
 }
 
-function consulFailed(cause: unknown): never {
-  const message = `Consul's secrets cannot be changed: ${errorMessage(cause)}`;
+/** The usual cause is a Consul that restarts, so the fault is one that clients retry. */
+function failed(cause: unknown): never {
+  const message = `the node's secrets cannot be changed: ${errorMessage(cause)}`;
   throw new ControlError("store-unavailable", message, { cause });
 }

@@ -1,4 +1,5 @@
 import { UNKNOWN } from "../../src/plugin";
+import { decodeAccessKey, encodeAccessKey } from "../../src/resources/keys/access-key";
 import { accessKey, clusterName, Driver } from "./driver";
 import type { Model } from "./driver";
 import { FakeCluster } from "./fake-cluster";
@@ -219,4 +220,12 @@ test("with run_on_deploy, each change runs the job, and a failed run is repeated
   expect(await terraform.isSettled(broken, await terraform.read(failed))).toBe(false);
   await terraform.apply(broken, failed);
   expect(cluster.fakeJobs.runs).toEqual(["etl:4", "broken", "broken"]);
+});
+
+test("with run_on_deploy, a new access key of the same cluster does not run the job", async () => {
+  const wanted = { ...config, run_on_deploy: true, env: { A: "b" } };
+  const job = await terraform.read(await terraform.apply(wanted));
+  const key = encodeAccessKey({ ...decodeAccessKey(String(config["cluster"])), seed: "first" });
+  expect(await terraform.apply({ ...wanted, cluster: key }, job)).toMatchObject({ error: "" });
+  expect(cluster.fakeJobs.runs).toEqual(["etl:4"]);
 });
