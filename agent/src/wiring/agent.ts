@@ -53,6 +53,7 @@ import { servicesFramework } from "../frameworks/services/services";
 import { membershipPresets } from "../cluster/membership/options";
 import { ConsulStart } from "../runtime/consul-start";
 import { CoveyNode, type NodeWorld } from "../runtime/node";
+import type { SecretsControl } from "../ports/control/secrets";
 import type { NodeOptions } from "../runtime/options";
 import { agentSamples, masterSamples, metricDefinitions } from "../api/metrics/index";
 import { problemMetric, problemSamples } from "../master/problems/metrics";
@@ -77,6 +78,7 @@ import { closePorts } from "./firewall";
 import { linksOf, rulesOfTasks } from "./links";
 import { keepImages } from "./images";
 import { Peers } from "./peers";
+import { secretsOf } from "./secrets";
 
 const externalConsul =
   "Covey does not manage this Consul: if most of its servers are lost too, recover it as Consul's manual says (raft/peers.json)";
@@ -95,7 +97,8 @@ export async function runAgent(configFile: string): Promise<void> {
   const hasRunBefore = existsSync(join(declared.dataDir, "state"));
   const disk = openDisk(join(declared.dataDir, "state"));
   const tls = new TlsHolder(declared.tls, disk, log);
-  const config = { ...declared, address, host: declared.address, tls };
+  const secrets = secretsOf(declared, address, { disk, log, tls });
+  const config = { ...declared, address, host: declared.address, secrets, tls };
   log.info("agent starts", { cluster: config.cluster, address: config.address, version });
   const agent = await startAgent(config, log, { hash, disk, hasRunBefore });
   const world = { clock: systemClock, log, resolver: systemResolver };
@@ -113,7 +116,11 @@ export async function runAgent(configFile: string): Promise<void> {
 /**
  * `address` is the node's address; `host` is what the configuration calls it, which may be a name.
  */
-type PlacedConfig = AgentConfig & { readonly host: string; readonly tls: TlsHolder };
+type PlacedConfig = AgentConfig & {
+  readonly host: string;
+  readonly secrets: SecretsControl;
+  readonly tls: TlsHolder;
+};
 
 interface Running {
   stop(): Promise<void>;
@@ -128,7 +135,7 @@ interface Start {
 
 async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Promise<Running> {
   const { hash, disk, hasRunBefore } = start;
-  const { address, ports, tls, token } = config;
+  const { address, ports, tls, token, secrets } = config;
   const firewall = await closePorts(config, { disk, log, hasRunBefore });
   const links = linksOf(config, accessToStore(config, log), disk, () => node.tasks());
   const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
@@ -150,7 +157,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
   const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
   const shown = { ...doors, archive: copies.archive, greeted };
-  const api = createApi({ control, token, ...known, tls, log, metrics, mesos, ...shown });
+  const api = createApi({ control, token, secrets, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {
     over.abort();
@@ -480,7 +487,7 @@ function resolverOf(config: AgentConfig): string | undefined {
   return config.consul.dnsPort === 53 ? config.address : undefined;
 }
 
-function managedConsul(config: AgentConfig, log: Log): ManagedConsul | undefined {
+function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefined {
   if (config.consul.mode !== "managed") return undefined;
   const { binary, httpPort, dnsPort, gossipKey, token, recursors } = config.consul;
   return new ManagedConsul({
@@ -489,6 +496,7 @@ function managedConsul(config: AgentConfig, log: Log): ManagedConsul | undefined
     dnsPort,
     gossipKey,
     token,
+    isRotating: () => config.secrets.nextToken() !== undefined,
     resolvers: recursors,
     program: [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)],
     dataDir: join(config.dataDir, "consul"),
