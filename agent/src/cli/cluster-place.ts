@@ -7,4 +7,6 @@ export interface ClusterPlace {
   readonly token: string;
   /** PEM. */
   readonly ca: string;
+  /** Only Terraform's state has it. */
+  readonly joinKey?: string | undefined;
 }

@@ -17,6 +17,7 @@ interface ClusterAttributes {
   readonly endpoints?: readonly string[];
   readonly token?: string;
   readonly ca_certificate?: string;
+  readonly join_key?: string;
 }
 
 /** Terraform's local state, and that of a CDKTF stack beside its cdktf.json. */
@@ -89,15 +90,15 @@ function reasonOf(error: unknown): string {
   return said ?? message?.split("\n")[0] ?? String(error);
 }
 
-function clustersIn(text: string | undefined, source: string): ClusterPlace[] {
+export function clustersIn(text: string | undefined, source: string): ClusterPlace[] {
   const { resources = [] } = (parseObject(text) ?? {}) as State;
   return resources
     .filter(({ mode, type }) => mode === "managed" && type === "covey_cluster")
     .flatMap(({ instances = [] }) => instances)
     .flatMap(({ attributes = {} }) => {
-      const { name, endpoints, token, ca_certificate: ca } = attributes;
+      const { name, endpoints, token, ca_certificate: ca, join_key: joinKey } = attributes;
       return name !== undefined && endpoints && token !== undefined && ca !== undefined
-        ? [{ name, source, endpoints, token, ca }]
+        ? [{ name, source, endpoints, token, ca, joinKey }]
         : [];
     });
 }
