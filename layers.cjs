@@ -44,6 +44,7 @@ module.exports = {
     "node/images": { may: ["model", "ports"] },
     "node/links": { may: ["model", "ports"] },
     "node/job-logs": { may: ["model", "ports"] },
+    "node/history": { may: ["model", "ports", "node/job-logs"] },
     "frameworks/built-in.ts": {
       may: [
         "ports",
@@ -133,6 +134,7 @@ module.exports = {
     },
     "wiring/agent.ts": { may: ["*"], node: true },
     "wiring/firewall.ts": { may: ["*"], node: true },
+    "wiring/history.ts": { may: ["*"], node: true },
     "wiring/images.ts": { may: ["*"], node: true },
     "wiring/secrets.ts": { may: ["*"] },
     "wiring/peers.ts": { may: ["*"] },

@@ -6,6 +6,7 @@ import type { Command, CommanderError } from "commander";
 import { ApiError, UnreachableError } from "../contract/index";
 import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
 import { registerConsole } from "./console";
+import { endedQuestion } from "./ended-instances";
 import { registerExec } from "./exec";
 import { registerFrameworks } from "./frameworks";
 import { registerHelp } from "./help";
@@ -168,6 +169,10 @@ function addTasks(
     ),
   );
   inquire(logs, ([name = ""]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));
+  inquire(
+    add("ended <service>", "list a service's ended instances whose output is kept"),
+    ([service = ""]) => endedQuestion(service),
+  );
   inquire(add("top [service]", "show how much CPU and memory running tasks use"), ([service]) =>
     topQuestion(service),
   );

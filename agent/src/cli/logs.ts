@@ -6,10 +6,11 @@ import {
   type LogsQuery,
   type RunView,
 } from "../contract/index";
+import { endedSince } from "./ended-instances";
 import { runLogs } from "./jobs/run-logs";
 import { SeveralTasks, withTask } from "./one-task";
 import type { Question } from "./question";
-import { instancesOf, ServiceLogs } from "./service-logs";
+import { instancesOf, ServiceLogs, withKept } from "./service-logs";
 import { UsageError } from "./usage-error";
 
 interface LogsOptions {
@@ -49,17 +50,31 @@ export function logsQuestion(
       const ofRun = (run: RunView): AsyncIterable<Uint8Array> =>
         runLogs(client, run, { query, call, tell });
       if (id !== undefined) return ofRun(await namedRun(job, id, client, call));
+      const kept = await endedSince(client, name, query.since, call);
+      const tellOthers = (shown: readonly string[]): void => {
+        const { length } = kept.filter(({ task }) => !shown.includes(task));
+        if (length > 0)
+          tell(`ended instances that are not shown: ${length}; 'covey ended ${name}' lists them`);
+      };
+      const merged = async (): Promise<AsyncIterable<Uint8Array>> => {
+        const all = withKept(await instancesOf(client, name, call), kept, query);
+        tellOthers(all.map((one) => one.id));
+        return new ServiceLogs(client, name, query, tell).of(all);
+      };
+      if (query.since !== undefined && kept.length > 0) return merged();
       try {
-        return await withTask(name, client, call, (task) => client.logs(task, query, call));
+        return await withTask(name, client, call, async (task) => {
+          const log = await client.logs(task, query, call);
+          tellOthers([task]);
+          return log;
+        });
       } catch (error) {
-        if (error instanceof SeveralTasks)
-          return new ServiceLogs(client, name, query, tell).of(
-            await instancesOf(client, name, call),
-          );
+        if (error instanceof SeveralTasks) return merged();
         // A task's id has dots, so it cannot be a job's name.
         const mayBeJob = isMissing(error) && !name.includes(".");
         const newest = mayBeJob ? await newestRun(name, client, call) : undefined;
         if (newest) return ofRun(newest);
+        if (mayBeJob && kept.length > 0) return merged();
         throw error;
       }
     },

@@ -1,11 +1,12 @@
 /** The output of a service's instances as one log, each line marked with its instance and node. */
 import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { EndedInstance } from "../contract/history";
 import { type ApiClient, ApiError, type CallOptions, type LogsQuery } from "../contract/index";
 import { errorMessage } from "../model/error-message";
 
 /** As in the console. Each instance takes one of the 64 streams of its node. */
-const most = { running: 50, ended: 5 } as const;
+const most = { running: 50, ended: 5, endedSince: 30 } as const;
 const lookAgainMs = 1000;
 const answerMs = 15_000;
 /** A longer line comes in parts, so that a program that never ends one needs no memory here. */
@@ -40,6 +41,25 @@ export async function instancesOf(
     ...running.map(({ id, node }) => ({ id, node, isRunning: true })),
     ...ended.map(({ taskId: id, node }) => ({ id, node, isRunning: false })),
   ];
+}
+
+/**
+ * Adds ended instances that the nodes remember: the newest, and the oldest failure, which may have
+ * caused the others. Those that Covey stopped matter only if nothing runs or a time is asked for.
+ */
+export function withKept(
+  known: readonly Instance[],
+  kept: readonly EndedInstance[],
+  { since }: LogsQuery,
+): Instance[] {
+  const wantsAll = since !== undefined || known.length === 0;
+  const wanted = kept.filter(({ outcome }) => wantsAll || outcome !== "stopped");
+  const first = wanted.findLast(({ outcome }) => outcome === "failed");
+  const newest = since === undefined ? most.ended : most.endedSince;
+  const added = wanted
+    .filter((one, index) => index < newest || one === first)
+    .filter(({ task }) => !known.some(({ id }) => id === task));
+  return [...known, ...added.map(({ task: id, node }) => ({ id, node, isRunning: false }))];
 }
 
 export class ServiceLogs {

@@ -18,6 +18,8 @@ export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false
 
 export const serviceFilterSchema = z.strictObject({ service: nameSchema.optional() });
 
+export const usageSchema = z.strictObject({ range: z.enum(["day", "week"]).default("week") });
+
 export const supplySchema = z.strictObject({ role: z.string().optional() });
 
 export const offersSchema = z.strictObject({

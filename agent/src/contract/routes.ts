@@ -6,6 +6,7 @@ import { imageLimits, type LayerUpload } from "../model/image/blob";
 import type { Principal } from "../model/principal";
 import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
+import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
 import type { SecretsView } from "./new-secrets";
@@ -21,6 +22,7 @@ const agent = { of: "agent" } as const;
 const once = { once: true } as const;
 const events = { of: "agent", stream: "events" } as const;
 const text = { of: "task", stream: "text" } as const;
+const usage = { of: "agent", query: "usageSchema" } as const;
 const service = { body: "serviceSchema", named: true } as const;
 
 export const api = {
@@ -70,6 +72,8 @@ export const api = {
 
   nodes: get("/v1/nodes").answers<views.NodeView[]>(),
   node: get("/v1/nodes/:name").answers<views.NodeView>(),
+  /** The machine's use of processors and memory over time, and what its tasks reserved. */
+  nodeUsage: get("/v1/nodes/:name/usage", usage).answers<UsageView>(),
   /** Moves the node's tasks away. Those that remain after `deadlineMs` are killed. */
   drainNode: post("/v1/nodes/:name/drain", { body: "drainSchema" }).answers(),
   /** Lets the node take tasks again. */
@@ -131,6 +135,10 @@ export const api = {
   dryRun: post("/v1/services/:name/dry-run", service).answers<views.DryRunView>(),
   /** Why not all instances run. */
   why: get("/v1/services/:name/why").answers<views.WhyView>(),
+  /** The use of processors and memory by all instances over time, and what they reserved. */
+  serviceUsage: get("/v1/services/:name/usage", usage).answers<UsageView>(),
+  /** The ended instances whose last output is kept. */
+  endedInstances: get("/v1/services/:name/ended", agent).answers<EndedView>(),
   /** The merged lines of the service's instances. */
   serviceLines: get("/v1/services/:name/lines", {
     ...events,

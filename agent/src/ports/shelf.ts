@@ -23,3 +23,15 @@ export interface Shelf {
   /** Of the disk. */
   freeBytes(): Promise<number>;
 }
+
+/** Empty if there is no such file. */
+export async function readWhole(shelf: Shelf, path: string, from?: number): Promise<Buffer> {
+  const all: Uint8Array[] = [];
+  for await (const chunk of shelf.read(path, from)) all.push(chunk);
+  return Buffer.concat(all);
+}
+
+/** The names that become parts of paths have no dots and no slashes. */
+export function isPlain(name: string): boolean {
+  return /^[A-Za-z0-9][A-Za-z0-9-]{0,127}$/.test(name);
+}

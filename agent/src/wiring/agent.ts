@@ -10,9 +10,7 @@ import { watchPrincipals } from "../adapters/consul/store/principals";
 import { consulPortsOf, ManagedConsul } from "../adapters/consul/process/managed-consul";
 import { createConsulStore, type ConsulStoreOptions } from "../adapters/consul/store/store";
 import { openDisk } from "../adapters/disk/disk";
-import { openShelf } from "../adapters/disk/shelf";
 import { connectDocker, type DockerOptions } from "../adapters/docker/docker";
-import { connectDockerSource } from "../adapters/docker/tasks/output-source";
 import { connectDockerOutput } from "../adapters/docker/tasks/task-output";
 import { connectDockerExec } from "../adapters/docker/tasks/task-exec";
 import { hearKnocks } from "../adapters/firewall/knock";
@@ -33,7 +31,6 @@ import { LocalDriver } from "../adapters/volumes/local-driver";
 import { findNamedVolume } from "../adapters/docker/volumes/named-volumes";
 import { StorageContainers } from "../adapters/docker/volumes/storage-containers";
 import { VolumeClient } from "../api/grpc/volume-service";
-import { CopyClient } from "../api/grpc/copy-client";
 import { createMasterDialer } from "../api/grpc/dialer";
 import { type GrpcServer, startGrpc } from "../api/grpc/gate";
 import { type ApiOptions, createApi } from "../api/http/api";
@@ -58,17 +55,12 @@ import type { NodeOptions } from "../runtime/options";
 import { agentSamples, masterSamples, metricDefinitions } from "../api/metrics/index";
 import { problemMetric, problemSamples } from "../master/problems/metrics";
 import { platformOfMachine } from "../model/image/platform";
-import type { Member } from "../model/mesh/member";
 import { setsByName } from "../model/sharing/item-set";
-import { OutputCopier } from "../node/job-logs/output-copier";
-import { OutputKeeper } from "../node/job-logs/output-keeper";
-import { OutputNodes } from "../node/job-logs/output-nodes";
 import type { Containers } from "../ports/containers";
 import type { Control } from "../ports/control";
 import type { Disk } from "../ports/disk";
 import type { Log, RootLog } from "../ports/log";
 import type { Metrics } from "../ports/metrics";
-import type { CopyKeeper, OutputArchive } from "../ports/output-copies";
 import type { TaskExec } from "../ports/task-exec";
 import type { TaskOutput } from "../ports/task-output";
 import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
@@ -76,6 +68,7 @@ import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
 import { closePorts } from "./firewall";
 import { linksOf, rulesOfTasks } from "./links";
+import { keepHistory } from "./history";
 import { keepImages } from "./images";
 import { Peers } from "./peers";
 import { secretsOf } from "./secrets";
@@ -145,7 +138,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const peers = new Peers(() => node);
   const { openBlob, ...images } = keepImages(config, log, { door: grpc.blobs, peers });
   const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits, openBlob });
-  const copies = outputCopies(config, log, { grpc, containers, members: () => node.members() });
+  const history = keepHistory(config, dockerOptions(config, log), { grpc, containers }, () => node);
   const volumes = volumesOf(config, log, { grpc, containers, peers, node: () => node });
   const metrics = metricsOf(control, log);
   const doors = taskDoors(config, log);
@@ -156,7 +149,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
   const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
   const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
-  const shown = { ...doors, archive: copies.archive, greeted };
+  const shown = { ...doors, ...history.shown, greeted };
   const api = createApi({ control, token, secrets, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {
@@ -164,7 +157,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
     starting?.stop();
     firewall?.stop();
     await links.stop({ leave });
-    copies.close();
+    await history.stop();
     await api.close();
     await grpc.close();
     await transport.close();
@@ -175,7 +168,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
     worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }),
     {
       ...nodeOptions(config, hash),
-      reported: ({ spec, status }) => copies.copier.heard(spec, status),
+      reported: history.heard,
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),
       seen: memberNews(config, log, firewall),
@@ -187,7 +180,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   await starting?.begin();
   watchPrincipals(accessToStore(config, log), (...all) => principals.take(...all), over.signal);
   await node.start();
-  void copies.copier.start();
+  history.start();
   return { stop: () => node.stop().then(() => close(false)) };
 }
 
@@ -280,34 +273,6 @@ function webConsole(disk: Disk): LoadConsole {
     const { builtFiles } = await import("../api/console/built-files.js");
     return createConsole(world, { clock: systemClock, disk, files: builtFiles });
   };
-}
-
-/** Copies of the output of jobs: of this node's on others, and of others' here. */
-function outputCopies(
-  config: PlacedConfig,
-  log: Log,
-  parts: {
-    readonly grpc: GrpcServer;
-    readonly containers: Containers;
-    readonly members: () => readonly Member[];
-  },
-): { readonly archive: OutputArchive; readonly copier: OutputCopier; close(): void } {
-  const world = { clock: systemClock, log };
-  const { node, tls, dataDir } = config;
-  const { grpc, containers, members } = parts;
-  const keeper = new OutputKeeper({ ...world, shelf: openShelf(join(dataDir, "output")) });
-  const client = new CopyClient({ tls, log });
-  const archive = new OutputNodes({ self: node, keeper, members, dial: client.dial });
-  const source = connectDockerSource(dockerOptions(config, log));
-  const keeperOn = (name: string): CopyKeeper => archive.keeperOn(name);
-  const copier = new OutputCopier({ ...world, containers, source, keeperOn });
-  grpc.copies.serve(keeper);
-  const close = (): void => {
-    copier.stop();
-    keeper.stop();
-    client.close();
-  };
-  return { archive, copier, close };
 }
 
 /** The volumes on this node, and the path to those on others. */

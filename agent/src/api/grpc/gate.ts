@@ -20,6 +20,7 @@ import type { Tls } from "../../ports/tls";
 import { ArrivedStream } from "./arrived-stream";
 import { BlobDoor } from "./blob-service";
 import { CopyDoor } from "./copy-door";
+import { HistoryDoor } from "./history-service";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
 import { liveCertificates } from "./live-certificates";
 import { VolumeDoor } from "./volume-service";
@@ -42,6 +43,7 @@ export interface GrpcOptions {
 export interface GrpcServer {
   readonly gate: AgentGate;
   readonly copies: CopyDoor;
+  readonly history: HistoryDoor;
   readonly volumes: VolumeDoor;
   readonly blobs: BlobDoor;
   readonly port: number;
@@ -76,12 +78,14 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
   });
   const copies = new CopyDoor();
   server.addService(copies.service, copies.handlers);
+  const history = new HistoryDoor();
+  server.addService(history.service, history.handlers);
   const volumes = new VolumeDoor();
   server.addService(volumes.service, volumes.handlers);
   const blobs = new BlobDoor();
   server.addService(blobs.service, blobs.handlers);
   const port = await bind(server, options);
-  return { gate, copies, volumes, blobs, port, close: () => shutDown(server, gate) };
+  return { gate, copies, history, volumes, blobs, port, close: () => shutDown(server, gate) };
 }
 
 class Gate implements AgentGate {

@@ -14,6 +14,7 @@ import type { ChronosDoor } from "../../ports/control/chronos-door";
 import type { MarathonDoor } from "../../ports/control/marathon-door";
 import type { SecretsControl } from "../../ports/control/secrets";
 import type { BuiltInFramework } from "../../ports/framework";
+import type { History } from "../../ports/history";
 import type { Log } from "../../ports/log";
 import type { Metrics } from "../../ports/metrics";
 import type { KnownPrincipals } from "../access/access";
@@ -34,6 +35,7 @@ import { ExecDoor } from "./exec-door";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
+import { historyRoutes, noHistory } from "./history-routes";
 import { MarathonRoutes } from "./marathon-routes";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
@@ -61,6 +63,8 @@ export interface ApiOptions {
   readonly exec?: TaskExec | undefined;
   /** Output that outlived its container. undefined: there is none. */
   readonly archive?: OutputArchive | undefined;
+  /** Ended instances and past usage. undefined: nothing is kept. */
+  readonly history?: History | undefined;
   /** undefined: no metrics are kept. */
   readonly metrics?: Metrics;
   /** Mesos' APIs, each loaded at its first request. */
@@ -116,7 +120,7 @@ const openPaths: ReadonlySet<string> = new Set(
 export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
   const sockets = watchClients(app, options);
-  const { control, output = noOutput, archive = noArchive, log } = options;
+  const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
   const { principals = nobody, secrets } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [...agentRoutes, ...secretsRoutes(secrets, guard)];
@@ -132,7 +136,7 @@ export function createApi(options: ApiOptions): Api {
     ...mesosRoutes,
     ...(options.chronos ? chronosRoutes({ guard, load: options.chronos }) : []),
   ];
-  const ofTasks = [...taskRoutes, ...outputRoutes(options.frameworks)];
+  const ofTasks = [...taskRoutes, ...historyRoutes, ...outputRoutes(options.frameworks)];
   const ofConsole = options.console ? consoleRoutes : [];
   const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
   addGates(app, { guard, log, open: openPaths, routes });
@@ -141,7 +145,7 @@ export function createApi(options: ApiOptions): Api {
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
   for (const route of ofMaster)
     addMasterRoute(app, route, { control, guard, log, handlerMs, tls: options.tls });
-  const world: TaskWorld = { control, output, archive, guard, streams: new Set() };
+  const world: TaskWorld = { control, output, archive, history, guard, streams: new Set() };
   for (const route of ofTasks) addTaskRoute(app, route, world);
   const doors = addDoors(app, options, world);
   const mesos = mesosPaths.flatMap((path) => {

@@ -7,7 +7,9 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import type * as z from "zod";
 import type { logsSchema } from "../../contract/index";
 import { jobsRole } from "../../model/job";
+import { servicesRole } from "../../model/sharing/role";
 import type { Control } from "../../ports/control";
+import type { History } from "../../ports/history";
 import type { OutputArchive } from "../../ports/output-copies";
 import type { OutputLine, OutputQuery, TaskOutput } from "../../ports/task-output";
 import type { Guard } from "./guard";
@@ -19,6 +21,7 @@ export interface TaskWorld {
   readonly control: () => Control;
   readonly output: TaskOutput;
   readonly archive: OutputArchive;
+  readonly history: History;
   readonly guard: Guard;
   /** The logs that are being read from this agent. */
   readonly streams: Set<object>;
@@ -48,14 +51,38 @@ export async function sendOutput(
     const isHere = await mayBeRead(world, exchange.request, id);
     const open = (signal: AbortSignal) => asked(() => openLog(output, { id, query }, signal));
     if (isHere && (await stream(world, exchange, open))) return exchange.reply;
-    const next = await nextPlace(world, { id, query });
-    if (next !== undefined) return exchange.reply.redirect(next, 307);
+    const next = await nextPlace(world, { id, query }).catch((error: unknown) =>
+      keptLines(world, exchange.request, { id, query: outputQuery(query) }, error),
+    );
+    if (typeof next === "string") return exchange.reply.redirect(next, 307);
+    if (next) {
+      const text = textOf([next], query.timestamps === "true");
+      await stream(world, exchange, () => Promise.resolve(text));
+      return exchange.reply;
+    }
   }
   const access = world.guard.accessOf(exchange.request.raw);
   access.demand("read", jobsRole, `look into task '${id}'`);
   if (await stream(world, exchange, () => world.archive.read(id, outputQuery(query))))
     return exchange.reply;
   throw refuse(404, "not-found", `the copy of the output of task '${clip(id)}' has been removed`);
+}
+
+/**
+ * The copy of an instance's last lines, for a task whose container was not found. Throws `refusal`
+ * if that has another reason, or if there is no copy.
+ */
+export async function keptLines(
+  { history, guard }: TaskWorld,
+  request: FastifyRequest,
+  { id, query }: { readonly id: string; readonly query: OutputQuery },
+  refusal: unknown,
+): Promise<readonly OutputLine[]> {
+  const isGone = refusal instanceof ProblemError && refusal.problem.code === "not-found";
+  const lines = isGone ? await history.lines(id, query) : undefined;
+  if (!lines) throw refusal;
+  guard.accessOf(request.raw).demand("read", servicesRole, `look into task '${id}'`);
+  return lines;
 }
 
 async function openLog(
@@ -65,15 +92,22 @@ async function openLog(
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
   if (query.timestamps !== "true") return output.logs(id, outputQuery(query), signal);
   const lines = await output.lines(id, outputQuery(query), signal);
-  return lines && withTimes(lines);
+  return lines && textOf(lines, true);
 }
 
-async function* withTimes(log: AsyncIterable<readonly OutputLine[]>): AsyncGenerator<Uint8Array> {
+async function* textOf(
+  log: AsyncIterable<readonly OutputLine[]> | Iterable<readonly OutputLine[]>,
+  hasTimes: boolean,
+): AsyncGenerator<Uint8Array> {
   let isBegun = false;
   for await (const lines of log) {
     const parts: Uint8Array[] = [];
     for (const { time, text, isEnd } of lines) {
-      parts.push(Buffer.from(isBegun ? "" : `${time} `), text, Buffer.from(isEnd ? "\n" : ""));
+      parts.push(
+        Buffer.from(isBegun || !hasTimes ? "" : `${time} `),
+        text,
+        Buffer.from(isEnd ? "\n" : ""),
+      );
       isBegun = !isEnd;
     }
     yield Buffer.concat(parts);

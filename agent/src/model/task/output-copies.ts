@@ -1,4 +1,5 @@
 import { jobsRole } from "../job";
+import { servicesRole } from "../sharing/role";
 import { taskLabels } from "./task-labels";
 import type { TaskSpec } from "./task";
 
@@ -12,7 +13,7 @@ export interface OutputCopies {
 }
 
 /**
- * undefined: no copies are wanted. Only jobs have them: whoever may read the role of jobs may read
+ * undefined: no copies are wanted. Only jobs ask by labels: whoever may read the role of jobs may read
  * each copy, so the tasks of other frameworks must not have any.
  */
 export function outputCopiesOf({
@@ -43,4 +44,22 @@ export function attemptNameOf(taskId: string): AttemptName | undefined {
   return job !== undefined && run !== undefined && attempt !== undefined
     ? { job, run, attempt }
     : undefined;
+}
+
+const instanceRule = /^([a-z][a-z0-9-]{0,62})\.([a-z0-9]{1,32})\.[a-z0-9]{1,32}$/;
+
+/** The parts of `web.27x0gfcqw3cmn.55ec502f`. undefined: the id is not that of an instance. */
+export function instanceNameOf(
+  taskId: string,
+): { readonly service: string; readonly version: string } | undefined {
+  const [, service, version] = instanceRule.exec(taskId) ?? [];
+  return service !== undefined && version !== undefined ? { service, version } : undefined;
+}
+
+/** The framework decides, because the tasks of others may have any id and any labels. */
+export function serviceOf({
+  framework,
+  id,
+}: Pick<TaskSpec, "framework" | "id">): string | undefined {
+  return framework === servicesRole ? instanceNameOf(id)?.service : undefined;
 }

@@ -56,7 +56,7 @@ export function endAt(time: string, exitCode: number): CopyLine {
  * and so is one without its end.
  */
 export async function* decodeLines(
-  chunks: AsyncIterable<Uint8Array>,
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<readonly CopyLine[]> {
   let rest: Uint8Array = nothing;
   for await (const chunk of chunks) {

@@ -3,11 +3,12 @@ import { attemptNameOf } from "../../model/task/output-copies";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import type { CopyPiece, CopyState } from "../../ports/output-copies";
-import type { Shelf } from "../../ports/shelf";
+import { isPlain, readWhole, type Shelf } from "../../ports/shelf";
 import type { OutputQuery } from "../../ports/task-output";
 import { type CopyLine, decodeLines } from "./copy-lines";
 import { readCopy } from "./read-copy";
 import {
+  entryBytes,
   type HeldRun,
   isFilled,
   limitOf,
@@ -33,8 +34,6 @@ const tidyEveryMs = 10_000;
  */
 const measureAfterMs = 3_600_000;
 const unmeasuredShare = 1 / 16;
-/** The space that a small file or folder takes on most disks. */
-const entryBytes = 4096;
 /** Enough to find where a copy ends, even if its last line is long. */
 const tailBytes = 256 * 1024;
 const timesTold = 8;
@@ -136,10 +135,10 @@ export class OutputKeeper {
     if (!segment) return { end: 0, last: [], isComplete: false };
     const path = `${folder}/${segment.name}`;
     const from = Math.max(0, segment.bytes - tailBytes);
-    const tail = await allOf(shelf.read(path, from));
+    const tail = await readWhole(shelf, path, from);
     const whole = tail.subarray(0, tail.lastIndexOf(newline) + 1);
     const lines: CopyLine[] = [];
-    for await (const some of decodeLines(only(whole))) lines.push(...some);
+    for await (const some of decodeLines([whole])) lines.push(...some);
     if (lines.length === 0) {
       await shelf.remove(path);
       return this.stateOf(folder);
@@ -219,11 +218,6 @@ export class OutputKeeper {
   }
 }
 
-/** The names that become parts of paths have no dots and no slashes. */
-function isPlain(name: string): boolean {
-  return /^[A-Za-z0-9][A-Za-z0-9-]{0,127}$/.test(name);
-}
-
 function folderOf(task: string): string | undefined {
   const name = attemptNameOf(task);
   return name && `${name.job}/${name.run}/${name.attempt}`;
@@ -234,15 +228,4 @@ function lastTimes(lines: readonly CopyLine[]): CopyState["last"] {
   for (const { time, kind } of lines)
     if (kind === "stdout" || kind === "stderr") times.set(time, (times.get(time) ?? 0) + 1);
   return [...times].slice(-timesTold).map(([time, count]) => ({ time, lines: count }));
-}
-
-async function allOf(chunks: AsyncIterable<Uint8Array>): Promise<Buffer> {
-  const all: Uint8Array[] = [];
-  for await (const chunk of chunks) all.push(chunk);
-  return Buffer.concat(all);
-}
-
-// eslint-disable-next-line @typescript-eslint/require-await -- there is nothing to wait for
-async function* only(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  yield bytes;
 }

@@ -11,6 +11,8 @@ export interface Segment {
   readonly container: string;
 }
 
+/** The space that a small file or folder takes on most disks. */
+export const entryBytes = 4096;
 const offsetDigits = 15;
 
 export function segmentName({

@@ -15,6 +15,8 @@ const resumedTail = 10_000;
 export interface LogListener {
   /** The reader's own header. */
   readonly authorization: string;
+  /** Whether the master counts the instance among the living. */
+  isLive(): boolean;
   /** Resolves when it can take more. */
   lines(lines: readonly LogLine[]): Promise<void>;
   /** `problem` or `isDone` has changed. */
@@ -90,11 +92,24 @@ export class InstanceLog {
   private async pass(lines: readonly LogLine[]): Promise<void> {
     for (const { atMs } of lines)
       this.last = { atMs, count: atMs === this.last.atMs ? this.last.count + 1 : 1 };
-    if (lines.length > 0) await this.listener.lines(lines);
+    // The lines of a copy name the node that has answered.
+    const { node } = this.task;
+    if (lines.length > 0) await this.listener.lines(lines.map((line) => ({ ...line, node })));
+  }
+
+  /** This agent finds the copy of an ended instance whose node is gone. */
+  private nodeToAsk(): string {
+    const { node } = this.task;
+    if (this.listener.isLive()) return node;
+    const { agent } = this.world.control();
+    const status = agent.members().find(({ name }) => name === node)?.status;
+    const isGone = status === "dead" || status === "left" || agent.apiOf(node) === undefined;
+    return isGone ? agent.status().node : node;
   }
 
   private urlOf(query: LinesQuery): URL {
-    const { id, node } = this.task;
+    const { id } = this.task;
+    const node = this.nodeToAsk();
     const api = this.world.control().agent.apiOf(node);
     if (api === undefined) throw new Error(`the mesh does not know node '${node}'`);
     const { tail, since } =

@@ -1,4 +1,5 @@
 import type { Changes, CollectionChange, LiveTask, LogEvents } from "../../../contract/console";
+import type { EndedInstance } from "../../../contract/history";
 import type { EventStream } from "../event-stream";
 import type { StreamWorld } from "../events/follow-master";
 import { InstanceLog } from "./instance-log";
@@ -14,6 +15,8 @@ export const mergeLimits = {
 /** An instance that begins while the stream is open has said little, and all of it is news. */
 const joinedTail = 1000;
 
+type Instance = Pick<LiveTask, "id" | "node" | "atMs">;
+
 interface Asked {
   readonly authorization: string;
   readonly query: LinesQuery;
@@ -23,6 +26,7 @@ interface Asked {
 export class MergedLogs {
   private readonly live = new Map<string, LiveTask>();
   private readonly ended = new Map<string, LiveTask>();
+  private readonly kept = new Map<string, Instance>();
   private readonly logs = new Map<string, InstanceLog>();
   /** The instances that were there at first. undefined: the master has not named them yet. */
   private first: ReadonlySet<string> | undefined;
@@ -42,16 +46,23 @@ export class MergedLogs {
     this.arrange();
   }
 
+  /** Adds the ended instances that the nodes remember, because a new master knows none. */
+  takeKept(instances: readonly EndedInstance[]): void {
+    for (const { task: id, node, atMs } of instances) this.kept.set(id, { id, node, atMs });
+    if (this.first) this.arrange();
+  }
+
   stop(): void {
     for (const log of this.logs.values()) log.stop();
   }
 
   private arrange(): void {
     if (this.stream.signal.aborted) return;
+    const ended = new Map([...this.kept, ...this.ended]);
     for (const [id, log] of this.logs) {
       // A log that is being read ends by itself, after its last lines.
       const isRead = !log.isDone && log.problem === undefined;
-      if (isRead || this.live.has(id) || this.ended.has(id)) continue;
+      if (isRead || this.live.has(id) || ended.has(id)) continue;
       log.stop();
       this.logs.delete(id);
     }
@@ -60,15 +71,16 @@ export class MergedLogs {
       ({ id, state }) => state === "TASK_RUNNING" && !this.logs.has(id),
     );
     const joining = waiting.slice(0, Math.max(0, mergeLimits.running - reading.length));
-    const lastEnded = newestFirst(this.ended).slice(0, mergeLimits.ended);
+    const lastEnded = newestFirst(ended).slice(0, mergeLimits.ended);
     for (const task of [...joining, ...lastEnded]) if (!this.logs.has(task.id)) this.follow(task);
     this.tellSources(waiting.length - joining.length);
   }
 
-  private follow(task: LiveTask): void {
+  private follow(task: Instance): void {
     const { authorization, query } = this.asked;
     const log = new InstanceLog(this.world, task, {
       authorization,
+      isLive: () => this.live.has(task.id) && this.live.get(task.id)?.state !== "TASK_UNREACHABLE",
       lines: (lines) => {
         this.stream.send("lines", lines);
         return this.stream.drained();
@@ -76,7 +88,8 @@ export class MergedLogs {
       changed: () => this.arrange(),
     });
     this.logs.set(task.id, log);
-    void log.follow(this.first?.has(task.id) === true ? query : { ...query, tail: joinedTail });
+    const isOld = this.first?.has(task.id) === true || this.kept.has(task.id);
+    void log.follow(isOld ? query : { ...query, tail: joinedTail });
   }
 
   private tellSources(leftOut: number): void {
@@ -99,6 +112,6 @@ function apply(tasks: Map<string, LiveTask>, change: CollectionChange<LiveTask> 
 }
 
 /** In a deploy, the newest instances are those that people want to hear. */
-function newestFirst(tasks: ReadonlyMap<string, LiveTask>): LiveTask[] {
+function newestFirst<Task extends Instance>(tasks: ReadonlyMap<string, Task>): Task[] {
   return [...tasks.values()].sort((a, b) => b.atMs - a.atMs);
 }

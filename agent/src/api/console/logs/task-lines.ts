@@ -1,9 +1,9 @@
-/** `GET /v1/tasks/ID/lines`: a task's log as events, from the agent that has its container. */
+/** `GET /v1/tasks/ID/lines`: a task's log as events, from the agent that has its container, or from a copy. */
 import type { FastifyReply, FastifyRequest } from "fastify";
 import type { LogEvents, LogLine } from "../../../contract/console";
 import type { OutputLine } from "../../../ports/task-output";
 import { parseQuery, partOf } from "../../http/input";
-import { mayBeRead, type TaskWorld } from "../../http/send-output";
+import { keptLines, mayBeRead, type TaskWorld } from "../../http/send-output";
 import { asked, otherPlace, taskId } from "../../http/task-place";
 import type { StreamLimit } from "../event-stream";
 import { taskLinesSchema } from "../../../contract/requests";
@@ -21,8 +21,15 @@ export async function sendTaskLines(
   reply.raw.once("close", () => over.abort());
   const query = { follow: true, stream: "both", tail, sinceMs } as const;
   const isHere = await mayBeRead(world, request, id);
-  const log = isHere ? await asked(() => world.output.lines(id, query, over.signal)) : undefined;
-  if (!log) return reply.redirect(otherPlace(world.control(), request.url, { id, at }), 307);
+  let log: AsyncIterable<readonly OutputLine[]> | (readonly OutputLine[])[] | undefined = isHere
+    ? await asked(() => world.output.lines(id, query, over.signal))
+    : undefined;
+  try {
+    if (!log)
+      return await reply.redirect(otherPlace(world.control(), request.url, { id, at }), 307);
+  } catch (error) {
+    log = [await keptLines(world, request, { id, query }, error)];
+  }
 
   const { node } = world.control().agent.status();
   const stream = limit.open<LogEvents>(request, reply);

@@ -1,0 +1,72 @@
+/** Reads Linux' own counters, which costs far less than the engine's statistics. */
+import { readFileSync } from "node:fs";
+import type { MeterReading } from "../../../ports/history";
+
+/** Reads the container of this id. undefined: it has no cgroup at the expected place. */
+export type CgroupReader = (id: string) => MeterReading | undefined;
+
+const mebibyte = 1024 * 1024;
+/** `/proc/stat` counts in USER_HZ, which is 100 wherever Node.js runs. */
+const tickMs = 10;
+
+export function readMachineUse(root = ""): MeterReading {
+  const ticks = textOf(`${root}/proc/stat`).split(/\s+/, 8).map(Number);
+  const [, user = 0, nice = 0, system = 0, , , irq = 0, softIrq = 0] = ticks;
+  const memory = textOf(`${root}/proc/meminfo`);
+  return {
+    cpuMs: (user + nice + system + irq + softIrq) * tickMs,
+    memMiB:
+      (numberIn(memory, /^MemTotal: +(\d+)/m) - numberIn(memory, /^MemAvailable: +(\d+)/m)) / 1024,
+  };
+}
+
+/** Learns from one container where the engine puts cgroups. undefined: the agent cannot see them. */
+export function findCgroups(id: string, pid: number, root = ""): CgroupReader | undefined {
+  const listed = unlessFailing(() => textOf(`${root}/proc/${pid}/cgroup`)) ?? "";
+  const [, before, after = ""] = new RegExp(`:/([^\\n]*)${id}([^/\\n]*)`).exec(listed) ?? [];
+  // In a container, the mounted hierarchy may begin below the root of the listed path.
+  const prefixes = before?.split("/").map((_part, at, parts) => parts.slice(at).join("/")) ?? [];
+  const readers = prefixes.flatMap((prefix) =>
+    [readV2, readV1].map(
+      (read): CgroupReader =>
+        (one) =>
+          unlessFailing(() => read(`${root}/sys/fs/cgroup`, `${prefix}${one}${after}`)),
+    ),
+  );
+  return readers.find((read) => read(id) !== undefined);
+}
+
+function readV2(mount: string, group: string): MeterReading {
+  const file = (name: string): string => textOf(`${mount}/${group}/${name}`);
+  const cache = numberIn(file("memory.stat"), /^inactive_file (\d+)/m);
+  return {
+    cpuMs: numberIn(file("cpu.stat"), /^usage_usec (\d+)/m) / 1000,
+    memMiB: Math.max(0, Number(file("memory.current")) - cache) / mebibyte,
+  };
+}
+
+function readV1(mount: string, group: string): MeterReading {
+  const memory = (name: string): string => textOf(`${mount}/memory/${group}/memory.${name}`);
+  const cache = numberIn(memory("stat"), /^total_inactive_file (\d+)/m);
+  return {
+    cpuMs: Number(textOf(`${mount}/cpuacct/${group}/cpuacct.usage`)) / 1e6,
+    memMiB: Math.max(0, Number(memory("usage_in_bytes")) - cache) / mebibyte,
+  };
+}
+
+/** Blocks, because these files are in memory and the thread pool would cost more than the read. */
+function textOf(file: string): string {
+  return readFileSync(file, "utf8");
+}
+
+function numberIn(text: string, pattern: RegExp): number {
+  return Number(pattern.exec(text)?.[1] ?? 0);
+}
+
+function unlessFailing<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,44 @@
+/** The last week. Any agent answers, also without a master, and also for what has been removed. */
+import type { FastifyRequest } from "fastify";
+import { usageSchema } from "../../contract/requests";
+import { api } from "../../contract/routes";
+import { servicesRole } from "../../model/sharing/role";
+import type { History } from "../../ports/history";
+import { parseName, parseQuery } from "./input";
+import type { TaskWorld } from "./send-output";
+import type { TaskRoute } from "./task-routes";
+
+export const historyRoutes: readonly TaskRoute[] = [
+  {
+    ...api.endedInstances,
+    answer: (world: TaskWorld, request: FastifyRequest): Promise<unknown> =>
+      world.history.ended(readableService(world, request)),
+  },
+  {
+    ...api.serviceUsage,
+    answer: (world: TaskWorld, request: FastifyRequest): Promise<unknown> => {
+      const name = readableService(world, request);
+      return world.history.usage({ kind: "service", name }, parseQuery(usageSchema, request).range);
+    },
+  },
+  {
+    ...api.nodeUsage,
+    answer: ({ history }: TaskWorld, request: FastifyRequest): Promise<unknown> =>
+      history.usage(
+        { kind: "node", name: parseName(request) },
+        parseQuery(usageSchema, request).range,
+      ),
+  },
+];
+
+function readableService({ guard }: TaskWorld, request: FastifyRequest): string {
+  const name = parseName(request);
+  guard.accessOf(request.raw).demand("read", servicesRole, `look into service '${name}'`);
+  return name;
+}
+
+export const noHistory: History = {
+  ended: () => Promise.resolve({ instances: [], silent: [] }),
+  lines: () => Promise.resolve(undefined),
+  usage: () => Promise.resolve({ fromMs: 0, toMs: 0, stepMs: 0, points: [], silent: [] }),
+};

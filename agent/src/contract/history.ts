@@ -1,0 +1,51 @@
+/** What the nodes remember of the last week: ended instances, and the use of processors and memory. */
+
+export interface EndedInstance {
+  readonly task: string;
+  readonly node: string;
+  /** `stopped`: Covey ended it. `lost`: nobody recorded its end, as when its node has died. */
+  readonly outcome: "failed" | "stopped" | "lost";
+  /** When it ended. For a lost one: when its output was last copied. */
+  readonly atMs: number;
+  /** How long it had run by then. */
+  readonly ranMs: number;
+  readonly exitCode?: number | undefined;
+}
+
+/** `GET /v1/services/NAME/ended` */
+export interface EndedView {
+  /** Those whose output is kept, the newest first. */
+  readonly instances: readonly EndedInstance[];
+  /** Living nodes that did not answer. What only they keep is missing. */
+  readonly silent: readonly string[];
+}
+
+/** Means over one step. Memory is without the file cache that can be reclaimed. */
+export interface UsageFigures {
+  readonly cpus: number;
+  readonly memMiB: number;
+  /** The highest sample. For a service: the sum of each node's highest. */
+  readonly peakMemMiB: number;
+  readonly reservedCpus: number;
+  readonly reservedMemMiB: number;
+  /** The number of tasks that the figures cover. */
+  readonly tasks: number;
+}
+
+export interface UsagePoint extends UsageFigures {
+  /** The beginning of the step. */
+  readonly atMs: number;
+}
+
+export type UsageRange = "day" | "week";
+
+/** `GET /v1/nodes/NAME/usage` and `GET /v1/services/NAME/usage` */
+export interface UsageView {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly stepMs: number;
+  /** The oldest first. A step in which nothing was measured has no point. */
+  readonly points: readonly UsagePoint[];
+  /** Living nodes that did not answer. What only they keep is missing. */
+  readonly silent: readonly string[];
+}

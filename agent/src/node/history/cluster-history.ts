@@ -1,0 +1,81 @@
+import { Semaphore } from "../../model/semaphore";
+import { instanceNameOf } from "../../model/task/output-copies";
+import { type Clock, withinMs } from "../../ports/clock";
+import { dayMs, weekMs } from "../../ports/history";
+import type {
+  EndedInstance,
+  EndedView,
+  History,
+  HistoryCall,
+  HistoryCalls,
+  HistoryExchange,
+  UsageRange,
+  UsageSubject,
+  UsageView,
+} from "../../ports/history";
+import type { OutputLine, OutputQuery } from "../../ports/task-output";
+import { isLater } from "../job-logs/instance-keeper";
+import { linesIn } from "../job-logs/instance-lines";
+import { rowMs, summed } from "./usage-rows";
+
+interface ClusterWorld {
+  readonly clock: Clock;
+  readonly ask: HistoryExchange;
+  /** The nodes that can answer, this one included. */
+  readonly nodes: () => readonly string[];
+}
+
+const ranges = {
+  day: { spanMs: dayMs, stepMs: rowMs },
+  week: { spanMs: weekMs, stepMs: 6 * rowMs },
+} as const;
+const askedAtOnce = 32;
+/** A node that has just died must not make the reader give up. */
+const answerMs = 4000;
+
+/** Asks all nodes and joins their answers. Neighbours change, so any node may hold a part. */
+export class ClusterHistory implements History {
+  constructor(private readonly world: ClusterWorld) {}
+
+  async ended(service: string): Promise<EndedView> {
+    const { answers, silent } = await this.askAll("listOutput", { service });
+    const best = new Map<string, EndedInstance>();
+    for (const copy of answers.flatMap(({ copies }) => copies)) {
+      const known = best.get(copy.task);
+      if (!known || isLater(copy, known)) best.set(copy.task, copy);
+    }
+    for (const task of answers.flatMap(({ running }) => running)) best.delete(task);
+    return { instances: [...best.values()].sort((a, b) => b.atMs - a.atMs), silent };
+  }
+
+  async lines(task: string, query: OutputQuery): Promise<OutputLine[] | undefined> {
+    if (!instanceNameOf(task)) return undefined;
+    const { answers } = await this.askAll("readOutput", { task });
+    const copies = answers.flatMap(({ copy }) => copy ?? []);
+    const best = copies.find((one) => !copies.some((other) => isLater(other, one)));
+    return best && linesIn(best, query);
+  }
+
+  async usage(subject: UsageSubject, range: UsageRange): Promise<UsageView> {
+    const { spanMs, stepMs } = ranges[range];
+    const toMs = (Math.floor(this.world.clock.wallMs() / stepMs) + 1) * stepMs;
+    const times = { fromMs: toMs - spanMs, toMs, stepMs };
+    const { answers, silent } = await this.askAll("readUsage", { ...subject, ...times });
+    return { ...times, points: summed(answers.flatMap(({ series }) => series)), silent };
+  }
+
+  private async askAll<Call extends HistoryCall>(
+    call: Call,
+    request: HistoryCalls[Call][0],
+  ): Promise<{ answers: HistoryCalls[Call][1][]; silent: string[] }> {
+    const { clock, ask } = this.world;
+    const nodes = this.world.nodes();
+    const turns = new Semaphore(askedAtOnce);
+    const answers = new Map<string, HistoryCalls[Call][1]>();
+    const askOne = async (node: string) => answers.set(node, await ask(node, call, request));
+    await Promise.all(
+      nodes.map((node) => turns.run(() => withinMs(clock, answerMs, askOne(node)))),
+    );
+    return { answers: [...answers.values()], silent: nodes.filter((node) => !answers.has(node)) };
+  }
+}

@@ -1,0 +1,190 @@
+import { errorMessage } from "../../model/error-message";
+import { Semaphore } from "../../model/semaphore";
+import { serviceOf } from "../../model/task/output-copies";
+import { isTerminal, type TaskRecord, type TaskStatus } from "../../model/task/task";
+import { type Clock, type Timer, withinMs } from "../../ports/clock";
+import type { ContainerLog, InstanceCopy, Neighbours, OpenContainerLog } from "../../ports/history";
+import { dayMs } from "../../ports/history";
+import type { Log } from "../../ports/log";
+import type { InstanceKeeper } from "./instance-keeper";
+import { lastLines } from "./instance-lines";
+
+interface CopierWorld {
+  readonly clock: Clock;
+  readonly log: Log;
+  readonly openLog: OpenContainerLog;
+  readonly keeper: InstanceKeeper;
+  readonly neighbours: Neighbours;
+}
+
+interface Running {
+  readonly task: string;
+  readonly container: string;
+  log?: ContainerLog | undefined;
+  growth?: Timer;
+  /** Its next copy is planned. */
+  isDue: boolean;
+  /** Where its last copy went, and when. */
+  sent?: { readonly to: string; readonly atMs: number } | undefined;
+}
+
+const sizes = {
+  ended: { lines: 2000, bytes: 256 * 1024 },
+  running: { lines: 200, bytes: 32 * 1024 },
+} as const;
+/** New output waits this long, so that one copy carries many lines. */
+const gatherMs = 10_000;
+/** The pause after a copy bounds what all running instances of a node can cost. */
+const pauseMs = { first: 100, again: 2000 } as const;
+const stopWithinMs = 2000;
+
+/**
+ * Copies the last output of this node's instances. An ended instance's goes to this node and its
+ * neighbour. A running one's goes to the neighbour whenever it has grown, in case this node dies.
+ */
+export class InstanceCopier {
+  private readonly running = new Map<string, Running>();
+  /** The ended instances whose log has not been read yet, by container. */
+  private readonly unread = new Map<string, TaskStatus>();
+  private readonly runningTurns = new Semaphore(1);
+  private readonly endedTurns = new Semaphore(1);
+  private readonly sendTurns = new Semaphore(1);
+  /** The neighbour that has been sent all copies of ended instances. */
+  private supplied: string | undefined;
+
+  constructor(private readonly world: CopierWorld) {}
+
+  /** Something happened to a task of this node. */
+  heard({ spec, status }: TaskRecord): void {
+    const { id: task } = spec;
+    const { state, containerId: container } = status;
+    if (serviceOf(spec) === undefined) return;
+    if (isTerminal(state)) this.forget(task);
+    if (container === undefined) return;
+    if (isTerminal(state)) {
+      this.unread.set(container, status);
+      void this.copyEnded(container);
+    } else if (state === "TASK_RUNNING" && !this.running.has(task)) {
+      const one = { task, container, isDue: false };
+      this.running.set(task, one);
+      this.plan(one);
+    }
+  }
+
+  /** Repeats what has failed, supplies a new neighbour, and renews copies before they expire. */
+  async catchUp(): Promise<void> {
+    const { neighbours, clock } = this.world;
+    for (const container of [...this.unread.keys()]) await this.copyEnded(container);
+    const next = neighbours.next();
+    if (next === undefined) return;
+    for (const one of this.running.values())
+      if (one.sent?.to !== next || clock.nowMs() - one.sent.atMs > dayMs) this.plan(one);
+    if (this.supplied === next) return;
+    this.supplied = next;
+    await this.toNeighbour(() => this.supply(next));
+  }
+
+  /** A node that is drained stops right after its instances, so their copies get some time. */
+  async stop(): Promise<void> {
+    for (const task of this.running.keys()) this.forget(task);
+    const sent = this.endedTurns.run(() => this.sendTurns.run(() => Promise.resolve()));
+    await withinMs(this.world.clock, stopWithinMs, sent);
+  }
+
+  private forget(task: string): void {
+    this.running.get(task)?.growth?.cancel();
+    this.running.delete(task);
+  }
+
+  private plan(one: Running): void {
+    if (one.isDue) return;
+    one.isDue = true;
+    one.growth?.cancel();
+    const { clock, neighbours } = this.world;
+    const turn = async (): Promise<void> => {
+      one.isDue = false;
+      const to = neighbours.next();
+      if (to === undefined || !this.running.has(one.task)) return;
+      const ms = one.log ? pauseMs.again : pauseMs.first;
+      await this.copyRunning(one, to).catch((error: unknown) => this.failed(error));
+      await new Promise<void>((resolve) => clock.after(ms, resolve));
+    };
+    clock.after(gatherMs, () => void this.runningTurns.run(turn));
+  }
+
+  private async copyRunning(one: Running, to: string): Promise<void> {
+    const { clock, neighbours, openLog } = this.world;
+    one.sent = undefined;
+    const log = (one.log ??= await openLog(one.container));
+    if (!log || !this.running.has(one.task)) return;
+    // The watch begins before the read, so that no line falls in between.
+    one.growth?.cancel();
+    one.growth = log.onGrowth(() => this.plan(one));
+    const copy = await this.copyOf(one.task, log, "lost");
+    if (copy.data !== "") await neighbours.ask(to, "keepOutput", copy);
+    one.sent = { to, atMs: clock.nowMs() };
+  }
+
+  private copyEnded(container: string): Promise<void> {
+    const { keeper, neighbours, openLog } = this.world;
+    const turn = async (): Promise<void> => {
+      const status = this.unread.get(container);
+      const log = status && (await openLog(container));
+      if (log) {
+        const outcome = status.state === "TASK_KILLED" ? "stopped" : "failed";
+        const read = await this.copyOf(status.taskId, log, outcome);
+        const copy = { ...read, exitCode: status.exitCode };
+        // The neighbour gets it even if this node's disk is full.
+        void this.toNeighbour((to) => neighbours.ask(to, "keepOutput", copy));
+        await keeper.keep(copy);
+      }
+      this.unread.delete(container);
+    };
+    return this.endedTurns.run(turn).catch((error: unknown) => this.failed(error));
+  }
+
+  private async copyOf(
+    task: string,
+    log: ContainerLog,
+    outcome: InstanceCopy["outcome"],
+  ): Promise<InstanceCopy> {
+    const { clock, neighbours } = this.world;
+    const atMs = log.endedAtMs ?? clock.wallMs();
+    const ranMs = Math.max(0, atMs - log.startedAtMs);
+    const data = await lastLines(log, outcome === "lost" ? sizes.running : sizes.ended);
+    return { task, node: neighbours.self, outcome, atMs, ranMs, data };
+  }
+
+  private toNeighbour(send: (to: string) => Promise<unknown>): Promise<void> {
+    return this.sendTurns.run(async () => {
+      const to = this.world.neighbours.next();
+      if (to !== this.supplied) this.supplied = undefined;
+      try {
+        if (to !== undefined) await send(to);
+      } catch (error) {
+        this.supplied = undefined;
+        this.failed(error);
+      }
+    });
+  }
+
+  private async supply(to: string): Promise<void> {
+    const { keeper, neighbours } = this.world;
+    for (const service of await keeper.services()) {
+      const own = (await keeper.list(service)).filter(({ node }) => node === neighbours.self);
+      if (own.length === 0) continue;
+      const { copies } = await neighbours.ask(to, "listOutput", { service });
+      for (const { task, outcome } of own) {
+        if (copies.some((one) => one.task === task && one.outcome === outcome)) continue;
+        const copy = await keeper.read(task);
+        if (copy) await neighbours.ask(to, "keepOutput", copy);
+      }
+    }
+  }
+
+  private failed(error: unknown): void {
+    this.world.log.warn("the output of an instance could not be copied; trying again", {
+      reason: errorMessage(error),
+    });
+  }
+}
