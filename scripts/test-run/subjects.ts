@@ -66,6 +66,7 @@ export const subjects: readonly Subject[] = [
     sources: [...agent("cli/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
     tests: "compose-shop compose-programs",
   },
+  { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
   { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial" },
   {
     sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],

@@ -61,7 +61,8 @@ export function logsQuestion(
         tellOthers(all.map((one) => one.id));
         return new ServiceLogs(client, name, query, tell).of(all);
       };
-      if (query.since !== undefined && kept.length > 0) return merged();
+      const asksForPast = query.since !== undefined && kept.length > 0;
+      if (asksForPast && (await client.findService(name, call))) return merged();
       try {
         return await withTask(name, client, call, async (task) => {
           const log = await client.logs(task, query, call);

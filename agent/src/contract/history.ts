@@ -20,11 +20,13 @@ export interface EndedView {
   readonly silent: readonly string[];
 }
 
-/** Means over one step. Memory is without the file cache that can be reclaimed. */
+/**
+ * `cpus` and `memMiB` are means over one step. The others are the highest sample, and for a service
+ * the sum of each node's highest. Memory is without the file cache that can be reclaimed.
+ */
 export interface UsageFigures {
   readonly cpus: number;
   readonly memMiB: number;
-  /** The highest sample. For a service: the sum of each node's highest. */
   readonly peakMemMiB: number;
   readonly reservedCpus: number;
   readonly reservedMemMiB: number;

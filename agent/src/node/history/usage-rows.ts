@@ -13,6 +13,10 @@ export const rowMs = 5 * 60_000;
 
 const fields = ["cpus", "memMiB", "peakMemMiB", "reservedCpus", "reservedMemMiB", "tasks"] as const;
 
+function isMean(field: keyof UsageFigures): boolean {
+  return field === "cpus" || field === "memMiB";
+}
+
 function figuresOf(valueOf: (field: keyof UsageFigures, index: number) => number): UsageFigures {
   const figures = {} as Record<keyof UsageFigures, number>;
   fields.forEach((field, index) => (figures[field] = valueOf(field, index)));
@@ -27,7 +31,7 @@ export function rounded(figures: UsageFigures): UsageFigures {
   return figuresOf((field) => Number(figures[field].toFixed(field.endsWith("MiB") ? 1 : 3)));
 }
 
-/** Averages samples. A service counts as zero in the samples that lack it. */
+/** Joins samples to means and peaks. A service counts as zero in the samples that lack it. */
 export class Means {
   samples = 0;
   private readonly sums = new Map<string, UsageFigures>();
@@ -37,7 +41,7 @@ export class Means {
     for (const [name, figures] of sample) {
       const before = this.sums.get(name);
       const sumOf = (field: keyof UsageFigures): number =>
-        field === "peakMemMiB"
+        !isMean(field)
           ? Math.max(before?.[field] ?? 0, figures[field])
           : (before?.[field] ?? 0) + figures[field] * weight;
       this.sums.set(name, figuresOf(sumOf));
@@ -47,7 +51,7 @@ export class Means {
   all(): [name: string, UsageFigures][] {
     return Array.from(this.sums, ([name, sum]) => [
       name,
-      rounded(figuresOf((field) => sum[field] / (field === "peakMemMiB" ? 1 : this.samples))),
+      rounded(figuresOf((field) => sum[field] / (isMean(field) ? this.samples : 1))),
     ]);
   }
 }

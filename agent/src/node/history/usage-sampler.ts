@@ -4,6 +4,9 @@ import type { Clock } from "../../ports/clock";
 import type { MeterReading, Meters, UsageFigures } from "../../ports/history";
 import { added, machine } from "./usage-rows";
 
+/** The counters are too coarse for a rate over less time. */
+const shortestMs = 1000;
+
 /** Turns the counters of the machine and its instances into their use since the last call. */
 export class UsageSampler {
   /** Processor time by container. undefined as a value: it ran, but could not be measured. */
@@ -26,7 +29,7 @@ export class UsageSampler {
     const atMs = clock.nowMs();
     this.before = { atMs, cpuMs: new Map(subjects.map(({ id }) => [id, readings.get(id)?.cpuMs])) };
     const sample = new Map<string, UsageFigures>();
-    if (!before || atMs === before.atMs) return sample;
+    if (!before || atMs - before.atMs < shortestMs) return sample;
     for (const { name, id, covered } of subjects) {
       const reading = readings.get(id);
       const earlierMs = before.cpuMs.has(id) ? before.cpuMs.get(id) : 0;

@@ -114,6 +114,7 @@ export class InstanceCopier {
 
   private async copyRunning(one: Running, to: string): Promise<void> {
     const { clock, neighbours, openLog } = this.world;
+    const former = one.sent?.to ?? to;
     one.sent = undefined;
     const log = (one.log ??= await openLog(one.container));
     if (!log || !this.running.has(one.task)) return;
@@ -123,6 +124,9 @@ export class InstanceCopier {
     const copy = await this.copyOf(one.task, log, "lost");
     if (copy.data !== "") await neighbours.ask(to, "keepOutput", copy);
     one.sent = { to, atMs: clock.nowMs() };
+    // A former neighbour would never hear of the end. It may be dead, so its answer does not matter.
+    if (former !== to)
+      neighbours.ask(former, "keepOutput", { ...copy, data: "" }).catch(() => undefined);
   }
 
   private copyEnded(container: string): Promise<void> {

@@ -25,7 +25,10 @@ export class InstanceKeeper {
 
   constructor(private readonly world: { readonly clock: Clock; readonly shelf: Shelf }) {}
 
-  /** Replaces an earlier copy of the task. A repeated or late call changes nothing. */
+  /**
+   * Replaces an earlier copy of the task. A repeated or late call changes nothing. An empty copy of a
+   * running instance only removes the earlier one.
+   */
   async keep(copy: InstanceCopy): Promise<void> {
     const { shelf, clock } = this.world;
     const { task, node, outcome, atMs, ranMs, exitCode = "" } = copy;
@@ -43,7 +46,8 @@ export class InstanceKeeper {
         throw error;
       });
       const others = before.filter((one) => one.task !== task);
-      const kept = keptCopies([...others, file], clock.wallMs());
+      const isWithdrawn = outcome === "lost" && data.length === 0;
+      const kept = keptCopies(isWithdrawn ? others : [...others, file], clock.wallMs());
       await this.remove([...before, file].filter((one) => !kept.includes(one)));
       this.roomBytes -= bytesOf(kept) - bytesOf(before);
     });

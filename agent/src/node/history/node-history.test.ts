@@ -1,0 +1,223 @@
+import fc from "fast-check";
+import { HistoryBench } from "../../../test/benches/history-bench";
+import { someOf } from "../../../test/share";
+import { dayMs } from "../../ports/history";
+
+let bench: HistoryBench;
+beforeEach(() => {
+  bench = new HistoryBench();
+});
+
+const numbers = (length: number) => Array.from({ length }, (_none, at) => String(at));
+const ended = async () => (await bench.history.ended("web")).instances;
+const usage = async (kind: "node" | "service", name: string) =>
+  (await bench.history.usage({ kind, name }, "day")).points;
+const copiesOnN2 = () => bench.n2.calls.filter((call) => call === "keepOutput").length;
+
+async function crash(task: string, ...lines: string[]): Promise<void> {
+  bench.n1.run(task).write(...lines);
+  await bench.n1.end(task);
+}
+
+describe("the output of ended instances", () => {
+  it("keeps the first cause of each crash loop, and the last failures", async () => {
+    for (const at of numbers(100)) await crash(`web.v1.a${at}`, `failure ${at}`);
+    bench.n1.run("web.v1.steady").write("another cause");
+    await bench.minutes(11);
+    await bench.n1.end("web.v1.steady");
+    for (const at of numbers(100)) await crash(`web.v1.b${at}`, "again");
+    bench.n1.kill();
+    expect(await bench.read("web.v1.a0")).toEqual(["failure 0"]);
+    expect(await bench.read("web.v1.steady")).toEqual(["another cause"]);
+    expect(await bench.read("web.v1.b99")).toEqual(["again"]);
+    expect(await ended()).toHaveLength(3 + 1 + 10);
+  });
+
+  it("takes room from the largest service on a small disk", async () => {
+    for (const { shelves } of bench.all) shelves.output.free = 20_000_000;
+    await crash("db.v1.a", "small");
+    for (const at of numbers(30)) await crash(`web.v1.a${at}`, "x".repeat(200_000));
+    expect(await bench.read("db.v1.a")).toEqual(["small"]);
+    expect((await ended()).map(({ task }) => task.slice(7))).toEqual([
+      "a29",
+      "a28",
+      "a2",
+      "a1",
+      "a0",
+    ]);
+  });
+
+  it("says that it is cut only to a reader who reaches the cut", async () => {
+    await crash("web.v1.whole", ...numbers(2000));
+    await crash("web.v1.long", ...numbers(2001));
+    await crash("web.v1.wide", ...numbers(20).map(() => "x".repeat(16_384)));
+    expect(await bench.read("web.v1.whole")).toEqual(numbers(2000));
+    for (const task of ["web.v1.long", "web.v1.wide"])
+      expect((await bench.read(task))?.[0]).toMatch(/earlier output is missing/);
+    expect(await bench.read("web.v1.long", { tail: 1 })).toEqual(["2000"]);
+    expect(await bench.read("web.v1.long", { tail: 0 })).toEqual([]);
+    expect(await bench.read("web.v1.long", { sinceMs: bench.clock.wallMs() })).toEqual([]);
+  });
+
+  it("is not kept for another framework, whose readers have other rights", async () => {
+    bench.n1.run("web.v1.a", { framework: "web", labels: { "covey.service": "web" } }).write("x");
+    await bench.minutes(2);
+    await bench.n1.end("web.v1.a");
+    expect(await bench.read("web.v1.a")).toBeUndefined();
+    expect(await usage("service", "web")).toEqual([]);
+  });
+
+  it("reaches the neighbour from a node whose disk is full", async () => {
+    bench.n1.shelves.output.fails = new Error("no space left");
+    await crash("web.v1.a", "cannot write");
+    expect(await bench.read("web.v1.a")).toEqual(["cannot write"]);
+  });
+});
+
+describe("the output of running instances", () => {
+  it("is sent once while it is quiet, and outlives the node", async () => {
+    bench.n1.run("web.v1.a").write("ready");
+    await bench.minutes(60);
+    expect([copiesOnN2(), await ended()]).toEqual([1, []]);
+    bench.n1.kill();
+    expect(await bench.read("web.v1.a")).toEqual(["ready", expect.stringMatching(/is missing/)]);
+    expect(await ended()).toMatchObject([{ outcome: "lost", node: "n1" }]);
+  });
+
+  it("costs 100 chatty instances one copy in two seconds, and each gets its turn", async () => {
+    const all = numbers(100).map((at) => bench.n1.run(`web.v1.a${at}`));
+    await bench.minutes(1);
+    for (let round = 0; round < 40; round++) {
+      for (const one of all) one.write("line");
+      await bench.minutes(0.1);
+    }
+    expect(copiesOnN2()).toBeLessThanOrEqual(120);
+    expect(bench.n2.shelves.output.files.size).toBe(100);
+  });
+
+  it("leaves no copy on a former neighbour, where it would later look lost", async () => {
+    bench.n1.run("web.v1.a").write("ready");
+    bench.n2.kill();
+    await bench.minutes(2);
+    expect(bench.n3.shelves.output.files.size).toBe(1);
+    bench.n2.start();
+    await bench.minutes(2);
+    expect(bench.all.map(({ shelves }) => shelves.output.files.size)).toEqual([0, 1, 0]);
+  });
+});
+
+describe("usage", () => {
+  it("sums a service over its nodes, counts copies once, and keeps a peak", async () => {
+    const first = bench.n1.run("web.v1.a");
+    bench.n2.run("web.v1.b");
+    bench.n2.run("my-web.v1.c");
+    await bench.minutes(6);
+    first.memMiB = 60;
+    await bench.minutes(1);
+    first.memMiB = 40;
+    await bench.minutes(10);
+    expect((await usage("service", "web"))[1]).toMatchObject({
+      cpus: 0.5,
+      memMiB: 84,
+      peakMemMiB: 100,
+      reservedCpus: 1,
+      reservedMemMiB: 128,
+      tasks: 2,
+    });
+    expect((await usage("node", "n2"))[1]).toMatchObject({ cpus: 1, memMiB: 1000, tasks: 2 });
+  });
+
+  it("shows the whole reservation beside the peak of a service that began late in a step", async () => {
+    await bench.minutes(3.5);
+    bench.n1.run("web.v1.a");
+    await bench.minutes(1);
+    expect(await usage("service", "web")).toMatchObject([{ peakMemMiB: 40, reservedMemMiB: 64 }]);
+  });
+
+  it("has a gap while the agent is away, and no spike after it or after a counter's reset", async () => {
+    const container = bench.n1.run("web.v1.a");
+    await bench.minutes(7);
+    await bench.n1.agent?.stop();
+    bench.n1.kill();
+    await bench.minutes(14);
+    bench.n1.start();
+    await bench.minutes(4);
+    container.startedAtMs = bench.clock.wallMs();
+    await bench.minutes(4);
+    const points = await usage("service", "web");
+    expect(points.map(({ atMs }) => new Date(atMs).getUTCMinutes())).toEqual([0, 5, 20, 25]);
+    expect(points.map(({ cpus }) => cpus)).toEqual([0.25, 0.25, 0.25, 0.2]);
+  });
+
+  it("goes on after a clock was set back from the future", async () => {
+    const nowMs = bench.clock.wallMs();
+    bench.clock.setWallMs(nowMs + 1000 * dayMs);
+    await bench.minutes(10);
+    bench.clock.setWallMs(nowMs);
+    await bench.minutes(16);
+    expect(await usage("node", "n1")).toHaveLength(4);
+  });
+
+  it("loses only the row that a crash has cut, wherever it is cut", () =>
+    fc.assert(
+      fc.asyncProperty(fc.integer({ min: 1, max: 36 }), async (cut) => {
+        bench = new HistoryBench();
+        await bench.minutes(11);
+        for (const one of bench.all) one.kill();
+        const file = bench.n1.shelves.usage.files.get("n1/2026-01-01")!;
+        file.data = file.data.subarray(0, -cut);
+        bench.n1.start();
+        await bench.minutes(5);
+        expect((await usage("node", "n1")).map(({ memMiB }) => memMiB)).toEqual([1000, 1000, 1000]);
+      }),
+      { numRuns: someOf(50) },
+    ));
+});
+
+it("keeps a week and no more, but the last lines of a quiet instance stay", async () => {
+  bench.n3.kill();
+  await crash("web.v1.old", "old");
+  bench.n1.run("web.v1.quiet").write("ready");
+  await bench.minutes(9 * 24 * 60 + 10);
+  bench.n1.kill();
+  expect((await ended()).map(({ task }) => task)).toEqual(["web.v1.quiet"]);
+  expect((await bench.history.usage({ kind: "node", name: "n1" }, "week")).points).toHaveLength(
+    336,
+  );
+  expect(bench.n2.shelves.usage.files.size).toBe(2 * 8);
+}, 120_000);
+
+it("sends nothing to an older agent, and names a node that does not answer", async () => {
+  await bench.minutes(0);
+  bench.n2.version = "0.2.0";
+  bench.n2.calls.length = 0;
+  await crash("web.v1.a", "cause");
+  await bench.minutes(10);
+  bench.n1.isMute = true;
+  expect(await bench.history.ended("web")).toMatchObject({ instances: [{}], silent: ["n1"] });
+  expect(bench.n2.calls).toEqual([]);
+});
+
+it("has all on two nodes again after any faults, so that any one may die", () => {
+  const node = fc.constantFrom("n1", "n2", "n3");
+  const fault = fc.tuple(node, fc.constantFrom("kill", "mute"), fc.nat(12));
+  return fc.assert(
+    fc.asyncProperty(fc.array(fault, { maxLength: 8 }), node, async (faults, last) => {
+      bench = new HistoryBench();
+      for (const [at, [name, kind, minutes]] of faults.entries()) {
+        bench[name].isMute = true;
+        await crash(`web.v1.a${at}`, "cause");
+        if (kind === "kill") bench[name].kill();
+        await bench.minutes(minutes);
+        bench[name].isMute = false;
+        if (kind === "kill") bench[name].start();
+      }
+      await bench.minutes(7);
+      const stored = (await usage("node", last)).slice(0, -1);
+      bench[last].kill();
+      expect(await ended()).toHaveLength(faults.length);
+      expect(await usage("node", last)).toEqual(stored);
+    }),
+    { numRuns: someOf(200) },
+  );
+}, 120_000);
