@@ -57,3 +57,9 @@ export type {
   VolumeView,
   WhyView,
 } from "../../agent/src/contract/index";
+export type {
+  EndedInstance,
+  EndedView,
+  UsagePoint,
+  UsageView,
+} from "../../agent/src/contract/history";

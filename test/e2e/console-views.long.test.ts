@@ -88,6 +88,29 @@ describe("a new cluster", () => {
 describe("a shop with troubles", () => {
   simulate("shop");
 
+  it("shows a week of usage with its gap, and gives each value to the keyboard", async () => {
+    const page = await open();
+    await visit(page, "/services/web");
+    await expectShown(page.getByRole("img", { name: "Processors over time, with 1 gap" }));
+    const slider = page.getByRole("slider", { name: "Processors at a time" });
+    const latest = await slider.getAttribute("aria-valuetext");
+    expect(latest).toMatch(/cpus? used, .* cpus? reserved/);
+    await slider.press("ArrowLeft");
+    expect(await slider.getAttribute("aria-valuetext")).not.toBe(latest);
+    await slider.fill(String(4 * 48));
+    await expectShown(page.getByText("nothing measured"));
+    await page.getByLabel("Time shown").selectOption("day");
+    await expectShown(page.getByRole("img", { name: "Processors over time, with 0 gaps" }));
+  });
+
+  it("leads to the output of an instance that the master has forgotten", async () => {
+    const page = await open();
+    await visit(page, "/services/web/logs");
+    await page.getByRole("table", { name: "Kept output" }).getByRole("link").first().click();
+    await expectShown(page.getByText("Complete"));
+    await expectShown(page.getByText("out of memory"));
+  });
+
   it.each([
     ["light, on a desk", { colorScheme: "light" }],
     ["dark, on a phone", { colorScheme: "dark", viewport: phone }],

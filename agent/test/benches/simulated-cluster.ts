@@ -17,6 +17,7 @@ import { knownPrincipals, sha256 } from "../fakes/principals";
 import { ScriptedExec } from "../fakes/scripted-exec";
 import { silentLog } from "../fakes/silent-log";
 import type { ClusterWorld } from "../simulation/cluster-world";
+import { simulatedPast } from "./simulated/past";
 import { emptyScene, largeScene } from "./simulated/plain-scenes";
 import { SimulatedOutput } from "./simulated/programs";
 import { masterAs, type Scene } from "./simulated/scene";
@@ -132,6 +133,7 @@ class SimulatedApis {
         tls,
         log: silentLog,
         output: new SimulatedOutput(world.machine(name), programOf),
+        history: simulatedPast(world),
         exec: this.execOn(name),
         console: (api) =>
           Promise.resolve(createConsole(api, { clock: systemClock, disk, files: () => files })),

@@ -12,6 +12,7 @@ import { RelativeTime } from "../../ui/time";
 import { RecentActivity } from "../activity/entries";
 import { ownerLink, ownerName, taskStanding, urgentFirst } from "../tasks/standing";
 import { TerminalLink } from "../tasks/task-links";
+import { UsageCharts } from "../usage/usage";
 import { MeasureChoice } from "./cluster-map";
 import { Drain } from "./drain";
 import { formatMeasure, measure, occupancyOfNode } from "./map-state";
@@ -20,6 +21,12 @@ import { attributesText, dutyOf } from "./nodes-page";
 import { nodeStanding } from "./standing";
 
 const list = { label: "Nodes", href: links.nodes };
+
+/** The charts below have "used" for what is measured. */
+const partNames: Readonly<Record<string, string>> = {
+  used: "reserved by tasks",
+  reserved: "kept for roles",
+};
 
 const columns: readonly Column<LiveTask>[] = [
   {
@@ -54,6 +61,7 @@ export function NodePage({ name }: { readonly name: string }): VNode {
         <Callout tone={standing.tone} title={sentence(standing.summary)} />
       )}
       {node.total && <Room node={node} />}
+      <UsageCharts of="nodes" name={name} />
       <Section title="Tasks">
         {tasks.length > 0 ? (
           <Table label="Tasks" columns={columns} rows={tasks} keyOf={({ id }) => id} />
@@ -88,7 +96,7 @@ function Room({ node }: { readonly node: NodeView }): VNode {
           <span>{formatMeasure(total, measure.value)} in all</span>
           {Object.entries(parts).map(([name, amount]) => (
             <span>
-              {formatMeasure(amount, measure.value)} {name}
+              {formatMeasure(amount, measure.value)} {partNames[name] ?? name}
             </span>
           ))}
           {reservations.map(({ role, cpus, memMiB, diskMiB }) => (

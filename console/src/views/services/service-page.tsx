@@ -6,7 +6,9 @@ import { formatCpus, formatSize } from "../../text/amounts";
 import { Absent } from "../../ui/absent";
 import { Page } from "../../ui/page";
 import { ServiceLogs } from "../logs/logs";
+import { UsageCharts } from "../usage/usage";
 import { Change } from "./change";
+import { EndedInstances } from "./ended-instances";
 import { History } from "./history";
 import { Restart } from "./service-actions";
 import { ServiceStatus } from "./service-status";
@@ -45,13 +47,23 @@ export function ServicePage({ name, tab }: ServicePageProps): VNode {
 function Tab({ service, tab }: { readonly service: ServiceView; readonly tab: unknown }): VNode {
   switch (tab) {
     case "logs":
-      return <ServiceLogs name={service.spec.name} />;
+      return (
+        <>
+          <ServiceLogs name={service.spec.name} />
+          <EndedInstances name={service.spec.name} />
+        </>
+      );
     case "history":
       return <History service={service} />;
     case "change":
       return <Change service={service} />;
     default:
-      return <ServiceStatus service={service} />;
+      return (
+        <>
+          <ServiceStatus service={service} />
+          <UsageCharts of="services" name={service.spec.name} />
+        </>
+      );
   }
 }
 

@@ -82,7 +82,7 @@ function Terminal({ task }: { readonly task: LiveTask }): VNode {
   return <Pending problem={reason} />;
 }
 
-/** Usage has no events, so this is the one thing that the console asks for regularly. */
+/** Usage has no events, so the console asks for it regularly. */
 function Usage({ task }: { readonly task: LiveTask }): VNode {
   const round = document.hidden ? 0 : Math.floor(nowMs.value / usageEveryMs);
   const { value } = useAnswer<TaskStatsView>(v1`/tasks/${task.id}/stats`, [round]);
