@@ -136,7 +136,9 @@ it("measures memory without the file cache, and sees no spike when instances res
 it("keeps usage and goes on copying when an agent restarts", async () => {
   const before = (await usage("nodes/h1")).map(({ atMs }) => atMs);
   const { pid } = await ask<AgentView>("/v1/agent", "h1");
-  await on("h1", `kill ${pid}`);
+  await on("h1", `kill ${pid}; while kill -0 ${pid}; do sleep 0.1; done`);
+  // The supervisor leaves an agent alone that has stopped in order.
+  expectDone(await place.deploy(program));
   await until("the next agent", async () => {
     const agent = await ask<AgentView>("/v1/agent", "h1");
     return agent.pid !== pid && agent.attached;
