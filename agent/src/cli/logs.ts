@@ -47,40 +47,55 @@ export function logsQuestion(
   return {
     ask: async (client, call) => {
       const [job = "", id] = name.split("/");
-      const ofRun = (run: RunView): AsyncIterable<Uint8Array> =>
-        runLogs(client, run, { query, call, tell });
-      if (id !== undefined) return ofRun(await namedRun(job, id, client, call));
-      const kept = await endedSince(client, name, query.since, call);
-      const tellOthers = (shown: readonly string[]): void => {
-        const { length } = kept.filter(({ task }) => !shown.includes(task));
-        if (length > 0)
-          tell(`ended instances that are not shown: ${length}; 'covey ended ${name}' lists them`);
-      };
-      const merged = async (): Promise<AsyncIterable<Uint8Array>> => {
-        const all = withKept(await instancesOf(client, name, call), kept, query);
-        tellOthers(all.map((one) => one.id));
-        return new ServiceLogs(client, name, query, tell).of(all);
-      };
-      const asksForPast = query.since !== undefined && kept.length > 0;
-      if (asksForPast && (await client.findService(name, call))) return merged();
-      try {
-        return await withTask(name, client, call, async (task) => {
-          const log = await client.logs(task, query, call);
-          tellOthers([task]);
-          return log;
-        });
-      } catch (error) {
-        if (error instanceof SeveralTasks) return merged();
-        // A task's id has dots, so it cannot be a job's name.
-        const mayBeJob = isMissing(error) && !name.includes(".");
-        const newest = mayBeJob ? await newestRun(name, client, call) : undefined;
-        if (newest) return ofRun(newest);
-        if (mayBeJob && kept.length > 0) return merged();
-        throw error;
-      }
+      const asked = { query, call, tell };
+      if (id === undefined) return logsOf(client, name, asked);
+      return runLogs(client, await namedRun(job, id, client, call), asked);
     },
     show: words,
   };
+}
+
+interface Asked {
+  readonly query: LogsQuery;
+  readonly call: CallOptions;
+  readonly tell: (sentence: string) => void;
+}
+
+/** The name may be that of a task, a service, a job or a removed service, in this order. */
+async function logsOf(
+  client: ApiClient,
+  name: string,
+  asked: Asked,
+): Promise<AsyncIterable<Uint8Array>> {
+  const { query, call, tell } = asked;
+  const kept = await endedSince(client, name, query.since, call);
+  const tellOthers = (shown: readonly string[]): void => {
+    const { length } = kept.filter(({ task }) => !shown.includes(task));
+    if (length > 0)
+      tell(`ended instances that are not shown: ${length}; 'covey ended ${name}' lists them`);
+  };
+  const merged = async (): Promise<AsyncIterable<Uint8Array>> => {
+    const all = withKept(await instancesOf(client, name, call), kept, query);
+    tellOthers(all.map((one) => one.id));
+    return new ServiceLogs(client, name, query, tell).of(all);
+  };
+  const asksForPast = query.since !== undefined && kept.length > 0;
+  if (asksForPast && (await client.findService(name, call))) return merged();
+  try {
+    return await withTask(name, client, call, async (task) => {
+      const log = await client.logs(task, query, call);
+      tellOthers([task]);
+      return log;
+    });
+  } catch (error) {
+    if (error instanceof SeveralTasks) return merged();
+    // A task's id has dots, so it cannot be a job's name.
+    const mayBeJob = isMissing(error) && !name.includes(".");
+    const newest = mayBeJob ? await newestRun(name, client, call) : undefined;
+    if (newest) return runLogs(client, newest, asked);
+    if (mayBeJob && kept.length > 0) return merged();
+    throw error;
+  }
 }
 
 async function namedRun(
