@@ -147,4 +147,6 @@ export type {
   VolumeState,
   VolumeView,
 } from "./volume";
-export { volumeProblems } from "./volume-rules";
+export { backupJob, clusterBackupInputFields } from "../model/backup/backup";
+export type { RepositoryView } from "./backup";
+export { backupProblems, volumeProblems } from "./volume-rules";

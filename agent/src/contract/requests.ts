@@ -4,6 +4,13 @@ import { pageQuery } from "./page";
 import { nameSchema } from "./service";
 import { logsSchema } from "./task";
 
+export {
+  clusterBackupSchema,
+  downloadSchema,
+  restorePlanSchema,
+  restoreSchema,
+  uploadSchema,
+} from "./backup";
 export { roleSchema } from "./frameworks";
 export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, runRequestSchema } from "./job";

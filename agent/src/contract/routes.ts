@@ -4,6 +4,7 @@
  */
 import { imageLimits, type LayerUpload } from "../model/image/blob";
 import type { Principal } from "../model/principal";
+import type * as backups from "./backup";
 import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
 import type { EndedView, UsageView } from "./history";
@@ -159,6 +160,34 @@ export const api = {
     // Gzip makes random data a little larger.
     bytes: imageLimits.pieceBytes + 65_536,
   }).answers<LayerUpload>(),
+
+  /** When the cluster last backed itself up. */
+  backup: get("/v1/backup").answers<backups.BackupView>(),
+  /** Sets the repository for the cluster's backups. A change starts a backup. */
+  putRepository: put("/v1/backup/repository", { body: "clusterBackupSchema" }).answers(),
+  /** Ends the backups to the repository. Those that it has stay. */
+  deleteRepository: remove("/v1/backup/repository").answers(),
+  /** The cluster's backups on the available voters, oldest first. */
+  backups: get("/v1/backups").answers<backups.KeptBackupView[]>(),
+  /** Backs the cluster up to its voters. */
+  backUp: post("/v1/backups", once).answers<backups.NewBackupView>(),
+  /** A piece of a backup on the voters, or of an image's file. It holds secrets. */
+  downloadBackup: get("/v1/backups/pieces", {
+    query: "downloadSchema",
+  }).answers<backups.DownloadView>(),
+  /** Takes a piece of a backup or of an image's file, and answers where the next begins. */
+  uploadBackup: put("/v1/restore/pieces", {
+    query: "uploadSchema",
+    bytes: imageLimits.pieceBytes,
+  }).answers<{ offset: number }>(),
+  /** Lists what a restore would change. */
+  planRestore: post("/v1/restore/plan", {
+    body: "restorePlanSchema",
+  }).answers<backups.RestorePlanView>(),
+  /** Decides a restore. It is written when `GET /v1/backup` shows its key. */
+  restore: post("/v1/restore", { body: "restoreSchema" }).answers(),
+  /** Resumes the jobs that restores have paused, and names them. */
+  resumeRestoredJobs: post("/v1/restore/resume-jobs").answers<string[]>(),
 
   volumes: get("/v1/volumes").answers<VolumeView[]>(),
   volume: get("/v1/volumes/:name").answers<VolumeView>(),

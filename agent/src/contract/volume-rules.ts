@@ -39,9 +39,14 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
       "constraints",
       "take only LIKE, UNLIKE, or CLUSTER with a value: spread members by the constraints of their service",
     ),
-    ...within("backup", [...sftpProblems(backup), ...timeProblems(backup)]),
+    ...within("backup", backupProblems(backup)),
     ...within("restoreFrom", sftpProblems(restoreFrom)),
   ];
+}
+
+/** Contradictions in the `backup` of a volume or of the cluster. */
+export function backupProblems(backup: VolumeInput["backup"]): RuleProblem[] {
+  return [...sftpProblems(backup), ...timeProblems(backup)];
 }
 
 function timeProblems(backup: VolumeInput["backup"]): RuleProblem[] {

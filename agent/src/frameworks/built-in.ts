@@ -1,12 +1,15 @@
 /** The only file that knows all built-in frameworks, and which of them calls which. */
 import type { Authority } from "../ports/authority";
+import type { BackupsWorld } from "../ports/backups";
 import type { Catalog } from "../ports/catalog";
 import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
 import type { Resolver } from "../ports/resolver";
 import type { AskMember, OrderVolume } from "../ports/volumes";
+import { BackupsFramework, backupsFramework } from "./backups/backups";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
+import { eitherOwner } from "./kit/job-owner";
 import { factsOf } from "./kit/node-facts";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
@@ -17,6 +20,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   jobsFramework,
   volumesFramework,
   imagesFramework,
+  backupsFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -27,6 +31,7 @@ export interface FrameworkAdapters {
   readonly orderVolume: OrderVolume;
   readonly askMember: AskMember;
   readonly images: ImagesWorld;
+  readonly backups: BackupsWorld;
 }
 
 /** A framework that calls a later one gets a function, which it must not call in its constructor. */
@@ -55,23 +60,23 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       facts,
       step: (step, at) => jobs.step(step, at),
     });
-    const jobs: JobsFramework = new JobsFramework(
-      hostOf(jobsFramework.name),
-      () => volumes.backups,
-      facts,
-    );
+    const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
     const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
       catalog: adapters.catalog,
       reportsOf: (name) => services.reportsOf(name),
       jobs: jobs.commands,
     });
+    const others = { jobs: jobs.commands, volumes, catalog: adapters.catalog };
+    const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
+    const owner = eitherOwner(volumes.backups, backups.repository);
     return new Map<string, Framework>([
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],
       [volumesFramework.name, volumes],
       [certificatesFramework.name, certificates],
       [imagesFramework.name, images],
+      [backupsFramework.name, backups],
     ]);
   };
 }

@@ -130,6 +130,8 @@ interface NodesControl {
 /** The right that a command needs in the framework's role. */
 export interface CommandRule<Arguments extends unknown[], Answer> {
   readonly right: Right;
+  /** The role in which the right is needed. Default: the framework's. */
+  readonly role?: string;
   /** Completes the refusal "may not ...". */
   doing(...given: Arguments): string;
   /** The answer for callers without the right, instead of a refusal. */

@@ -1,3 +1,4 @@
+import { isRestoring } from "../model/backup/backup";
 import { emptyDesiredState, type DesiredState } from "../model/desired-state";
 import { readCopy, recall } from "../model/stored/state";
 import type { Disk } from "../ports/disk";
@@ -31,6 +32,8 @@ export class DesiredCopy {
   }
 
   private save(state: DesiredState): void {
+    // A master must not act on half of a restore.
+    if (isRestoring(state)) return;
     this.state = recall(state, this.state);
     try {
       this.world.disk.write(copyFile, this.state);

@@ -66,6 +66,7 @@ import type { TaskOutput } from "../ports/task-output";
 import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
+import { NodeBackups } from "./backups";
 import { closePorts } from "./firewall";
 import { linksOf, rulesOfTasks } from "./links";
 import { keepHistory } from "./history";
@@ -136,10 +137,12 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
   const control = (): Control => node.control();
   const peers = new Peers(() => node);
-  const { openBlob, ...images } = keepImages(config, log, { door: grpc.blobs, peers });
-  const containers = connectDocker({ ...dockerOptions(config, log), exits: followExits, openBlob });
-  const history = keepHistory(config, dockerOptions(config, log), { grpc, containers }, () => node);
-  const volumes = volumesOf(config, log, { grpc, containers, peers, node: () => node });
+  const images = keepImages(config, log, { door: grpc.blobs, peers });
+  const [docker, store] = [dockerOptions(config, log), accessToStore(config, log)];
+  const containers = connectDocker({ ...docker, exits: followExits, openBlob: images.open });
+  const history = keepHistory(config, docker, { grpc, containers }, () => node);
+  const backups = new NodeBackups(config, { door: grpc.backups, peers, store, images });
+  const volumes = volumesOf(config, log, { grpc, containers, peers, backups, node: () => node });
   const metrics = metricsOf(control, log);
   const doors = taskDoors(config, log);
   const mesos = mesosApis(config, log, doors.output);
@@ -163,12 +166,12 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
     await transport.close();
     await (leave ? consul?.stop({ leave: true }) : consul?.detach());
   };
-  const made = { disk, transport, containers, gate: grpc.gate, images, ...volumes };
+  const made = { disk, transport, containers, gate: grpc.gate, images, backups, ...volumes };
   const node: CoveyNode = new CoveyNode(
     worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }),
     {
       ...nodeOptions(config, hash),
-      reported: history.heard,
+      reported: (report) => [history, backups].forEach((one) => one.heard(report)),
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),
       seen: memberNews(config, log, firewall),
@@ -178,7 +181,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   await firewall?.follow(node);
   links.start();
   await starting?.begin();
-  watchPrincipals(accessToStore(config, log), (...all) => principals.take(...all), over.signal);
+  watchPrincipals(store, (...all) => principals.take(...all), over.signal);
   await node.start();
   history.start();
   return { stop: () => node.stop().then(() => close(false)) };
@@ -205,12 +208,12 @@ function worldOf(
   config: PlacedConfig,
   log: Log,
   made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate" | "firewall"> &
-    Pick<FrameworkAdapters, "images"> &
+    Pick<FrameworkAdapters, "images" | "backups"> &
     VolumeParts,
 ): NodeWorld {
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;
-  const { orderVolume, askMember, images } = made;
+  const { orderVolume, askMember, images, backups } = made;
   return {
     ...made,
     clock: systemClock,
@@ -228,6 +231,7 @@ function worldOf(
       orderVolume,
       askMember,
       images,
+      backups,
       authority: acmeAuthority,
     }),
   };
@@ -282,6 +286,7 @@ function volumesOf(
   parts: {
     readonly grpc: GrpcServer;
     readonly containers: Containers;
+    readonly backups: NodeBackups;
     readonly peers: Peers;
     node(): CoveyNode;
   },
@@ -304,7 +309,7 @@ function volumesOf(
     send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
   });
   return {
-    volumes: keeper.tasks,
+    volumes: parts.backups.around(keeper.tasks),
     orderVolume: async (node, order) => client.order(...peers.endpointOf(node), order),
     askMember: async (node, question) => client.ask(...peers.endpointOf(node), question),
   };

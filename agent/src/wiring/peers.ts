@@ -10,6 +10,13 @@ export class Peers {
     return this.node().members();
   }
 
+  voters(): readonly string[] {
+    return this.node()
+      .control()
+      .agent.status()
+      .voters.map(({ name }) => name);
+  }
+
   /** Where a node's agent takes the calls of other agents. */
   endpointOf(name: string): [address: string, port: number] {
     const { record } = this.members().find((one) => one.record.name === name) ?? {};

@@ -1,4 +1,5 @@
 import type { FrameworkAdapters } from "../../src/frameworks/built-in";
+import { MemoryBackups } from "./memory-backups";
 
 const absent = (): Promise<never> => Promise.reject(new Error("this test has no such adapter"));
 
@@ -8,6 +9,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   resolver: { resolve: absent },
   orderVolume: absent,
   askMember: absent,
+  backups: new MemoryBackups().worldOf(""),
   images: {
     orderBlobs: absent,
     uploads: { node: "", take: absent, find: absent, keepText: absent },

@@ -14,6 +14,8 @@ interface ConsulRequest {
   readonly body?: unknown;
   /** For the whole call, including connecting and reading. */
   readonly deadlineMs: number;
+  /** The longest answer. Default: 32 MiB. */
+  readonly maxBytes?: number;
   readonly signal?: AbortSignal;
 }
 
@@ -145,20 +147,27 @@ function callConsul(
 
     outgoing.on("error", (cause) => fail(unreachable(options.address, cause)));
     outgoing.on("response", (response) => {
-      readAnswer(response, options.address).then((answer) => settle(() => resolve(answer)), fail);
+      readAnswer(response, options.address, request.maxBytes).then(
+        (answer) => settle(() => resolve(answer)),
+        fail,
+      );
     });
     outgoing.end(body);
   });
 }
 
-function readAnswer(response: http.IncomingMessage, address: string): Promise<ConsulAnswer> {
+function readAnswer(
+  response: http.IncomingMessage,
+  address: string,
+  maxBytes = maxAnswerBytes,
+): Promise<ConsulAnswer> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;
     response.on("data", (chunk: Buffer) => {
       bytes += chunk.length;
-      if (bytes > maxAnswerBytes) {
-        const message = `Consul at ${address} answered more than ${maxAnswerBytes} bytes`;
+      if (bytes > maxBytes) {
+        const message = `Consul at ${address} answered more than ${maxBytes} bytes`;
         reject(new ConsulError("too-long", message));
       } else chunks.push(chunk);
     });

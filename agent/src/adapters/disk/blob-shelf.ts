@@ -20,7 +20,7 @@ export function openBlobShelf(root: string): BlobShelf {
   };
   return {
     list: () => list(root),
-    read: async (digest, offset, length) => read(fileOf(digest), offset, length),
+    read: async (digest, offset, length) => readPart(fileOf(digest), offset, length),
     draft: async () => {
       await cleared;
       if (await mkdir(drafts, { recursive: true, mode: 0o700 })) await sync(dirname(root));
@@ -47,7 +47,11 @@ async function list(root: string): Promise<ShelvedBlob[]> {
   return (await Promise.all(blobs)).flat();
 }
 
-async function read(path: string, offset: number, length: number): Promise<BlobPart | undefined> {
+export async function readPart(
+  path: string,
+  offset: number,
+  length: number,
+): Promise<BlobPart | undefined> {
   const file = await open(path).catch(unlessMissing);
   if (!file) return undefined;
   try {
@@ -73,7 +77,7 @@ function draftAt(path: string, fileOf: (digest: string) => string): BlobDraft {
   };
 }
 
-async function sync(path: string): Promise<void> {
+export async function sync(path: string): Promise<void> {
   const handle = await open(path);
   try {
     await handle.sync();

@@ -90,14 +90,14 @@ function guardedNodes(
 
 /** Offers only commands that have a rule. */
 function guardedCommands<Commands extends object>(
-  { name: role, rules }: CommandedFramework<Commands>,
+  { name: own, rules }: CommandedFramework<Commands>,
   commands: Commands,
   access: Access,
 ): Commands {
   const guarded = Object.entries<CommandRule<unknown[], unknown>>(rules).map(([name, rule]) => [
     name,
     (...given: unknown[]): unknown => {
-      const { right } = rule;
+      const { right, role = own } = rule;
       if (rule.unseen && !access.may(right, role)) return rule.unseen();
       access.demand(right, role, rule.doing(...given));
       return (commands as Readonly<Record<string, (...given: unknown[]) => unknown>>)[name]?.(

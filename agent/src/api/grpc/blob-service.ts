@@ -17,8 +17,10 @@ const orderMethod = jsonMethod<BlobOrder, BlobReport>(`${service}/Order`);
 const doubtMethod = jsonMethod<Pick<Asked, "digest">, object>(`${service}/Doubt`);
 
 /** The answer is the blob's size and then the data. It is empty if there is no such blob. */
-const readMethod: MethodDefinition<Asked, { readonly part?: BlobPart | undefined }> = {
-  ...jsonMethod<Asked, object>(`${service}/Read`),
+export const partMethod = <Request extends object>(
+  path: string,
+): MethodDefinition<Request, { readonly part?: BlobPart | undefined }> => ({
+  ...jsonMethod<Request, object>(path),
   responseSerialize: ({ part }) => {
     if (!part) return Buffer.alloc(0);
     const size = Buffer.alloc(sizeBytes);
@@ -29,7 +31,8 @@ const readMethod: MethodDefinition<Asked, { readonly part?: BlobPart | undefined
     bytes.length === 0
       ? {}
       : { part: { bytes: bytes.readDoubleBE(), data: bytes.subarray(sizeBytes) } },
-};
+});
+const readMethod = partMethod<Asked>(`${service}/Read`);
 
 interface OwnBlobs extends BlobHolder {
   /** `from`: the node that calls. */

@@ -18,6 +18,7 @@ import type {
 } from "../../ports/master-link";
 import type { Tls } from "../../ports/tls";
 import { ArrivedStream } from "./arrived-stream";
+import { BackupDoor } from "./backup-service";
 import { BlobDoor } from "./blob-service";
 import { CopyDoor } from "./copy-door";
 import { HistoryDoor } from "./history-service";
@@ -46,6 +47,7 @@ export interface GrpcServer {
   readonly history: HistoryDoor;
   readonly volumes: VolumeDoor;
   readonly blobs: BlobDoor;
+  readonly backups: BackupDoor;
   readonly port: number;
   /** Ends all streams, then the server. */
   close(): Promise<void>;
@@ -84,8 +86,11 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
   server.addService(volumes.service, volumes.handlers);
   const blobs = new BlobDoor();
   server.addService(blobs.service, blobs.handlers);
+  const backups = new BackupDoor();
+  server.addService(backups.service, backups.handlers);
   const port = await bind(server, options);
-  return { gate, copies, history, volumes, blobs, port, close: () => shutDown(server, gate) };
+  const doors = { gate, copies, history, volumes, blobs, backups };
+  return { ...doors, port, close: () => shutDown(server, gate) };
 }
 
 class Gate implements AgentGate {

@@ -1,5 +1,6 @@
 /** Derives a client's methods from the table of routes. */
 import type * as z from "zod";
+import type { UploadQuery } from "../backup";
 import type { PieceQuery } from "../image";
 import type { OffersQuery } from "../offers";
 import type { RequestSchemas, Route } from "../route";
@@ -32,6 +33,7 @@ interface Queries {
   readonly runOutputSchema: RunOutputQuery;
   readonly offersSchema: OffersQuery;
   readonly pieceSchema: PieceQuery;
+  readonly uploadSchema: UploadQuery;
 }
 
 type Unchanged<T> = { readonly [K in keyof T]: T[K] extends (infer E)[] ? readonly E[] : T[K] };

@@ -140,3 +140,10 @@ export function newJob(name: string, record: JobRecord): JobState {
 export function specOf(job: JobState, run: Run): JobSpec | undefined {
   return run.spec ?? job.spec;
 }
+
+/** Whether a change of the job leaves its `sinceMs` as it is. */
+export function hasSameTimes(a: JobSpec, b: JobSpec): boolean {
+  return (
+    a.schedule === b.schedule && a.timeZone === b.timeZone && a.after?.join() === b.after?.join()
+  );
+}

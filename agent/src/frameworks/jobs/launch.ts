@@ -69,7 +69,7 @@ export function placingOf(
   const termsFor = <R extends Room>(rooms: readonly R[]): PlacingTerms<R> => ({
     need: spec,
     facts: state.nodes.facts,
-    explainVolumes: volumes && ((room) => refusal ?? volumes.explainForJob(room, spec.name)),
+    explainVolumes: (room) => refusal ?? volumes?.explainForJob(room, spec.name),
     rooms: spec.everywhere ? rooms.filter(({ node }) => node === part.key) : rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     heldAgainst: (node) => heldAgainst(run, part, node),

@@ -13,7 +13,14 @@ import { noRoomFor } from "./admission";
 import { advanceRuns, seekingParts } from "./advance";
 import { beginDueRuns, beginWanted, isOverdue } from "./begin";
 import { forget, stopRun } from "./end";
-import { type JobRecord, type JobState, newJob, newRecord, specOf } from "./job-state";
+import {
+  type JobRecord,
+  type JobState,
+  newJob,
+  newRecord,
+  specOf,
+  hasSameTimes,
+} from "./job-state";
 import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
 import { Outbox } from "./outbox";
@@ -266,11 +273,7 @@ export class JobsScheduler {
 
   /** The definition to store: it remembers since when its schedule or its parents count. */
   settle(before: JobSpec | undefined, next: JobSpec, at: Instant): JobSpec {
-    const isSame =
-      before?.schedule === next.schedule &&
-      before?.timeZone === next.timeZone &&
-      before?.after?.join() === next.after?.join();
-    const sinceMs = isSame ? before?.sinceMs : undefined;
+    const sinceMs = before && hasSameTimes(before, next) ? before.sinceMs : undefined;
     return readStored(jobFields, { ...next, sinceMs: sinceMs ?? at.wallMs });
   }
 

@@ -30,3 +30,11 @@ export interface JobOwner {
   /** A sentence for the code with which the job's container has ended. */
   explainExit(job: JobSpec, exitCode: number): string | undefined;
 }
+
+/** Asks `first`, and then `second`. */
+export function eitherOwner(first: JobOwner, second: JobOwner): JobOwner {
+  return {
+    plan: (...asked) => first.plan(...asked) ?? second.plan(...asked),
+    explainExit: (...asked) => first.explainExit(...asked) ?? second.explainExit(...asked),
+  };
+}

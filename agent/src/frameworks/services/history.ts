@@ -46,23 +46,11 @@ export class History {
 
   constructor(private readonly host: Host) {}
 
-  note({ before, after, by, note, tookBack }: Change): void {
-    const { name, image } = after;
+  note(change: Change): void {
+    const { name } = change.after;
     const atMs = Math.max(this.host.clock.wallMs(), this.lastMs + 1);
     this.lastMs = atMs;
-    const changed = before ? changedFields(before, after) : [];
-    const entry: Entry = {
-      version: specVersion(after),
-      image,
-      atMs,
-      by,
-      changed,
-      note,
-      tookBack,
-      spec: after,
-      replaced: before?.imageBuild && { version: specVersion(before), build: before.imageBuild },
-    };
-    this.unwritten.set(keyOf(name, atMs), JSON.stringify(entry));
+    this.unwritten.set(...historyRecord(change, atMs));
     const count = this.noted.get(name) ?? 0;
     this.noted.set(name, count + 1);
     this.timer ??= this.host.clock.after(gatherMs, () => void this.write());
@@ -150,6 +138,26 @@ export class History {
   }
 }
 
+export function historyRecord(
+  { before, after, by, note, tookBack }: Change,
+  atMs: number,
+): [key: string, text: string] {
+  const { name, image } = after;
+  const changed = before ? changedFields(before, after) : [];
+  const entry: Entry = {
+    version: specVersion(after),
+    image,
+    atMs,
+    by,
+    changed,
+    note,
+    tookBack,
+    spec: after,
+    replaced: before?.imageBuild && { version: specVersion(before), build: before.imageBuild },
+  };
+  return [keyOf(name, atMs), JSON.stringify(entry)];
+}
+
 function* batches(
   changes: ReadonlyMap<string, string | undefined>,
 ): Iterable<Map<string, string | undefined>> {
@@ -188,9 +196,12 @@ export function changedFields(before: ServiceSpec, after: ServiceSpec): string[]
   });
 }
 
-function differing(before: Fields, after: Fields): string[] {
+export function differing(before: object, after: object): string[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((name) => JSON.stringify(before[name]) !== JSON.stringify(after[name]))
+    .filter(
+      (name) =>
+        JSON.stringify((before as Fields)[name]) !== JSON.stringify((after as Fields)[name]),
+    )
     .sort();
 }
 

@@ -54,7 +54,7 @@ export function backupJobs(
   );
 }
 
-function resticJob(
+export function resticJob(
   name: string,
   place: Repository,
   script: Script,
@@ -82,13 +82,17 @@ function resticJob(
 /** An entrypoint's words are too short for a script, so the script is the command. */
 const shell = ["sh", "-c"];
 
-function commandOf(script: Script): string[] {
-  return [scripts.common + scripts[script]];
+function commandOf(script: Script, prelude = ""): string[] {
+  return [scripts.common + prelude + scripts[script]];
 }
 
 /** The job with this version's script, whichever version stored it. */
-export function running(script: Script, job: JobSpec): JobSpec {
-  return { ...job, command: commandOf(script), container: { ...job.container, entrypoint: shell } };
+export function running(script: Script, job: JobSpec, prelude = ""): JobSpec {
+  return {
+    ...job,
+    command: commandOf(script, prelude),
+    container: { ...job.container, entrypoint: shell },
+  };
 }
 
 /** The time since which a job uses its repository. Absent in jobs that 0.2.0 stored. */

@@ -17,7 +17,7 @@ const turnMs = 20_000;
 const killedCode = 137;
 
 /** By the codes with which the scripts fail. */
-const failures: Readonly<Record<number, (name: string) => string>> = {
+export const failures: Readonly<Record<number, (name: string) => string>> = {
   70: () => "the repository does not open: check its address, password and credentials",
   71: (name) =>
     `the repository with the earlier backups is gone or does not open: bring it back, or begin a new one with 'covey volumes backup ${name} --force'`,
@@ -47,7 +47,7 @@ export class BackupRuns implements JobOwner {
     const spec = withEnv(job, { COVEY_DATA: volume.uid, FORMER_VOLUMES: names.join(" ") });
     if (job.name === backup) return this.backUp(volume, running("backup", spec), attempt);
     if (attempt.env[runVariables.list]) return { spec: this.listing(volume, spec) };
-    const own = flag(this.hasLostNode(volume));
+    const own = flag(this.hasLostNode(volume) || hasLostCluster(volume));
     return { spec: running("restore", withEnv(spec, { COVEY_OWN_DATA: own })) };
   }
 
@@ -72,14 +72,10 @@ export class BackupRuns implements JobOwner {
       const startWithinMs = patienceMs[attempt.cause === "schedule" ? "schedule" : "request"];
       return { spec: { ...job, startWithinMs }, refusal: noSource(volume, flaws) };
     }
-    const view = findJob(this.registry, job.name);
+    const view = findJob(this.registry.world.jobs, job.name);
     const hadBackup = view !== undefined && hasBackedUp(view);
-    const founder = hadBackup ? job.name : this.founderFor(job);
-    if (founder !== job.name)
-      return {
-        spec: job,
-        refusal: `job '${founder}' makes the first backup in the same repository`,
-      };
+    const refusal = hadBackup ? undefined : this.awaitedFounder(job);
+    if (refusal !== undefined) return { spec: job, refusal };
     const last = sources.findIndex((number) => members[number]?.copy?.node === lastSource(view));
     const member = inTurn(sources, last, attempt);
     const { id = "", node = "" } = members[member]?.copy ?? {};
@@ -97,15 +93,17 @@ export class BackupRuns implements JobOwner {
 
   /**
    * First backups in one repository take turns. If two runs create it at once, both succeed and leave
-   * two master keys, of which restic may pick the wrong one ever after.
+   * two master keys, of which restic may pick the wrong one ever after. Returns why the job must wait.
    */
-  private founderFor(job: JobSpec): string {
+  awaitedFounder(job: JobSpec): string | undefined {
     const repository = repositoryOf(job).replace(/\/+$/, "");
     const before = this.founders.get(repository);
-    const view = before === undefined ? undefined : findJob(this.registry, before);
+    const view = before === undefined ? undefined : findJob(this.registry.world.jobs, before);
     const founder = view && view.open > 0 && !hasBackedUp(view) ? view.spec.name : job.name;
     this.founders.set(repository, founder);
-    return founder;
+    return founder === job.name
+      ? undefined
+      : `job '${founder}' makes the first backup in the same repository`;
   }
 
   /** Why the member cannot be backed up. A lone volume without `check` needs no task. */
@@ -121,7 +119,7 @@ export class BackupRuns implements JobOwner {
   /** It mounts nothing, so that it works when the volume is lost. A folder may exist on one node only. */
   private listing({ name, states }: Volume, job: JobSpec): JobSpec {
     const nodes = [
-      lastSource(findJob(this.registry, jobsOf(name).backup)),
+      lastSource(findJob(this.registry.world.jobs, jobsOf(name).backup)),
       ...states.map(({ copy }) => copy?.node),
     ];
     const value = nodes.find((node) => node !== undefined && this.registry.master.isAttached(node));
@@ -149,6 +147,13 @@ function inTurn(sources: readonly number[], last: number, attempt: ComingAttempt
   const failed = Math.max(0, attempt.failures - kills);
   const turn = Math.max(0, last) + failed + Math.floor(attempt.waitedMs / turnMs);
   return sources[turn % sources.length] ?? 0;
+}
+
+/** A restore of the cluster has brought the record back, and no node has any of its data. */
+function hasLostCluster({ states }: Volume): boolean {
+  return states.every(
+    ({ fresh, old }) => fresh && old.every(({ foreign, discard }) => foreign ?? discard),
+  );
 }
 
 function noSource({ name }: Volume, flaws: readonly (string | undefined)[]): string {

@@ -27,7 +27,7 @@ export async function declare(
   if (registry.host.recovering()) throw stillRecovering();
   refuseForOlder(registry, spec);
   for (const { name } of jobs) {
-    const job = findJob(registry, name);
+    const job = findJob(registry.world.jobs, name);
     if (job && !isOwn(job, spec.name))
       throw new ControlError(
         "conflict",
@@ -160,7 +160,10 @@ async function keepJobs(
 ): Promise<void> {
   const desk = registry.world.jobs;
   for (const name of Object.values(jobsOf(volume))) {
-    const [spec, present] = [wanted.find((one) => one.name === name), findJob(registry, name)];
+    const [spec, present] = [
+      wanted.find((one) => one.name === name),
+      findJob(registry.world.jobs, name),
+    ];
     if (spec) await desk.putJob(withRepositorySince(spec, present, registry.host.clock.wallMs()));
     else if (present && isOwn(present, volume))
       await desk.deleteJob(name).catch((error: unknown) => {
@@ -174,9 +177,12 @@ function isNotFound(error: unknown): boolean {
   return error instanceof ControlError && error.fault === "not-found";
 }
 
-export function findJob({ world }: Registry, name: string): JobView | undefined {
+export function findJob(
+  jobs: Pick<Registry["world"]["jobs"], "job">,
+  name: string,
+): JobView | undefined {
   try {
-    return world.jobs.job(name);
+    return jobs.job(name);
   } catch (error) {
     if (isNotFound(error)) return undefined;
     throw error;

@@ -33,7 +33,7 @@ export function viewVolume(
 ): VolumeView {
   const { uid, removed, states } = volume;
   const spec = readStored(volumeFields, volume);
-  const job = spec.backup && findJob(registry, jobsOf(spec.name).backup);
+  const job = spec.backup && findJob(registry.world.jobs, jobsOf(spec.name).backup);
   const { lastSuccessMs, failures = 0, lastEnded } = job ?? {};
   return {
     spec,

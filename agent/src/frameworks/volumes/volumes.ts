@@ -40,7 +40,7 @@ export const volumesFramework: BuiltInFramework<VolumesCommands> = {
 export class VolumesFramework implements Framework<VolumesCommands> {
   readonly commands: VolumesCommands;
   readonly backups: BackupRuns;
-  private readonly registry: Registry;
+  readonly registry: Registry;
   private readonly account: DiskAccount;
   private readonly finder: Finder;
   private readonly names: MemberNames;

@@ -21,6 +21,7 @@ const causesFirst: readonly StandingProblem["kind"][] = [
   "image",
   "service",
   "job",
+  "backup",
 ];
 
 /**

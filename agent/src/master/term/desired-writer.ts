@@ -9,6 +9,7 @@ import type { StoreFigures } from "../../ports/control/figures";
 import type { Records } from "../../ports/framework";
 import type { Log } from "../../ports/log";
 import type { CommitResult, Store } from "../../ports/store";
+import { RestoringClaim } from "./restoring-claim";
 import { refuseForOlder, refuseUnread } from "./unread-values";
 
 /** The most writes that may wait. More are refused. */
@@ -51,6 +52,7 @@ export class DesiredWriter {
   private failed = 0;
   private last: Promise<unknown> = Promise.resolve();
   private retry: Timer | undefined;
+  private readonly claims: RestoringClaim;
 
   constructor(
     private readonly world: {
@@ -64,6 +66,7 @@ export class DesiredWriter {
     private readonly events: WriterEvents,
   ) {
     this.state = lastDesired;
+    this.claims = new RestoringClaim(world.store, term);
   }
 
   get desired(): DesiredState {
@@ -209,7 +212,7 @@ export class DesiredWriter {
   }
 
   private async claim(retryMs: number): Promise<void> {
-    const result = await this.answer(() => this.world.store.claim(this.term));
+    const result = await this.answer(() => this.claims.claim());
     if (this.hold === "over") return;
     switch (result.kind) {
       case "claimed":

@@ -1,3 +1,4 @@
+import { isRestoring } from "../../model/backup/backup";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
 import type { PoolMember } from "../../model/sharing/room-want";
@@ -43,6 +44,9 @@ export interface TermWorld {
   /** Whether the lease is valid right now. */
   mayAct(): boolean;
 }
+
+/** The time to answer a restore's request, before the term ends so that the next can write it. */
+const restoreAfterMs = 1000;
 
 type Admission = Extract<KernelEffect, { kind: "admit" | "readmit" }>;
 
@@ -251,6 +255,8 @@ export class Term {
     for (const news of this.memberNews.ofAdmissions(changes)) this.note(news);
     if (changes.some(({ kind }) => kind === "put-role" || kind === "delete-role"))
       this.dispatch({ kind: "roles", roles: Object.values(state.roles ?? {}) });
+    if (isRestoring(state))
+      this.world.clock.after(restoreAfterMs, () => this.onOver(this.term, "a backup is restored"));
     // Kills arrive by the thousand and do not concern built-in frameworks.
     if (changes.some(({ kind }) => kind !== "put-kills")) this.tellDesired();
   }

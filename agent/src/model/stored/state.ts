@@ -137,7 +137,7 @@ export function readCopy(copy: unknown): DesiredState | undefined {
 }
 
 /** The copy's values by their keys in the store. */
-function valuesOf(copy: Readonly<Record<string, unknown>>): [string, unknown][] {
+export function valuesOf(copy: Readonly<Record<string, unknown>>): [string, unknown][] {
   const { wantedVoters: wanted } = copy;
   const whole: Readonly<Record<string, unknown>> = {
     ...copy,

@@ -19,7 +19,7 @@ export const backupPattern = {
   rule: "'latest', or the id of a snapshot in restic",
 } as const;
 
-const repositoryFields = {
+export const repositoryFields = {
   repository: text({
     max: 1024,
     pattern: {
@@ -38,7 +38,7 @@ const repositoryFields = {
 } as const;
 
 /** They go into the secrets of the volume's jobs. No answer shows them. */
-const credentialFields = {
+export const credentialFields = {
   password: text({
     min: 1,
     max: 1024,
@@ -75,9 +75,7 @@ export const hookFields = {
   }),
 } as const;
 
-const backupFields = {
-  ...repositoryFields,
-  ...hookFields,
+export const scheduleFields = {
   schedule: text({
     default: "@daily",
     min: 1,
@@ -87,6 +85,8 @@ const backupFields = {
   timeZone: jobFields.timeZone,
   keep: whole({ default: 28, min: 1, max: 10_000, says: "How many backups are kept." }),
 } as const;
+
+const backupFields = { ...repositoryFields, ...hookFields, ...scheduleFields } as const;
 
 const restoreFields = {
   ...repositoryFields,

@@ -1,3 +1,4 @@
+import { savesCluster } from "../../model/backup/backup";
 import type { TaskReason, TaskSpec } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import { withinMs } from "../../ports/clock";
@@ -54,7 +55,7 @@ const executors: Executors = {
   "ensure-image": async (_step, task, world) => {
     const present = makePresent(task, world);
     await endingOn(task, "image-not-found", Promise.race([present, task.endAsked]));
-    if (!task.spec.volumes || !world.volumes || task.ending) return;
+    if (!hasMounts(task.spec) || !world.volumes || task.ending) return;
     const told = (said: string): void => world.progress(task, said);
     const claimed = world.volumes.prepare(task.spec, told, task.endAsked);
     await endingOn(task, "container-create-failed", Promise.race([claimed, task.endAsked]));
@@ -116,9 +117,13 @@ function withMounts<T>(
   { volumes, semaphores }: TaskWorld,
   call: (mounts: readonly Mount[]) => Promise<T>,
 ): Promise<T> {
-  if (!spec.volumes) return semaphores.engine.run(() => call([]));
+  if (!hasMounts(spec)) return semaphores.engine.run(() => call([]));
   if (!volumes) return Promise.reject(new ContainerError("refused", "this node keeps no volumes"));
   return volumes.mounts(spec).then((mounts) => semaphores.engine.run(() => call(mounts)));
+}
+
+function hasMounts(spec: TaskSpec): boolean {
+  return spec.volumes !== undefined || savesCluster(spec);
 }
 
 async function withConsulToken(spec: TaskSpec, { catalog }: TaskWorld): Promise<TaskSpec> {

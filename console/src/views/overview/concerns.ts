@@ -77,7 +77,8 @@ function ofProblem(problem: StandingProblem): Concern {
     tone: severity === "error" ? "bad" : "warn",
     label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
     summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
-    href: kind === "store" || kind === "image" ? links.nodes : links[kind](name),
+    href:
+      kind === "store" || kind === "image" || kind === "backup" ? links.nodes : links[kind](name),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Catalog } from "../../../ports/catalog";
 import { type ConsulAccess, type ConsulCall, explainAnswer, parseAnswer } from "../http";
 import { uuidFrom } from "../process/process-config";
+import { layoutOf } from "../store/layout";
 
 const deadlineMs = 5000;
 const doneBefore = { PUT: /already (exists|in use)/i, DELETE: /cannot find|not exist|not found/i };
@@ -39,9 +40,8 @@ export class ServiceKeys {
       await this.ask("DELETE", `token/${uuidFrom(this.prefixOf(service))}`);
   }
 
-  /** Outside of `covey/`, which holds the cluster's own state. */
   private prefixOf(service: string): string {
-    return `covey-services/${this.access.cluster}/${service}/`;
+    return `${layoutOf(this.access.cluster).services}${service}/`;
   }
 
   private async secretOf(accessor: string): Promise<string> {

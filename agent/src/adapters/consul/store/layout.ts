@@ -11,6 +11,8 @@ import { decodeTerm } from "../../../model/stored/values";
 export interface Layout {
   readonly prefix: string;
   readonly records: string;
+  /** The keys of services lie outside of `covey/`, so that their tokens get nothing of the state. */
+  readonly services: string;
   readonly term: string;
   principal(name: string): string;
 }
@@ -20,6 +22,7 @@ export function layoutOf(cluster: string): Layout {
   return {
     prefix,
     records: `covey/${cluster}.records/`,
+    services: `covey-services/${cluster}/`,
     term: `${prefix}term`,
     principal: (name) => prefix + places.principal(name),
   };

@@ -7,7 +7,7 @@
 # COVEY_FORCE: the operator accepts a new repository and an empty volume.
 # COVEY_SOURCE_MEMBER, COVEY_SOURCE_NODE: where the files come from.
 : "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}"
-force="'covey volumes backup $VOLUME --force'"
+force="'${COVEY_FORCE_COMMAND:-covey volumes backup $VOLUME --force}'"
 
 # Runs restic, and waits while the repository is locked. Restic calls a lock stale if its process on
 # this host has ended, or after 30 minutes; the three attempts of a run wait longer than that.
@@ -95,5 +95,5 @@ fi
 read_backups
 show </tmp/backups
 if [ "$others" != 0 ]; then
-  echo "The repository also has $others backups of '$VOLUME' with other data, or from Covey 0.2.0. They are never pruned: 'covey volumes backups $VOLUME' lists them."
+  echo "The repository also has $others backups of '$VOLUME' with other data, or from Covey 0.2.0. They are never pruned: '${COVEY_LIST_COMMAND:-covey volumes backups $VOLUME}' lists them."
 fi

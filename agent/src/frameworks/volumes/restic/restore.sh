@@ -2,7 +2,7 @@
 # Fills /data from a backup. It fails if there is none with files, so that nothing starts empty by mistake.
 #
 # BACKUP: an id, or "latest".
-# COVEY_OWN_DATA: the volume's node is gone, so "latest" means the data that the volume had.
+# COVEY_OWN_DATA: the volume's node or cluster is gone, so "latest" means the data that the volume had.
 : "${BACKUP:?}"
 
 opens || fail 70 "The repository does not open."

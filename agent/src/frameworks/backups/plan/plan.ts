@@ -1,0 +1,160 @@
+/** Compares a backup with the live store. docs/cluster-backup.md states the rules. */
+import { below, parsed } from "../../../model/backup/contents";
+import type { DesiredChange } from "../../../model/desired-state";
+import { jobsRole } from "../../../model/job";
+import type { Principal } from "../../../model/principal";
+import { places } from "../../../model/stored/places";
+import { volumesRole } from "../../../model/volume/volume";
+import { storedVolumes } from "../../kit/volume-places";
+import { differing } from "../../services/history";
+import type { Returning } from "../../volumes/returning";
+import { Draft, type Facts, pairs, type Side } from "./draft";
+import { planJobs } from "./jobs";
+import { planServices } from "./services";
+
+export function planRestore(facts: Facts): Draft {
+  const draft = new Draft(facts);
+  for (const plan of [
+    planServices,
+    planJobs,
+    planVolumes,
+    planImages,
+    planAccess,
+    planCertificates,
+    planSettings,
+  ])
+    plan(draft);
+  // Pages come before the index that names them.
+  for (const folder of ["audit/pages/", "audit/index/"])
+    draft.addRecords((key) => key.startsWith(folder));
+  for (const place of Object.keys(facts.saved.state.unread ?? {}))
+    draft.list("keep", "value", place, "its form in the backup cannot be read");
+  return draft;
+}
+
+const volumeEffects: Readonly<Record<Returning["source"], (name: string) => string>> = {
+  live: () => "it keeps its present data",
+  other: (name) =>
+    `it has OTHER DATA than at the backup: 'covey volumes backups ${name}' lists the former`,
+  renamed: () => "its data has another name by now",
+  nodes: () => "it takes the data that the nodes still have",
+  repository: () => "it gets its newest backup from its own repository",
+  empty: () => "it starts as a new volume",
+  lost: (name) =>
+    `it has NO DATA and no backup: its tasks wait for its node, or for a restore with '--start-empty ${name}'`,
+};
+
+/** No volume is removed, and none that exists gets other data. */
+function planVolumes(draft: Draft): void {
+  const { volumes, live } = draft.facts;
+  const stored = storedVolumes();
+  for (const [name, { source, record }] of volumes) {
+    draft.list(record ? "add" : "keep", "volume", name, volumeEffects[source](name));
+    if (!record) continue;
+    const key = `${volumesRole}/${name}`;
+    draft.changes.push(stored.put(name, record));
+    draft.seen[key] = JSON.stringify(live.state.items?.[key] ?? null);
+  }
+  for (const [name, { removed }] of stored.in(live.state).items)
+    if (!removed && !volumes.has(name))
+      draft.list("keep", "volume", name, "it is not in the backup");
+}
+
+function planImages(draft: Draft): void {
+  const { saved, live } = draft.facts;
+  const names = "images/names/";
+  draft.addRecords((key) => key.startsWith("images/") && !key.startsWith(names));
+  for (const [key, text] of below(saved.records, names)) {
+    if (live.records.get(key) === text) continue;
+    draft.list(live.records.has(key) ? "change" : "add", "image", key.slice(names.length));
+    draft.records.push([key, text]);
+  }
+}
+
+interface Replaced<T> {
+  readonly kind: "role" | "principal" | "framework";
+  of(side: Side): Readonly<Record<string, T>> | undefined;
+  put(value: T): DesiredChange;
+  remove(name: string): DesiredChange;
+  /** The effect of a removal. */
+  readonly removal?: string;
+  warning?(wanted: T, present: T | undefined): string[];
+}
+
+function planAccess(draft: Draft): void {
+  replace(draft, {
+    kind: "role",
+    of: ({ state }) => state.roles,
+    put: (role) => ({ kind: "put-role", role }),
+    remove: (name) => ({ kind: "delete-role", name }),
+  });
+  replace(draft, {
+    kind: "principal",
+    of: ({ state }) => state.principals,
+    put: (principal) => ({ kind: "put-principal", principal }),
+    remove: (name) => ({ kind: "delete-principal", name }),
+    removal: "its tokens stop working",
+    warning: returningTokens,
+  });
+  replace(draft, {
+    kind: "framework",
+    of: ({ state }) => state.frameworks,
+    put: (framework) => ({ kind: "put-framework", framework }),
+    remove: (id) => ({ kind: "delete-framework", id }),
+    removal: "its tasks are killed",
+  });
+}
+
+function replace<T extends object>(draft: Draft, terms: Replaced<T>): void {
+  const { kind } = terms;
+  for (const [name, wanted, present] of pairs(
+    terms.of(draft.facts.saved),
+    terms.of(draft.facts.live),
+  )) {
+    if (draft.isUnread(places[kind](name))) continue;
+    if (!wanted) {
+      draft.list("remove", kind, name, terms.removal);
+      draft.changes.push(terms.remove(name));
+      continue;
+    }
+    const fields = differing(wanted, present ?? wanted);
+    if (present && fields.length === 0) continue;
+    const effects = [...fields, ...(terms.warning?.(wanted, present) ?? [])];
+    draft.list(present ? "change" : "add", kind, name, effects.join(", "));
+    draft.changes.push(terms.put(wanted));
+  }
+}
+
+function returningTokens(
+  { tokens, certificates }: Principal,
+  present: Principal | undefined,
+): string[] {
+  const valid = present ? [...present.tokens, ...present.certificates] : [];
+  const returns = [...tokens, ...certificates].some((one) => !valid.includes(one));
+  return returns ? ["its tokens and certificates of that time WORK AGAIN, even revoked ones"] : [];
+}
+
+/** Their keys have no meaning. A live certificate for the same domains is newer, and so is a live account. */
+function planCertificates(draft: Draft): void {
+  const subjectOf = (text: string): string => {
+    const { directory, domains } = (parsed(text) ?? {}) as Record<string, unknown>;
+    return JSON.stringify([directory, domains]);
+  };
+  for (const folder of ["services/certificate/", "services/account/"]) {
+    const present = new Set(
+      below(draft.facts.live.records, folder).map(([, text]) => subjectOf(text)),
+    );
+    draft.addRecords((key, text) => key.startsWith(folder) && !present.has(subjectOf(text)));
+  }
+}
+
+/** The items of other frameworks return only where the cluster has none. */
+function planSettings(draft: Draft): void {
+  const { saved, live } = draft.facts;
+  for (const [key, item, present] of pairs(saved.state.items, live.state.items)) {
+    const [framework = "", ...name] = key.split("/");
+    if (present !== undefined || [jobsRole, volumesRole].includes(framework)) continue;
+    draft.list("add", "setting", key);
+    draft.changes.push({ kind: "put-item", framework, name: name.join("/"), item });
+  }
+}

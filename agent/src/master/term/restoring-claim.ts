@@ -1,0 +1,76 @@
+import { backupsRole, isRestoring, itemOf, putItem } from "../../model/backup/backup";
+import { inWrites, type Journal, type JournalMark, pageKey } from "../../model/backup/journal";
+import type { DesiredChange, DesiredState } from "../../model/desired-state";
+import { recordLimits } from "../../ports/framework";
+import type { CommitResult, Store } from "../../ports/store";
+
+type Claimed = Awaited<ReturnType<Store["claim"]>>;
+
+/**
+ * Claims the store for a term, and first finishes a restore that an earlier term has decided. So no
+ * framework sees half of a restore, and none has records in memory that the restore has replaced.
+ */
+export class RestoringClaim {
+  private hasClaimed = false;
+  /** A large restore outlasts the writer's patience, and its next claim waits for the same work. */
+  private finishing: Promise<Claimed> | undefined;
+
+  constructor(
+    private readonly store: Store,
+    private readonly term: number,
+  ) {}
+
+  async claim(): Promise<Claimed> {
+    const result = await (this.finishing ?? this.store.claim(this.term));
+    if (result.kind !== "claimed") return result;
+    if (!isRestoring(result.state)) {
+      this.hasClaimed = true;
+      return result;
+    }
+    // This term wrote the mark, and the answer was lost.
+    if (this.hasClaimed) return { kind: "fenced", term: this.term };
+    this.finishing ??= this.finish(result.state).finally(() => (this.finishing = undefined));
+    return this.claim();
+  }
+
+  private async finish(state: DesiredState): Promise<Claimed> {
+    const { store, term } = this;
+    const { pages } = itemOf(state, "restoring") as JournalMark;
+    const keys = Array.from({ length: pages }, (_, page) => `${backupsRole}/${pageKey(page)}`);
+    let text = "";
+    for (const key of keys) {
+      const found = await store.readRecords(term, key);
+      if (found.kind !== "read") return found;
+      const page = found.records.get(key);
+      if (page === undefined) throw new Error(`a restore lacks its record '${key}'`);
+      text += page;
+    }
+    const { changes, records, seen } = JSON.parse(text) as Journal;
+    const due = changes.filter((change) => isAsSeen(change, seen, state));
+    const writes = [
+      ...this.recordWrites(records),
+      ...inWrites([...due, putItem("restoring", undefined)], recordLimits).map(
+        (some) => () => store.commit(term, some),
+      ),
+      ...this.recordWrites(keys.map((key) => [key])),
+    ];
+    for (const write of writes) {
+      const result = await write();
+      if (result.kind !== "committed") return result;
+    }
+    return store.claim(term);
+  }
+
+  private recordWrites(records: Journal["records"]): (() => Promise<CommitResult>)[] {
+    return inWrites(records, recordLimits).map(
+      (some) => () =>
+        this.store.writeRecords(this.term, new Map(some.map(([key, text]) => [key, text]))),
+    );
+  }
+}
+
+function isAsSeen(change: DesiredChange, seen: Journal["seen"], { items }: DesiredState): boolean {
+  if (change.kind !== "put-item") return true;
+  const key = `${change.framework}/${change.name}`;
+  return !(key in seen) || seen[key] === JSON.stringify(items?.[key] ?? null);
+}

@@ -1,0 +1,55 @@
+/** The writes of a restore. They lie in the store until all are done, so any master can finish them. */
+import type { DesiredChange } from "../desired-state";
+
+export interface Journal {
+  readonly changes: readonly DesiredChange[];
+  /** A key without a text is deleted. */
+  readonly records: readonly (readonly [key: string, text?: string])[];
+  /** Items as the plan saw them, in JSON. One that has changed since is left alone. */
+  readonly seen: Readonly<Record<string, string>>;
+}
+
+/** Among the records of the framework. */
+export const journalFolder = "journal/";
+
+/** The value of the item `restoring`. */
+export interface JournalMark {
+  readonly pages: number;
+}
+
+const pageLength = 250_000;
+
+/** The text is ASCII, so that a page has as many bytes as characters and splits none. */
+export function pagesOf(journal: Journal): string[] {
+  const text = JSON.stringify(journal).replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+  return Array.from({ length: Math.ceil(text.length / pageLength) }, (_, page) =>
+    text.slice(page * pageLength, (page + 1) * pageLength),
+  );
+}
+
+/** All keys have one length, because the store reads by prefix. */
+export function pageKey(page: number): string {
+  return journalFolder + String(page).padStart(6, "0");
+}
+
+/** Splits the items into writes. An item beyond the limit gets one of its own. */
+export function inWrites<T>(
+  items: readonly T[],
+  limits: { readonly changes: number; readonly bytes: number },
+): T[][] {
+  const writes: T[][] = [];
+  let bytes = Infinity;
+  for (const item of items) {
+    const size = new TextEncoder().encode(JSON.stringify(item)).length;
+    if (bytes + size > limits.bytes || writes.at(-1)?.length === limits.changes) {
+      writes.push([]);
+      bytes = 0;
+    }
+    writes.at(-1)?.push(item);
+    bytes += size;
+  }
+  return writes;
+}
