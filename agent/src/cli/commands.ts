@@ -4,6 +4,7 @@
  */
 import type { Command, CommanderError } from "commander";
 import { ApiError, UnreachableError } from "../contract/index";
+import { registerBackups } from "./backup/commands";
 import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
 import { registerConsole } from "./console";
 import { endedQuestion } from "./ended-instances";
@@ -100,6 +101,7 @@ export function registerCommands(
     add("recover [voter...]", "name new voters when most voters are lost for good"),
     inquire,
   );
+  registerBackups(add, inquire, world);
   addComingOver(add, terminal);
   registerHelp(program);
   endWithCodes(program, terminal);

@@ -1,5 +1,6 @@
 import { ApiError, UnreachableError } from "../contract/index";
 import type { ApiClient, CallOptions, StandingProblem, StatusView } from "../contract/index";
+import { backupRow } from "./backup/commands";
 import type { Question } from "./question";
 import { showStatus } from "./show";
 import { cell, table } from "./table";
@@ -20,7 +21,14 @@ export function statusQuestion({ check }: { readonly check?: true }): Question<S
   return {
     ask: (client, call) => client.status(call),
     show: showStatus,
-    add: (_status, client, call) => problemsBelowStatus(list(client, call)),
+    add: async (_status, client, call) => {
+      // Without a master, with an older one or without the right, the row is left out.
+      const backup = client.backup(call).then(
+        (view) => backupRow(view, Date.now()),
+        () => "",
+      );
+      return (await Promise.all([backup, problemsBelowStatus(list(client, call))])).join("");
+    },
     ...(check && { exitCode: async (client, call) => checkCodeOf(await list(client, call)) }),
   };
 }

@@ -157,7 +157,7 @@ class AttendedRun {
   }
 }
 
-async function firstLine(input: AsyncIterable<Uint8Array>): Promise<string> {
+export async function firstLine(input: AsyncIterable<Uint8Array>): Promise<string> {
   // A terminal hands over whole lines.
   for await (const data of input) return Buffer.from(data).toString().trim();
   return "";
