@@ -1,3 +1,4 @@
+import { type ClusterBackup, declareBackup } from "./cluster-backup";
 import { dependOn } from "./depend-on";
 import { Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
@@ -98,6 +99,11 @@ export interface ClusterProps {
    */
   readonly trustedNetwork?: boolean;
   /**
+   * A restic repository for the cluster's state, join key and built images.
+   * @default none: only the voters keep backups of the state
+   */
+  readonly backup?: ClusterBackup;
+  /**
    * Raise it to replace the cluster's token, authority and keys in the next deploy. Tasks keep
    * running, and generated passwords stay.
    * @default 1
@@ -146,6 +152,7 @@ export class Cluster extends Construct {
       "resource",
       readable(`cluster '${this.name}'`, cluster),
     );
+    if (props.backup) declareBackup(this, this.resource, props.backup);
     this.node.addValidation({ validate: () => this.missingVoters() });
   }
 

@@ -4,6 +4,7 @@
  */
 export { Cluster } from "./cluster";
 export type { ClusterProps, ExternalConsul } from "./cluster";
+export type { ClusterBackup } from "./cluster-backup";
 export { CoveyProvider } from "./generated/provider";
 export type { CoveyProviderConfig } from "./generated/provider";
 export type { ContainerOptions, Volume } from "./container";

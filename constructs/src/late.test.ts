@@ -187,6 +187,7 @@ describe("whatever Terraform knows only later", () => {
     };
     // Systems ask at synth whether the cluster has a firewall or a trusted network.
     const sample: Required<Omit<ClusterProps, "trustedNetwork">> = {
+      backup: { repository: "/backups", password: "p", keep: 3 },
       name: "prod",
       voters: 1,
       datacenter: "dc2",

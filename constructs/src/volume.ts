@@ -178,7 +178,7 @@ function repositoryConfig(place: Repository) {
   };
 }
 
-function backupConfig(backup: Backup): VolumeBackup {
+export function backupConfig(backup: Backup): VolumeBackup {
   const { every, notify } = backup;
   const schedule = every instanceof Schedule ? every : every && Schedule.every(durationOf(every));
   return {

@@ -59,6 +59,13 @@ export const subjects: readonly Subject[] = [
     tests: "own-images",
   },
   {
+    sources: [
+      ...agent("frameworks/backups/ adapters/backups/ model/backup/ cli/backup/"),
+      ...provider("resources/backup/"),
+    ],
+    tests: "cluster-backup",
+  },
+  {
     sources: agent("node/links/ model/link- adapters/consul/catalog/instances.ts wiring/links.ts"),
     tests: "links",
   },

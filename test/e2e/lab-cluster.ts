@@ -24,6 +24,8 @@ export interface LabClusterOptions {
   readonly diskMib?: number;
   /** With a firewall, the machine that runs the test is a stranger. @default none */
   readonly firewall?: ClusterProps["firewall"];
+  /** @default none */
+  readonly backup?: ClusterProps["backup"];
   /** The attributes of the node on the host of this name. @default none */
   readonly attributes?: (host: string) => Readonly<Record<string, string>>;
 }
@@ -80,6 +82,7 @@ export class LabCluster {
       ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
       voters,
       mesh: "lan",
+      ...(this.options.backup && { backup: this.options.backup }),
       ...(firewall && { firewall }),
     });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;

@@ -2,6 +2,7 @@
  * The provider's resources: clusters, nodes, services, jobs, images, volumes, load balancers, roles and frameworks,
  * one folder each.
  */
+export { backupResource } from "./backup/backup";
 export { clusterResource } from "./cluster/cluster";
 export { frameworkResource } from "./framework/framework";
 export { imageResource } from "./image/image";

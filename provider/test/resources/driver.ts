@@ -16,6 +16,7 @@ import {
   roleResource,
   serviceResource,
   volumeResource,
+  backupResource,
   Contacts,
   VoterTurns,
 } from "../../src/resources";
@@ -120,6 +121,7 @@ export class Driver {
           roleResource,
           serviceResource,
           volumeResource,
+          backupResource,
         ],
       }),
       { log: logTo(told) },

@@ -89,7 +89,7 @@ export async function withBackupFolder<T>(
 }
 
 /** Removes the path after the work, also if a signal ends the command, because it may hold secrets. */
-async function removing<T>(path: string, work: () => Promise<T>): Promise<T> {
+export async function removing<T>(path: string, work: () => Promise<T>): Promise<T> {
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
   const remove = (): void => {
     for (const signal of signals) process.off(signal, interrupted);

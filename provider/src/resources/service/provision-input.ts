@@ -67,7 +67,7 @@ export function provisionModel(
   };
 }
 
-function digestOf(cluster: string, text: string): string {
+export function digestOf(cluster: string, text: string): string {
   return createHmac("sha256", seedOf(accessOf(cluster)))
     .update(text)
     .digest("hex");

@@ -1,0 +1,100 @@
+import {
+  backupJob,
+  backupProblems,
+  digestedText,
+  secretPurpose,
+  clusterBackupInputFields as fields,
+} from "@covey/agent/contract";
+import type { RepositoryView } from "@covey/agent/contract";
+import { type Model, withProviderData } from "../../plugin";
+import { plannedId } from "../declared";
+import { declaredOperations } from "../declared-resource";
+import { attributesOf, withMore } from "../defined/attributes";
+import { inputOf, modelOf } from "../defined/convert";
+import { snakeCase } from "../defined/names";
+import { allKnown } from "../known";
+import type { ProviderData } from "../provider-data";
+import { digestOf } from "../service/provision-input";
+import { constraintValues } from "../service/rules";
+import { serviceSchema } from "../service/schema";
+
+const defined = attributesOf(fields);
+
+const schema = {
+  description:
+    "Regular backups of the cluster's own state, its join key and its built images, to a restic repository. A cluster has at most one. Import it with the ID `backup`; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+  attributes: {
+    id: serviceSchema.attributes.id,
+    cluster: serviceSchema.attributes.cluster,
+    ...defined,
+    constraints: withMore(defined.constraints, { validators: [constraintValues] }),
+  },
+} as const;
+
+type BackupModel = Model<typeof schema>;
+type Named = BackupModel & { readonly name: string };
+
+/** The shared operations need a name, and the only one of a cluster has none. */
+const name = "backup";
+const named = (model: BackupModel): Named => ({ ...model, name });
+const unnamed = ({ name: _name, ...model }: Named): BackupModel => model;
+
+/** The cluster shows only digests of secrets. One that differs from the state's reads as empty. */
+function refreshed({ spec, digests }: RepositoryView, state: Named): Named {
+  const checked = (secret: string, value: string): string =>
+    digests[secret] ===
+    digestOf(state.cluster, digestedText(backupJob, secretPurpose.secret(secret), value))
+      ? value
+      : "";
+  const credentials = Object.entries(state.credentials ?? {}).map(
+    ([key, value]) => [key, checked(key, value)] as const,
+  );
+  return {
+    ...state,
+    ...modelOf(fields, spec, state),
+    password: checked("password", state.password),
+    join_key: checked("join-key", state.join_key),
+    credentials: state.credentials && Object.fromEntries(credentials),
+    notify: state.notify,
+  };
+}
+
+const operations = declaredOperations<RepositoryView, Named>({
+  noun: "Setting",
+  undo: () => "DELETE /v1/backup/repository of the cluster's API",
+  find: async (client) => (await client.backup()).repository,
+  remove: (client) => client.deleteRepository(),
+  put: (plan, send) =>
+    send((client, call) => client.putRepository(inputOf(fields, plan), call)).then(() => plan),
+  refreshed,
+  imported: ({ spec }, place) => ({
+    ...modelOf(fields, spec, null),
+    ...place,
+    password: "",
+    join_key: "",
+  }),
+});
+
+/** The resource `covey_backup`. A write is done when the cluster has stored it and has begun a backup. */
+export const backupResource = withProviderData<ProviderData>().resource({
+  type: "covey_backup",
+  schema,
+  // It holds no data, so it takes over whatever an interrupted deploy has stored.
+  create: (context, plan) => operations.update(context, named(plan), named(plan)).then(unnamed),
+  read: (context, state) =>
+    operations.read(context, named(state)).then((found) => found && unnamed(found)),
+  update: (context, plan, state) =>
+    operations.update(context, named(plan), named(state)).then(unnamed),
+  delete: (context, state) => operations.delete(context, named(state)),
+  import: (context) => operations.import(context, name).then((found) => found && unnamed(found)),
+
+  modifyPlan({ diagnostics }, { planned }) {
+    const said = { ...planned, id: "", cluster: "", join_key: "" };
+    for (const { path, message } of allKnown(said) ? backupProblems(inputOf(fields, said)) : [])
+      diagnostics.error(
+        "The cluster's backup contradicts itself",
+        `${snakeCase(path.join("."))}: ${message}.`,
+      );
+    return { ...planned, id: plannedId({ name, cluster: planned.cluster }) };
+  },
+});
