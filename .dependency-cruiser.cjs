@@ -9,6 +9,7 @@ const isSource = (name) => /\.tsx?$/.test(name);
 const packageFolders = {
   "@covey/agent/client": "agent/(src|dist)/client/",
   "@covey/agent/contract": "agent/(src|dist)/contract/",
+  "@covey/agent/x509": "agent/(src|dist)/x509/",
 };
 
 /** Rules of one row: what is neither this folder, nor in `may`, nor in `npm`, nor (where `node`) a builtin, is forbidden. */

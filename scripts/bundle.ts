@@ -136,7 +136,7 @@ const common: BuildOptions = {
   minifySyntax: true,
   legalComments: "none",
   alias: Object.fromEntries(
-    ["client", "contract"].map((door) => [
+    ["client", "contract", "x509"].map((door) => [
       `@covey/agent/${door}`,
       join(repository, `agent/src/${door}/index.ts`),
     ]),

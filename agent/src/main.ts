@@ -1,4 +1,5 @@
 import { errorMessage } from "./model/error-message";
+import type { RenewalOrder } from "./x509/index";
 
 /**
  * The `covey` program. `covey agent` is the agent itself, and all other commands talk to one. Each
@@ -15,6 +16,11 @@ async function main(argv: readonly string[]): Promise<void> {
     // Only an agent starts this (adapters/consul/names/names-process.ts).
     const { serveNames } = await import("./adapters/consul/names/serve-names.js");
     await serveNames(option, file, more.includes("--replace-consul"));
+  } else if (command === "sign-renewal") {
+    // Only an agent starts this (adapters/tls/signer.ts).
+    const { json } = await import("node:stream/consumers");
+    const { renewNodeCertificate } = await import("./x509/index.js");
+    process.stdout.write(await renewNodeCertificate((await json(process.stdin)) as RenewalOrder));
   } else {
     const { runCommandLine } = await import("./wiring/command-line.js");
     await runCommandLine(argv);

@@ -8,6 +8,7 @@ export const findAgents = "pgrep -f ' [c]ovey.js agent --config'";
 export const findSupervisors = "pgrep -f '^[^ ]*sh [^ ]*supervise.sh '";
 
 const mostSeconds = 10 * 365 * 86_400;
+const offsetFile = "/run/clock-offset";
 
 /**
  * Starts agents like the provider: each supervisor in its own session, with only the given
@@ -26,10 +27,16 @@ done`;
  * alone. It does not work for sshd, because of its sandbox.
  */
 export function skewAgents(seconds: number): string {
-  if (!Number.isInteger(seconds) || Math.abs(seconds) > mostSeconds)
-    throw new Error(`--seconds ${seconds} must be a whole number, at most ${mostSeconds}`);
-  const offset = `FAKETIME=${seconds > 0 ? "+" : ""}${seconds} FAKETIME_DONT_FAKE_MONOTONIC=1`;
+  const offset = `FAKETIME_TIMESTAMP_FILE=${offsetFile} FAKETIME_CACHE_DURATION=1 FAKETIME_DONT_FAKE_MONOTONIC=1`;
   const environment = seconds === 0 ? "" : `LD_PRELOAD=${cachedFaketime} ${offset}`;
   return `for pid in $(${findSupervisors}) $(${findAgents}); do kill -KILL "$pid"; done
+${moveClock(seconds)}
 ${startAgents(environment)}`;
+}
+
+/** Lets the clock of agents that run with a skew jump to another one, within two seconds. */
+export function moveClock(seconds: number): string {
+  if (!Number.isInteger(seconds) || Math.abs(seconds) > mostSeconds)
+    throw new Error(`--seconds ${seconds} must be a whole number, at most ${mostSeconds}`);
+  return `printf '%+d\\n' ${seconds} >${offsetFile}.new && mv ${offsetFile}.new ${offsetFile}`;
 }

@@ -34,6 +34,10 @@ export const subjects: readonly Subject[] = [
     ],
     tests: "new-secrets",
   },
+  {
+    sources: agent("node/renewal/ adapters/tls/ x509/ wiring/renewal.ts adapters/consul/process/"),
+    tests: "three-years",
+  },
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),

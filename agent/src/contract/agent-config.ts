@@ -136,6 +136,8 @@ export const agentConfigSchema = z
       ca: z.string().includes("BEGIN CERTIFICATE"),
       cert: z.string().includes("BEGIN CERTIFICATE"),
       key: z.string().includes("PRIVATE KEY"),
+      /** The key of `ca`, with which a voter renews the nodes' certificates. */
+      caKey: z.string().includes("PRIVATE KEY").optional(),
     }),
     /** The node's resources; missing ones are read from the machine. */
     resources: z

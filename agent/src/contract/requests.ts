@@ -23,6 +23,8 @@ export { volumeActionSchema, volumeSchema } from "./volume";
 
 export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false) });
 
+export const renewalSchema = z.strictObject({ publicKey: z.string().max(1024) });
+
 export const serviceFilterSchema = z.strictObject({ service: nameSchema.optional() });
 
 export const usageSchema = z.strictObject({ range: z.enum(["day", "week"]).default("week") });

@@ -56,6 +56,10 @@ export const api = {
   putSecrets: put("/v1/agent/secrets", { ...agent, body: "secretsStepSchema" }).answers<{
     stage: SecretsView["stage"];
   }>(),
+  /** Agents renew with it: a voter certifies a new key for the names of the client's certificate. */
+  signRenewal: post("/v1/agent/renewals", { ...agent, body: "renewalSchema" }).answers<{
+    certificate: string;
+  }>(),
   /** Makes this agent leave the mesh and exit. */
   leave: post("/v1/agent/leave", { ...agent, ...once, body: "leaveSchema", status: 202 }).answers<{
     leaving: string;

@@ -142,6 +142,8 @@ export interface NodeView {
   readonly master: boolean;
   readonly status: MemberStatus | "unknown";
   readonly attached: boolean;
+  /** Present if the master has stopped waiting for the node's agent to attach. */
+  readonly overdue?: true;
   readonly draining: boolean;
   /**
    * An operator has deactivated the node: it gets no new tasks, and the present ones keep running.
@@ -159,6 +161,10 @@ export interface NodeView {
   readonly total?: Resources | undefined;
   readonly used?: Resources | undefined;
   readonly tasks?: number | undefined;
+  /** Days until the node's certificate ends, by the master's clock. undefined: its agent has not said. */
+  readonly certificateDaysLeft?: number | undefined;
+  /** The same for the authority that signed it. */
+  readonly authorityDaysLeft?: number | undefined;
 }
 
 /** `GET /v1/tasks` (master). */

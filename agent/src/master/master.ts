@@ -186,7 +186,7 @@ export class Master {
   private nodes(): NodeView[] {
     const { voters } = this.deps.electorate.current();
     const offices = { master: this.deps.self, voters };
-    return nodeViews(this.acted().kernel, this.deps.members(), offices);
+    return nodeViews(this.acted().kernel, this.deps.members(), offices, this.deps.clock.wallMs());
   }
 
   private voterChanges(term: Term): VoterChanges {

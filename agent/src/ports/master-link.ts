@@ -17,8 +17,12 @@ export type AgentMessage =
       readonly status: TaskStatus;
       readonly spec: TaskSpec;
     }
-  /** The node became unhealthy, or healthy again. */
-  | { readonly kind: "health"; readonly unhealthy: string | undefined }
+  /** The node became unhealthy, or healthy again, or has a new certificate. */
+  | {
+      readonly kind: "health";
+      readonly unhealthy: string | undefined;
+      readonly certificateEnds?: NodeInfo["certificateEnds"];
+    }
   /**
    * Ended tasks whose logs are still on the node. A new master, which does not know them, learns
    * where to ask.

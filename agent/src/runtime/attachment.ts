@@ -46,8 +46,8 @@ export class Attachment {
   private retry: Timer | undefined;
   private retryMs = firstRetryMs;
   private attachedTerm: number | undefined;
-  /** The health in the last `attach`. It may change before the master answers. */
-  private toldUnhealthy: string | undefined;
+  /** The description in the last `attach`. It may change before the master answers. */
+  private told: NodeInfo | undefined;
   private followed = 0;
   private started = false;
   private stopped = false;
@@ -108,6 +108,13 @@ export class Attachment {
     if (this.attached) this.stream?.send(message);
   }
 
+  /** Sends the health and the certificate's end, if they differ from those in the last `attach`. */
+  tellChanges(): void {
+    const { unhealthy, certificateEnds } = this.source.info();
+    if (unhealthy !== this.told?.unhealthy || certificateEnds !== this.told?.certificateEnds)
+      this.send({ kind: "health", unhealthy, certificateEnds });
+  }
+
   private disconnect(): void {
     this.retry?.cancel();
     this.retry = undefined;
@@ -141,7 +148,7 @@ export class Attachment {
     this.stream = stream;
     const { source, reserved } = this;
     const [node, tasks] = [source.info(), source.tasks()];
-    this.toldUnhealthy = node.unhealthy;
+    this.told = node;
     stream.send({ kind: "attach", node, tasks, reserved: reserved.last });
   }
 
@@ -154,8 +161,7 @@ export class Attachment {
         master: this.master?.name,
         term: message.term,
       });
-      const { unhealthy } = this.source.info();
-      if (unhealthy !== this.toldUnhealthy) this.send({ kind: "health", unhealthy });
+      this.tellChanges();
     }
     if (message.kind === "reserved") this.reserved.take(message.reserved);
     this.source.obey(message);

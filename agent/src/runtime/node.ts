@@ -1,6 +1,7 @@
 import { Master } from "../master/master";
 import { Membership } from "../cluster/membership/membership";
 import type { MasterRecord, Member } from "../model/mesh/member";
+import type { NodeInfo } from "../model/node/node-info";
 import { faultDomainOf } from "../model/sharing/offer-wishes";
 import type { Catalog } from "../ports/catalog";
 import type { Clock } from "../ports/clock";
@@ -111,12 +112,7 @@ export class CoveyNode {
     const containers = new CountedContainers(world.containers);
     this.worker = new Worker({ ...world, containers }, { ...self, garbage: options.garbage });
     this.attachment = new Attachment(world, {
-      info: () =>
-        nodeInfoOf(this.options, {
-          voter: this.voterRole.election.isVoter,
-          unhealthy: this.departing ? leavingReason : this.worker.unhealthy,
-          startedAtMs: incarnation,
-        }),
+      info: () => this.info(incarnation),
       members: () => this.mesh.members().length,
       tasks: () => this.worker.records(),
       obey: (message) => this.obey(message),
@@ -183,6 +179,10 @@ export class CoveyNode {
     this.worker.lacks(what, reason);
   }
 
+  certificateChanged(): void {
+    this.attachment.tellChanges();
+  }
+
   /** undefined: the node has not found its containers yet. */
   tasks(): readonly TaskRecord[] | undefined {
     return this.worker.adopted ? this.worker.records() : undefined;
@@ -214,6 +214,15 @@ export class CoveyNode {
   /** Also checks the lease: it may have expired while this process slept. */
   private get acting(): boolean {
     return this.master.acting && this.voterRole.election.mayAct;
+  }
+
+  private info(startedAtMs: number): NodeInfo {
+    return nodeInfoOf(this.options, {
+      voter: this.voterRole.election.isVoter,
+      unhealthy: this.departing ? leavingReason : this.worker.unhealthy,
+      certificateEnds: this.options.certificateEnds?.(),
+      startedAtMs,
+    });
   }
 
   private attachOnceAdopted(): void {

@@ -5,6 +5,7 @@ import type { MemberRecord, MemberStatus } from "../model/mesh/member";
 import type { Portion } from "../model/sharing/portion";
 import type { Resources } from "../model/sharing/resources";
 import type { TaskRecord } from "../model/task/task";
+import type { CertificateEnds } from "../model/node/tls";
 
 export interface NodeOptions {
   readonly cluster: string;
@@ -31,6 +32,8 @@ export interface NodeOptions {
   readonly election: Omit<ElectionOptions, "voters" | "self">;
   /** undefined: the defaults. */
   readonly garbage?: GarbageTerms;
+  /** Returns the same object until the certificate changes. */
+  readonly certificateEnds?: () => CertificateEnds;
   readonly configHash: string;
   readonly pid: number;
   /**

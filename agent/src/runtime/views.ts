@@ -10,7 +10,7 @@ export function nodeInfoOf(
   options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform" | "ownPorts"> & {
     readonly record: MemberRecord;
   },
-  state: Pick<NodeInfo, "voter" | "unhealthy" | "startedAtMs">,
+  state: Pick<NodeInfo, "voter" | "unhealthy" | "startedAtMs" | "certificateEnds">,
 ): NodeInfo {
   const { record, resources, reserved, attributes, platform, ownPorts } = options;
   const { name, version } = record;

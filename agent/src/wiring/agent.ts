@@ -72,6 +72,7 @@ import { linksOf, rulesOfTasks } from "./links";
 import { keepHistory } from "./history";
 import { keepImages } from "./images";
 import { Peers } from "./peers";
+import { renewalOf, signerOf } from "./renewal";
 import { secretsOf } from "./secrets";
 
 const externalConsul =
@@ -83,6 +84,9 @@ const externalConsul =
  */
 const forgetful = "--bytecode-old-age=1 --flush-baseline-code";
 
+/** The words that start this program again. */
+const program = [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)];
+
 export async function runAgent(configFile: string): Promise<void> {
   setFlagsFromString(forgetful);
   const { config: declared, hash } = loadConfig(configFile);
@@ -92,7 +96,8 @@ export async function runAgent(configFile: string): Promise<void> {
   const disk = openDisk(join(declared.dataDir, "state"));
   const tls = new TlsHolder(declared.tls, disk, log);
   const secrets = secretsOf(declared, address, { disk, log, tls });
-  const config = { ...declared, address, host: declared.address, secrets, tls };
+  const sign = signerOf(declared.tls, program, log);
+  const config = { ...declared, address, host: declared.address, secrets, tls, sign };
   log.info("agent starts", { cluster: config.cluster, address: config.address, version });
   const agent = await startAgent(config, log, { hash, disk, hasRunBefore });
   const world = { clock: systemClock, log, resolver: systemResolver };
@@ -114,6 +119,7 @@ type PlacedConfig = AgentConfig & {
   readonly host: string;
   readonly secrets: SecretsControl;
   readonly tls: TlsHolder;
+  readonly sign: ApiOptions["sign"];
 };
 
 interface Running {
@@ -147,18 +153,18 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const doors = taskDoors(config, log);
   const mesos = mesosApis(config, log, doors.output);
   const principals = new PrincipalCache({ disk, log });
+  const renewal = renewalOf(config, log, () => node);
   const over = new AbortController();
   const world = { clock: systemClock, log };
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
   const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
   const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
-  const shown = { ...doors, ...history.shown, greeted };
+  const shown = { ...doors, ...history.shown, sign: config.sign, greeted };
   const api = createApi({ control, token, secrets, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {
     over.abort();
-    starting?.stop();
-    firewall?.stop();
+    for (const part of [starting, firewall, renewal]) part?.stop();
     await links.stop({ leave });
     await history.stop();
     await api.close();
@@ -172,6 +178,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
     {
       ...nodeOptions(config, hash),
       reported: (report) => [history, backups].forEach((one) => one.heard(report)),
+      certificateEnds: () => renewal.ends,
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),
       seen: memberNews(config, log, firewall),
@@ -182,6 +189,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   links.start();
   await starting?.begin();
   watchPrincipals(store, (...all) => principals.take(...all), over.signal);
+  renewal.start();
   await node.start();
   history.start();
   return { stop: () => node.stop().then(() => close(false)) };
@@ -468,7 +476,7 @@ function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefine
     token,
     isRotating: () => config.secrets.nextToken() !== undefined,
     resolvers: recursors,
-    program: [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)],
+    program,
     dataDir: join(config.dataDir, "consul"),
     cluster: config.cluster,
     node: config.node,

@@ -76,16 +76,18 @@ export function issuerOf(certificate: X509Certificate, ca: string): X509Certific
     .find(({ publicKey }) => certificate.verify(publicKey));
 }
 
+export function hasSameNames(a: X509Certificate, b: X509Certificate): boolean {
+  return a.subject === b.subject && a.subjectAltName === b.subjectAltName;
+}
+
 /** A certificate that came with a later agent.json wins if it has other names or lasts longer. */
 function chosen(declared: TlsTexts, stored: StoredTls): TlsTexts {
   if (declared.cert === stored.under.cert) return stored;
   const deployed = new X509Certificate(declared.cert);
   const own = new X509Certificate(stored.cert);
-  const isRenamed =
-    deployed.subject !== own.subject || deployed.subjectAltName !== own.subjectAltName;
   const lastsLonger =
     issuerOf(own, declared.ca) && Date.parse(deployed.validTo) > Date.parse(own.validTo);
-  return isRenamed || lastsLonger ? { ...declared, ca: stored.ca } : stored;
+  return !hasSameNames(deployed, own) || lastsLonger ? { ...declared, ca: stored.ca } : stored;
 }
 
 function checked(texts: TlsTexts): TlsTexts {

@@ -70,7 +70,10 @@ function envelopes(): Messages {
       reserved: ["NodeReserved", 3],
     }),
     StatusReport: message({ status: ["TaskStatus", 1], spec: ["TaskSpec", 2] }),
-    Health: message({ unhealthy: ["string", 1, "optional"] }),
+    Health: message({
+      unhealthy: ["string", 1, "optional"],
+      certificateEnds: ["CertificateEnds", 3, "optional"],
+    }),
     Kept: message({ tasks: ["string", 1, "repeated"] }),
     KeysTaken: message({ version: ["uint64", 1] }),
     /** Master to agent. Every message carries the master's term. */
@@ -126,7 +129,9 @@ function nodeMessages(): Messages {
       startedAtMs: ["double", 9, "optional"],
       platform: ["string", 10, "optional"],
       ownPorts: ["uint32", 11, "repeated"],
+      certificateEnds: ["CertificateEnds", 12, "optional"],
     }),
+    CertificateEnds: message({ nodeMs: ["double", 1], authorityMs: ["double", 2] }),
     Resources: message({
       cpus: ["double", 1],
       memMiB: ["double", 2],

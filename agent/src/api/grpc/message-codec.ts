@@ -37,7 +37,7 @@ export function encodeAgentMessage(message: AgentMessage): object {
         },
       };
     case "health":
-      return { health: { unhealthy: message.unhealthy } };
+      return { health: { unhealthy: message.unhealthy, certificateEnds: message.certificateEnds } };
     case "kept":
       return { kept: { tasks: message.tasks } };
     case "keys-taken":
@@ -66,6 +66,7 @@ export function decodeAgentMessage(value: unknown): AgentMessage {
     return {
       kind: "health",
       unhealthy: health.optional("unhealthy", (field) => health.text(field)),
+      ...decodeCertificateEnds(health),
     };
   }
   if (wire.has("kept")) return { kind: "kept", tasks: wire.message("kept").texts("tasks") };
@@ -178,6 +179,15 @@ function decodeNodeInfo(wire: WireMessage): NodeInfo {
     startedAtMs: wire.optional("startedAtMs", (field) => wire.amount(field)),
     platform: wire.optional("platform", (field) => wire.text(field)),
     ownPorts: decodeOwnPorts(wire),
+    ...decodeCertificateEnds(wire),
+  };
+}
+
+function decodeCertificateEnds(wire: WireMessage): Pick<NodeInfo, "certificateEnds"> {
+  if (!wire.has("certificateEnds")) return {};
+  const ends = wire.message("certificateEnds");
+  return {
+    certificateEnds: { nodeMs: ends.amount("nodeMs"), authorityMs: ends.amount("authorityMs") },
   };
 }
 

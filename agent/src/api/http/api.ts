@@ -22,6 +22,7 @@ import type { OutputArchive } from "../../ports/output-copies";
 import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";
 import type { Tls } from "../../ports/tls";
+import type { SignRenewal } from "../../ports/renewal";
 import { activityRoutes, reportExec } from "./activity-routes";
 import { addMasterRoute } from "./add-master-route";
 import { type AgentRoute, agentRoutes } from "./agent-routes";
@@ -40,6 +41,7 @@ import { MarathonRoutes } from "./marathon-routes";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
+import { renewalRoute } from "./renewal-route";
 import { rewritten } from "./rewrite";
 import { type MesosApis, mesosPaths, SchedulerRoute } from "./scheduler-route";
 import { secretsRoutes } from "./secrets-routes";
@@ -57,6 +59,8 @@ export interface ApiOptions {
   /** Principals, who are admitted beside the cluster's own token; undefined: none. */
   readonly principals?: KnownPrincipals;
   readonly tls: Tls;
+  /** undefined: this agent lacks the authority's key. */
+  readonly sign?: SignRenewal | undefined;
   readonly log: Log;
   /** undefined: this agent has no tasks. */
   readonly output?: TaskOutput | undefined;
@@ -123,7 +127,7 @@ export function createApi(options: ApiOptions): Api {
   const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
   const { principals = nobody, secrets } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
-  const ofAgent = [...agentRoutes, ...secretsRoutes(secrets, guard)];
+  const ofAgent = [...agentRoutes, renewalRoute(options.sign), ...secretsRoutes(secrets, guard)];
   const own = [
     ...masterRoutes,
     ...builtInRoutes(options.frameworks, secrets),

@@ -18,6 +18,8 @@ export interface AgentRequest {
   readonly headers: OutgoingHttpHeaders;
   /** Sent as JSON. */
   readonly body?: unknown;
+  /** The client certificate to show. undefined: none. */
+  readonly identity?: Pick<Tls, "cert" | "key">;
   readonly signal: AbortSignal;
 }
 
@@ -63,7 +65,8 @@ export class AgentAsker {
         "content-length": Buffer.byteLength(text),
       }),
     };
-    const sent = request(url, { method, headers, signal, agent: this.pool, ca: this.tls.ca });
+    const tls = { ca: this.tls.ca, ...asked.identity };
+    const sent = request(url, { method, headers, signal, agent: this.pool, ...tls });
     const giveUpAfter = (ms: number): NodeJS.Timeout =>
       setTimeout(() => sent.destroy(new Error(`no answer within ${ms / 1000} s`)), ms);
     const connecting = giveUpAfter(connectWithinMs);

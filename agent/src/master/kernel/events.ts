@@ -54,7 +54,12 @@ export type KernelEvent =
       readonly status: TaskStatus;
       readonly spec: TaskSpec;
     }
-  | { readonly kind: "health"; readonly node: string; readonly unhealthy: string | undefined }
+  | {
+      readonly kind: "health";
+      readonly node: string;
+      readonly unhealthy: string | undefined;
+      readonly certificateEnds?: NodeInfo["certificateEnds"];
+    }
   /** Tasks that ended earlier and whose logs are on the node. */
   | { readonly kind: "kept"; readonly node: string; readonly tasks: readonly string[] }
   | { readonly kind: "call"; readonly framework: string; readonly call: SchedulerCall }

@@ -262,7 +262,7 @@ export class Kernel {
         tasks.takeReport(state, event.node, event);
         return;
       case "health":
-        nodes.changeHealth(state, event.node, event.unhealthy);
+        nodes.changeHealth(state, event.node, event);
         return;
       case "kept":
         rememberEndedTasks(state, event);

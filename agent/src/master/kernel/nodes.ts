@@ -230,11 +230,11 @@ export function applyOrder(
 export function changeHealth(
   state: KernelState,
   name: string,
-  unhealthy: string | undefined,
+  { unhealthy, certificateEnds }: Pick<NodeInfo, "unhealthy" | "certificateEnds">,
 ): void {
   const node = state.nodes.get(name);
   if (!node?.info) return;
-  node.info = { ...node.info, unhealthy };
+  node.info = { ...node.info, unhealthy, ...(certificateEnds && { certificateEnds }) };
   if (unhealthy !== undefined) rescindOffersOf(state, name);
   updateAvailability(state, name);
 }

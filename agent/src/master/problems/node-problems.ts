@@ -9,5 +9,11 @@ export function nodeProblems(node: NodeView): StandingProblem[] {
   if (gone || status === "left") return [];
   if (status === "dead" || (status === "unknown" && !attached))
     return problem("lost", "it is dead or cut off: check its machine");
+  // Gossip needs no certificate, so a node whose certificate has ended still looks alive.
+  if (node.overdue && status === "alive")
+    return problem(
+      "lost",
+      "it runs but does not attach to the master: check its clock, and its agent's log for its certificate or Docker",
+    );
   return unhealthy === undefined ? [] : problem("unhealthy", unhealthy);
 }

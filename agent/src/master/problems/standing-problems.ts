@@ -5,6 +5,7 @@
 import type { StandingProblem } from "../../contract/index";
 import { ControlError, type MasterControl } from "../../ports/control";
 import type { BuiltInFramework } from "../../ports/framework";
+import { certificateProblems } from "./certificate-problems";
 import { nodeProblems } from "./node-problems";
 
 interface Sources {
@@ -15,6 +16,7 @@ interface Sources {
 }
 
 const causesFirst: readonly StandingProblem["kind"][] = [
+  "cluster",
   "store",
   "node",
   "volume",
@@ -40,8 +42,10 @@ export function standingProblems({ master, frameworks, consul }: Sources): Stand
       return [];
     }
   });
+  const nodes = master.nodes();
+  const ofNodes = [...nodes.flatMap(nodeProblems), ...certificateProblems(nodes)];
   const ofStore = storeFault === undefined ? [] : [storeProblem(storeFault)];
-  return [...ofStore, ...master.nodes().flatMap(nodeProblems), ...ofFrameworks].sort(byUrgency);
+  return [...ofStore, ...ofNodes, ...ofFrameworks].sort(byUrgency);
 }
 
 function storeProblem(reason: string): StandingProblem {

@@ -1,5 +1,6 @@
 import type { NodeView, TaskView, OfferView } from "../../contract/index";
 import type { Member } from "../../model/mesh/member";
+import { type CertificateEnds, dayMs } from "../../model/node/tls";
 import { isTerminal } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
 import type { Kernel } from "../kernel/kernel";
@@ -17,6 +18,7 @@ export function nodeViews(
   kernel: Kernel,
   members: readonly Member[],
   { master, voters }: { readonly master: string; readonly voters: readonly string[] },
+  wallMs: number,
 ): NodeView[] {
   const byName = new Map(members.map((member) => [member.record.name, member]));
   const names = new Set([...kernel.nodes().keys(), ...byName.keys()]);
@@ -24,6 +26,8 @@ export function nodeViews(
     name,
     ...admittedPart(kernel, name, byName.get(name)),
     ...attachedPart(kernel, name),
+    ...daysLeft(kernel.nodes().get(name)?.info?.certificateEnds, wallMs),
+    ...(isOverdue(kernel, name) && { overdue: true }),
     deactivated: kernel.isDeactivated(name),
     gone: kernel.isGone(name),
     voter: voters.includes(name),
@@ -44,6 +48,20 @@ export function eligibilityOf(
   const { attached = false, info } = kernel.nodes().get(name) ?? {};
   const status = member?.status ?? "unknown";
   return { status, draining, attached, unhealthy: info?.unhealthy };
+}
+
+function isOverdue(kernel: Kernel, name: string): boolean {
+  const node = kernel.nodes().get(name);
+  return node?.attached === false && node.lostAtMs === undefined;
+}
+
+function daysLeft(
+  ends: CertificateEnds | undefined,
+  wallMs: number,
+): Pick<NodeView, "certificateDaysLeft" | "authorityDaysLeft"> {
+  if (!ends) return {};
+  const until = (atMs: number): number => Math.ceil((atMs - wallMs) / dayMs);
+  return { certificateDaysLeft: until(ends.nodeMs), authorityDaysLeft: until(ends.authorityMs) };
 }
 
 function admittedPart(

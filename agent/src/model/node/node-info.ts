@@ -1,5 +1,6 @@
 import type { Portion } from "../sharing/portion";
 import type { Resources } from "../sharing/resources";
+import type { CertificateEnds } from "./tls";
 
 /** A node's description of itself when it attaches to the master. */
 export interface NodeInfo {
@@ -25,6 +26,8 @@ export interface NodeInfo {
   readonly startedAtMs?: number | undefined;
   /** As Docker names it: `linux/amd64`. undefined: the agent is too old to say. */
   readonly platform?: string | undefined;
+  /** undefined: the agent is too old to say. */
+  readonly certificateEnds?: CertificateEnds | undefined;
 }
 
 /** Durable: an admitted node is missed when it is unavailable, until an operator forgets it. */

@@ -19,3 +19,12 @@ export function storedUnder(declaredCa: string, value: unknown): StoredTls | und
 export function certificatesIn(bundle: string): string[] {
   return bundle.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
 }
+
+export const dayMs = 86_400_000;
+export const nodeCertificateDays = 730;
+
+/** When a node's certificate ends, and when the authority that signed it does. Calendar time. */
+export interface CertificateEnds {
+  readonly nodeMs: number;
+  readonly authorityMs: number;
+}

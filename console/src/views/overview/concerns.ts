@@ -78,7 +78,9 @@ function ofProblem(problem: StandingProblem): Concern {
     label: cause.charAt(0).toUpperCase() + cause.slice(1).replaceAll("-", " "),
     summary: `${member === undefined ? "" : `member ${member}: `}${brief}`,
     href:
-      kind === "store" || kind === "image" || kind === "backup" ? links.nodes : links[kind](name),
+      kind === "node" || kind === "volume" || kind === "service" || kind === "job"
+        ? links[kind](name)
+        : links.nodes,
   };
 }
 

@@ -57,6 +57,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
       ca: key.authority.certificate,
       cert: machine.certificate.certificate,
       key: machine.certificate.privateKey,
+      ...(Object.hasOwn(key.voters, name) && { caKey: key.authority.privateKey }),
     },
     resources: resourcesOf(facts.resources),
     attributes: facts.attributes ?? {},
