@@ -16,6 +16,8 @@ const common = {
     "^@covey/agent/(client|contract|x509)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
     "^@covey/constructs$": "<rootDir>/constructs/src/index.ts",
+    // TypeScript wants this ending in an import().
+    "^(\\./restore)\\.js$": "$1",
   },
   testPathIgnorePatterns: [...notOurs, "\\.long\\.test\\.ts$"],
   modulePathIgnorePatterns: ["/dist/", "/cdktf.out/", "<rootDir>/.covey/"],

@@ -1,4 +1,5 @@
 import { createConsulCall } from "../../src/adapters/consul/http";
+import { ConsulContents } from "../../src/adapters/consul/store/contents";
 import { watchPrincipals } from "../../src/adapters/consul/store/principals";
 import { createConsulStore } from "../../src/adapters/consul/store/store";
 import type { DesiredChange, DesiredState } from "../../src/model/desired-state";
@@ -71,6 +72,46 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     });
     expect((await store.claim(7)).kind).toBe("claimed");
     expect(await store.commit(7, [put(serviceSpec("web"))])).toEqual({ kind: "committed" });
+  });
+
+  test("a backup gets the services' keys without locks, and fails if its token cannot see the records", async () => {
+    const options = {
+      address,
+      token: servers.token,
+      cluster,
+      node: "n1",
+      log: servers.recorded.log,
+    };
+    const send = (path: string, query = {}) =>
+      createConsulCall(options)({
+        method: "PUT",
+        path: `/v1/${path}`,
+        query,
+        body: { NodeChecks: [] },
+        deadlineMs: 5000,
+      });
+    const store = open();
+    await store.claim(1);
+    await store.commit(1, [put(serviceSpec("web")), { kind: "want-voters", voters: ["n1"] }]);
+    const runs = new Map(Array.from({ length: 40 }, (_, job) => [`jobs/runs/j${job}/0`, "é"]));
+    await store.writeRecords(1, runs);
+    await eventually("the node's entry", async () => (await send("session/create")).status === 200);
+    const { ID } = JSON.parse((await send("session/create")).text) as { ID: string };
+    expect((await send(`kv/covey-services/${cluster}/web/leader`, { acquire: ID })).text).toBe(
+      "true",
+    );
+    await send(`kv/covey-services/${cluster}/web/config`, { flags: "7" });
+    const contents = new ConsulContents(options);
+    const { state, records, keys } = await contents.read();
+    expect([[...state.keys()], records, [...keys.keys()]]).toEqual([
+      ["services/web"],
+      runs,
+      ["web/config"],
+    ]);
+    await contents.addKeys(new Map([["web/copy", keys.get("web/config") ?? ""]]));
+    expect((await contents.read()).keys.get("web/copy")).toBe(keys.get("web/config"));
+    const token = await tokenWith(`key_prefix "covey/${cluster}/" { policy = "write" }`);
+    await expect(new ConsulContents({ ...options, token }).read()).rejects.toThrow(/denied/i);
   });
 
   test("each agent gets principals and their changes, and nothing else", async () => {

@@ -2,7 +2,7 @@ import { ControlError } from "../../ports/control";
 import type { FrameworkMetrics } from "../../ports/framework";
 import type { BackupsCommands } from "./commands";
 
-const name = "covey_cluster_last_backup_timestamp_seconds";
+const name = "covey_cluster_backup_timestamp_seconds";
 const help =
   "When the cluster's last backup was read back, on the voters or in the repository; 0 before the first.";
 

@@ -97,7 +97,8 @@ export class Restore {
     // A node that has not returned to a new master may have a volume's data.
     if (host.recovering()) throw stillRecovering();
     const saved = { ...backup, state: stateOf(backup) };
-    const live = { ...(await (await world.works()).readContents()), state: host.desired() };
+    const contents = await (await world.works()).readContents();
+    const live = { ...contents, state: host.desired() };
     const { items } = storedVolumes().in(saved.state);
     const unknown = startEmpty.find((name) => !items.has(name));
     if (unknown !== undefined)

@@ -1,6 +1,12 @@
 import { backupsRole, isRestoring, itemOf, putItem } from "../../model/backup/backup";
-import { inWrites, type Journal, type JournalMark, pageKey } from "../../model/backup/journal";
-import type { DesiredChange, DesiredState } from "../../model/desired-state";
+import {
+  inWrites,
+  type Journal,
+  type JournalMark,
+  merged,
+  pageKey,
+} from "../../model/backup/journal";
+import type { DesiredState } from "../../model/desired-state";
 import { recordLimits } from "../../ports/framework";
 import type { CommitResult, Store } from "../../ports/store";
 
@@ -46,7 +52,7 @@ export class RestoringClaim {
       text += page;
     }
     const { changes, records, seen } = JSON.parse(text) as Journal;
-    const due = changes.filter((change) => isAsSeen(change, seen, state));
+    const due = changes.flatMap((change) => merged(change, seen, state) ?? []);
     const writes = [
       ...this.recordWrites(records),
       ...inWrites([...due, putItem("restoring", undefined)], recordLimits).map(
@@ -67,10 +73,4 @@ export class RestoringClaim {
         this.store.writeRecords(this.term, new Map(some.map(([key, text]) => [key, text]))),
     );
   }
-}
-
-function isAsSeen(change: DesiredChange, seen: Journal["seen"], { items }: DesiredState): boolean {
-  if (change.kind !== "put-item") return true;
-  const key = `${change.framework}/${change.name}`;
-  return !(key in seen) || seen[key] === JSON.stringify(items?.[key] ?? null);
 }

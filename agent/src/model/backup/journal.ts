@@ -1,12 +1,38 @@
 /** The writes of a restore. They lie in the store until all are done, so any master can finish them. */
-import type { DesiredChange } from "../desired-state";
+import type { DesiredChange, DesiredState } from "../desired-state";
 
 export interface Journal {
   readonly changes: readonly DesiredChange[];
   /** A key without a text is deleted. */
   readonly records: readonly (readonly [key: string, text?: string])[];
-  /** Items as the plan saw them, in JSON. One that has changed since is left alone. */
-  readonly seen: Readonly<Record<string, string>>;
+  /** Items as the plan saw them; null: there was none. See `merged`. */
+  readonly seen: Readonly<Record<string, unknown>>;
+}
+
+type Item = Readonly<Record<string, unknown>> | null | undefined;
+
+/**
+ * A volume's record goes on changing after the plan, and must never be set back. So it gets only the
+ * fields that the plan changes. undefined: one of those has changed too, and the item stays as it is.
+ */
+export function merged(
+  change: DesiredChange,
+  seen: Journal["seen"],
+  { items }: DesiredState,
+): DesiredChange | undefined {
+  if (change.kind !== "put-item") return change;
+  const key = `${change.framework}/${change.name}`;
+  const [before, planned, now] = [seen[key], change.item, items?.[key]] as Item[];
+  if (before === undefined) return change;
+  if (!before || !now) return (before ?? now) ? undefined : change;
+  const differsIn = (item: Item) => (field: string) =>
+    JSON.stringify(item?.[field]) !== JSON.stringify(before[field]);
+  const fields = Object.keys({ ...before, ...planned }).filter(differsIn(planned));
+  if (fields.some(differsIn(now))) return undefined;
+  return {
+    ...change,
+    item: { ...now, ...Object.fromEntries(fields.map((field) => [field, planned?.[field]])) },
+  };
 }
 
 /** Among the records of the framework. */

@@ -1,5 +1,5 @@
 /** Reads the store for a backup. It needs no claim, so any node can. */
-import { backupLimits, backupsRole } from "../../../model/backup/backup";
+import { backupJob, backupLimits, backupsRole } from "../../../model/backup/backup";
 import { type Contents, isSaved, savedRecords } from "../../../model/backup/contents";
 import { inWrites } from "../../../model/backup/journal";
 import { places } from "../../../model/stored/places";
@@ -45,6 +45,9 @@ export class ConsulContents {
     for (const folder of savedRecords.past)
       for await (const some of this.inParts(layout.records + folder))
         for (const [key, text] of textsBelow(some, layout.records)) records.set(key, text);
+    // An open run may hold its job's earlier definition, with the join key.
+    if (state.has(places.item(`${backupsRole}/repository`)))
+      records.delete(`jobs/state/${backupJob}`);
     const keys = pairs
       .filter((pair) => pair.Key.startsWith(services) && !isLock(pair))
       .map(

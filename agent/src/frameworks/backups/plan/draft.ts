@@ -22,7 +22,7 @@ export class Draft {
   readonly changes: DesiredChange[] = [];
   readonly records: [key: string, text?: string][] = [];
   /** As `Journal.seen`. */
-  readonly seen: Record<string, string> = {};
+  readonly seen: Record<string, unknown> = {};
   readonly keys = new Map<string, string>();
   readonly paused: string[] = [];
   /** Services whose tokens in Consul end. */

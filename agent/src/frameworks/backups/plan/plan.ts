@@ -53,7 +53,7 @@ function planVolumes(draft: Draft): void {
     if (!record) continue;
     const key = `${volumesRole}/${name}`;
     draft.changes.push(stored.put(name, record));
-    draft.seen[key] = JSON.stringify(live.state.items?.[key] ?? null);
+    draft.seen[key] = live.state.items?.[key] ?? null;
   }
   for (const [name, { removed }] of stored.in(live.state).items)
     if (!removed && !volumes.has(name))
