@@ -6,7 +6,7 @@ import { realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 // First, because the modules loaded after it must not print into the handshake.
 import { attributes, isUnknown, serveProvider, withProviderData } from "./plugin";
-import { version } from "@covey/agent/contract";
+import { recoveryVariable, type StateRecovery, version } from "@covey/agent/contract";
 import { consulSupply, fileDigest, Machines, ProgramHashes, runtimesIn } from "./connection";
 import type { Runtimes } from "./connection";
 import {
@@ -23,7 +23,10 @@ import {
   volumeResource,
   backupResource,
   Contacts,
+  findState,
   reachAgentsBy,
+  recovering,
+  RecoveryFiles,
   throughEngine,
   VoterTurns,
 } from "./resources";
@@ -36,6 +39,7 @@ const plannedJobs = new Map<string, readonly string[]>();
 const voterTurns = new VoterTurns();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
+const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
 
 export const provider = withProviderData<ProviderData>().provider({
   name: "covey",
@@ -59,10 +63,11 @@ export const provider = withProviderData<ProviderData>().provider({
       }),
     },
   },
-  configure(_context, config) {
+  configure(context, config) {
     const data = dataOf(knownText(config.access_key));
     const through = knownText(config.through) ?? setting("COVEY_THROUGH");
     reachAgentsBy(through === undefined ? undefined : throughEngine(data, through));
+    data.recoveryFiles?.protectState(context);
     return data;
   },
   resources: [
@@ -76,7 +81,7 @@ export const provider = withProviderData<ProviderData>().provider({
     loadBalancerResource,
     roleResource,
     frameworkResource,
-  ],
+  ].map((resource) => (recovery ? recovering(resource, recovery) : resource)),
 });
 
 function dataOf(accessKey: string | undefined): ProviderData {
@@ -85,6 +90,7 @@ function dataOf(accessKey: string | undefined): ProviderData {
     joinKeyFile: setting("COVEY_JOIN_KEY_FILE"),
     sshKeyFile: setting("COVEY_SSH_KEY_FILE"),
     dockerCertPath: setting("DOCKER_CERT_PATH"),
+    recoveryFiles: new RecoveryFiles(findState(process.cwd(), setting)),
     bundle: bundleBeside(__filename),
     runtimes: runtimesBeside(__filename),
     programHash: (path) => hashes.of(path),

@@ -40,6 +40,7 @@ export const exampleDir = join(repository, exampleName);
 const stateFiles = [
   "terraform.hello.tfstate",
   "terraform.hello.tfstate.backup",
+  "terraform.hello.tfstate.recovery",
   ".terraform.hello.tfstate.lock.info",
 ];
 const demoLog = join(coveyDir, "demo.log");

@@ -150,3 +150,6 @@ export type {
 export { backupJob, clusterBackupInputFields } from "../model/backup/backup";
 export type { RepositoryView } from "./backup";
 export { backupProblems, volumeProblems } from "./volume-rules";
+export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
+export type { StateRecovery } from "./state-recovery";
+export { volumeProblems } from "./volume-rules";

@@ -34,6 +34,7 @@ export const principalSchema = z.strictObject({
     })
     .optional(),
   commandImage: z.string().min(1).max(512).optional(),
+  sealedToken: z.string().min(1).max(512).optional(),
 });
 
 export type PrincipalInput = z.input<typeof principalSchema>;

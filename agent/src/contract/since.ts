@@ -19,6 +19,7 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "services.ports[].outside": "0.3.0",
   "services.ports[].front": "0.3.0",
   "services.container.network=none": "0.3.0",
+  "principals.sealedToken": "0.3.0",
   ...definedSince("jobs", jobFields),
   "jobs.container.network=none": "0.3.0",
   ...definedSince("volumes", recordFields),

@@ -33,6 +33,8 @@ export interface Principal {
    * itself. undefined: the cluster's image.
    */
   readonly commandImage?: string | undefined;
+  /** A token that the provider has encrypted, and reads back after the loss of its state. */
+  readonly sealedToken?: string | undefined;
 }
 
 /** The rate limit of one principal at one agent. Further calls wait. */

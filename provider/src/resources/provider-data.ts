@@ -1,6 +1,7 @@
 import type { ConsulSupply, Machines, Runtimes } from "../connection";
 import type { Contacts } from "./contacts";
 import type { VoterTurns } from "./node/install/voter-turns";
+import type { RecoveryFiles } from "./recovery/recovery-files";
 
 /** The agent's program, which is copied to every machine. */
 export interface AgentBundle {
@@ -61,6 +62,8 @@ export interface ProviderData {
   readonly sshKeyFile: string | undefined;
   /** DOCKER_CERT_PATH: for imports of nodes in containers at an engine reached over TCP. */
   readonly dockerCertPath: string | undefined;
+  /** Default: none are written. */
+  readonly recoveryFiles?: RecoveryFiles;
   readonly bundle: AgentBundle;
   readonly runtimes: Runtimes;
   /** SHA-256 in hex of a program on the provider's machine. Rejects if the file cannot be read. */

@@ -33,6 +33,7 @@ test("a framework is put with the digest of its token, settled, and deleted", as
     name: "spark",
     rights: { read: roles, register: roles, launch: roles, reserve: roles },
     tokens: [digestOf(tokenOf(spark))],
+    sealedToken: expect.not.stringContaining(tokenOf(spark)) as string,
   });
   const read = await terraform.read(spark);
   expect(read.state).toEqual(spark.state);
@@ -84,8 +85,10 @@ test("rights that others have removed are shown, and restored by the next apply"
   expect((await terraform.read(again)).state).toBeUndefined();
 });
 
-test("a principal that is not in this state is not taken over; it can be imported, and gets a new token", async () => {
-  await terraform.apply(config);
+test("a principal that is not in this state is not taken over; it can be imported, and gets a new token unless it has a sealed one", async () => {
+  const spark = await terraform.apply(config);
+  expect(tokenOf(await terraform.import("spark"))).toBe(tokenOf(spark));
+  cluster.principals.set("spark", { ...cluster.principals.get("spark"), sealedToken: undefined });
   const refused = await terraform.apply(config);
   expect(refused.error).toMatch(/Framework 'spark' exists already.*covey principals remove spark/s);
   const imported = await terraform.import("spark");

@@ -21,6 +21,9 @@ export function decodePrincipal(name: string, value: unknown): Principal {
     ...(principal["commandImage"] === undefined
       ? {}
       : { commandImage: word(principal["commandImage"]) }),
+    ...(principal["sealedToken"] === undefined
+      ? {}
+      : { sealedToken: word(principal["sealedToken"]) }),
   };
 }
 

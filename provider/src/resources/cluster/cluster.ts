@@ -1,4 +1,5 @@
 import { readFile } from "node:fs/promises";
+import { joinKeyIn } from "@covey/agent/contract";
 import { assertKeyPair, reasonOf } from "../../connection";
 import { isUnknown, PluginError, present, UNKNOWN, withProviderData } from "../../plugin";
 import type { Unknown } from "../../plugin";
@@ -34,8 +35,9 @@ export const clusterResource = withProviderData<ProviderData>().resource({
     return withDerived({ ...plan, ...attributesOf(secrets) });
   },
 
-  async read(_context, state) {
+  async read(context, state) {
     const key = keyOf(state);
+    context.providerData.recoveryFiles?.follow(context, present(state.join_key, "join_key"));
     await forgetJournal(key);
     // The states of earlier releases lack these two.
     return { ...state, secrets_version: key.secretsVersion ?? 1, seed: seedOf(key) };
@@ -48,15 +50,19 @@ export const clusterResource = withProviderData<ProviderData>().resource({
       const key = await introduceSecrets(context, keyOf(prior), secrets_version);
       state = withDerived({ ...prior, ...attributesOf(key), secrets_version }, key);
       context.saveState(state);
+      context.providerData.recoveryFiles?.keep(context, present(state.join_key, "join_key"));
     }
     if (!isSame(Object.keys(state.voters), Object.keys(plan.voters))) {
       if (!(await canChange(state, plan.voters))) throw tooManyAtOnce(plan, state);
       await changeVoters(context, accessOf(state, plan.voters), Object.keys(plan.voters));
     }
-    return withDerived({ ...plan, ...attributesOf(keyOf(state)) }, keyOf(state));
+    return withKey(plan, keyOf(state));
   },
 
-  delete: () => Promise.resolve(),
+  delete({ providerData }, state) {
+    providerData.recoveryFiles?.remove(present(state.join_key, "join_key"));
+    return Promise.resolve();
+  },
 
   import: (_context, id) => importCluster(id),
 
@@ -110,6 +116,11 @@ function tooManyAtOnce({ name, voters }: ClusterPlan, prior: ClusterModel): Plug
 
 function keyOf(state: ClusterModel): JoinKey {
   return decodeJoinKey(present(state.join_key, "join_key"));
+}
+
+/** The planned cluster with the secrets and the history of this key. */
+export function withKey(plan: ClusterModel, key: JoinKey): ClusterModel {
+  return withDerived({ ...plan, ...attributesOf(key) }, key);
 }
 
 function attributesOf({
@@ -190,7 +201,8 @@ function consulOf(consul: ClusterModel["consul"]): ConsulSettings {
 async function importCluster(path: string): Promise<ClusterModel> {
   let key: JoinKey;
   try {
-    key = decodeJoinKey(await readFile(path, "utf8"));
+    const text = await readFile(path, "utf8");
+    key = decodeJoinKey(joinKeyIn(text) ?? text);
     assertKeyPair(key.authority);
   } catch (error) {
     throw new PluginError(

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { Principal, PrincipalInput } from "@covey/agent/contract";
-import { isMissing } from "../../client";
+import { ApiError, isMissing } from "../../client";
 import type { CoveyClient } from "../../client";
 import { digestOf } from "../../connection";
 import { UNKNOWN, withProviderData } from "../../plugin";
@@ -8,9 +8,11 @@ import type { PlanRequest } from "../../plugin";
 import { plannedId } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { inputOf, modelOf } from "../defined/convert";
+import { isPassing } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { frameworkSchema, principalFields } from "./schema";
 import type { FrameworkModel, FrameworkPlan } from "./schema";
+import { seal, unseal } from "./sealed-token";
 
 const framework: DeclaredResource<Principal, FrameworkModel> = {
   noun: "Framework",
@@ -20,7 +22,15 @@ const framework: DeclaredResource<Principal, FrameworkModel> = {
   staysInOldCluster: true,
   async put(plan, send) {
     const token = plan.token ?? randomBytes(32).toString("base64url");
-    await send((client, call) => client.putPrincipal(principalOf(plan, token), call));
+    const principal = principalOf(plan, token);
+    const sealedToken = seal(token, plan.cluster);
+    await send((client, call) =>
+      client.putPrincipal({ ...principal, sealedToken }, call).catch((error: unknown) => {
+        if (!(error instanceof ApiError) || isPassing(error)) throw error;
+        // A cluster with agents before 0.3.0 refuses the sealed token.
+        return client.putPrincipal(principal, call);
+      }),
+    );
     return { ...plan, token };
   },
   refreshed: frameworkModel,
@@ -52,7 +62,8 @@ async function unlessMissing(removal: Promise<void>): Promise<void> {
 const rights = ["read", "register", "launch", "reserve"] as const;
 
 /**
- * The principal of an external framework. The token is made here; the cluster gets only its digest.
+ * The principal of an external framework. The token is made here; the cluster gets its digest and a
+ * sealed copy.
  */
 export const frameworkResource = withProviderData<ProviderData>().resource({
   type: "covey_framework",
@@ -84,11 +95,12 @@ function frameworkModel(found: Principal, prior: FrameworkModel): FrameworkModel
   const roles = (found.rights.register ?? []).filter((role) =>
     rights.every((right) => found.rights[right]?.includes(role)),
   );
-  const isHis = prior.token !== null && found.tokens.includes(digestOf(prior.token));
+  const token = prior.token ?? unseal(found.sealedToken, prior.cluster);
+  const isHis = token !== null && found.tokens.includes(digestOf(token));
   return {
     ...prior,
     roles,
     ...modelOf(principalFields, found, prior),
-    token: isHis ? prior.token : null,
+    token: isHis ? token : null,
   };
 }

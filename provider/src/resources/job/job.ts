@@ -38,7 +38,8 @@ const job: DeclaredResource<JobView, JobModel> = {
   refreshed(view, state, { diagnostics }) {
     // A state without words is from a release that did not say how it reads six fields.
     if (state.schedule_in_words === null) warnOfReadings(diagnostics, state);
-    return withWords(jobModel(view, state));
+    const next_runs = state.next_runs ?? view.nextMs.map(formatTime);
+    return withWords(jobModel(view, { ...state, next_runs }));
   },
   imported: (view, place) =>
     withWords(jobModel(view, { ...emptyJob, ...place, next_runs: view.nextMs.map(formatTime) })),

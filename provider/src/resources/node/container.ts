@@ -4,6 +4,7 @@ import {
   copyImages,
   defaultSubnet,
   ensureMachine,
+  hasRemains,
 } from "../../connection/docker";
 import type { MachineSpec, OuterEngine } from "../../connection/docker";
 import type { Connection } from "../../connection";
@@ -27,6 +28,8 @@ export interface ContainerOptions {
   readonly docker: DockerModel;
   /** Called before anything is created. */
   readonly begin: () => void;
+  /** The state does not have the node yet. */
+  readonly isNew: boolean;
 }
 
 /**
@@ -41,7 +44,10 @@ export async function inContainer(
   const key = decodeJoinKey(plan.cluster);
   await withEngine(context, docker, async (engine) => {
     await engine.call("reach the Docker engine", (client) => client.ping());
-    options.begin();
+    // A container that is there already may belong to a lost state. If a refusal left it tainted in
+    // this one, the next deploy would destroy it.
+    const name = { cluster: key.cluster, node: plan.name };
+    if (!options.isNew || !(await hasRemains(engine, name))) options.begin();
     const connection = await makeContainer(options, key, engine);
     context.signal.throwIfAborted();
     await copyImages({

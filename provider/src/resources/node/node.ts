@@ -17,7 +17,7 @@ import { awaitNode } from "./install/await-node";
 import { awaitVote } from "./install/await-vote";
 import type { Outcome } from "./install/await-node";
 import { inContainer } from "./container";
-import type { Machine } from "./container";
+import type { ContainerOptions, Machine } from "./container";
 import { destroyNode } from "./remove/destroy-node";
 import { explained, operationOf } from "./explained";
 import { importNode } from "./read/import-node";
@@ -47,7 +47,13 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     return settle(context, plan, "create", (install) => install());
   },
 
-  read: (context, state) => readNode(context, state),
+  async read(context, state) {
+    const found = await readNode(context, state);
+    // An imported node may have no key.
+    if (found?.status === "alive" && state.cluster)
+      context.providerData.recoveryFiles?.keepIfMissing(context, state.cluster);
+    return found;
+  },
 
   async update(context, plan, state) {
     if (isMoved(plan, state) || isOfOtherCluster(plan.cluster, state)) {
@@ -130,7 +136,7 @@ async function settle(
     context.saveState({ ...plan, runtime_hash, status: "down" });
   };
   const install = (): Promise<void> =>
-    onMachine(context, plan, begin, async (machine) => {
+    onMachine(context, plan, { begin, isNew: operation === "create" }, async (machine) => {
       const { connection } = machine;
       const options = await installOptions(context, plan, machine);
       runtime_hash ??= options.runtime.hash;
@@ -141,6 +147,7 @@ async function settle(
       begin();
       context.log.info(`node ${plan.name}: installing on ${connection.description}`);
       const boot = await installNode(options, prepared);
+      context.providerData.recoveryFiles?.keep(context, plan.cluster);
       if (boot === "none" && operation === "create") warnOfBoot(context, plan, machine, prepared);
       // The installation's steps have their own deadlines; this one covers the agent's start.
       const deadline = deadlineIn(limitOf(plan, operation), context.signal);
@@ -162,12 +169,12 @@ async function settle(
 function onMachine(
   context: Write,
   plan: NodeModel,
-  begin: () => void,
+  start: Pick<ContainerOptions, "begin" | "isNew">,
   act: (machine: Machine) => Promise<void>,
 ): Promise<void> {
   const { docker, consul_binary } = plan;
   const operation = operationOf(context);
-  if (docker !== null) return inContainer({ context, plan, docker, begin }, act);
+  if (docker !== null) return inContainer({ context, plan, docker, ...start }, act);
   const { machines } = context.providerData;
   return machines.use(targetOf(plan), operation, (connection) =>
     act({ connection, consulBinary: consul_binary ?? undefined }),

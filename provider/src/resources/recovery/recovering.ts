@@ -1,0 +1,58 @@
+/**
+ * The resources while `covey recover-state` or `covey rebuild` runs Terraform. An import knows nothing
+ * of the program, so it lacks secrets and logins. A create gets both, and here it only reads.
+ */
+import type { StateRecovery } from "@covey/agent/contract";
+import { isUnknown, PluginError } from "../../plugin";
+import type { Resource, ResourceDefinition } from "../../plugin";
+import { clusterResource } from "../cluster/cluster";
+import { nodeResource } from "../node/node";
+import type { ProviderData } from "../provider-data";
+import { recoveredCluster } from "./recovered-cluster";
+
+export function recovering(
+  resource: Resource<ProviderData>,
+  recovery: StateRecovery,
+): Resource<ProviderData> {
+  const { definition } = resource;
+  const frozen = { ...definition, update: refuse, delete: refuse };
+  if (resource === clusterResource)
+    return { definition: { ...frozen, ...recoveredCluster(recovery) } };
+  const installs = resource === nodeResource && recovery.isRebuild;
+  return { definition: { ...frozen, create: (installs ? untainted : byReading)(definition) } };
+}
+
+function refuse(): never {
+  throw new PluginError(
+    "A recovery changes nothing that the state has",
+    "Finish the recovery with the program as it was, and deploy the change afterwards.",
+  );
+}
+
+/** An installation can be repeated, but Terraform would first destroy a node that it knows half. */
+function untainted(definition: ResourceDefinition): ResourceDefinition["create"] {
+  return (context, plan) => definition.create({ ...context, saveState: () => undefined }, plan);
+}
+
+/** For computed attributes of a resource that does not exist, because others may refer to them. */
+const placeholders: Readonly<Record<string, unknown>> = { string: "missing", list: [] };
+
+/**
+ * Terraform accepts only the planned values from a create, so the reading supplies just the unknown
+ * ones. The next refresh records what differs, and drops what the cluster does not have.
+ */
+function byReading(definition: ResourceDefinition): ResourceDefinition["create"] {
+  return async (context, plan) => {
+    const { planned } = context;
+    const open = Object.entries(definition.schema.attributes).filter(([name]) =>
+      isUnknown(planned[name]),
+    );
+    const unset = { ...plan, ...Object.fromEntries(open.map(([name]) => [name, null])) };
+    const found = await definition.read({ ...context, defer: refuse }, unset);
+    const values = open.map(([name, { type }]) => [
+      name,
+      found?.[name] ?? placeholders[type.kind] ?? null,
+    ]);
+    return { ...plan, ...(Object.fromEntries(values) as typeof plan) };
+  };
+}

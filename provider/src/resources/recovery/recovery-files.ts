@@ -1,0 +1,112 @@
+import { spawnSync } from "node:child_process";
+import { appendFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { joinKeyIn, recoveryFileName, recoveryText } from "@covey/agent/contract";
+import { reasonOf } from "../../connection";
+import type { OperationContext } from "../../plugin";
+import { originOf } from "../keys/access-key";
+import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
+import { protectState, type StatePlace, textOf } from "./state-files";
+
+type Context = Pick<OperationContext, "diagnostics">;
+
+/**
+ * Keeps a file with each cluster's join key beside the state. Only a key that a node has accepted
+ * gets a file: a deploy without its state makes new keys, which must not displace the true ones.
+ */
+export class RecoveryFiles {
+  constructor(private readonly place: StatePlace) {}
+
+  protectState({ diagnostics }: Context): void {
+    try {
+      protectState(this.place);
+    } catch (error) {
+      diagnostics.warn(
+        "Terraform's state may be readable by others",
+        `It holds the cluster's keys, and could not get mode 0600: ${reasonOf(error)}.`,
+      );
+    }
+  }
+
+  /** A node was installed with this key, or the living cluster has changed to it. */
+  keep(context: Context, joinKey: string): void {
+    const file = this.#fileOf(joinKey);
+    const kept = keyIn(file);
+    if (kept === joinKey) return;
+    const isUpdate = isSameOrigin(kept, joinKey);
+    try {
+      if (!isUpdate && existsSync(file)) renameSync(file, `${file}.${Date.now()}.old`);
+      write(file, joinKey);
+      context.diagnostics.warn(
+        isUpdate ? "The recovery file has changed" : "Keep a copy of the recovery file",
+        `${file} holds the cluster's keys. ${isUpdate ? "Replace your copy of it" : "Copy it to a safe place away from this machine, such as a password manager"}. If Terraform's state is lost, 'covey recover-state FILE' brings it back.`,
+      );
+    } catch (error) {
+      context.diagnostics.warn(
+        "The recovery file could not be written",
+        `${reasonOf(error)}. Without it or a backup, a lost state cannot be recovered. 'covey backup FILE' also saves the keys.`,
+      );
+    }
+  }
+
+  /** A refresh has found a node. With a remote state, a plan leaves no new secret on this disk. */
+  keepIfMissing(context: Context, joinKey: string): void {
+    if (this.place.file !== undefined && !existsSync(this.#fileOf(joinKey)))
+      this.keep(context, joinKey);
+  }
+
+  /** Updates the cluster's file, if it has one. An old copy of the state must not set it back. */
+  follow(context: Context, joinKey: string): void {
+    const kept = keyIn(this.#fileOf(joinKey));
+    if (isSameOrigin(kept, joinKey) && versionOf(kept) <= versionOf(joinKey))
+      this.keep(context, joinKey);
+  }
+
+  remove(joinKey: string): void {
+    const file = this.#fileOf(joinKey);
+    if (isSameOrigin(keyIn(file), joinKey)) rmSync(file);
+  }
+
+  #fileOf(joinKey: string): string {
+    return join(this.place.folder, recoveryFileName(decodeJoinKey(joinKey).cluster));
+  }
+}
+
+function keyIn(file: string): string | undefined {
+  return joinKeyIn(textOf(file) ?? "");
+}
+
+function versionOf(joinKey: string): number {
+  return decodeJoinKey(joinKey).secretsVersion ?? 1;
+}
+
+function isSameOrigin(kept: string | undefined, joinKey: string): kept is string {
+  const origin = (text: string): string => originOf(accessKeyOf(decodeJoinKey(text)));
+  try {
+    return kept !== undefined && origin(kept) === origin(joinKey);
+  } catch {
+    // The file is damaged.
+    return false;
+  }
+}
+
+function write(file: string, joinKey: string): void {
+  hideFromGit(file);
+  const draft = `${file}.new`;
+  rmSync(draft, { force: true });
+  const text = recoveryText(decodeJoinKey(joinKey).cluster, joinKey);
+  writeFileSync(draft, text, { mode: 0o600, flag: "wx", flush: true });
+  renameSync(draft, file);
+}
+
+/** Uses the clone's own list, because a changed .gitignore could change an image in mid-deploy. */
+function hideFromGit(file: string): void {
+  const cwd = dirname(file);
+  const git = (...words: string[]) =>
+    spawnSync("git", words, { cwd, encoding: "utf8", timeout: 10_000 });
+  // 0: it is ignored. 128 or none: there is no repository, or no git.
+  if (git("check-ignore", "--quiet", "--no-index", basename(file)).status !== 1) return;
+  const list = resolve(cwd, git("rev-parse", "--git-path", "info/exclude").stdout.trim());
+  mkdirSync(dirname(list), { recursive: true });
+  appendFileSync(list, `\n${recoveryFileName("*")}*\n`);
+}
