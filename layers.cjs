@@ -144,7 +144,15 @@ module.exports = {
     "adapters/log": { may: ["ports"], npm: ["pino"], node: true },
     client: { may: ["contract"], npm: ["ws"], node: true },
     cli: {
-      may: ["model", "contract", "client", "calendar", "api/chronos", "api/marathon"],
+      may: [
+        "model",
+        "contract",
+        "client",
+        "calendar",
+        "api/chronos",
+        "api/marathon",
+        "frameworks/volumes/restic",
+      ],
       npm: ["commander", "json5", "yaml"],
       node: true,
     },

@@ -24,6 +24,7 @@ import { registerMesosDoor } from "./mesos-door";
 import { registerPrincipals } from "./principals";
 import { problemsQuestion, statusQuestion } from "./problems";
 import { registerRecover } from "./recover";
+import { registerRecovery } from "./recovery/commands";
 import { processScreen, type Screen } from "./screen";
 import { showMembers, showNodes, showServices, showTasks } from "./show";
 import { topQuestion } from "./top";
@@ -102,6 +103,7 @@ export function registerCommands(
     inquire,
   );
   registerBackups(add, inquire, world);
+  registerRecovery(add, world);
   addComingOver(add, terminal);
   registerHelp(program);
   endWithCodes(program, terminal);

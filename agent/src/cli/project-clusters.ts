@@ -22,7 +22,7 @@ interface ClusterAttributes {
 
 /** Terraform's local state, and that of a CDKTF stack beside its cdktf.json. */
 const stateFile = /^terraform\.(.+\.)?tfstate$/;
-const projectFile = /^cdktf\.json$|\.tf(\.json)?$/;
+export const projectFile = /^cdktf\.json$|\.tf(\.json)?$/;
 
 /** The clusters of the current folder, or else of the nearest parent folder that has any. */
 export function projectClusters(terminal: Terminal, look: Look): readonly ClusterPlace[] {

@@ -152,4 +152,3 @@ export type { RepositoryView } from "./backup";
 export { backupProblems, volumeProblems } from "./volume-rules";
 export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
-export { volumeProblems } from "./volume-rules";

@@ -1,0 +1,63 @@
+/** Decides which of Terraform's plans a recovery may apply. It only ever adds Covey's resources. */
+import type { StateRecovery } from "../../contract/index";
+import { UsageError } from "../usage-error";
+import type { Key } from "./keys";
+import type { Change, Resource, Terraform } from "./terraform";
+
+export const isCluster = ({ type }: Resource): boolean => type === "covey_cluster";
+export const isNode = ({ type }: Resource): boolean => type === "covey_node";
+export const isOfCovey = ({ type }: Resource): boolean => type.startsWith("covey_");
+export const isNew = ({ action }: Change): boolean => action === "create";
+export const changes = ({ action }: Change): boolean => action !== "no-op";
+
+export const moveAside = "If that state is of no use, move it aside and repeat this command";
+
+/**
+ * Adds the wanted resources that the state lacks, and returns Terraform's warnings.
+ * @throws UsageError before any change, if Terraform would do more than that
+ */
+export function takeOver(
+  terraform: Pick<Terraform, "plan" | "apply">,
+  recovery: StateRecovery,
+  isWanted: (resource: Resource) => boolean,
+): readonly string[] {
+  const all = terraform.plan(recovery).filter(changes);
+  const altered = all.filter((one) => isOfCovey(one) && !isNew(one));
+  if (altered.length > 0)
+    throw new UsageError(
+      `a state exists, and the program differs from it, which only a deploy may change. ${moveAside}. It differs in:\n${listed(altered)}`,
+    );
+  const wanted = all.filter(isWanted);
+  if (wanted.length === 0) return [];
+  if (wanted.some((one) => isCluster(one) && one.values["ca_certificate"] === undefined))
+    throw new UsageError(
+      "the provider would make a new cluster: it must be of version 0.3.0 or newer, and Terraform must run on this machine",
+    );
+  const planned = wanted.length < all.length ? terraform.plan(recovery, wanted) : all;
+  const needed = planned.filter((one) => changes(one) && !isWanted(one));
+  if (needed.length > 0)
+    throw new UsageError(
+      `Covey's resources depend on others that it cannot recover. Use 'terraform import' for those that exist and 'terraform apply -target' for the rest, and repeat this command:\n${listed(needed)}`,
+    );
+  return terraform.apply(recovery);
+}
+
+/**
+ * The clusters that a deploy without its state has made, and that all nodes refused.
+ * @throws UsageError if the state has other keys for a cluster that may be in use
+ */
+export function strayClusters(plan: readonly Change[], keys: readonly Key[]): readonly Change[] {
+  const stored = plan.filter((one) => isOfCovey(one) && !isNew(one));
+  const others = stored
+    .filter(isCluster)
+    .filter(({ values }) =>
+      keys.some(({ cluster, ca }) => cluster === values["name"] && ca !== values["ca_certificate"]),
+    );
+  if (others.length > 0 && !(stored.every(isCluster) && plan.some(isNode)))
+    throw new UsageError(`a state exists, and its cluster has other keys than these. ${moveAside}`);
+  return others;
+}
+
+export function listed(list: readonly Change[]): string {
+  return list.map(({ action, address }) => `  ${action} ${address}`).join("\n");
+}
