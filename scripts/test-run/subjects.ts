@@ -44,6 +44,10 @@ export const subjects: readonly Subject[] = [
     tests: "damaged-log recover-consul hanging-consul external-consul default-bridge",
   },
   {
+    sources: [...agent("cli/recovery/ cli/backup/"), ...provider("resources/recovery/")],
+    tests: "lost-state lost-state-plain all-lost",
+  },
+  {
     sources: agent("model/ contract/since.ts adapters/consul/store/"),
     tests: "mixed-versions upgrade-shop",
   },

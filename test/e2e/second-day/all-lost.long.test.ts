@@ -1,0 +1,85 @@
+/**
+ * All hosts and the state are destroyed. The commands of docs/recovery.md bring the shop back on new
+ * hosts, from the program, the repository and its password. The cases build on each other.
+ */
+import { loadavg } from "node:os";
+import type { RunView } from "../../../agent/src/contract/index";
+import { describeWith } from "../../../agent/test/needs";
+import { missingForLab } from "../../../scripts/lab/lab-programs";
+import { waitFor } from "../../../scripts/wait";
+import { ask } from "../traffic";
+import { Shop } from "./shop";
+
+jest.setTimeout(600_000);
+
+const [oldHosts, newHosts] = [
+  ["h4", "h5", "h6"],
+  ["h1", "h2", "h3"],
+];
+
+describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its state", () => {
+  const shop = new Shop();
+  const covey = (...words: string[]) => shop.runs("covey", ...words);
+  const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
+    waitFor({ what, deadlineMs: 150_000, everyMs: 2000 }, look);
+  const pageAt = (host: string) =>
+    eventually("the app's page", async () => {
+      const { text } = await ask({ host: shop.lab.host(host).address, port: 8080 });
+      return /^[0-9a-f]{32}/.exec(text)?.[0];
+    });
+  const sql = (text: string) => eventually("the database", () => covey("run", "sql", text));
+  const lost = { page: "", principals: {}, migrations: [] as RunView[], atMs: 0 };
+
+  beforeAll(async () => {
+    await shop.up(6);
+    await shop.checkOut(oldHosts);
+    await shop.runs("cdktf", "deploy", "--auto-approve");
+    await sql("create table notes as select generate_series(1, 270)");
+    await covey("principals", "set", "ann", "--may", "read=/");
+    await covey("run", "backup-db");
+    await covey("backup");
+    lost.page = await pageAt("h4");
+    lost.principals = await shop.json("principals");
+    lost.migrations = await shop.runsOf("migrate");
+    for (const name of oldHosts) await shop.lab.host(name).kill();
+    lost.atMs = Date.now();
+    await shop.forgetImage();
+    await shop.checkOut(newHosts);
+  });
+  afterAll(() => shop.down());
+
+  it("is rebuilt at new addresses by one command, which may be interrupted", async () => {
+    await shop.interrupts("covey_cluster", "rebuild", "--yes");
+    const startedMs = Date.now();
+    const said = await covey("rebuild", "--yes");
+    console.log(`rebuild: ${Date.now() - startedMs} ms at load ${loadavg()[0]}\n${said}`);
+    expect(said).toMatch(/The next deploy would: create covey_backup\.\w+ covey:/);
+    expect(shop.scratch()).toEqual([]);
+  });
+
+  it("serves the image that was built before, the rows by the old password, and the principals", async () => {
+    expect(await pageAt("h2")).toBe(lost.page);
+    expect(await sql("select 'rows=' || count(*) from notes")).toContain("rows=270");
+    expect(await shop.json("principals")).toEqual(lost.principals);
+  });
+
+  it("is deployed as before, and runs no job twice", async () => {
+    expect(await shop.runs("cdktf", "deploy", "--auto-approve")).toContain(
+      "1 added, 0 changed, 0 destroyed",
+    );
+    const restored = (await shop.runsOf("tick")).map(({ id }) => id);
+    expect(await covey("restore", "--resume-jobs")).toContain("tick");
+    const ticks = await eventually("the job's next time", async () => {
+      const fresh = (await shop.runsOf("tick")).filter(({ id }) => !restored.includes(id));
+      return fresh.length > 0 ? fresh : undefined;
+    });
+    for (const { nominalMs } of ticks) expect(nominalMs).toBeGreaterThan(lost.atMs);
+    expect(lost.migrations).toHaveLength(1);
+    expect((await shop.runsOf("migrate")).map(({ id }) => id)).toEqual([lost.migrations[0]?.id]);
+  });
+
+  it("backs itself up again, and a second rebuild restores nothing", async () => {
+    await covey("backup");
+    expect(await covey("rebuild", "--yes")).toMatch(/the plan is empty.*nothing is restored/);
+  });
+});
