@@ -19,7 +19,8 @@ export function recoveryText(cluster: string, joinKey: string): string {
     `# Recovery file of Covey's cluster '${cluster}'. Whoever has it controls the cluster.`,
     "# Keep a copy away from this machine, for example in a password manager.",
     "# If Terraform's state is lost, run in the project: npx covey recover-state FILE",
-    `${joinKey}\n`,
+    joinKey,
+    "# End of the key.\n",
   ].join("\n");
 }
 

@@ -48,8 +48,6 @@ function decoded(text: string, path: string): Key {
     authority?: { certificate: string };
   };
   if (cluster === undefined || !authority)
-    throw new UsageError(
-      `the key in '${path}' is damaged: copy the whole file, and add nothing below`,
-    );
+    throw new UsageError(`the key in '${path}' is damaged: copy the whole file`);
   return { text, cluster, ca: authority.certificate };
 }

@@ -42,7 +42,7 @@ export const principalFields = {
 
 export const frameworkSchema = {
   description:
-    "An external framework, such as Spark: the principal and the token that it connects with, and the roles in which it is offered resources. `covey_role` sets how roles share the cluster. Destroying it ends the tasks that it launched. Import it with its name; the next apply then gives it a new token, because the cluster does not know the old one.",
+    "An external framework, such as Spark: the principal and the token that it connects with, and the roles in which it is offered resources. `covey_role` sets how roles share the cluster. Destroying it ends the tasks that it launched. Import it with its name. If a release before 0.3.0 stored it, the next apply gives it a new token, because the cluster does not know the old one.",
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
     name: string({
@@ -80,7 +80,7 @@ export const frameworkSchema = {
     token: string({
       ...secret,
       description:
-        "Token for `/api/v1/scheduler` of any agent: a Bearer token, or the password for Basic authentication with `name` as the user. The cluster stores only its digest.",
+        "Token for `/api/v1/scheduler` of any agent: a Bearer token, or the password for Basic authentication with `name` as the user. The cluster stores its digest, and a copy that only the token in `cluster` decrypts.",
     }),
   },
 } as const;

@@ -1,0 +1,81 @@
+import fc from "fast-check";
+import { someOf } from "../../../test/share";
+import { UsageError } from "../usage-error";
+import { changes, isOfCovey, strayClusters, takeOver } from "./take-over";
+import type { Change } from "./terraform";
+
+const recovery = { joinKeys: [], isRebuild: false };
+const values = { name: "shop", ca_certificate: "ours" };
+const change = (action: string, type: string): Change => ({
+  action,
+  type,
+  address: `${type}.a`,
+  values,
+});
+
+/** The changes that Terraform makes. Targets bring the `needed` resources into a plan. */
+function applied(all: readonly Change[], needed: readonly Change[] = []): readonly Change[] {
+  let saved: readonly Change[] = [];
+  const made: Change[] = [];
+  const terraform: Parameters<typeof takeOver>[0] = {
+    plan: (_recovery, targets = all) =>
+      (saved = all.filter((one) => [...targets, ...needed].includes(one))),
+    apply() {
+      made.push(...saved.filter(changes));
+      return [];
+    },
+  };
+  takeOver(terraform, recovery, isOfCovey);
+  return made;
+}
+
+test("a recovery adds all of Covey's missing resources and does nothing else, or refuses", () => {
+  const actions = fc.constantFrom(
+    "create",
+    "create",
+    "no-op",
+    "update",
+    "delete",
+    "delete and create",
+  );
+  const types = fc.constantFrom("covey_cluster", "covey_node", "hcloud_server");
+  const property = fc.property(
+    fc.array(fc.tuple(actions, types, fc.boolean()), { maxLength: 5 }),
+    (rows) => {
+      const all = rows.map(([action, type]) => change(action, type));
+      const needed = all.filter((_, index) => rows[index]?.[2]);
+      try {
+        expect(applied(all, needed)).toEqual(
+          all.filter((one) => isOfCovey(one) && one.action === "create"),
+        );
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+      }
+    },
+  );
+  fc.assert(property, { numRuns: someOf(1000) });
+});
+
+test("another provider's resource is left out, and named if Covey's depend on it", () => {
+  const [server, node] = [change("create", "hcloud_server"), change("create", "covey_node")];
+  expect(applied([server, node])).toEqual([node]);
+  expect(() => applied([server, node], [server])).toThrow("create hcloud_server.a");
+});
+
+test("a provider that plans new keys is not applied", () => {
+  const cluster = { ...change("create", "covey_cluster"), values: { name: "shop" } };
+  expect(() => applied([cluster])).toThrow("would make a new cluster");
+});
+
+test("other keys leave the state only if the program has nodes and the state has none", () => {
+  const cluster = change("no-op", "covey_cluster");
+  const strays = (ca: string, ...more: Change[]) =>
+    strayClusters([cluster, ...more], [{ text: "", cluster: "shop", ca }]);
+  expect(strays("other", change("create", "covey_node"))).toEqual([cluster]);
+  expect(strays("ours", change("create", "covey_node"))).toEqual([]);
+  expect(() => strays("other", change("no-op", "covey_node"))).toThrow("a state exists");
+  expect(() => strays("other", change("delete and create", "covey_node"))).toThrow(
+    "a state exists",
+  );
+  expect(() => strays("other")).toThrow("a state exists");
+});
