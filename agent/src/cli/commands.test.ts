@@ -125,6 +125,7 @@ describe("each command shows a table", () => {
         "MEMBERS  3 alive, 0 suspect, 0 dead, 0 left",
         "CONSUL   ok",
         "DOCKER   ok",
+        "BACKUP   voters: none yet; no repository",
         "",
       ].join("\n"),
     );

@@ -43,7 +43,9 @@ test("status, problems and the metric show one list: errors first, a cause befor
     "",
   ].join("\n");
   expect((await line.run("problems")).out).toBe(list);
-  expect((await line.run("status")).out).toContain(`DOCKER   ok\n\n${list}`);
+  expect((await line.run("status")).out).toContain(
+    `DOCKER   ok\nBACKUP   voters: none yet; no repository\n\n${list}`,
+  );
   expect(problemSamples(line.fake.control(), builtInFrameworks)).toMatchObject([
     { labels: { kind: "node", name: "n2", cause: "lost", severity: "error" }, value: 1 },
     { labels: { kind: "service", name: "web", cause: "failing", severity: "error" } },

@@ -1,3 +1,4 @@
+import type { BackupView } from "../../src/contract/backup";
 import type { CommandedFramework } from "../../src/ports/control";
 import type {
   AgentView,
@@ -228,6 +229,14 @@ class FakeWatch extends FakeSharing {
 
   endedTasks(): readonly ListedTask[] {
     return this.ended;
+  }
+
+  backup(): BackupView {
+    return { pausedJobs: [] };
+  }
+
+  backupProblems(): StandingProblem[] {
+    return [];
   }
 
   imageProblems(): StandingProblem[] {

@@ -5,6 +5,7 @@ import { FakeControl } from "../../../test/fakes/control";
 import { sampleNode } from "../../../test/samples/views";
 import { FakeJobs } from "../../../test/fakes/fake-jobs";
 import { sampleJob } from "../../../test/samples/jobs";
+import { backupMetrics } from "../../frameworks/backups/metrics";
 import { jobMetrics } from "../../frameworks/jobs/metrics";
 import { certificateMetrics } from "../../frameworks/certificates/metrics";
 import { scaleMetrics } from "../../frameworks/services/scale/metrics";
@@ -35,6 +36,7 @@ const samples = [
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
   ...certificateMetrics.samples({ certificates: () => [{ service: "front", ...certificate }] }),
+  ...backupMetrics.samples(control as never),
   ...jobMetrics.samples(jobs),
   ...scaleMetrics.samples({ scaledServices: () => [scaled] } as never),
   ...volumeMetrics.samples({ volumes: () => [volume] } as never),
@@ -52,6 +54,7 @@ async function exposed(): Promise<string> {
       ...metricDefinitions,
       problemMetric,
       ...certificateMetrics.definitions,
+      ...backupMetrics.definitions,
       ...jobMetrics.definitions,
       ...scaleMetrics.definitions,
       ...volumeMetrics.definitions,

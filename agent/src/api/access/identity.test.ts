@@ -70,5 +70,7 @@ test("every command that changes something has words for the activity log", () =
   const onlyWaits = ["prepareChange"];
   // A deploy repeats these many times, so the framework notes only the image that is stored at last.
   const uploads = ["putImage", "putPiece"];
-  expect(silent).toEqual([...onlyWaits, ...uploads]);
+  // The log has the first piece of a download, and the restore itself.
+  const backups = ["download", "upload", "planRestore"];
+  expect(silent).toEqual([...onlyWaits, ...uploads, ...backups]);
 });

@@ -52,6 +52,7 @@ export class BackupsFramework implements Framework<BackupsCommands> {
       backups: () => copies.list(),
       backUp: () =>
         this.turn.run(() => orRefusal(`node ${world.self} made no backup`, copies.save("manual"))),
+      beginDownload: (id) => this.commands.download(id, 0),
       download: (file, offset) => orRefusal(`${file} cannot be read`, this.download(file, offset)),
       putRepository: (...asked) => this.turn.run(() => this.repository.put(...asked)),
       deleteRepository: () => this.turn.run(() => this.repository.remove()),

@@ -9,6 +9,7 @@ import {
 import type { StandingProblem } from "../../contract/index";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
+import { backupIdPattern } from "../../model/backup/backup";
 import { everyRole } from "../../model/principal";
 import type { UploadedPiece } from "../../ports/backups";
 import type { BuiltInFramework, FrameworkRoute } from "../../ports/framework";
@@ -18,6 +19,8 @@ export interface BackupsCommands {
   backup(): contract.BackupView;
   backups(): Promise<contract.KeptBackupView[]>;
   backUp(): Promise<contract.NewBackupView>;
+  /** The first piece of a backup. It is a command of its own, so that the log names who took the secrets. */
+  beginDownload(id: string): Promise<contract.DownloadView>;
   download(file: string, offset: number): Promise<contract.DownloadView>;
   /** `digest`: as `FrameworkRequest.digest`. */
   putRepository(
@@ -51,6 +54,7 @@ export const rules: BuiltInFramework<BackupsCommands>["rules"] = {
   backups: reading,
   backupProblems: { ...reading, unseen: () => [] },
   backUp: operating("back the cluster up", "backed the cluster up"),
+  beginDownload: operating("download the cluster's backups", "downloaded a backup of the cluster"),
   download: operating("download the cluster's backups"),
   putRepository: operating("set the cluster's repository", "set the cluster's repository"),
   deleteRepository: operating(
@@ -72,6 +76,7 @@ export const routes: readonly FrameworkRoute<BackupsCommands>[] = [
   serve(api.backUp, (backups) => backups.backUp()),
   serve(api.downloadBackup, (backups, request) => {
     const { file, offset } = request.query(downloadSchema);
+    if (offset === 0 && backupIdPattern.test(file)) return backups.beginDownload(file);
     return backups.download(file, offset);
   }),
   serve(api.putRepository, (backups, request) =>
