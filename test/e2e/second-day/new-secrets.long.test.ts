@@ -253,3 +253,19 @@ it("refuses while a node is dead, and takes that node back after its boot", asyn
   await eventually("the node's return", has("alive"));
   await eventually("its Consul", async () => (await statusesAt("h4", before)).join() === "200,200");
 });
+
+it("goes on without a voter that dies half-way, and gives it the new secrets after its boot", async () => {
+  const before = await configOf("h1");
+  write(4, "again");
+  await deployHalfWay("SIGINT");
+  const tokens = (await Promise.all(voters.map(configOf))).map(({ token }) => token);
+  const victim = voters[tokens.lastIndexOf(before.token)] ?? "";
+  await lab.host(victim).kill();
+  expect((await startDeploy().ended).text).toContain(`These nodes are not alive: ${victim}.`);
+  await eventually("a refusal", async () => (await statusesAt("h4", before)).join() === "401,403");
+  await lab.boot(victim);
+  expectDone(await startDeploy().ended);
+  expectDone(await project.plan());
+  expect(await statusesAt(victim, await configOf("h4"))).toEqual([200, 200]);
+  expect(await statusesAt(victim, before)).toEqual([401, 403]);
+});
