@@ -161,7 +161,7 @@ export const lanMembership: MembershipOptions = {
   deadRetentionMs: 600_000,
   stallToleranceMs: 150,
   deafHoldMs: 45_000,
-  pauseMs: 10_000,
+  pauseMs: 20_000,
   leaveFanout: 16,
   maxMembers: 5000,
   maxStateAnswers: 16,
@@ -202,7 +202,7 @@ const wanMembership: MembershipOptions = {
   deadRetentionMs: 3_600_000,
   stallToleranceMs: 500,
   deafHoldMs: 180_000,
-  pauseMs: 20_000,
+  pauseMs: 30_000,
 };
 
 export const membershipPresets = {

@@ -47,7 +47,13 @@ export type KernelEvent =
       readonly reserved?: NodeReserved | undefined;
     }
   | { readonly kind: "detached"; readonly node: string }
-  | { readonly kind: "member"; readonly node: string; readonly status: MemberStatus }
+  | {
+      readonly kind: "member";
+      readonly node: string;
+      readonly status: MemberStatus;
+      /** The agent has announced its restart. */
+      readonly pausing?: boolean | undefined;
+    }
   | {
       readonly kind: "status";
       readonly node: string;

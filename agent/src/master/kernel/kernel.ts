@@ -256,7 +256,7 @@ export class Kernel {
         nodes.detach(state, event.node);
         return;
       case "member":
-        nodes.changeMember(state, event.node, event.status);
+        nodes.changeMember(state, event.node, event.status, event.pausing);
         return;
       case "status":
         tasks.takeReport(state, event.node, event);

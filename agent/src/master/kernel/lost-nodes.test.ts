@@ -1,6 +1,6 @@
 import { KernelBench } from "../../../test/benches/kernel-bench";
 import { taskSpec } from "../../../test/samples/specs";
-import { nextAttachMs, streamlessMostMs, streamlessMs } from "./nodes";
+import { nextAttachMs, restartMs, streamlessMostMs, streamlessMs } from "./nodes";
 import { recoveryMs } from "./recovery";
 import { returnMs } from "./state";
 
@@ -42,6 +42,20 @@ describe("an agent that the mesh sees but that has no stream to the master", () 
     bench.feed({ kind: "detached", node: "n1" });
     expect(bench.pass(streamlessMs - 1).take()).toEqual([]);
     expect(bench.pass(1).take()).toContain("failure n1");
+  });
+
+  it("has 30 s after it announced a restart, but only that once", () => {
+    const bench = detached().feed({ kind: "member", node: "n1", status: "suspect", pausing: true });
+    expect(
+      bench
+        .member("n1", "alive")
+        .pass(restartMs - 1)
+        .take(),
+    ).toEqual([]);
+    expect(bench.pass(1).take()).toContain("failure n1");
+    const back = detached().feed({ kind: "member", node: "n1", status: "alive", pausing: true });
+    back.attach("n1", [running]).feed({ kind: "detached", node: "n1" });
+    expect(back.pass(streamlessMs).take()).toContain("failure n1");
   });
 
   it("may wait for its turn while others return, for 75 s at most", () => {

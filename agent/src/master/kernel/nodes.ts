@@ -26,6 +26,11 @@ const defaultDrainMs = 30_000;
  */
 export const streamlessMs = 6000;
 /**
+ * The same after an announced restart. A new agent may have to restart its Consul and adopt its
+ * containers before it attaches, and those keep serving meanwhile.
+ */
+export const restartMs = 30_000;
+/**
  * The upper bound while other agents are returning. When all streams break at once, the 5000 agents
  * of a mesh need half of this. Same value as in Mesos (5 pings, one every 15 s).
  */
@@ -148,7 +153,7 @@ function countAsAttached(state: KernelState, node: KernelNode): void {
   node.attached = true;
   state.attachedLastMs = state.at.nowMs;
   node.attachedAtMs ??= state.at.wallMs;
-  node.lostAtMs = undefined;
+  node.lostAtMs = node.restartsUntilMs = undefined;
 }
 
 /**
@@ -171,12 +176,19 @@ export function detach(state: KernelState, name: string): void {
   if (status === "left") removeLeftNode(state, name);
 }
 
-export function changeMember(state: KernelState, name: string, status: MemberStatus): void {
+export function changeMember(
+  state: KernelState,
+  name: string,
+  status: MemberStatus,
+  pausing?: boolean,
+): void {
   const before = state.members.get(name);
   state.members.set(name, status);
   updateAvailability(state, name);
   const node = state.nodes.get(name);
-  if (!node || before === status) return;
+  if (!node) return;
+  if (pausing) node.restartsUntilMs ??= state.at.nowMs + restartMs;
+  if (before === status) return;
   if (status === "left" || status === "dead") {
     rescindOffersOf(state, name);
     if (node.attached) return;
@@ -333,7 +345,8 @@ export function loseOverdue(state: KernelState): void {
   state.nextLossMs = Infinity;
   for (const [name, node] of state.nodes) {
     if (node.lostAtMs === undefined) continue;
-    if (node.lostAtMs <= state.at.nowMs) node.lostAtMs = latestAttachMs(state, name);
+    if (node.lostAtMs <= state.at.nowMs)
+      node.lostAtMs = Math.max(latestAttachMs(state, name), node.restartsUntilMs ?? -Infinity);
     if (node.lostAtMs <= state.at.nowMs) lose(state, name);
     else state.nextLossMs = Math.min(state.nextLossMs, node.lostAtMs);
   }

@@ -38,6 +38,8 @@ export interface KernelNode {
    * frameworks already know of the loss.
    */
   lostAtMs: number | undefined;
+  /** The agent has announced its restart, and is awaited until then. */
+  restartsUntilMs?: number | undefined;
   /**
    * When the remaining tasks are killed. undefined: the node is not draining, or they have been
    * killed.

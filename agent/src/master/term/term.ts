@@ -204,7 +204,7 @@ export class Term {
     if (status === "alive") this.sweeper.spare(record.name);
     const news = this.memberNews.of(member);
     if (news) this.note(news);
-    this.dispatch({ kind: "member", node: record.name, status });
+    this.dispatch({ kind: "member", node: record.name, status, pausing: record.pausing });
   }
 
   agentSaid(connection: AgentConnection, message: AgentMessage): void {
