@@ -39,3 +39,19 @@ describe("the death of a host ends no task elsewhere", () => {
     });
   });
 });
+
+it("announced restarts of 15 s, also of the master, replace no task", async () => {
+  await eachCluster(5, { nodes: 4 }, async (world) => {
+    await served(world, web);
+    await world.advance(watchedMs);
+    const names = [...world.running()];
+    const before = tasksOf(world, ...names);
+    for (const name of [masterOf(world), "n4"]) {
+      world.killAgent(name, "SIGTERM");
+      await world.advance(15_000);
+      world.startAgent(name);
+      await world.advance(watchedMs);
+    }
+    expect(tasksOf(world, ...names)).toEqual(before);
+  });
+});

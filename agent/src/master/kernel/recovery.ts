@@ -31,5 +31,13 @@ export function endWhenComplete(state: KernelState): void {
   // Members count, not only admitted nodes: a new cluster has no admitted nodes, and the first node
   // to attach would receive everything.
   const allBack = state.desiredKnown && state.missing.size === 0;
+  if (state.recoverUntilMs <= state.at.nowMs) state.recoverUntilMs = lastRestartMs(state);
   if (allBack || state.recoverUntilMs <= state.at.nowMs) state.recoverUntilMs = undefined;
+}
+
+/** The tasks of a restarting agent still run, and frameworks would launch them again. */
+function lastRestartMs({ missing, nodes: known }: KernelState): number {
+  return Math.max(
+    ...[...missing.keys()].map((name) => known.get(name)?.restartsUntilMs ?? -Infinity),
+  );
 }

@@ -137,6 +137,9 @@ export class Term {
         one.event ? builtInInfo(name) : [],
       ),
     });
+    for (const { record, status } of this.world.members())
+      if (record.pausing)
+        this.dispatch({ kind: "member", node: record.name, status, pausing: true });
     // An empty copy says nothing. No desired state is better than one without services.
     if (this.writer.desired.term > 0) this.tellDesired();
     this.writer.start();
