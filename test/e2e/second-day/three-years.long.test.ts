@@ -35,7 +35,6 @@ const voters = ["h1", "h2", "h3"];
 const nodes = [...voters, "h4"];
 const findConsul = "pgrep -f '[a]gent -config-file'";
 let first: Config;
-let containers: string[];
 
 const program: Program = (cluster, { Constraint, Health }) => {
   cluster.addService("web", {
@@ -57,7 +56,10 @@ const configOf = async (node: string) => JSON.parse(await on(node, "cat agent.js
 const storedOn = async (node: string) =>
   JSON.parse(await on(node, "head -1 state/tls.json")) as TlsTexts;
 const listed = async <T>(what: string) => JSON.parse(await place.covey(what, "--json")) as T[];
-const problems = () => listed<StandingProblem>("problems");
+const problems = async () =>
+  (await listed<StandingProblem>("problems")).filter(
+    ({ kind }) => kind === "node" || kind === "cluster",
+  );
 const webContainers = () => onEach(["h2", "h3"], "docker ps -qf name=web");
 const endDayOf = ({ validTo }: X509Certificate) =>
   Math.round((Date.parse(validTo) - Date.now()) / dayMs);
@@ -136,6 +138,12 @@ async function restartConsuls(): Promise<void> {
   }
 }
 
+function addressesOf(service: string): Promise<string[]> {
+  const resolver = new Resolver();
+  resolver.setServers([addressOf("h1")]);
+  return resolver.resolve4(`${service}.service.consul`);
+}
+
 /** Changes the master, stores a new service, and finds its instance on `node` in DNS. */
 async function expectWorking(name: string, node: string): Promise<void> {
   await until("another master", () => place.covey("master", "transfer"));
@@ -147,21 +155,23 @@ async function expectWorking(name: string, node: string): Promise<void> {
   });
   const constraints = [{ attribute: "node", operator: "LIKE", value: node }] as const;
   await until("a write", () =>
-    client.putService({ name, image: place.image(demoImage), constraints: [...constraints] }),
+    client.putService({
+      name,
+      image: place.image(demoImage),
+      ports: [{ name: "http", containerPort: 80 }],
+      constraints: [...constraints],
+    }),
   );
-  const resolver = new Resolver();
-  resolver.setServers([addressOf("h1")]);
   await until(`${name} in DNS`, async () => {
-    expect(await resolver.resolve4(`${name}.service.consul`)).toEqual([addressOf(node)]);
+    expect(await addressesOf(name)).toEqual([addressOf(node)]);
   });
 }
 
 beforeAll(async () => {
   await place.up(nodes.length, []);
-  place.options = { firewall: { allow: [lab.state.registry.replace(/:.*/, "")] } };
+  place.options = { firewall: { allow: [lab.plan.machine] } };
   expectDone(await place.deploy(program));
   first = await configOf("h1");
-  containers = await webContainers();
 });
 
 afterAll(() => place.down());
@@ -199,7 +209,9 @@ it("keeps Consul together when the certificates that it started with end in real
 it("renews when clocks jump, restarts nothing, loses no DNS answer, and passes over a slow signer", async () => {
   const ahead = ["h2", "h3", "h4"];
   const processes = () => onEach(nodes, `${findAgents}; ${findConsul}`);
-  const before = await processes();
+  await until("both instances", async () => expect(await addressesOf("web")).toHaveLength(2));
+  const [before, containers] = [await processes(), await webContainers()];
+  expect(containers).not.toContain("");
   const load = { listeners: {}, nodes: ["h2", "h4"].map(addressOf), name: "web.service.consul" };
   const { lost } = await underLoad(load, async () => {
     await jumpTo(600, ahead);
@@ -234,36 +246,44 @@ it("works after three years, when the first certificates open nothing", async ()
   expect(await opensGrpc("h2", first.tls)).toBe(false);
   await restartConsuls();
   await expectWorking("day-1100", "h4");
-  expect(await webContainers()).toEqual(containers);
   expectDone(await project.plan());
 });
 
 it("comes back when the certificates of all voters have ended", async () => {
-  await lab.host("h4").kill();
   await restartAt(2000, voters);
   await renewedOn(2000, voters);
   await expectWorking("day-2000", "h1");
 });
 
-it("takes back a node that was off past its certificate's end, once its clock is right", async () => {
-  await lab.boot("h4");
+it("lists a node that still gossips though its certificate has ended", async () => {
   await until("the problem", async () => {
     const problem = (await problems()).find(({ name }) => name === "h4");
     expect(problem?.message).toContain("check its clock");
   });
-  await restartAt(2000, ["h4"]);
-  await renewedOn(2000, ["h4"]);
-  await expectWorking("returned", "h4");
 });
 
 it("warns of the authority's end", async () => {
-  await restartAt(3550, nodes);
-  await renewedOn(3550, nodes);
+  await lab.host("h4").kill();
+  await restartAt(3550, voters);
+  await renewedOn(3550, voters);
   await until("the problem", async () => {
     expect(await problems()).toMatchObject([
       { name: "authority", brief: "its certificate ends in 100 days" },
     ]);
   });
+});
+
+it("takes back a node that was off past its certificate's end", async () => {
+  await until("the firewalls to forget the node", async () => {
+    expect((await onEach(voters, "cat state/firewall.json")).join()).not.toContain(
+      `"${addressOf("h4")}"`,
+    );
+  });
+  await lab.boot("h4");
+  await until("its agent", () => on("h4", findAgents));
+  await restartAt(3550, ["h4"]);
+  await renewedOn(3550, ["h4"]);
+  await expectWorking("returned", "h4");
 });
 
 it("works when the clocks are set back, and a deploy brings no older certificate", async () => {

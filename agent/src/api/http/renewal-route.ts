@@ -3,7 +3,7 @@
  * are open to a node whose certificate has ended.
  */
 import { json } from "node:stream/consumers";
-import type { TLSSocket } from "node:tls";
+import { TLSSocket } from "node:tls";
 import { renewalSchema } from "../../contract/requests";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -21,7 +21,9 @@ export function renewalRoute(sign: SignRenewal | undefined): AgentRoute {
   return {
     ...serve(api.signRenewal, async (_agent, request) => {
       const { publicKey } = parseBody(renewalSchema, request, "the renewal");
-      const certificate = (request.raw.socket as TLSSocket).getPeerX509Certificate()?.toString();
+      const { socket } = request.raw;
+      const certificate =
+        socket instanceof TLSSocket ? socket.getPeerX509Certificate()?.toString() : undefined;
       if (certificate === undefined)
         throw refusals.stranger("a renewal needs the node's present certificate in the handshake");
       if (!sign)

@@ -61,7 +61,7 @@ export class Renewal {
       const isUrgent = this.ends.nodeMs - clock.wallMs() < dayMs;
       const againInMs = backOffMs(isUrgent ? urgent : patient, this.failed++);
       log.warn("cannot renew the node's certificate", {
-        ends: dateOf(this.ends.nodeMs),
+        daysLeft: this.daysUntil(this.ends.nodeMs),
         reason: errorMessage(error),
         againInMs,
       });
@@ -81,7 +81,7 @@ export class Renewal {
         const renewed = await this.world.certificate.renewAt(host);
         if (!this.isDue(renewed.endsAtMs)) return renewed;
         reasons.push(
-          `${host}: it signs only until ${dateOf(renewed.endsAtMs)}, so its clock or this node's is wrong`,
+          `${host}: what it signs ends in ${this.daysUntil(renewed.endsAtMs)} days, so its clock or this node's is wrong`,
         );
       } catch (error) {
         reasons.push(`${host}: ${errorMessage(error)}`);
@@ -92,11 +92,13 @@ export class Renewal {
   private report(ends: CertificateEnds): void {
     if (ends.nodeMs === this.ends.nodeMs && ends.authorityMs === this.ends.authorityMs) return;
     this.ends = ends;
-    this.world.log.info("the node has a new certificate", { ends: dateOf(ends.nodeMs) });
+    this.world.log.info("the node has a new certificate", {
+      daysLeft: this.daysUntil(ends.nodeMs),
+    });
     this.world.changed();
   }
-}
 
-function dateOf(atMs: number): string {
-  return new Date(atMs).toISOString().slice(0, 10);
+  private daysUntil(atMs: number): number {
+    return Math.ceil((atMs - this.world.clock.wallMs()) / dayMs);
+  }
 }
