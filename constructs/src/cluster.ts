@@ -15,6 +15,7 @@ import type { LoadBalancerProps } from "./load-balancer";
 import { checkedName } from "./names";
 import { Node } from "./node";
 import type { Firewall, NodeOptions } from "./node";
+import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
 import { declareProvider } from "./provider";
@@ -82,6 +83,12 @@ export interface ClusterProps {
    */
   readonly commandImage?: string;
   /**
+   * Who hears of each standing problem and of its end: the URL of a webhook of Slack, Discord, Teams
+   * or your own, or of a topic of ntfy. An object takes several, and a heartbeat.
+   * @default nobody
+   */
+  readonly notify?: string | Notify;
+  /**
    * A Consul that you run yourself.
    * @default the agents run Consul themselves, with a server on each voter
    */
@@ -117,6 +124,7 @@ export class Cluster extends Construct {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
+  private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly firewall: Firewall | undefined;
   private readonly isNetworkTrusted: boolean;
   private readonly allNodes: Node[] = [];
@@ -153,6 +161,7 @@ export class Cluster extends Construct {
       readable(`cluster '${this.name}'`, cluster),
     );
     if (props.backup) declareBackup(this, this.resource, props.backup);
+    if (props.notify !== undefined) this.notify = declareNotify(this, props.notify);
     this.node.addValidation({ validate: () => this.missingVoters() });
   }
 
@@ -205,6 +214,8 @@ export class Cluster extends Construct {
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
       for (const voter of this.allNodes.slice(0, this.voters)) dependOn(node.resource, voter);
     this.allNodes.push(node);
+    // Alerts end before a destroy removes the first node.
+    if (this.notify) dependOn(this.notify, node);
     for (const one of this.afterNodes()) one.dependOn(node);
     for (const { resource } of this.images.values()) dependOn(resource, node);
     return node;

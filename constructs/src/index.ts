@@ -33,6 +33,7 @@ export type { Https, LoadBalancerProps, Stats } from "./load-balancer";
 export type { Firewall } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
+export type { Notify, Receiver } from "./notify";
 export { Role } from "./role";
 export type { RoleAmounts, RoleProps } from "./role";
 export { Schedule } from "./schedule";

@@ -193,6 +193,7 @@ describe("whatever Terraform knows only later", () => {
       datacenter: "dc2",
       mesh: "lan",
       secretsVersion: 2,
+      notify: "https://ntfy.sh/prod",
       commandImage: "sh",
       consul,
       firewall: { allow: ["10.1.0.0/16"] },

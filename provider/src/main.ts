@@ -17,6 +17,7 @@ import {
   jobResource,
   loadBalancerResource,
   nodeResource,
+  notifyResource,
   roleResource,
   frameworkResource,
   serviceResource,
@@ -80,6 +81,7 @@ export const provider = withProviderData<ProviderData>().provider({
     imageResource,
     loadBalancerResource,
     roleResource,
+    notifyResource,
     frameworkResource,
   ].map((resource) => (recovery ? recovering(resource, recovery) : resource)),
 });

@@ -38,6 +38,13 @@ export const subjects: readonly Subject[] = [
     sources: agent("node/renewal/ adapters/tls/ x509/ wiring/renewal.ts adapters/consul/process/"),
     tests: "three-years",
   },
+  {
+    sources: [
+      ...agent("frameworks/alerts/ master/problems/ adapters/system/notifier.ts"),
+      ...provider("resources/notify/"),
+    ],
+    tests: "alerts ntfy",
+  },
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),

@@ -26,6 +26,8 @@ export interface LabClusterOptions {
   readonly firewall?: ClusterProps["firewall"];
   /** @default none */
   readonly backup?: ClusterProps["backup"];
+  /** @default none */
+  readonly notify?: ClusterProps["notify"];
   /** The attributes of the node on the host of this name. @default none */
   readonly attributes?: (host: string) => Readonly<Record<string, string>>;
 }
@@ -83,6 +85,7 @@ export class LabCluster {
       voters,
       mesh: "lan",
       ...(this.options.backup && { backup: this.options.backup }),
+      ...(this.options.notify !== undefined && { notify: this.options.notify }),
       ...(firewall && { firewall }),
     });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;

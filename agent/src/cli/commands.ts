@@ -19,6 +19,7 @@ import { registerJobs } from "./jobs/jobs";
 import { registerRun } from "./jobs/run";
 import { processWorkbench, type Workbench } from "./init/workbench";
 import { registerKeys } from "./keys";
+import { registerNotify } from "./notify";
 import type { Question } from "./question";
 import { registerMesosDoor } from "./mesos-door";
 import { registerPrincipals } from "./principals";
@@ -94,6 +95,7 @@ export function registerCommands(
   registerFrameworks(add, inquire);
   registerPrincipals(add("principals", "list the principals and their rights"), inquire);
   registerVoters(add("voters", "list the voters, which elect the master"), inquire);
+  registerNotify(add("notify", "list the receivers of alerts"), inquire);
   registerKeys(
     add("keys", "list which node has which keys of the mesh, but not the keys"),
     inquire,

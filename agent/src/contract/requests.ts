@@ -16,6 +16,7 @@ export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, runRequestSchema } from "./job";
 export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
+export { notifySchema } from "./notify";
 export { principalSchema } from "./principal";
 export { rollbackSchema, serviceSchema } from "./service";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";

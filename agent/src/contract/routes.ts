@@ -11,6 +11,7 @@ import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
 import type { SecretsView } from "./new-secrets";
+import type { NotifyView } from "./notify";
 import type { OffersView } from "./offers";
 import { get, post, put, remove } from "./route";
 import type { ServiceVersionView, ServiceView } from "./service";
@@ -74,6 +75,14 @@ export const api = {
   reportExec: post("/v1/activity/exec", { body: "execReportSchema" }).answers(),
   /** The state of the cluster, and then its changes. */
   events: get("/v1/events", { ...events, query: "serviceFilterSchema" }).answers(),
+
+  /** The receivers of alerts, without their URLs. */
+  notify: get("/v1/notify").answers<NotifyView>(),
+  /** Replaces the receivers of alerts and the heartbeat. */
+  putNotify: put("/v1/notify", { body: "notifySchema" }).answers<NotifyView>(),
+  deleteNotify: remove("/v1/notify").answers(),
+  /** Sends a test to each URL, and answers with the refusals. */
+  testNotify: post("/v1/notify/test", once).answers<NotifyView>(),
 
   nodes: get("/v1/nodes").answers<views.NodeView[]>(),
   node: get("/v1/nodes/:name").answers<views.NodeView>(),

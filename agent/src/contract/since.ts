@@ -1,6 +1,7 @@
 import type { Field, Fields } from "../model/definition/field";
 import { isOlder } from "../model/node/version-order";
 import { jobFields } from "../model/job";
+import { notifyFields } from "../model/notify";
 import { serviceFields } from "../model/service";
 import { recordFields } from "../model/volume/record";
 
@@ -20,6 +21,7 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "services.ports[].front": "0.3.0",
   "services.container.network=none": "0.3.0",
   "principals.sealedToken": "0.3.0",
+  ...definedSince("alerts", notifyFields),
   ...definedSince("jobs", jobFields),
   "jobs.container.network=none": "0.3.0",
   ...definedSince("volumes", recordFields),

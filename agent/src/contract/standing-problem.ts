@@ -1,6 +1,7 @@
 /** `GET /v1/problems` (master): a fault that lasts until somebody or something mends it. */
 export interface StandingProblem {
-  readonly kind: "cluster" | "store" | "node" | "volume" | "image" | "service" | "job" | "backup";
+  readonly kind:
+    "cluster" | "store" | "node" | "volume" | "image" | "service" | "job" | "backup" | "receiver";
   readonly name: string;
   /** The volume's member, where the fault concerns only one. */
   readonly member?: number | undefined;

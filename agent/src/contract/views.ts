@@ -152,6 +152,8 @@ export interface NodeView {
   /** An operator has declared the node gone, and it has not been admitted again. */
   readonly gone: boolean;
   readonly unhealthy: string | undefined;
+  /** The use of the fuller one of the agent's and Docker's disks. undefined: it is below 90 %. */
+  readonly fullDiskPercent?: number | undefined;
   /**
    * These five are undefined until the node's agent has attached to this master, because only the
    * agent knows them.

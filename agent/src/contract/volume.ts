@@ -76,4 +76,6 @@ export interface VolumeView {
   readonly lastBackupMs: number | undefined;
   /** undefined: no backup has failed since then. */
   readonly backupError: string | undefined;
+  /** Two times of the schedule, and at least an hour, have passed without a backup. */
+  readonly isBackupOld?: true;
 }

@@ -6,6 +6,9 @@ import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/fram
 import type { Resolver } from "../ports/resolver";
 import type { AskMember, OrderVolume } from "../ports/volumes";
 import { BackupsFramework, backupsFramework } from "./backups/backups";
+import { AlertsFramework } from "./alerts/alerts";
+import { alertsFramework } from "./alerts/commands";
+import type { AlertsWorld } from "./alerts/watch";
 import { CertificatesFramework, certificatesFramework } from "./certificates/certificates";
 import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/images";
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
@@ -17,6 +20,7 @@ import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 export const builtInFrameworks: readonly BuiltInFramework[] = [
   servicesFramework,
   certificatesFramework,
+  alertsFramework,
   jobsFramework,
   volumesFramework,
   imagesFramework,
@@ -28,6 +32,7 @@ export interface FrameworkAdapters {
   readonly catalog: Catalog;
   readonly authority: Authority;
   readonly resolver: Resolver;
+  readonly alerts: AlertsWorld;
   readonly orderVolume: OrderVolume;
   readonly askMember: AskMember;
   readonly images: ImagesWorld;
@@ -74,6 +79,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],
       [volumesFramework.name, volumes],
+      [alertsFramework.name, new AlertsFramework(hostOf(alertsFramework.name), adapters.alerts)],
       [certificatesFramework.name, certificates],
       [imagesFramework.name, images],
       [backupsFramework.name, backups],

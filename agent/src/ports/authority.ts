@@ -4,6 +4,8 @@ export interface Authority {
   newKey(): Promise<string>;
   /** The thumbprint of an account's key (RFC 8555, 8.1), which is public. */
   thumbprint(accountKey: string): string;
+  /** When the first certificate in the PEM text expires, in calendar time. undefined: it has none. */
+  expiryOf(pem: string): number | undefined;
   /**
    * Gets a certificate. The authority checks each domain by HTTP (`http-01`), and whoever serves the
    * domain must answer. Rejects with AuthorityError.

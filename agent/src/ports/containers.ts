@@ -53,7 +53,9 @@ export interface Stock {
   /** The requested images that still exist. */
   readonly images: readonly HeldImage[];
   /** The fuller of the disks that the engine uses. undefined: the agent cannot see them. */
-  readonly disk: { readonly usedBytes: number; readonly totalBytes: number } | undefined;
+  readonly disk:
+    | { readonly usedBytes: number; readonly totalBytes: number; readonly usedPercent?: number }
+    | undefined;
 }
 
 interface HeldImage extends PulledImage {

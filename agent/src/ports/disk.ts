@@ -13,4 +13,6 @@ export interface Disk {
    * Throws if that fails.
    */
   write(name: string, value: unknown): void;
+  /** How full the file system is. Absent: it has no size. */
+  usedPercent?(): Promise<number>;
 }

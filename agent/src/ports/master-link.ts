@@ -17,11 +17,12 @@ export type AgentMessage =
       readonly status: TaskStatus;
       readonly spec: TaskSpec;
     }
-  /** The node became unhealthy, or healthy again, or has a new certificate. */
+  /** The node became unhealthy, or healthy again, or has a new certificate or a full disk. */
   | {
       readonly kind: "health";
       readonly unhealthy: string | undefined;
       readonly certificateEnds?: NodeInfo["certificateEnds"];
+      readonly fullDiskPercent?: number | undefined;
     }
   /**
    * Ended tasks whose logs are still on the node. A new master, which does not know them, learns

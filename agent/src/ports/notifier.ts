@@ -11,3 +11,13 @@ export interface Notifier {
    */
   read(url: string, headers?: Readonly<Record<string, string>>): Promise<string>;
 }
+
+/** A refusal with `Retry-After`. */
+export class ThrottledError extends Error {
+  constructor(
+    message: string,
+    readonly retryAfterMs: number,
+  ) {
+    super(message);
+  }
+}

@@ -110,9 +110,14 @@ export class Attachment {
 
   /** Sends the health and the certificate's end, if they differ from those in the last `attach`. */
   tellChanges(): void {
-    const { unhealthy, certificateEnds } = this.source.info();
-    if (unhealthy !== this.told?.unhealthy || certificateEnds !== this.told?.certificateEnds)
-      this.send({ kind: "health", unhealthy, certificateEnds });
+    const { unhealthy, certificateEnds, fullDiskPercent } = this.source.info();
+    // An `attach` does not carry the disk.
+    if (
+      unhealthy !== this.told?.unhealthy ||
+      certificateEnds !== this.told?.certificateEnds ||
+      fullDiskPercent !== undefined
+    )
+      this.send({ kind: "health", unhealthy, certificateEnds, fullDiskPercent });
   }
 
   private disconnect(): void {

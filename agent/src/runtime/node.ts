@@ -220,6 +220,7 @@ export class CoveyNode {
     return nodeInfoOf(this.options, {
       voter: this.voterRole.election.isVoter,
       unhealthy: this.departing ? leavingReason : this.worker.unhealthy,
+      fullDiskPercent: this.worker.fullDiskPercent,
       certificateEnds: this.options.certificateEnds?.(),
       startedAtMs,
     });

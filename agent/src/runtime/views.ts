@@ -10,7 +10,10 @@ export function nodeInfoOf(
   options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform" | "ownPorts"> & {
     readonly record: MemberRecord;
   },
-  state: Pick<NodeInfo, "voter" | "unhealthy" | "startedAtMs" | "certificateEnds">,
+  state: Pick<
+    NodeInfo,
+    "voter" | "unhealthy" | "fullDiskPercent" | "startedAtMs" | "certificateEnds"
+  >,
 ): NodeInfo {
   const { record, resources, reserved, attributes, platform, ownPorts } = options;
   const { name, version } = record;

@@ -67,6 +67,7 @@ import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
 import { NodeBackups } from "./backups";
+import { alertsOf } from "./alerts";
 import { closePorts } from "./firewall";
 import { linksOf, rulesOfTasks } from "./links";
 import { keepHistory } from "./history";
@@ -174,7 +175,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   };
   const made = { disk, transport, containers, gate: grpc.gate, images, backups, ...volumes };
   const node: CoveyNode = new CoveyNode(
-    worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }),
+    worldOf(config, log, { ...made, firewall: rulesOfTasks(firewall, links) }, control),
     {
       ...nodeOptions(config, hash),
       reported: (report) => [history, backups].forEach((one) => one.heard(report)),
@@ -218,6 +219,7 @@ function worldOf(
   made: Pick<NodeWorld, "disk" | "transport" | "containers" | "gate" | "firewall"> &
     Pick<FrameworkAdapters, "images" | "backups"> &
     VolumeParts,
+  control: () => Control,
 ): NodeWorld {
   const catalog = createConsulCatalog(accessToConsul(config));
   const resolver = systemResolver;
@@ -241,6 +243,7 @@ function worldOf(
       images,
       backups,
       authority: acmeAuthority,
+      alerts: alertsOf(config.cluster, control, log),
     }),
   };
 }

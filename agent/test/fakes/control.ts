@@ -239,6 +239,14 @@ class FakeWatch extends FakeSharing {
     return [];
   }
 
+  receiverProblems(): StandingProblem[] {
+    return [];
+  }
+
+  certificateProblems(): StandingProblem[] {
+    return [];
+  }
+
   imageProblems(): StandingProblem[] {
     return [];
   }

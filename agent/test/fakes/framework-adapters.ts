@@ -5,7 +5,14 @@ const absent = (): Promise<never> => Promise.reject(new Error("this test has no 
 
 /** For masters that get no certificates and keep no volumes. */
 export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
-  authority: { newKey: absent, thumbprint: () => "", order: absent, renewalWindow: absent },
+  authority: {
+    newKey: absent,
+    thumbprint: () => "",
+    expiryOf: () => undefined,
+    order: absent,
+    renewalWindow: absent,
+  },
+  alerts: { cluster: "test", problems: () => undefined },
   resolver: { resolve: absent },
   orderVolume: absent,
   askMember: absent,

@@ -30,6 +30,10 @@ export class ScriptedAuthority implements Authority {
     return Promise.resolve(`PRIVATE KEY ${++this.keys}\n`);
   }
 
+  expiryOf(): undefined {
+    return undefined;
+  }
+
   thumbprint(accountKey: string): string {
     return `thumbprint-${accountKey.trim().split(" ").at(-1) ?? ""}`;
   }

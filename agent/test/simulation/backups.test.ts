@@ -1,5 +1,6 @@
 /** Which member a backup reads, and what its container is told. Real restic has a test of its own. */
 import { jobSchema, type RunView, toJobSpec, type VolumeInput } from "../../src/contract/index";
+import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import type { TaskSpec } from "../../src/model/task/task";
 import { runVariables } from "../../src/model/volume/run-variables";
 import { mounting, VolumeCluster } from "./volume-cluster";
@@ -53,6 +54,20 @@ async function lose(node: string): Promise<void> {
   cluster.world.powerOff(node);
   await cluster.pass(30_000);
 }
+
+it("an old backup is a standing problem, although no run has failed", async () => {
+  await deploy({ backup: { ...backup, schedule: "*/10 * * * *" } });
+  await run("backup-data");
+  await cluster.world.settled(cluster.jobs.pauseJob("backup-data"));
+  const problems = () => cluster.volumes.volumes().flatMap(volumeProblems);
+  const jump = (ms: number) => cluster.world.machines.forEach(({ time }) => time.jump(ms));
+  jump(3_500_000);
+  expect(problems()).toEqual([]);
+  jump(200_000);
+  expect(problems()).toMatchObject([{ cause: "backup-old" }]);
+  await cluster.world.settled(cluster.jobs.resumeJob("backup-data"));
+  await cluster.until("a new backup", () => problems().length === 0);
+});
 
 describe("a volume with members", () => {
   it("is backed up from another member when the node of member 0 is away", async () => {

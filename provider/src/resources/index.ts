@@ -17,6 +17,7 @@ export type { AgentBundle, ProviderData } from "./provider-data";
 export { recovering } from "./recovery/recovering";
 export { RecoveryFiles } from "./recovery/recovery-files";
 export { findState } from "./recovery/state-files";
+export { notifyResource } from "./notify/notify";
 export { roleResource } from "./role/role";
 export { serviceResource } from "./service/service";
 export { volumeResource } from "./volume/volume";

@@ -8,6 +8,7 @@ import type { KeyPair } from "../../src/connection";
 import { authority, token } from "./driver";
 import { FakeJobs } from "./fake-jobs";
 import { FakePrincipals } from "./fake-principals";
+import { FakeNotify } from "./fake-notify";
 import { FakeRoles } from "./fake-roles";
 import { shownProvision } from "./shown-provision";
 import type { Provision } from "./shown-provision";
@@ -19,6 +20,7 @@ export class FakeCluster {
   readonly services = new Map<string, Json>();
   /** Settings of roles, as they were put. */
   readonly roles = new Map<string, Json>();
+  readonly #fakeNotify = new FakeNotify();
   readonly #fakeRoles = new FakeRoles(this.roles);
   /** As they were put. */
   readonly jobs = new Map<string, JobInput>();
@@ -86,6 +88,7 @@ export class FakeCluster {
     const question = [asked.method, asked.url ?? "", body] as const;
     return (
       this.#fakeRoles.answer(...question) ??
+      this.#fakeNotify.answer(...question) ??
       this.fakeJobs.answer(...question) ??
       this.#fakePrincipals.answer(...question) ??
       this.#rest(asked, body)

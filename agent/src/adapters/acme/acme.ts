@@ -1,4 +1,4 @@
-import { createHash, createPublicKey, generateKeyPair } from "node:crypto";
+import { createHash, createPublicKey, generateKeyPair, X509Certificate } from "node:crypto";
 import { promisify } from "node:util";
 import type { Authority } from "../../ports/authority";
 import { placeOrder } from "./order";
@@ -20,6 +20,13 @@ export const acmeAuthority: Authority = {
     const { crv, kty, x, y } = createPublicKey(accountKey).export({ format: "jwk" });
     // In this order and without spaces (RFC 7638, 3.2).
     return createHash("sha256").update(JSON.stringify({ crv, kty, x, y })).digest("base64url");
+  },
+  expiryOf: (pem) => {
+    try {
+      return Date.parse(new X509Certificate(pem).validTo);
+    } catch {
+      return undefined;
+    }
   },
   order: async (order) => placeOrder(await import("acme-client"), order),
   renewalWindow: askRenewalWindow,

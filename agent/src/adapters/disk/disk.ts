@@ -10,7 +10,9 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
+import { statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { usedPercent } from "../../model/node/disk-use";
 import type { Disk } from "../../ports/disk";
 
 const checksumMark = "sha256:";
@@ -36,6 +38,7 @@ export function openDisk(dir: string): Disk {
   }
   return {
     boot: bootId(),
+    usedPercent: () => statfs(dir).then(usedPercent),
     read: (name) => readValue(pathOf(dir, name)),
     write: (name, value) => writeValue(dir, pathOf(dir, name), value),
   };

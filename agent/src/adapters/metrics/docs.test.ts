@@ -35,7 +35,10 @@ const samples = [
   ...problemSamples(control.control(), []),
   ...agentSamples(sampleAgentFigures()),
   ...masterSamples(sampleMasterFigures()),
-  ...certificateMetrics.samples({ certificates: () => [{ service: "front", ...certificate }] }),
+  ...certificateMetrics.samples({
+    certificateProblems: () => [],
+    certificates: () => [{ service: "front", ...certificate }],
+  }),
   ...backupMetrics.samples(control as never),
   ...jobMetrics.samples(jobs),
   ...scaleMetrics.samples({ scaledServices: () => [scaled] } as never),

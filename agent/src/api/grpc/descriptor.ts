@@ -73,6 +73,7 @@ function envelopes(): Messages {
     Health: message({
       unhealthy: ["string", 1, "optional"],
       certificateEnds: ["CertificateEnds", 3, "optional"],
+      fullDiskPercent: ["uint32", 2, "optional"],
     }),
     Kept: message({ tasks: ["string", 1, "repeated"] }),
     KeysTaken: message({ version: ["uint64", 1] }),

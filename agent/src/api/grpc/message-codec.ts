@@ -37,7 +37,13 @@ export function encodeAgentMessage(message: AgentMessage): object {
         },
       };
     case "health":
-      return { health: { unhealthy: message.unhealthy, certificateEnds: message.certificateEnds } };
+      return {
+        health: {
+          unhealthy: message.unhealthy,
+          fullDiskPercent: message.fullDiskPercent,
+          certificateEnds: message.certificateEnds,
+        },
+      };
     case "kept":
       return { kept: { tasks: message.tasks } };
     case "keys-taken":
@@ -67,6 +73,7 @@ export function decodeAgentMessage(value: unknown): AgentMessage {
       kind: "health",
       unhealthy: health.optional("unhealthy", (field) => health.text(field)),
       ...decodeCertificateEnds(health),
+      fullDiskPercent: health.optional("fullDiskPercent", (field) => health.integer(field)),
     };
   }
   if (wire.has("kept")) return { kind: "kept", tasks: wire.message("kept").texts("tasks") };

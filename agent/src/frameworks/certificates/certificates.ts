@@ -7,6 +7,7 @@ import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { afterInTerm } from "../kit/term-timer";
 import { Accounts } from "./accounts";
+import { broughtProblems } from "./brought";
 import { Certificate, type CertificateParts } from "./certificate";
 import { Deliveries } from "./deliveries";
 import { certificateMetrics, type CertificatesCommands } from "./metrics";
@@ -20,9 +21,13 @@ const readAgainMs = 2000;
 /** Users see and renew a certificate through its service, with the rights of that service. */
 export const certificatesFramework: BuiltInFramework<CertificatesCommands> = {
   name: "certificates",
-  rules: { certificates: { right: "read", doing: () => "see certificates" } },
+  rules: {
+    certificates: { right: "read", doing: () => "see certificates" },
+    certificateProblems: { right: "read", doing: () => "see certificates", unseen: () => [] },
+  },
   routes: [],
   metrics: certificateMetrics,
+  problems: (commands) => commands.certificateProblems(),
 };
 
 /** The framework whose services get the certificates. */
@@ -39,7 +44,13 @@ interface Services {
  * the records, so they outlive services and masters. Services with the same domains share one.
  */
 export class CertificatesFramework implements Framework<CertificatesCommands> {
-  readonly commands: CertificatesCommands = { certificates: () => this.list() };
+  readonly commands: CertificatesCommands = {
+    certificates: () => this.list(),
+    certificateProblems: () =>
+      Object.values(this.host.desired().services).flatMap((spec) =>
+        broughtProblems(spec, this.world.authority, this.host.clock.wallMs()),
+      ),
+  };
   readonly shown = withoutOwn;
   private readonly records: CertificateRecords;
   private readonly accounts: Accounts;

@@ -3,6 +3,7 @@ import { instantOf } from "../kit/term-timer";
 import type {
   BackfillRange,
   BackfillView,
+  JobNotice,
   JobView,
   RunRequest,
   RunView,
@@ -26,7 +27,7 @@ import { storedVolumes } from "../kit/volume-places";
 import { type JobsCommands, routes, rules } from "./commands";
 import { Ledger } from "./ledger";
 import { jobMetrics } from "./metrics";
-import { NoticeSender } from "./notices";
+import { NoticeSender } from "../kit/notice-sender";
 import { outputs } from "./output";
 import { jobProblems } from "./problems";
 import { type Run, viewRun } from "./run";
@@ -54,7 +55,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   private readonly volumes = storedVolumes();
   private readonly scheduler: JobsScheduler;
   private readonly ledger: Ledger;
-  private readonly notices: NoticeSender;
+  private readonly notices: NoticeSender<JobNotice>;
   /** Why the records could not be read. */
   private unread: ControlError | undefined;
 

@@ -1,20 +1,25 @@
 import type { JobNotice, JobView } from "../../contract/index";
+import type { NoticeQueues } from "../kit/notice-sender";
+import { webhookBody } from "../kit/webhook-body";
 import type { JobState } from "./job-state";
 import type { JobsState } from "./state";
 
 /** The notices that no receiver has taken yet, and why, as the jobs' records keep them. */
-export class Outbox {
+export class Outbox implements NoticeQueues<JobNotice> {
   constructor(private readonly state: JobsState) {}
 
   /** The jobs that may have a notice to send. */
-  jobs(): string[] {
+  queues(): string[] {
     return [...this.state.telling];
   }
 
-  next(name: string): { readonly url: string; readonly notice: JobNotice } | undefined {
+  next(name: string): ReturnType<NoticeQueues<JobNotice>["next"]> {
     const { spec, record } = this.state.jobs.get(name) ?? {};
     const [notice] = record?.notices ?? [];
-    if (notice && spec?.notify) return { url: spec.notify.url, notice };
+    if (notice && spec?.notify) {
+      const { url } = spec.notify;
+      return { url, body: webhookBody(url, sentenceOf(notice), notice), notice };
+    }
     // A new master may have read the job's record before its definition.
     if (!notice || spec) this.state.telling.delete(name);
     return undefined;
@@ -47,6 +52,12 @@ export class Outbox {
     work(job);
     this.state.changed(job);
   }
+}
+
+function sentenceOf({ job, run, event, message }: JobNotice): string {
+  const what = `Covey: run ${run} of job '${job}'`;
+  if (event === "recovered") return `${what} has succeeded`;
+  return `${what} ${event === "late" ? "is late" : "has failed"}${message && `: ${message}`}`;
 }
 
 /** The notices that have not arrived since the receiver last took one. undefined: it refuses none. */

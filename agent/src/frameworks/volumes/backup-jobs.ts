@@ -96,7 +96,7 @@ export function running(script: Script, job: JobSpec, prelude = ""): JobSpec {
 }
 
 /** The time since which a job uses its repository. Absent in jobs that 0.2.0 stored. */
-const sinceVariable = "COVEY_REPOSITORY_SINCE_MS";
+export const sinceVariable = "COVEY_REPOSITORY_SINCE_MS";
 
 /** Notes when the job got its repository, because earlier successes say nothing about that one. */
 export function withRepositorySince(

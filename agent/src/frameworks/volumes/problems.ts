@@ -1,4 +1,5 @@
 import type { StandingProblem, VolumeMemberView, VolumeView } from "../../contract/index";
+import { formatTime, jobsOf } from "../../contract/index";
 
 type Found = Omit<StandingProblem, "kind" | "name">;
 
@@ -18,7 +19,17 @@ export function volumeProblems(volume: VolumeView): StandingProblem[] {
       severity: "error",
       message: `its backup failed: ${backupError}`,
     });
+  else if (volume.isBackupOld) found.push(oldBackup(volume));
   return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem }));
+}
+
+function oldBackup({ spec, lastBackupMs }: VolumeView): Found {
+  const state =
+    lastBackupMs === undefined
+      ? "it has no backup"
+      : `its last backup is from ${formatTime(lastBackupMs)}`;
+  const message = `${state}, although two more were due: 'covey why ${jobsOf(spec.name).backup}' says why`;
+  return { cause: "backup-old", severity: "warning", message };
 }
 
 function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {

@@ -12,6 +12,7 @@ import {
 } from "../../model/volume/record";
 import { explainFull } from "../../model/volume/shortage";
 import { jobsOf, volumeFields } from "../../model/volume/volume";
+import { isBackupOld } from "./backup-age";
 import { findJob } from "./declaration";
 import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
@@ -44,6 +45,7 @@ export function viewVolume(
     ),
     ...storageProblemsOf(registry, volume),
     lastBackupMs: lastSuccessMs,
+    ...(job && isBackupOld(volume, job, registry.host.clock.wallMs()) && { isBackupOld: true }),
     backupError: failures > 0 ? lastEnded?.message : undefined,
   };
 }

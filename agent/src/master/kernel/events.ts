@@ -65,6 +65,7 @@ export type KernelEvent =
       readonly node: string;
       readonly unhealthy: string | undefined;
       readonly certificateEnds?: NodeInfo["certificateEnds"];
+      readonly fullDiskPercent?: number | undefined;
     }
   /** Tasks that ended earlier and whose logs are on the node. */
   | { readonly kind: "kept"; readonly node: string; readonly tasks: readonly string[] }

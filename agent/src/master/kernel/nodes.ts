@@ -242,11 +242,20 @@ export function applyOrder(
 export function changeHealth(
   state: KernelState,
   name: string,
-  { unhealthy, certificateEnds }: Pick<NodeInfo, "unhealthy" | "certificateEnds">,
+  {
+    unhealthy,
+    fullDiskPercent,
+    certificateEnds,
+  }: Pick<NodeInfo, "unhealthy" | "fullDiskPercent" | "certificateEnds">,
 ): void {
   const node = state.nodes.get(name);
   if (!node?.info) return;
-  node.info = { ...node.info, unhealthy, ...(certificateEnds && { certificateEnds }) };
+  node.info = {
+    ...node.info,
+    unhealthy,
+    fullDiskPercent,
+    ...(certificateEnds && { certificateEnds }),
+  };
   if (unhealthy !== undefined) rescindOffersOf(state, name);
   updateAvailability(state, name);
 }

@@ -1,4 +1,5 @@
 import type { NodeView, StandingProblem } from "../../contract/index";
+import { fullDisk } from "../../model/node/disk-use";
 
 /** A node that was drained, has left or was declared gone is as its operator wants it. */
 export function nodeProblems(node: NodeView): StandingProblem[] {
@@ -15,5 +16,15 @@ export function nodeProblems(node: NodeView): StandingProblem[] {
       "lost",
       "it runs but does not attach to the master: check its clock, and its agent's log for its certificate or Docker",
     );
-  return unhealthy === undefined ? [] : problem("unhealthy", unhealthy);
+  return [
+    ...(unhealthy === undefined ? [] : problem("unhealthy", unhealthy)),
+    ...diskProblems(node),
+  ];
+}
+
+function diskProblems({ name, fullDiskPercent: percent }: NodeView): StandingProblem[] {
+  if (percent === undefined) return [];
+  const severity = percent >= fullDisk.errorPercent ? "error" : "warning";
+  const message = `the disk of its agent or of Docker is ${percent} % full: delete files there, or enlarge it`;
+  return [{ kind: "node", name, cause: "disk-full", severity, message }];
 }

@@ -1,9 +1,9 @@
 /**
- * The one list that the API, the command line, the console and the metrics show. It is derived from
+ * The one list that the API, the command line, the console, metrics and alerts show. It is derived from
  * the master's present state at each request, so an entry cannot outlive its cause.
  */
 import type { StandingProblem } from "../../contract/index";
-import { ControlError, type MasterControl } from "../../ports/control";
+import { ControlError, type Control, type MasterControl } from "../../ports/control";
 import type { BuiltInFramework } from "../../ports/framework";
 import { certificateProblems } from "./certificate-problems";
 import { nodeProblems } from "./node-problems";
@@ -24,6 +24,7 @@ const causesFirst: readonly StandingProblem["kind"][] = [
   "service",
   "job",
   "backup",
+  "receiver",
 ];
 
 /**
@@ -46,6 +47,21 @@ export function standingProblems({ master, frameworks, consul }: Sources): Stand
   const ofNodes = [...nodes.flatMap(nodeProblems), ...certificateProblems(nodes)];
   const ofStore = storeFault === undefined ? [] : [storeProblem(storeFault)];
   return [...ofStore, ...ofNodes, ...ofFrameworks].sort(byUrgency);
+}
+
+/** Only the master reports problems, and a new one only when the agents have returned to it. */
+export function knownProblems(
+  { agent, master }: Control,
+  frameworks: readonly BuiltInFramework[],
+): StandingProblem[] | undefined {
+  try {
+    return master
+      ? standingProblems({ master, frameworks, consul: agent.status().consul })
+      : undefined;
+  } catch (error) {
+    if (error instanceof ControlError) return undefined;
+    throw error;
+  }
 }
 
 function storeProblem(reason: string): StandingProblem {

@@ -83,14 +83,30 @@ function attachedPart(
   name: string,
 ): Pick<
   NodeView,
-  "attached" | "unhealthy" | "attributes" | "platform" | "total" | "used" | "tasks"
+  | "attached"
+  | "unhealthy"
+  | "fullDiskPercent"
+  | "attributes"
+  | "platform"
+  | "total"
+  | "used"
+  | "tasks"
 > {
   const node = kernel.nodes().get(name);
   if (!node?.info) return { attached: false, unhealthy: undefined };
-  const { unhealthy, attributes, platform, resources: total } = node.info;
+  const { unhealthy, fullDiskPercent, attributes, platform, resources: total } = node.info;
   const used = kernel.usedOn(name);
   const tasks = kernel.liveTasksOn(name);
-  return { attached: node.attached, unhealthy, attributes, platform, total, used, tasks };
+  return {
+    attached: node.attached,
+    unhealthy,
+    fullDiskPercent,
+    attributes,
+    platform,
+    total,
+    used,
+    tasks,
+  };
 }
 
 export function taskViews(kernel: Kernel): TaskView[] {

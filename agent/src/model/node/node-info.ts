@@ -19,6 +19,8 @@ export interface NodeInfo {
    * is healthy.
    */
   readonly unhealthy: string | undefined;
+  /** The use of the fuller one of the agent's and Docker's disks. undefined: it is below 90 %. */
+  readonly fullDiskPercent?: number | undefined;
   /**
    * When the agent's process started, in calendar time. Distinguishes it from the previous process.
    * undefined: the agent is too old to say.

@@ -36,7 +36,12 @@ class House {
     const log = silentLog;
     const { containers, clock, disk } = this;
     const options = { everyMs: hourMs, rules };
-    const one = new Housekeeping({ containers, clock, disk, log }, options, () => this.wanted);
+    const one = new Housekeeping(
+      { containers, clock, disk, log },
+      options,
+      () => this.wanted,
+      () => undefined,
+    );
     one.start();
     return one;
   }

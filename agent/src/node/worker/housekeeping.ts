@@ -1,3 +1,4 @@
+import { fullDisk } from "../../model/node/disk-use";
 import { isTerminal, taskPortions } from "../../model/task/task";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Containers, PulledImage } from "../../ports/containers";
@@ -24,6 +25,8 @@ interface HousekeepingWorld {
 export class Housekeeping {
   /** Since this object was made. */
   readonly cleared = { container: 0, image: 0 };
+  /** As in `NodeInfo`. */
+  fullDiskPercent: number | undefined;
   private readonly pulledImages: PulledImages;
   private timer: Timer | undefined;
   private stopped = false;
@@ -33,6 +36,7 @@ export class Housekeeping {
     private readonly world: HousekeepingWorld,
     private readonly options: HousekeepingOptions,
     private readonly wanted: () => ReadonlySet<string>,
+    private readonly diskChanged: () => void,
   ) {
     this.pulledImages = new PulledImages(world.disk, world.log);
   }
@@ -107,9 +111,17 @@ export class Housekeeping {
         if (this.stopped) return;
         await this.remove(removal);
       }
+      await this.measure(stock.disk?.usedPercent ?? 0);
     } catch (error) {
       log.debug("could not look for containers and images to remove", { error: String(error) });
     }
+  }
+
+  private async measure(enginesPercent: number): Promise<void> {
+    const percent = Math.max(enginesPercent, (await this.world.disk.usedPercent?.()) ?? 0);
+    const before = this.fullDiskPercent;
+    this.fullDiskPercent = percent >= fullDisk.warningPercent ? percent : undefined;
+    if (this.fullDiskPercent !== before && !this.stopped) this.diskChanged();
   }
 
   private async remove(removal: Removal): Promise<void> {

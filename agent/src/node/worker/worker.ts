@@ -71,7 +71,7 @@ export class Worker {
     this.catalog = new CatalogSync(deps, { ...this.options.catalog, isStray });
     this.engine = new EngineWatch(deps, this.options.engine, {
       listed: (found) => this.listed(found),
-      changed: () => this.emit({ kind: "health", unhealthy: this.unhealthy }),
+      changed: () => this.tellHealth(),
     });
     this.outbox = new StatusOutbox(clock, this.options.resend, (status, spec) =>
       this.emit({ kind: "status", status, spec }),
@@ -81,7 +81,12 @@ export class Worker {
       this.options,
       (task) => this.loop.kick(task),
     );
-    this.housekeeping = new Housekeeping(deps, this.options.housekeeping, () => this.images());
+    this.housekeeping = new Housekeeping(
+      deps,
+      this.options.housekeeping,
+      () => this.images(),
+      () => this.tellFullDisk(),
+    );
     this.loop = new TaskLoop(
       {
         containers,
@@ -117,7 +122,7 @@ export class Worker {
   lacks(what: string, reason: string | undefined): void {
     if (reason === undefined) this.missing.delete(what);
     else this.missing.set(what, reason);
-    this.emit({ kind: "health", unhealthy: this.unhealthy });
+    this.tellHealth();
   }
 
   /** Whether the node's containers have been listed. Only from then on `records` is complete. */
@@ -180,6 +185,10 @@ export class Worker {
     await withinMs(this.deps.clock, this.options.leaveMs, this.catalog.idle());
   }
 
+  get fullDiskPercent(): number | undefined {
+    return this.housekeeping.fullDiskPercent;
+  }
+
   get cleared(): Housekeeping["cleared"] {
     return this.housekeeping.cleared;
   }
@@ -215,6 +224,16 @@ export class Worker {
     else if (message.kind === "reserved")
       void this.housekeeping.discardVolumes(message.reserved.discarded, this.tasks.values());
     else this.acknowledge(message.taskId, message.uuid);
+  }
+
+  private tellHealth(): void {
+    const { fullDiskPercent } = this.housekeeping;
+    this.emit({ kind: "health", unhealthy: this.unhealthy, fullDiskPercent });
+  }
+
+  /** A node that leaves has called itself unhealthy, and must not take that back. */
+  private tellFullDisk(): void {
+    if (!this.leaving) this.tellHealth();
   }
 
   /** Sent once to each master, which learns by itself of tasks that end in its own term. */

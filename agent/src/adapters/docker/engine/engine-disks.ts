@@ -1,4 +1,5 @@
 import { stat, statfs } from "node:fs/promises";
+import { usedPercent } from "../../../model/node/disk-use";
 
 /** Fields of Docker's answer to `GET /info`. */
 export interface EngineInfo {
@@ -9,6 +10,7 @@ export interface EngineInfo {
 interface MeasuredDisk {
   readonly usedBytes: number;
   readonly totalBytes: number;
+  readonly usedPercent?: number;
   /** Equal for all directories on this disk. */
   readonly device: number;
 }
@@ -21,13 +23,18 @@ export type Measure = (directory: string) => Promise<MeasuredDisk | undefined>;
 
 export const measureDisk: Measure = async (directory) => {
   try {
-    const [{ blocks, bsize, bavail }, { dev }] = await Promise.all([
+    const [{ blocks, bsize, bfree, bavail }, { dev }] = await Promise.all([
       statfs(directory),
       stat(directory),
     ]);
     const totalBytes = blocks * bsize;
     // Like df, this counts the space reserved for root as used.
-    return { totalBytes, usedBytes: totalBytes - bavail * bsize, device: dev };
+    return {
+      totalBytes,
+      usedBytes: totalBytes - bavail * bsize,
+      usedPercent: usedPercent({ blocks, bfree, bavail }),
+      device: dev,
+    };
   } catch {
     return undefined;
   }

@@ -1,0 +1,29 @@
+/** Certificates that users give to a load balancer. Nothing renews them. */
+import { formatTime, type StandingProblem } from "../../contract/index";
+import { balancerAttributesVariable } from "../../model/node/firewall";
+import type { ServiceSpec } from "../../model/service";
+import type { Authority } from "../../ports/authority";
+
+const warnBeforeMs = 14 * 86_400_000;
+const secretName = /^certificate-\d+\.pem$/;
+
+/** The first expiry among each definition's certificates. */
+const expiries = new WeakMap<ServiceSpec, number>();
+
+export function broughtProblems(
+  spec: ServiceSpec,
+  authority: Pick<Authority, "expiryOf">,
+  wallMs: number,
+): StandingProblem[] {
+  if (spec.env[balancerAttributesVariable] === undefined) return [];
+  const brought = spec.provision?.secrets?.filter(({ name }) => secretName.test(name)) ?? [];
+  const endMs =
+    expiries.get(spec) ??
+    Math.min(...brought.map(({ value = "" }) => authority.expiryOf(value) ?? Infinity));
+  expiries.set(spec, endMs);
+  if (endMs - wallMs > warnBeforeMs) return [];
+  const hasExpired = endMs <= wallMs;
+  const message = `a certificate in its 'https.certificates' ${hasExpired ? "has expired" : "expires"} at ${formatTime(endMs)}: deploy a new one`;
+  const severity = hasExpired ? "error" : "warning";
+  return [{ kind: "service", name: spec.name, cause: "own-certificate", severity, message }];
+}
