@@ -28,8 +28,8 @@ export interface UploadedPiece {
 /** The disk of the master's node, and the store. Each call rejects with the reason. */
 export interface BackupWorks {
   readContents(): Promise<Contents>;
-  /** Writes those keys of services that do not exist. */
-  addKeys(keys: Contents["keys"]): Promise<void>;
+  /** Writes records and keys of services. It overwrites none: it rejects if one exists. */
+  add(contents: Omit<Contents, "state">): Promise<void>;
   /** Writes the backup to this node's disk, and reads it back. */
   keep(id: string, backup: Backup): Promise<void>;
   /** `from` undefined: `id` is the digest of the last upload. Rejects if the file is damaged. */

@@ -26,7 +26,7 @@ export function openWorks(
     files,
     outgoing: new Outgoing(join(root, "outgoing"), images),
     readContents: () => contents.read(),
-    addKeys: (keys) => contents.addKeys(keys),
+    add: (more) => contents.add(more),
     keep: async (id, backup) => files.write(id, await encode(backup)),
     open: async (id, from) =>
       decode(await (from === undefined ? incoming.read(id) : files.download(id, from))),

@@ -108,7 +108,9 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
       runs,
       ["web/config"],
     ]);
-    await contents.addKeys(new Map([["web/copy", keys.get("web/config") ?? ""]]));
+    const copy = new Map([["web/copy", keys.get("web/config") ?? ""]]);
+    await contents.add({ keys: copy, records: new Map() });
+    await expect(contents.add({ keys: new Map(), records })).rejects.toThrow("jobs/runs/j0/0");
     expect((await contents.read()).keys.get("web/copy")).toBe(keys.get("web/config"));
     const token = await tokenWith(`key_prefix "covey/${cluster}/" { policy = "write" }`);
     await expect(new ConsulContents({ ...options, token }).read()).rejects.toThrow(/denied/i);

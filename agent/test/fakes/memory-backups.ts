@@ -17,7 +17,10 @@ export class MemoryBackups {
   worldOf(self: string): BackupsWorld {
     const works: BackupWorks = {
       readContents: () => Promise.resolve(this.contents()),
-      addKeys: () => Promise.resolve(),
+      add: ({ records }) => {
+        for (const [key, text] of records) this.store?.records.set(key, text);
+        return Promise.resolve();
+      },
       keep: (id, backup) =>
         this.fault === undefined
           ? Promise.resolve(void this.kept.set(id, backup))

@@ -255,4 +255,6 @@ it("keeps the repository's secrets out of backups and answers, and reports old b
   const { time } = cluster.world.machine(cluster.world.master() ?? "");
   jest.spyOn(time, "wallMs").mockReturnValue(time.wallMs() + 26 * 3_600_000);
   expect(causes()).toEqual(["voters backup-old", "repository backup-old"]);
+  await cluster.pass(1000);
+  expect(causes()).toEqual(["repository backup-old"]);
 });

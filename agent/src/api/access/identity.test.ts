@@ -74,3 +74,18 @@ test("every command that changes something has words for the activity log", () =
   const backups = ["download", "upload", "planRestore"];
   expect(silent).toEqual([...onlyWaits, ...uploads, ...backups]);
 });
+
+test("only an operator of all roles gets more of the cluster's backups than their list", async () => {
+  const framework = builtInFrameworks.find(({ name }) => name === "backups")!;
+  const access = accessWith({ read: ["/"], launch: ["/"], operate: ["backups"] });
+  const allowed: string[] = [];
+  for (const name of Object.keys(framework.rules))
+    await reaches(() => {
+      const master = Object.assign(new FakeControl(), {
+        commandsOf: () => ({ [name]: () => allowed.push(name) }),
+      });
+      const commands = guardedMaster(master, access).commandsOf(framework);
+      return Reflect.apply(Reflect.get(commands, name) as () => unknown, commands, [{}]);
+    });
+  expect(allowed).toEqual(["backup", "backups", "backupProblems"]);
+});

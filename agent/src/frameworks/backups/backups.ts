@@ -4,6 +4,7 @@ import { backupIdPattern, backupLimits, backupsRole, putItem } from "../../model
 import { Semaphore } from "../../model/semaphore";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { BackupsWorld } from "../../ports/backups";
+import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { JobsCommands } from "../jobs/commands";
@@ -38,6 +39,7 @@ export class BackupsFramework implements Framework<BackupsCommands> {
   private readonly copies: VoterCopies;
   /** Each piece of work reads the status and writes it later, and may hold a whole backup in memory. */
   private readonly turn = new Semaphore(1);
+  private next: Timer | undefined;
 
   constructor(
     private readonly host: FrameworkHost,
@@ -67,16 +69,17 @@ export class BackupsFramework implements Framework<BackupsCommands> {
       resumeJobs: () => this.turn.run(() => this.resumeJobs()),
       backupProblems: () => this.problems(),
     };
-    this.roundLater();
+    this.roundIn(roundEveryMs);
   }
 
   desired(): SchedulerCall[] {
     return [];
   }
 
-  private roundLater(): void {
-    afterInTerm(this.host, roundEveryMs, () => {
-      void this.turn.run(() => this.copies.round()).then(() => this.roundLater());
+  private roundIn(delayMs: number): void {
+    this.next?.cancel();
+    this.next = afterInTerm(this.host, delayMs, () => {
+      void this.turn.run(() => this.copies.round()).then(() => this.roundIn(roundEveryMs));
     });
   }
 
@@ -117,6 +120,8 @@ export class BackupsFramework implements Framework<BackupsCommands> {
     const { savedMs = Infinity, pausedJobs } = this.view();
     const { faults } = this.copies;
     const isOld = this.host.clock.wallMs() - savedMs > 2 * backupLimits.everyMs;
+    // After a night without power or a jump of the clock, a backup ends the problem before anybody is alerted.
+    if (isOld && faults.length === 0) this.roundIn(0);
     const lapse = this.repository.lapse();
     const found: StandingProblem[] = [];
     const add = (

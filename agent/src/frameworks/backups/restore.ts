@@ -56,7 +56,7 @@ export class Restore {
       );
     await copies.save("undo");
     // No service reads these keys yet. If Consul's policy forbids them, that shows before anything is decided.
-    await (await world.works()).addKeys(draft.keys);
+    await (await world.works()).add({ keys: draft.keys, records: draft.past });
     const before = await readyStatus(host);
     const status = {
       line: backup.line,

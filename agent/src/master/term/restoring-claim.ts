@@ -55,7 +55,7 @@ export class RestoringClaim {
     const due = changes.flatMap((change) => merged(change, seen, state) ?? []);
     const writes = [
       ...this.recordWrites(records),
-      ...inWrites([...due, putItem("restoring", undefined)], recordLimits).map(
+      ...[...inWrites([...due, putItem("restoring", undefined)], recordLimits)].map(
         (some) => () => store.commit(term, some),
       ),
       ...this.recordWrites(keys.map((key) => [key])),
@@ -68,7 +68,7 @@ export class RestoringClaim {
   }
 
   private recordWrites(records: Journal["records"]): (() => Promise<CommitResult>)[] {
-    return inWrites(records, recordLimits).map(
+    return [...inWrites(records, recordLimits)].map(
       (some) => () =>
         this.store.writeRecords(this.term, new Map(some.map(([key, text]) => [key, text]))),
     );

@@ -33,7 +33,7 @@ it("splits no character between pages", () => {
 
 it("keeps the order and the limits of writes", () => {
   const property = fc.property(fc.array(fc.string({ unit: "binary" })), (items) => {
-    const writes = inWrites(items, { changes: 3, bytes: 30 });
+    const writes = [...inWrites(items, { changes: 3, bytes: 30 })];
     expect(writes.flat()).toEqual(items);
     for (const some of writes.filter(({ length }) => length > 1)) {
       expect(some.length).toBeLessThanOrEqual(3);

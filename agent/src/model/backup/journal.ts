@@ -62,20 +62,19 @@ export function pageKey(page: number): string {
 }
 
 /** Splits the items into writes. An item beyond the limit gets one of its own. */
-export function inWrites<T>(
-  items: readonly T[],
+export function* inWrites<T>(
+  items: Iterable<T>,
   limits: { readonly changes: number; readonly bytes: number },
-): T[][] {
-  const writes: T[][] = [];
-  let bytes = Infinity;
+): Generator<T[]> {
+  let [write, bytes]: [T[], number] = [[], 0];
   for (const item of items) {
-    const size = new TextEncoder().encode(JSON.stringify(item)).length;
-    if (bytes + size > limits.bytes || writes.at(-1)?.length === limits.changes) {
-      writes.push([]);
-      bytes = 0;
+    const size = Buffer.byteLength(JSON.stringify(item));
+    if (write.length === limits.changes || (write.length > 0 && bytes + size > limits.bytes)) {
+      yield write;
+      [write, bytes] = [[], 0];
     }
-    writes.at(-1)?.push(item);
+    write.push(item);
     bytes += size;
   }
-  return writes;
+  if (write.length > 0) yield write;
 }

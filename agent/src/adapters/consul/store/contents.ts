@@ -62,15 +62,16 @@ export class ConsulContents {
   }
 
   /** Rejects if one of the keys exists. */
-  async addKeys(keys: Contents["keys"]): Promise<void> {
-    const { services } = layoutOf(this.options.cluster);
-    const writes = [...keys].map(([key, text]) => ({
-      ...(JSON.parse(text) as object),
-      Verb: "cas",
-      Index: 0,
-      Key: services + key,
-    }));
-    for (const some of inWrites(writes, recordLimits)) await this.transact(some);
+  async add({ keys, records }: Omit<Contents, "state">): Promise<void> {
+    const layout = layoutOf(this.options.cluster);
+    const create = { Verb: "cas", Index: 0 };
+    function* writes(): Generator<object> {
+      for (const [key, text] of keys)
+        yield { ...(JSON.parse(text) as object), ...create, Key: layout.services + key };
+      for (const [key, text] of records)
+        yield { ...create, Key: layout.records + key, Value: Buffer.from(text).toString("base64") };
+    }
+    for (const some of inWrites(writes(), recordLimits)) await this.transact(some);
   }
 
   private async *inParts(folder: string): AsyncGenerator<Pair[]> {

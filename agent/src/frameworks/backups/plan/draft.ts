@@ -21,6 +21,11 @@ export class Draft {
   readonly listed: RestoreChange[] = [];
   readonly changes: DesiredChange[] = [];
   readonly records: [key: string, text?: string][] = [];
+  /**
+   * Records that no framework acts on. They are added before the restore is decided, because a journal
+   * with all of them could take a new master so long to parse that it loses its lease.
+   */
+  readonly past = new Map<string, string>();
   /** As `Journal.seen`. */
   readonly seen: Record<string, unknown> = {};
   readonly keys = new Map<string, string>();
@@ -37,8 +42,11 @@ export class Draft {
   /** Adds the chosen records of the backup that the store lacks. */
   addRecords(isChosen: (key: string, text: string) => boolean): void {
     const { saved, live } = this.facts;
-    for (const [key, text] of saved.records)
-      if (!live.records.has(key) && isChosen(key, text)) this.records.push([key, text]);
+    for (const [key, text] of saved.records) {
+      if (live.records.has(key) || !isChosen(key, text)) continue;
+      if (/^(audit|jobs\/runs|services\/history)\//.test(key)) this.past.set(key, text);
+      else this.records.push([key, text]);
+    }
   }
 
   /** A value that the backup has but that cannot be read must not look like a deletion. */
