@@ -158,7 +158,12 @@ function resourcesIn(resource: Synthesized["resource"], scope: string): unknown[
   return Object.values(resource)
     .flatMap((ofType) => Object.entries(ofType))
     .filter(([id]) => id.startsWith(`${scope}_`))
-    .map(([, { cluster, depends_on, ...fields }]) => [fields, typeof cluster, typeof depends_on]);
+    .map(([, { cluster, join_key, depends_on, ...fields }]) => [
+      fields,
+      typeof cluster,
+      typeof join_key,
+      typeof depends_on,
+    ]);
 }
 
 const MiB = Size.mebibytes(64);

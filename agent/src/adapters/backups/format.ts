@@ -4,8 +4,8 @@
  */
 import { createHash } from "node:crypto";
 import { createInterface } from "node:readline";
-import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import { backupLimits } from "../../model/backup/backup";
 import type { Backup, BackupHeader, Contents } from "../../model/backup/contents";
@@ -17,7 +17,7 @@ const parts = ["state", "records", "keys"] as const;
 
 /** Works in small steps, so that a master with a large store keeps its heartbeats. */
 export async function encode({ state, records, keys, ...header }: Backup): Promise<Buffer> {
-  const body = await buffer(Readable.from(textOf({ state, records, keys })).compose(createGzip()));
+  const body = await pipeline(textOf({ state, records, keys }), createGzip(), buffer);
   const file = Buffer.concat([Buffer.from(`${JSON.stringify({ format, ...header })}\n`), body]);
   return Buffer.concat([file, Buffer.from(checksumOf(file))]);
 }

@@ -44,7 +44,9 @@ export class BackupClient extends PeerClient {
   holder(endpoint: () => [address: string, port: number]): BackupHolder {
     return {
       list: async () => this.call(...endpoint(), methods.List, {}),
-      fetch: async (id) => void (await this.call(...endpoint(), methods.Fetch, { id })),
+      fetch: async (id) => {
+        await this.call(...endpoint(), methods.Fetch, { id });
+      },
       read: async (id, offset) =>
         (await this.call(...endpoint(), methods.Read, { id, offset })).part,
     };

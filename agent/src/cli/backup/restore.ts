@@ -128,11 +128,9 @@ class Restoring {
 
   /** Resolves to the paused jobs. */
   private async written(key: string): Promise<readonly string[]> {
-    for (
-      const end = AbortSignal.timeout(patience.giveUpMs);
-      !end.aborted;
-      await sleep(patience.againMs)
-    ) {
+    const end = AbortSignal.timeout(patience.giveUpMs);
+    while (!end.aborted) {
+      await sleep(patience.againMs);
       const { restored, pausedJobs } = await this.ask((call) => this.client.backup(call));
       if (restored !== key) continue;
       // The new master lists tasks only when the agents are back, and the user's next command needs that.
