@@ -1,5 +1,7 @@
 /** Alerts on four hosts: a dead host, a dead master, flapping, a refusing receiver, a full disk, and no Consul. */
+import { rmSync } from "node:fs";
 import { loadavg } from "node:os";
+import { join } from "node:path";
 import { type Cluster, Constraint, Duration, Size } from "@covey/constructs";
 import type { StandingProblem, StatusView } from "../../../agent/src/contract/index";
 import { StrictReceivers } from "../../../agent/test/fakes/strict-receivers";
@@ -16,16 +18,24 @@ const formats = ["json", "slack", "discord", "teams"] as const;
 const voters = ["h1", "h2", "h3"];
 /** The number of messages before the present test. */
 let earlier = 0;
+const serving = ["httpd", "-f", "-p", "80"];
+const failing = ["sh", "-c", "exit 1"];
 
-function program(cluster: Cluster): void {
-  const app = { image: place.image(demoImage), command: ["httpd", "-f", "-p", "80"] };
+function program(cluster: Cluster, api: string[]): void {
+  const app = { image: place.image(demoImage), command: serving };
   const constraints = [Constraint.like("node", "h4")];
   const notes = cluster.addVolume("notes", { size: Size.mebibytes(32), constraints });
   cluster.addService("notes", { ...app, volumes: [notes.at("/data")] });
   cluster.addService("web", { ...app, instances: 4, constraints: [Constraint.unique("node")] });
-  cluster.addJob("nightly", { image: app.image, command: ["sh", "-c", "exit 1"], retries: 0 });
+  cluster.addService("api", {
+    ...app,
+    command: api,
+    constraints: [Constraint.unlike("node", "h4")],
+  });
+  cluster.addJob("nightly", { image: app.image, command: failing, retries: 0 });
 }
 
+const deploy = (api = serving) => place.deploy((cluster) => program(cluster, api));
 const messages = () => receivers.texts("json").slice(earlier);
 const saying = (text: string): unknown => expect.stringContaining(text);
 
@@ -76,7 +86,7 @@ beforeAll(async () => {
     heartbeatEvery: Duration.seconds(5),
   };
   place.options = { notify };
-  const deployed = await place.deploy(program);
+  const deployed = await deploy();
   expectDone(deployed);
   expect(deployed.text).not.toContain(StrictReceivers.secret);
 });
@@ -91,11 +101,17 @@ afterAll(async () => {
 
 it("is silent through a deploy that restarts all agents, and each service takes a test", async () => {
   place.options = { ...place.options, attributes: () => ({ rack: "a" }) };
-  expectDone(await place.deploy(program));
-  expectDone(await place.project.plan());
+  expectDone(await deploy());
   await looks(1);
   expect((await place.covey("notify", "test")).match(/took the test/g)).toHaveLength(5);
   for (const format of formats) expect(receivers.texts(format)).toEqual([saying("TEST")]);
+});
+
+it("has an empty plan after a lost state has come back", async () => {
+  for (const file of ["terraform.tfstate", "terraform.tfstate.backup"])
+    rmSync(join(place.project.dir, file));
+  await place.covey("recover-state");
+  expectDone(await place.project.plan());
 });
 
 it("tells once of a dead host with tasks and once of its return, across a change of master", async () => {
@@ -127,10 +143,12 @@ it("tells once of a host that flaps", async () => {
   expect(messages()).toEqual([saying("comes and goes")]);
 });
 
-it("tells of a failed job, a full disk and a refusing receiver, which then gets what it missed", async () => {
+it("tells of a failed job, a rollback, a full disk and a refusing receiver, which then gets what it missed", async () => {
   receivers.revoked.add("discord");
   await expect(place.covey("run", "nightly")).rejects.toThrow();
+  expect((await deploy(failing)).code).not.toBe(0);
   await place.lab.host("h4").fillDisk();
+  await told("WARNING: service api (rolled-back)");
   await told("ERROR: job nightly (failed)");
   await told("#3 (refuses)");
   expect(await problems()).toContain("receiver refuses");

@@ -20,6 +20,7 @@ const sameTrouble: Readonly<Record<string, string>> = {
   "volume nearly-full": "full",
   "volume unreachable": "lost",
   "volume backup-old": "backup-fails",
+  "backup backup-old": "backup-fails",
   "image few-copies": "lost",
 };
 
@@ -53,7 +54,13 @@ export function rediscoveryMs(problem: StandingProblem): number {
   return problem.kind === "image" ? 1_200_000 : 360_000;
 }
 
-const plainEffects = ["service no-place", "volume unreachable", "job stuck", "image few-copies"];
+const plainEffects = [
+  "service no-place",
+  "volume unreachable",
+  "job stuck",
+  "image few-copies",
+  "backup backup-fails",
+];
 const neverEffects = ["rolled-back", "certificate", "own-certificate", "blocked", "unreadable"];
 
 /**
@@ -75,7 +82,7 @@ export function isHidden(problem: StandingProblem, present: ReadonlyMap<string, 
 
 /** By `alertKey`. The problem of a volume's backup stands for that of the job which makes it. */
 export function distinct(problems: readonly StandingProblem[]): Map<string, StandingProblem> {
-  const backups = problems.filter(({ cause }) => cause === "backup-fails");
+  const backups = problems.filter((one) => typeOf(one) === "volume backup-fails");
   const jobs = new Set(backups.map(({ name }) => `job ${jobsOf(name).backup} failed`));
   const byKey = new Map<string, StandingProblem>();
   for (const problem of problems) {
