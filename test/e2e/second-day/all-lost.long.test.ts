@@ -28,6 +28,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
       return /^[0-9a-f]{32}/.exec(text)?.[0];
     });
   const sql = (text: string) => eventually("the database", () => covey("run", "sql", text));
+  const principals = async () => new Set(await shop.json<object[]>("principals"));
   const lost = { page: "", principals: {}, migrations: [] as RunView[], atMs: 0 };
 
   beforeAll(async () => {
@@ -39,7 +40,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
     await covey("run", "backup-db");
     await covey("backup");
     lost.page = await pageAt("h4");
-    lost.principals = await shop.json("principals");
+    lost.principals = await principals();
     lost.migrations = await shop.runsOf("migrate");
     for (const name of oldHosts) await shop.lab.host(name).kill();
     lost.atMs = Date.now();
@@ -60,7 +61,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
   it("serves the image that was built before, the rows by the old password, and the principals", async () => {
     expect(await pageAt("h2")).toBe(lost.page);
     expect(await sql("select 'rows=' || count(*) from notes")).toContain("rows=270");
-    expect(await shop.json("principals")).toEqual(lost.principals);
+    expect(await principals()).toEqual(lost.principals);
   });
 
   it("is deployed as before, and runs no job twice", async () => {

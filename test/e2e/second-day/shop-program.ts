@@ -38,6 +38,7 @@ const backup = {
 const cluster = new Cluster(stack, "lab", {
   voters: hosts.length,
   mesh: "lan",
+  notify: "http://127.0.0.1:9/a-secret-path",
   backup,
 });
 for (const { name, address, hostKey } of hosts)
