@@ -53,7 +53,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
     await shop.interrupts("covey_cluster", "rebuild", "--yes");
     const startedMs = Date.now();
     const said = await covey("rebuild", "--yes");
-    console.log(`rebuild: ${Date.now() - startedMs} ms at load ${loadavg()[0]}\n${said}`);
+    process.stderr.write(`rebuild: ${Date.now() - startedMs} ms at load ${loadavg()[0]}\n`);
     expect(said).toMatch(/The next deploy would: create covey_backup\.\w+ covey:/);
     expect(shop.scratch()).toEqual([]);
   });

@@ -47,8 +47,8 @@ describeWith("a lab", missingForLab, "a lost state", () => {
     expect(refused.text).toContain("'covey recover-state'");
     expect(fs.existsSync(file)).toBe(false);
     const startedMs = Date.now();
-    const said = await covey("recover-state", copy);
-    console.log(`recover-state: ${Date.now() - startedMs} ms at load ${loadavg()[0]}\n${said}`);
+    expect(await covey("recover-state", copy)).toContain("the plan is empty");
+    process.stderr.write(`recover-state: ${Date.now() - startedMs} ms at load ${loadavg()[0]}\n`);
     expect(await shop.runs("cdktf", "diff")).toContain("No changes");
     expect(fs.readFileSync(file, "utf8")).toBe(fs.readFileSync(copy, "utf8"));
     const states = fs.readdirSync(shop.folder).filter((name) => name.includes("tfstate"));

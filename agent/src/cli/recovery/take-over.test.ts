@@ -18,8 +18,8 @@ function applied(all: readonly Change[], needed: readonly Change[] = []): readon
   let saved: readonly Change[] = [];
   const made: Change[] = [];
   const terraform: Parameters<typeof takeOver>[0] = {
-    plan: (_recovery, targets = all) =>
-      (saved = all.filter((one) => [...targets, ...needed].includes(one))),
+    plan: (_recovery, targets) =>
+      (saved = all.filter((one) => [...(targets ?? all), ...needed].includes(one))),
     apply() {
       made.push(...saved.filter(changes));
       return [];
