@@ -19,7 +19,7 @@ module.exports = {
     "node/reconcile": { may: ["model"] },
     "api/metrics": { may: ["model", "ports"] },
     "master/problems": { may: ["model", "contract", "ports"] },
-    "api/access": { may: ["model", "contract", "ports"] },
+    "api/access": { may: ["model", "contract", "ports"], node: true },
     "master/kernel": { may: ["model", "contract", "ports", "master/allocation"] },
     "master/term": { may: ["model", "contract", "ports", "master/allocation", "master/kernel"] },
     "master/operations": {

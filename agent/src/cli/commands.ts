@@ -5,6 +5,7 @@
 import type { Command, CommanderError } from "commander";
 import { ApiError, UnreachableError } from "../contract/index";
 import { registerBackups } from "./backup/commands";
+import { addAuditOptions, auditQuestion } from "./audit";
 import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
 import { registerConsole } from "./console";
 import { endedQuestion } from "./ended-instances";
@@ -131,6 +132,10 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
   ).option("--check", "exit with 3 if a standing problem is an error, with 4 if all are warnings");
   inquire(status, () => statusQuestion(status.opts()));
   inquire(add("problems", "list all that is wrong in the cluster"), () => problemsQuestion);
+  const audit = addAuditOptions(
+    add("audit", "export who changed what, and who ran commands in tasks"),
+  );
+  inquire(audit, () => auditQuestion(audit.opts()));
   inquire(add("nodes", "list the machines with their resources, usage and tasks"), () => ({
     ask: (client, call) => client.nodes(call),
     show: showNodes,

@@ -28,7 +28,7 @@ export function addLogsOptions(command: Command): Command {
     .option(
       "--since <time>",
       "only output since then: 10s, 5m, 2h or 1d ago, or 2026-03-01T12:00:00Z",
-      since,
+      pointInTime,
     )
     .option("--stdout", "only stdout")
     .option("--stderr", "only stderr");
@@ -146,7 +146,7 @@ function lines(text: string): number {
 const units: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** Returns the time as ISO 8601. */
-function since(text: string): string {
+export function pointInTime(text: string): string {
   const [, amount, unit = ""] = /^(\d{1,6})([smhd])$/.exec(text) ?? [];
   const atMs =
     amount === undefined ? Date.parse(text) : Date.now() - Number(amount) * (units[unit] ?? 0);

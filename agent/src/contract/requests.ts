@@ -11,6 +11,7 @@ export {
   restoreSchema,
   uploadSchema,
 } from "./backup";
+export { auditQuerySchema, auditReportsSchema } from "./audit";
 export { roleSchema } from "./frameworks";
 export { imageSchema, pieceSchema } from "./image";
 export { backfillSchema, jobSchema, runRequestSchema } from "./job";

@@ -5,6 +5,7 @@
 import { imageLimits, type LayerUpload } from "../model/image/blob";
 import type { Principal } from "../model/principal";
 import type * as backups from "./backup";
+import type { AuditView } from "./audit";
 import type { ActivityView, IdentityView, TicketView } from "./console";
 import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./frameworks";
 import type { EndedView, UsageView } from "./history";
@@ -71,7 +72,11 @@ export const api = {
   problems: get("/v1/problems").answers<StandingProblem[]>(),
   /** Lists the cluster's changes with their authors, the newest first. */
   activity: get("/v1/activity").answers<ActivityView[]>(),
-  /** Agents report a command in a task with it. */
+  /** One page of the audit log, the oldest entry first. */
+  audit: get("/v1/audit", { query: "auditQuerySchema" }).answers<AuditView>(),
+  /** Agents report what was done on their nodes. Answers when the entries are stored. */
+  reportAudit: post("/v1/audit", { body: "auditReportsSchema" }).answers(),
+  /** Agents of version 0.2.0 report a command in a task with it. */
   reportExec: post("/v1/activity/exec", { body: "execReportSchema" }).answers(),
   /** The state of the cluster, and then its changes. */
   events: get("/v1/events", { ...events, query: "serviceFilterSchema" }).answers(),

@@ -166,13 +166,14 @@ export class Master {
       liveTasks: () => liveTasksOf(this.recovered().kernel),
       endedTasks: () => this.acted().kernel.lastEnded(),
       activity: () => {
-        const { writer, activity } = this.acted();
+        const { writer, audit } = this.acted();
         const unread = writer.unread();
         if (unread) throw unread;
-        return activity.all();
+        return audit.activity();
       },
-      // The change has been made. A term that ends now must not turn it into a failure.
-      note: (deed, doer) => this.current?.activity.note(deed, doer),
+      audit: async (query) => this.acted().audit.search(query),
+      auditProblems: () => this.acted().audit.problems(),
+      record: async (report) => this.acted().audit.record(report),
     };
   }
 

@@ -44,6 +44,13 @@ export class ControlError extends Error {
   }
 }
 
+/** Consul's policy, made for version 0.1.0, allows the desired state but no records. */
+export class RecordsForbidden extends ControlError {
+  constructor(reason: string) {
+    super("store-unavailable", reason);
+  }
+}
+
 /** The master has just changed. */
 export function stillRecovering(): ControlError {
   return new ControlError(
@@ -136,7 +143,7 @@ export interface CommandRule<Arguments extends unknown[], Answer> {
   doing(...given: Arguments): string;
   /** The answer for callers without the right, instead of a refusal. */
   unseen?(): Answer;
-  /** The entry in the activity log once it has succeeded. Absent: it changes nothing. */
+  /** Its entry in the audit log, for which callers must await it. Absent: it changes nothing. */
   readonly done?: (...given: Arguments) => Deed;
 }
 

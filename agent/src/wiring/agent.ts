@@ -160,7 +160,8 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
   const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
   const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
-  const shown = { ...doors, ...history.shown, sign: config.sign, greeted };
+  const outbox = { clock: systemClock, disk };
+  const shown = { ...doors, ...history.shown, sign: config.sign, greeted, outbox };
   const api = createApi({ control, token, secrets, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {

@@ -1,7 +1,8 @@
+import { systemClock } from "../../src/adapters/system/clock";
 import { builtInFrameworks } from "../../src/frameworks/built-in";
 import { httpsExchange } from "../../src/client/index";
 import { ApiClient } from "../../src/contract/index";
-import { createApi, type Api } from "../../src/api/http/api";
+import { createApi, type Api, type ApiOptions } from "../../src/api/http/api";
 import { createConsole } from "../../src/api/console/console";
 import type { ConsoleFile } from "../../src/contract/console";
 import { MemoryDisk } from "../fakes/memory-disk";
@@ -47,7 +48,7 @@ export class ThreeAgents {
     private readonly agents: Readonly<Record<Name, Agent>>,
   ) {}
 
-  static async start(): Promise<ThreeAgents> {
+  static async start(options: Partial<ApiOptions> = {}): Promise<ThreeAgents> {
     const authority = await TestAuthority.make();
     const made = new ThreeAgents(authority.ca, {} as Record<Name, Agent>);
     for (const [index, name] of names.entries()) {
@@ -64,10 +65,12 @@ export class ThreeAgents {
       const open = async (port: number, hasConsole = true): Promise<Api> => {
         const api = createApi({
           ...world,
+          ...options,
           frameworks: builtInFrameworks,
           output,
           exec,
           archive,
+          outbox: { clock: systemClock, disk },
           ...(hasConsole && {
             console: (parts) => Promise.resolve(createConsole(parts, ofConsole)),
           }),

@@ -34,7 +34,14 @@ import {
   type RecoveryOrder,
 } from "../../src/ports/control";
 import type { ActivityView } from "../../src/contract/console";
-import type { Deed, Doer } from "../../src/ports/control/watch";
+import type { AuditQuery, AuditView } from "../../src/contract/audit";
+import {
+  emptySummary,
+  search,
+  type StoredEntry,
+  summaryWith,
+} from "../../src/master/term/audit-pages";
+import type { AuditReport } from "../../src/ports/control/watch";
 import type {
   AgentFigures,
   Inventory,
@@ -213,7 +220,9 @@ class FakeWatch extends FakeSharing {
   live: ListedTask[] = [];
   ended: ListedTask[] = [];
   /** Newest first. */
-  noted: ActivityView[] = [];
+  noted: readonly StoredEntry[] = [];
+  /** Why the audit log cannot be written. */
+  recordFails: Error | undefined;
   volumeViews: VolumeView[] = [];
   #revision = 0;
 
@@ -256,11 +265,24 @@ class FakeWatch extends FakeSharing {
   }
 
   activity(): readonly ActivityView[] {
-    return this.noted;
+    return this.noted.filter(({ outcome }) => outcome === "done");
   }
 
-  note(deed: Deed, doer: Doer): void {
-    this.noted = [{ id: String(this.noted.length), atMs: 0, ...doer, ...deed }, ...this.noted];
+  audit(query: AuditQuery): Promise<AuditView> {
+    const index = new Map([["1-1", this.noted.reduce(summaryWith, emptySummary(0))]]);
+    return search(index, () => Promise.resolve(this.noted.toReversed()), query);
+  }
+
+  auditProblems(): StandingProblem[] {
+    return [];
+  }
+
+  record(report: AuditReport): Promise<void> {
+    if (this.recordFails) return Promise.reject(this.recordFails);
+    const others = this.noted.filter(({ key }) => key === undefined || key !== report.key);
+    const id = `1-1-${String(others.length).padStart(6, "0")}`;
+    this.noted = [{ id, atMs: 0, ...report }, ...others];
+    return Promise.resolve();
   }
 }
 

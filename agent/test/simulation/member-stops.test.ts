@@ -113,7 +113,7 @@ describe("an update", () => {
     await cluster.pass(330_000);
     expect([stopped(), problems()]).toMatchObject([[0], [{ cause: "stop-refused" }]]);
     expect(() => world.services().killInstance("db", "db.none")).toThrow("has no task 'db.none'");
-    world.services().killInstance("db", taskOf(2));
+    await world.services().killInstance("db", taskOf(2));
     await cluster.settled();
     expect([stopped(), view()?.spec.image, problems()]).toEqual([[0, 2, 1], "db:2", []]);
   });

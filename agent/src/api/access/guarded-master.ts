@@ -5,16 +5,21 @@ import { ControlError } from "../../ports/control";
 import type { MaintenanceControl } from "../../ports/control/operators";
 import type { WatchControl } from "../../ports/control/watch";
 import { demandReserving, maySee, operating, type Access } from "./access";
+import type { KeepReport } from "./audited";
 import { guardedSubscription } from "./guarded-subscription";
 import { recordedMaster } from "./recorded-master";
 
 /**
  * The master as one principal may use it: forbidden actions are refused, and hidden things are left
- * out. All routes to the master go through this, so none can forget a check or the activity log.
+ * out. All routes to the master go through this, so none can forget a check or the audit log.
  * Every authenticated client may see the machines.
  */
-export function guardedMaster(bare: MasterControl, access: Access): MasterControl {
-  const master = recordedMaster(bare, access.principal);
+export function guardedMaster(
+  bare: MasterControl,
+  access: Access,
+  keep?: KeepReport,
+): MasterControl {
+  const master = recordedMaster(bare, access.principal, keep);
   if (access.whole) return master;
   return {
     ...guardedNodes(master, access),
@@ -242,12 +247,18 @@ function guardedWatch(master: MasterControl, access: Access): WatchControl {
     liveTasks: () => master.liveTasks().filter(({ role }) => maySee(access, role)),
     endedTasks: () => master.endedTasks().filter(({ role }) => maySee(access, role)),
     activity: () => master.activity().filter(({ role }) => maySee(access, role)),
-    note: () => {
-      throw new ControlError(
-        "forbidden",
-        "only agents write to the activity log, with the cluster's token",
-      );
+    audit: async (query) => {
+      access.demand("read", everyRole, "read the audit log");
+      return master.audit(query);
     },
+    auditProblems: () => master.auditProblems().filter(({ role }) => maySee(access, role)),
+    record: () =>
+      Promise.reject(
+        new ControlError(
+          "forbidden",
+          "only agents write to the audit log, with the cluster's token",
+        ),
+      ),
   };
 }
 

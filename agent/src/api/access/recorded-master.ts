@@ -1,11 +1,26 @@
 import { everyRole } from "../../model/principal";
-import { ruleOf, type CommandedFramework, type MasterControl } from "../../ports/control";
+import {
+  RecordsForbidden,
+  ruleOf,
+  type CommandedFramework,
+  type MasterControl,
+} from "../../ports/control";
 import { doerOf, type Deed } from "../../ports/control/watch";
+import { audited, type AuditTrail, type KeepReport } from "./audited";
 
 type Describe = (...given: never[]) => Deed;
 
+type Asynchronous = {
+  [Name in keyof MasterControl]: ReturnType<MasterControl[Name]> extends Promise<unknown>
+    ? Name
+    : never;
+}[keyof MasterControl];
+
+/** Every change is asynchronous, so a new one does not compile until it has a description. */
+type Change = Exclude<Asynchronous, "audit" | "record" | "subscribe">;
+
 type Descriptions = {
-  readonly [Name in keyof MasterControl]?: (...given: Parameters<MasterControl[Name]>) => Deed;
+  readonly [Name in Change]: (...given: Parameters<MasterControl[Name]>) => Deed;
 };
 
 /** The words for each change. They name things, and repeat no value that could be a secret. */
@@ -16,6 +31,10 @@ const descriptions: Descriptions = {
   deactivate: (name) => ofNode(name, "deactivated"),
   reactivate: (name) => ofNode(name, "reactivated"),
   changeReserved: (name) => ofNode(name, "changed the reservations on"),
+  transfer: (to) => ({
+    ...ofCluster(`asked the master to hand over${to === undefined ? "" : ` to ${to}`}`),
+    isUrgent: true,
+  }),
   setVoters: (names) => ofCluster(`set the voters to ${names.join(", ")}`),
   rotateKeys: () => ofCluster("rotated the keys of the mesh"),
   scheduleMaintenance: () => ofCluster("changed the schedule of maintenance"),
@@ -37,28 +56,30 @@ const descriptions: Descriptions = {
   deletePrincipal: (name) => ofPrincipal(name, "removed"),
 };
 
-/** The master as before, but each change that succeeds is noted in the activity log. */
+/**
+ * The master as before, but each change is in the audit log before it takes effect. Without `keep`,
+ * the reports that the master cannot store are dropped.
+ */
 export function recordedMaster(
   master: MasterControl,
   principal: string | undefined,
+  keep: KeepReport = (report) => master.record(report).catch(() => undefined),
 ): MasterControl {
-  const note = (deed: Deed): void => master.note(deed, doerOf(principal));
-  const special: Partial<MasterControl> = {
-    commandsOf: (framework) =>
-      replacing(master.commandsOf(framework), (commands, name) =>
-        noting(commands, name, descriptionOf(framework, name), note),
-      ),
-    // Noted before it happens, because this master cannot note anything afterwards.
-    transfer: (to) => {
-      note(ofCluster(`asked the master to hand over${to === undefined ? "" : ` to ${to}`}`));
-      return master.transfer(to);
-    },
+  const trail: AuditTrail = {
+    keep,
+    doer: doerOf(principal),
+    announce: (report) =>
+      master.record(report).catch((error: unknown) => {
+        if (error instanceof RecordsForbidden) return keep(report);
+        throw error;
+      }),
   };
-  return replacing(
-    master,
-    (_master, name) =>
-      special[name as keyof MasterControl] ??
-      noting(master, name, descriptions[name as keyof MasterControl], note),
+  const commandsOf: MasterControl["commandsOf"] = (framework) =>
+    replacing(master.commandsOf(framework), (commands, name) =>
+      noting(commands, name, descriptionOf(framework, name), trail),
+    );
+  return replacing(master, (_master, name) =>
+    name === "commandsOf" ? commandsOf : noting(master, name, descriptions[name as Change], trail),
   );
 }
 
@@ -79,19 +100,16 @@ function noting(
   target: object,
   name: string,
   describe: Describe | undefined,
-  note: (deed: Deed) => void,
+  trail: AuditTrail,
 ): unknown {
   const method: unknown = Reflect.get(target, name);
   if (typeof method !== "function") return method;
   if (!describe) return method.bind(target);
-  return async (...given: never[]): Promise<unknown> => {
-    const answer: unknown = await Reflect.apply(method, target, given);
-    note(describe(...given));
-    return answer;
-  };
+  return async (...given: never[]) =>
+    audited(trail, describe(...given), (): unknown => Reflect.apply(method, target, given));
 }
 
-function ofNode(name: string, done: string): Deed {
+export function ofNode(name: string, done: string): Deed {
   return { kind: "node", name, text: `${done} node '${name}'` };
 }
 

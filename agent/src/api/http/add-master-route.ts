@@ -1,5 +1,6 @@
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { KeepReport } from "../access/audited";
 import { guardedMaster } from "../access/guarded-master";
 import type { Control } from "../../ports/control";
 import type { Log } from "../../ports/log";
@@ -14,6 +15,7 @@ import { findMaster } from "./to-master";
 interface World {
   readonly control: () => Control;
   readonly guard: Guard;
+  readonly keep: KeepReport;
   readonly log: Log;
   /** How long an answer may take. */
   readonly handlerMs: number;
@@ -45,7 +47,7 @@ export function addMasterRoute(
 function addRoute(
   app: FastifyInstance<Server>,
   route: MasterRoute,
-  { control, guard, log, handlerMs, tls }: World,
+  { control, guard, keep, log, handlerMs, tls }: World,
 ): void {
   const { method, url, refusal } = route;
   const forwards = ({ headers }: FastifyRequest): boolean =>
@@ -67,7 +69,7 @@ function addRoute(
           ? forward(request, reply, { api: where.api, ca: tls.ca, timeoutMs: handlerMs })
           : reply.redirect(`${where.api}${request.raw.url ?? ""}`, 307);
       const access = guard.accessOf(request.raw);
-      const master = guardedMaster(where.master, access);
+      const master = guardedMaster(where.master, access, keep);
       const answer = route.answer(master, request, control().agent, access.principal);
       const body = await within(handlerMs, answer);
       return body === undefined ? reply.code(204).send() : reply.send(body);

@@ -10,6 +10,8 @@ import { parseBody } from "./input";
 export interface AgentRoute extends Route {
   /** Only for operators of the cluster; the text completes "may not ...". */
   readonly operates?: string;
+  /** Its entry in the audit log, which "node 'NAME'" completes. Absent: it changes nothing. */
+  readonly done?: string;
   answer(agent: AgentControl, request: FastifyRequest): unknown;
   /** Runs when the answer has been sent, because it may end this process. */
   after?(agent: AgentControl, request: FastifyRequest): Promise<void>;
@@ -28,10 +30,12 @@ export const agentRoutes: readonly AgentRoute[] = [
       agent.recover(parseBody(recoverSchema, request, "the recovery")),
     ),
     operates: "name the voters",
+    done: "named new voters on",
   },
   {
     ...serve(api.recoverConsul, async (agent) => ({ consul: await agent.recoverConsul() })),
     operates: "recover Consul",
+    done: "recovered Consul on",
   },
   {
     ...serve(api.leave, (agent, request) => ({
@@ -39,6 +43,7 @@ export const agentRoutes: readonly AgentRoute[] = [
       ...leaveOptions(request),
     })),
     operates: "end an agent",
+    done: "ended the agent of",
     after: (agent, request) => agent.leave(leaveOptions(request)),
   },
 ];

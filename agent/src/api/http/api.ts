@@ -23,10 +23,13 @@ import type { TaskExec } from "../../ports/task-exec";
 import type { TaskOutput } from "../../ports/task-output";
 import type { Tls } from "../../ports/tls";
 import type { SignRenewal } from "../../ports/renewal";
-import { activityRoutes, reportExec } from "./activity-routes";
+import { doerOf } from "../../ports/control/watch";
+import { audited, type KeepReport } from "../access/audited";
+import { ofNode } from "../access/recorded-master";
 import { addMasterRoute } from "./add-master-route";
 import { type AgentRoute, agentRoutes } from "./agent-routes";
 import { AgentAsker } from "./ask-agent";
+import { auditRoutes, openOutbox, type OutboxParts } from "./audit-routes";
 import { answerBrokenRequest } from "./broken-request";
 import { builtInRoutes, problemsRoute } from "./built-in-routes";
 import { chronosRoutes } from "./chronos-routes";
@@ -79,6 +82,8 @@ export interface ApiOptions {
   readonly marathon?: () => Promise<MarathonDoor>;
   /** The web console and its streams, loaded at the first request. undefined: there is none. */
   readonly console?: LoadConsole;
+  /** undefined: entries of the audit log that no master can store are dropped. */
+  readonly outbox?: OutboxParts;
   /** Called with each client after its handshake. */
   readonly greeted?: ((socket: TLSSocket) => void) | undefined;
   readonly timeouts?: Partial<ApiTimeouts>;
@@ -128,12 +133,14 @@ export function createApi(options: ApiOptions): Api {
   const { principals = nobody, secrets } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [...agentRoutes, renewalRoute(options.sign), ...secretsRoutes(secrets, guard)];
+  const { keep, stop } = openOutbox({ ...options, token: () => secrets?.token() ?? options.token });
+  const guarded = { ...options, guard, keep };
   const own = [
     ...masterRoutes,
     ...builtInRoutes(options.frameworks, secrets),
     problemsRoute(options.frameworks),
     ...frameworkRoutes,
-    ...activityRoutes,
+    ...auditRoutes,
   ];
   const ofMaster = [
     ...own.map(refusingQuery),
@@ -144,17 +151,16 @@ export function createApi(options: ApiOptions): Api {
   const ofConsole = options.console ? consoleRoutes : [];
   const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
   addGates(app, { guard, log, open: openPaths, routes });
-  addPollRoutes(app, { ...options, guard });
-  for (const route of ofAgent) addAgentRoute(app, route, { ...options, guard });
+  addPollRoutes(app, guarded);
+  for (const route of ofAgent) addAgentRoute(app, route, guarded);
   const { handlerMs } = { ...defaultTimeouts, ...options.timeouts };
-  for (const route of ofMaster)
-    addMasterRoute(app, route, { control, guard, log, handlerMs, tls: options.tls });
   const world: TaskWorld = { control, output, archive, history, guard, streams: new Set() };
+  for (const route of ofMaster) addMasterRoute(app, route, { ...guarded, handlerMs });
   for (const route of ofTasks) addTaskRoute(app, route, world);
-  const doors = addDoors(app, options, world);
+  const doors = addDoors(app, guarded, world);
   const mesos = mesosPaths.flatMap((path) => {
     const load = options.mesos?.[path];
-    return load ? [new SchedulerRoute({ path, control, guard, load })] : [];
+    return load ? [new SchedulerRoute({ path, control, guard, keep, load })] : [];
   });
   for (const route of mesos) route.attach(app);
   return {
@@ -162,6 +168,7 @@ export function createApi(options: ApiOptions): Api {
     port: () => portOf(app),
     close: async () => {
       doors.close();
+      stop();
       await Promise.all(mesos.map((route) => route.close()));
       const cut = setTimeout(() => {
         for (const socket of sockets) socket.destroy();
@@ -219,30 +226,23 @@ function identityOf({ cert, key }: Tls): SecureContextOptions {
   return { cert, key, minVersion: "TLSv1.2" };
 }
 
-type Guarded = ApiOptions & { readonly guard: Guard };
+type Guarded = ApiOptions & { readonly guard: Guard; readonly keep: KeepReport };
 
 /** The parts that hold connections open: commands in tasks, the console, and Marathon's events. */
-function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): void } {
-  const { control, frameworks, log, exec = noExec } = options;
-  const token = (): string => options.secrets?.token() ?? options.token;
+function addDoors(app: App, options: Guarded, world: TaskWorld): { close(): void } {
+  const { control, frameworks, guard, keep, log, exec = noExec } = options;
   const closing = new AbortController();
   const { signal } = closing;
   // Each open stream listens, and the streams have limits of their own.
   setMaxListeners(0, signal);
   const asker = new AgentAsker(options.tls);
-  const commands = new ExecDoor({
-    control,
-    exec,
-    guard: world.guard,
-    log,
-    report: (report) => void reportExec({ control, asker, token: token(), log, signal }, report),
-  });
+  const commands = new ExecDoor({ control, exec, guard, log, keep });
   const lazyConsole =
     options.console &&
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
   lazyConsole?.attach(app);
   const { marathon: load, tls } = options;
-  if (load) new MarathonRoutes({ ...world, log, tls, load, signal }).attach(app);
+  if (load) new MarathonRoutes({ ...world, keep, log, tls, load, signal }).attach(app);
   app.server.on("upgrade", (request, socket, head) => {
     if (lazyConsole && isConsolePath(request.url ?? ""))
       void lazyConsole.upgrade(request, socket, head);
@@ -256,7 +256,7 @@ function addDoors(app: App, options: ApiOptions, world: TaskWorld): { close(): v
   };
 }
 
-function addAgentRoute(app: App, route: AgentRoute, { control, guard, log }: Guarded): void {
+function addAgentRoute(app: App, route: AgentRoute, { control, guard, keep, log }: Guarded): void {
   app.route({
     method: route.method,
     url: route.url,
@@ -264,7 +264,11 @@ function addAgentRoute(app: App, route: AgentRoute, { control, guard, log }: Gua
       if (route.operates !== undefined)
         guard.accessOf(request.raw).demand("operate", everyRole, route.operates);
       const { agent } = control();
-      const body = await route.answer(agent, request);
+      const answer = (): unknown => route.answer(agent, request);
+      const trail = { keep, doer: doerOf(guard.principalOf(request.raw)) };
+      const body = await (route.done === undefined
+        ? answer()
+        : audited(trail, ofNode(agent.status().node, route.done), answer));
       reply.raw.once("close", () => {
         route.after?.(agent, request).catch((error: unknown) => {
           log.error("api action failed", { path: route.url, error: String(error) });

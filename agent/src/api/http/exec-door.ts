@@ -8,7 +8,9 @@ import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
 import type { Log } from "../../ports/log";
 import type { TaskExec } from "../../ports/task-exec";
-import type { ExecReport } from "./activity-routes";
+import { doerOf } from "../../ports/control/watch";
+import { audited, type KeepReport } from "../access/audited";
+import { commandIn } from "./audit-routes";
 import { endWithProblem } from "./broken-request";
 import { serveExec } from "./exec-session";
 import { clip, internalProblem, refuse, toProblem } from "./problems";
@@ -20,8 +22,7 @@ export interface ExecWorld {
   readonly exec: TaskExec;
   readonly guard: Guard;
   readonly log: Log;
-  /** Tells the activity log of a command. */
-  report(report: ExecReport): void;
+  readonly keep: KeepReport;
 }
 
 /** The most simultaneous sessions of one agent. */
@@ -85,8 +86,13 @@ export class ExecDoor {
         ...(access.principal === undefined ? {} : { by: access.principal }),
       });
       const role = this.world.control().agent.roleOf(id) ?? everyRole;
-      this.world.report({ task: id, role, by: access.principal });
-      void serveExec(client, { id, exec: this.world.exec, log: this.world.log });
+      const { exec, keep, log } = this.world;
+      const trail = { keep, doer: doerOf(access.principal) };
+      const start: TaskExec["start"] = (task, wish, signal) =>
+        audited(trail, commandIn(task, role, wish.command[0]), () =>
+          exec.start(task, wish, signal),
+        );
+      void serveExec(client, { id, exec: { start }, log });
     });
   }
 

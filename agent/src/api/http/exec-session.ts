@@ -9,7 +9,7 @@ import { asked } from "./task-place";
 
 interface World {
   readonly id: string;
-  readonly exec: TaskExec;
+  readonly exec: Pick<TaskExec, "start">;
   readonly log: Log;
 }
 
@@ -45,8 +45,9 @@ async function runCommand(
   const input = parse(execSchema, (await inbox.first()).data, "the first message");
   const { size, ...request } = input;
   const session = await asked(() => exec.start(id, request, signal));
-  const broken = inbox.each((message) => take(session, message));
+  // The first size must not replace one that has arrived while the command started.
   if (size) await resize(session, size);
+  const broken = inbox.each((message) => take(session, message));
   await asked(() => Promise.race([broken, pump(session, socket)]));
   return asked(() => session.exitCode());
 }

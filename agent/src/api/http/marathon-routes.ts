@@ -9,6 +9,7 @@ import { marathonPath, mesosDoorHeader } from "../../contract/index";
 import type { Control } from "../../ports/control";
 import type { MarathonAnswer, MarathonDoor } from "../../ports/control/marathon-door";
 import type { Log } from "../../ports/log";
+import type { KeepReport } from "../access/audited";
 import { guardedMaster } from "../access/guarded-master";
 import type { Tls } from "../../ports/tls";
 import { forwarded } from "./forward";
@@ -22,6 +23,7 @@ import { findMaster } from "./to-master";
 interface MarathonOptions {
   readonly control: () => Control;
   readonly guard: Guard;
+  readonly keep: KeepReport;
   readonly log: Log;
   readonly tls: Tls;
   /** Called once, at the first request that this agent has to answer as master. */
@@ -110,7 +112,7 @@ export class MarathonRoutes {
       caller: access.principal,
       commandImage: access.commandImage,
       doorAddress: headers[mesosDoorHeader]?.toString(),
-      master: guardedMaster(master, access),
+      master: guardedMaster(master, access, this.options.keep),
       agent: control().agent,
     });
     if (!stream) return answer;

@@ -5,6 +5,8 @@
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Access } from "../access/access";
+import { doerOf } from "../../ports/control/watch";
+import { audited, type KeepReport } from "../access/audited";
 import { guardedMaster } from "../access/guarded-master";
 import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
@@ -26,6 +28,7 @@ interface SchedulerRouteOptions {
   readonly path: MesosPath;
   readonly control: () => Control;
   readonly guard: Guard;
+  readonly keep: KeepReport;
   /** Called once, at the first request that this agent has to answer as master. */
   readonly load: () => Promise<SchedulerDoor>;
 }
@@ -94,12 +97,12 @@ export class SchedulerRoute {
     const control = this.options.control();
     const access = this.options.guard.accessOf(request.raw);
     const asked = schedulerRequest(request, access);
-    const agent = askedAgent(control, access);
+    const agent = askedAgent(control, access, this.options.keep);
     if (door.answerHere && isNamed(control, request))
       return send(reply, await door.answerHere(asked, agent));
     const turned = toLeader(control, request, reply);
     if (turned.kind === "answered") return turned.reply;
-    const master = guardedMaster(turned.master, access);
+    const master = guardedMaster(turned.master, access, this.options.keep);
     const answer = await door.answer(asked, { ...agent, master }, callerOf(reply, this.#clients));
     if (answer) return send(reply, answer);
     if (!reply.sent) reply.hijack();
@@ -113,9 +116,10 @@ function isNamed({ agent }: Control, { raw }: FastifyRequest): boolean {
   return searchParams.get("at") === agent.status().node;
 }
 
-function askedAgent({ agent }: Control, access: Access): AskedAgent {
+function askedAgent({ agent }: Control, access: Access, keep: KeepReport): AskedAgent {
   return {
     agent,
+    audited: (deed, action) => audited({ keep, doer: doerOf(access.principal) }, deed, action),
     demandOperator: (what) => access.demand("operate", everyRole, what),
     demandTask: (id) =>
       access.demand("read", agent.roleOf(id) ?? everyRole, `look into task '${id}'`),

@@ -15,16 +15,20 @@ export function secretsRoutes(
   if (!secrets) return [];
   return [
     serve(api.secrets, (agent) => ({ ...secrets.view(), apis: livingApis(agent) })),
-    serve(api.putSecrets, async (_agent, request) => {
-      // A principal could otherwise make itself a token that outlasts its removal.
-      if (!guard.accessOf(request.raw).whole)
-        throw new ControlError(
-          "forbidden",
-          "a principal may not replace the cluster's secrets: use the cluster's token",
-        );
-      await secrets.take(parseBody(secretsStepSchema, request, "the step"));
-      return { stage: secrets.view().stage };
-    }),
+    {
+      ...serve(api.putSecrets, async (_agent, request) => {
+        // A principal could otherwise make itself a token that outlasts its removal.
+        if (!guard.accessOf(request.raw).whole)
+          throw new ControlError(
+            "forbidden",
+            "a principal may not replace the cluster's secrets: use the cluster's token",
+          );
+        await secrets.take(parseBody(secretsStepSchema, request, "the step"));
+        return { stage: secrets.view().stage };
+      }),
+      operates: "replace the cluster's secrets",
+      done: "took a step towards new secrets on",
+    },
   ];
 }
 

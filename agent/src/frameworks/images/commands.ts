@@ -31,7 +31,16 @@ export interface ImagesCommands {
 export const rules: BuiltInFramework<ImagesCommands>["rules"] = {
   images: { right: "read", doing: () => "see images" },
   image: { right: "read", doing: (name) => `see image '${name}'` },
-  putImage: { right: "launch", doing: ({ name }) => `store image '${name}'` },
+  putImage: {
+    right: "launch",
+    doing: ({ name }) => `store image '${name}'`,
+    done: ({ name }) => ({
+      kind: "image",
+      name,
+      text: `deployed image '${name}'`,
+      hasChanged: (answer) => (answer as ImageProgress).image !== undefined,
+    }),
+  },
   putPiece: { right: "launch", doing: () => "upload layers of images" },
   deleteImage: {
     right: "launch",

@@ -38,7 +38,7 @@ export interface ServicesCommands {
   /** Replaces all instances as an update does, though nothing of the service changes. */
   restartService(name: string, by?: string): Promise<ServiceView>;
   /** Stops one instance without asking it. Another takes its place. */
-  killInstance(name: string, taskId: string): void;
+  killInstance(name: string, taskId: string): Promise<void> | void;
   /** Lets a version that is tried out take the place of the old one. */
   promoteService(name: string): Promise<ServiceView>;
   /** Brings an earlier version back. `to` undefined: the last that worked. */
@@ -55,7 +55,7 @@ export interface ServicesCommands {
   /** The last change counts as over from now on. The service keeps trying to carry it out. */
   abandonRollout(name: string): Promise<void>;
   /** Earlier failures no longer delay the next launch. */
-  resetDelay(name: string): void;
+  resetDelay(name: string): Promise<void> | void;
   /**
    * Tells where the instances would go. Changes nothing. Throws `recovering` after a change of
    * master.
@@ -91,7 +91,7 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   killInstance: {
     right: "launch",
     doing: (name) => `kill an instance of service '${name}'`,
-    done: (name) => deed("killed an instance of", name),
+    done: (name) => ({ ...deed("killed an instance of", name), isUrgent: true }),
   },
   promoteService: {
     right: "launch",
@@ -124,7 +124,7 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   resetDelay: {
     right: "launch",
     doing: (name) => `reset the launch delay of service '${name}'`,
-    done: (name) => deed("reset the launch delay of", name),
+    done: (name) => ({ ...deed("reset the launch delay of", name), isUrgent: true }),
   },
   dryRun: { right: "read", doing: ({ name }) => `ask where service '${name}' would go` },
 };

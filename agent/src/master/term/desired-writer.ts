@@ -4,7 +4,7 @@ import type { Member } from "../../model/mesh/member";
 import { recall } from "../../model/stored/state";
 import { isSameAdmission } from "../../model/node/node-info";
 import type { Clock, Timer } from "../../ports/clock";
-import { ControlError } from "../../ports/control";
+import { ControlError, RecordsForbidden } from "../../ports/control";
 import type { StoreFigures } from "../../ports/control/figures";
 import type { Records } from "../../ports/framework";
 import type { Log } from "../../ports/log";
@@ -206,7 +206,7 @@ export class DesiredWriter {
       this.events.fenced(result.term);
       throw new ControlError("deposed", deposedMessage(`term ${result.term} has the store`));
     }
-    if (result.onlyRecords) throw new ControlError("store-unavailable", result.reason);
+    if (result.onlyRecords) throw new RecordsForbidden(result.reason);
     this.becomeUnavailable(result.reason, firstRetryMs);
     throw new ControlError("store-unavailable", awayMessage(result.reason));
   }

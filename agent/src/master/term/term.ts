@@ -6,7 +6,7 @@ import type { SchedulerCall, SchedulerEvent } from "../../model/sharing/schedule
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
-import { byCluster, type Deed } from "../../ports/control/watch";
+import type { Deed } from "../../ports/control/watch";
 import type { BeginFrameworks, Framework, Instant } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Log } from "../../ports/log";
@@ -25,7 +25,7 @@ import { ReservationRequests } from "./reservation-requests";
 import { Schedulers } from "./schedulers";
 import { CatalogSweeper } from "./catalog-sweeper";
 import { EventLoop } from "./event-loop";
-import { ActivityLog } from "./activity-log";
+import { AuditLog } from "./audit-log";
 import { MemberNews } from "./member-news";
 
 export interface TermWorld {
@@ -70,7 +70,7 @@ export class Term {
   readonly reservations: ReservationRequests;
   readonly begun: Instant;
   readonly links = new AgentLinks();
-  readonly activity: ActivityLog;
+  readonly audit: AuditLog;
   private readonly memberNews: MemberNews;
   private readonly kills: KillRequests;
   private readonly sweeper: CatalogSweeper;
@@ -103,11 +103,7 @@ export class Term {
       unavailable: (reason) => this.storeAway(reason),
       fenced: (higher) => this.onOver(higher, `term ${higher} has taken the store`),
     });
-    this.activity = new ActivityLog(term, {
-      clock: world.clock,
-      records: this.writer.records("activity"),
-      hasStore: () => this.writer.isHeld,
-    });
+    this.audit = new AuditLog(term, world.clock, this.writer);
     this.memberNews = new MemberNews(world.members());
     this.kills = new KillRequests(this);
     this.schedulers = new Schedulers({
@@ -154,7 +150,7 @@ export class Term {
     this.timer?.timer.cancel();
     this.loop.end();
     this.writer.stop(reason);
-    this.activity.stop();
+    this.audit.stop();
     this.sweeper.stop();
     this.schedulers.stop(reason);
     this.reservations.stop(reason);
@@ -173,12 +169,12 @@ export class Term {
 
   /** As `WatchControl.revision`. */
   get revision(): number {
-    return this.loop.processed + this.activity.revision;
+    return this.loop.processed + this.audit.revision;
   }
 
-  /** Notes in the activity log what happened without anybody asking for it. */
+  /** Notes in the audit log what happened without anybody asking for it. */
   note(deed: Deed): void {
-    this.activity.note(deed, byCluster);
+    this.audit.note(deed);
   }
 
   dispatch(event: KernelEvent): void {
@@ -240,7 +236,7 @@ export class Term {
     this.memberNews.admitted = new Set(Object.keys(state.nodes));
     this.dispatch(desiredEvent(state, this.authoritative));
     this.tellDesired();
-    this.activity.resume();
+    this.audit.resume();
   }
 
   /** Failover continues with the copy on disk. Recovery does not wait for the store. */

@@ -1,4 +1,5 @@
 import type { AgentControl, MasterControl } from "../control";
+import type { Deed } from "./watch";
 
 /** A request to the scheduler API. Its token, method and size have been checked. */
 export interface SchedulerRequest {
@@ -57,6 +58,8 @@ export interface AskedAgent {
    * the sentence "may not ...".
    */
   demandOperator(what: string): void;
+  /** Changes this agent, with an entry in the audit log. */
+  audited(deed: Deed, action: () => void): Promise<void>;
   /**
    * Throws ControlError `forbidden` if the caller may not read the output of this task, which runs
    * or ran here.

@@ -1,8 +1,40 @@
+import type { AuditEntry, AuditQuery, AuditView } from "../../contract/audit";
+import type { StandingProblem } from "../../contract/index";
 import type { ActivityView } from "../../contract/console";
 import type { ListedTask } from "./figures";
 
-/** Something that has happened, in the words of the activity log. Never holds a secret. */
-export type Deed = Pick<ActivityView, "kind" | "name" | "text" | "role">;
+type Words = Pick<AuditEntry, "kind" | "name" | "text" | "role" | "program">;
+
+/** An action or an event, in the words of the audit log. Never holds a secret. */
+export interface Deed extends Words {
+  /** It is done even while the store is unavailable. Its entry then waits on the node's disk. */
+  readonly isUrgent?: true;
+  /** For a request that clients repeat until it takes effect: whether this one did. */
+  readonly hasChanged?: (answer: unknown) => boolean;
+}
+
+export interface AuditReport extends Words, Doer {
+  /** Reports with the same key are one entry, so a report may be repeated. */
+  readonly key?: string;
+  /** Calendar time. undefined: now, by the master's clock. */
+  readonly atMs?: number;
+  /** `unchanged` hides the entry: see `Deed.hasChanged`. */
+  readonly outcome: AuditEntry["outcome"] | "unchanged";
+}
+
+/** Cuts the texts that callers choose, so that every entry fits into a page. */
+export function shortened(report: AuditReport): AuditReport {
+  const cut = (text: string, most: number): string =>
+    text.length <= most ? text : `${text.slice(0, most)}...`;
+  const { text, name, by, role } = report;
+  return {
+    ...report,
+    text: cut(text, 500),
+    name: cut(name, 255),
+    by: by && cut(by, 128),
+    role: role && cut(role, 255),
+  };
+}
 
 /** The cause of an activity, and the principal behind it. */
 export type Doer = Pick<ActivityView, "cause" | "by">;
@@ -30,6 +62,9 @@ export interface WatchControl {
   endedTasks(): readonly ListedTask[];
   /** Newest first. Throws `recovering` or `store-unavailable` until the log has been read. */
   activity(): readonly ActivityView[];
-  /** Adds to the activity log. It is stored a moment later. */
-  note(deed: Deed, doer: Doer): void;
+  /** Searches the audit log. Throws like `activity`. */
+  audit(query: AuditQuery): Promise<AuditView>;
+  auditProblems(): StandingProblem[];
+  /** Resolves when the report is in the store. Throws `store-unavailable` or `deposed`. */
+  record(report: AuditReport): Promise<void>;
 }

@@ -48,8 +48,8 @@ export const queueRoutes: Routes = {
     const live = liveFor(asked);
     return { body: { queue: live.apps.flatMap((app) => itemOf(asked, live, app) ?? []) } };
   },
-  "DELETE queue/ID/delay": ({ services }, id = "") => {
-    services.resetDelay(findApp(services, id).view.spec.name);
+  "DELETE queue/ID/delay": async ({ services }, id = "") => {
+    await services.resetDelay(findApp(services, id).view.spec.name);
     return {};
   },
 };

@@ -127,7 +127,9 @@ async function kill(
   if (scales && !isSet(query, "force")) for (const app of byApp.keys()) refuseLocked(live, app);
   if (scales) await asked.services.prepareChange();
   // The kills come first, because a lower number would make the scheduler choose other tasks.
-  for (const { app, task } of victims) asked.services.killInstance(app.view.spec.name, task.id);
+  await Promise.all(
+    victims.map(async ({ app, task }) => asked.services.killInstance(app.view.spec.name, task.id)),
+  );
   if (!scales) return undefined;
   const wanted = Array.from(byApp, ([app, own]) => {
     // The number has been lowered already for a task whose kill is asked for again.

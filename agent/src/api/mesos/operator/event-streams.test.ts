@@ -32,6 +32,7 @@ function listening(count: number) {
   const cluster = {
     agent: control,
     master: control,
+    audited: () => Promise.resolve(),
     demandOperator: () => undefined,
     demandTask: () => undefined,
   };

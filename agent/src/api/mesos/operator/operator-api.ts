@@ -166,7 +166,11 @@ class OperatorApi implements SchedulerDoor {
     this.options.log.info("operator call", { type, from, by: principal });
     if (name === "set_logging_level") {
       asked.demandOperator("change how much is logged");
-      this.logging.set(part as SetLoggingLevel);
+      const { node } = asked.agent.status();
+      const text = `changed the logging level of node '${node}'`;
+      await asked.audited({ kind: "node", name: node, text }, () =>
+        this.logging.set(part as SetLoggingLevel),
+      );
       return;
     }
     // The compiler does not see that each change gets the part of its own name.

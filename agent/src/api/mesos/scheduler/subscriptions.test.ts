@@ -65,6 +65,7 @@ function bench() {
     const cluster = {
       agent: control,
       master: control,
+      audited: () => Promise.resolve(),
       demandOperator: () => undefined,
       demandTask: () => undefined,
     };

@@ -1,6 +1,8 @@
 import { AgentClient } from "../../../test/benches/console-client";
 import { ThreeAgents } from "../../../test/benches/three-agents";
 import { samplePrincipal, sha256 } from "../../../test/fakes/principals";
+import { eventually } from "../../../test/consul/eventually";
+import { ControlError } from "../../ports/control";
 import type { ActivityView } from "../../contract/console";
 
 let agents: ThreeAgents;
@@ -44,11 +46,15 @@ test("changes are listed with who made them, for those who may see the thing, wi
   expect([stored.includes("hunter2"), stored.includes(tokens[0]!)]).toEqual([false, false]);
 });
 
-test("reads, refusals and failures leave no entry", async () => {
+test("reads, refusals and failures are no activity", async () => {
   await as("bob").ask("/v1/services");
   await as("bob").ask("/v1/master/transfer", { method: "POST" });
   await as("bob").ask("/v1/services/none/restart", { method: "POST" });
   expect(await activityFor("ann")).toEqual([]);
+  expect((await as("ann").ask("/v1/audit")).body).toMatchObject({
+    entries: [{ by: "bob", text: "restarted service 'none'", outcome: "failed" }],
+  });
+  expect(await as("bob").ask("/v1/audit")).toMatchObject({ status: 403 });
 });
 
 test("not even an operator can write an entry in another's name", async () => {
@@ -57,4 +63,24 @@ test("not even an operator can write an entry in another's name", async () => {
     status: 403,
   });
   expect(await activityFor("ann")).toEqual([]);
+});
+
+test("without the store, a change is refused, but an urgent one is made and reported later", async () => {
+  const master = agents.at("n1");
+  const { control } = master;
+  control.recordFails = new ControlError("store-unavailable", "No cluster leader");
+  const post = async (path: string) => (await as("ann").ask(path, { method: "POST" })).status;
+  expect(await post("/v1/nodes/n2/drain")).toBe(503);
+  expect(control.calls.join()).not.toContain("drain");
+  expect([await post("/v1/master/transfer"), await post("/v1/agent/recover-consul")]).toEqual([
+    200, 200,
+  ]);
+
+  await master.restart();
+  agents.elect("n3");
+  await eventually("the entries", () => agents.at("n3").control.noted[1]);
+  expect(agents.at("n3").control.noted).toMatchObject([
+    { by: "ann", text: "recovered Consul on node 'n1'", outcome: "done" },
+    { by: "ann", text: "asked the master to hand over", outcome: "done" },
+  ]);
 });
