@@ -1,28 +1,20 @@
 import { type ClusterBackup, declareBackup } from "./cluster-backup";
 import { dependOn } from "./depend-on";
-import { Construct, Fn, Lazy, Token } from "./engine";
+import { DeployTarget, idOf } from "./deploy-target";
+import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
 import type { Host } from "./host";
-import { BuiltImage, type Image } from "./image";
-import { Job } from "./job";
-import type { JobProps } from "./job";
 import { checked, isLate, listOf } from "./late";
 import { readable } from "./literal";
-import { LoadBalancer } from "./load-balancer";
-import type { LoadBalancerProps } from "./load-balancer";
-import { checkedName } from "./names";
 import { Node } from "./node";
 import type { Firewall, NodeOptions } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
-import { declareProvider } from "./provider";
 import { Role } from "./role";
 import type { RoleProps } from "./role";
-import { Service } from "./service";
-import type { ServiceProps } from "./service";
 import { Ceph } from "./systems/ceph/ceph";
 import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
@@ -41,8 +33,7 @@ import { Storm } from "./systems/storm/storm";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { checkNodesFor } from "./too-few-nodes";
-import { DataVolume } from "./volume";
-import type { DataVolumeProps } from "./volume";
+import type { DataVolume, DataVolumeProps } from "./volume";
 
 /** An existing Consul whose agent every node can reach. */
 export interface ExternalConsul {
@@ -119,32 +110,23 @@ export interface ClusterProps {
 }
 
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
-export class Cluster extends Construct {
-  readonly name: string;
+export class Cluster extends DeployTarget {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly firewall: Firewall | undefined;
   private readonly isNetworkTrusted: boolean;
-  private readonly allNodes: Node[] = [];
-  private readonly allServices: Service[] = [];
-  private readonly allVolumes: DataVolume[] = [];
-  private readonly images = new Map<string, BuiltImage>();
-  private readonly allJobs: Job[] = [];
-  private readonly allLoadBalancers: LoadBalancer[] = [];
   private readonly allRoles: Role[] = [];
   private readonly allFrameworks: Framework[] = [];
 
   /** @throws Error if the number of voters is not 1, 3, 5 or 7 */
   constructor(scope: Construct, id: string, props: ClusterProps) {
-    super(scope, id);
-    this.name = checkedName("cluster", props.name ?? id);
+    super(scope, id, props.name ?? id);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
     this.firewall = firewallOf(this.name, props.firewall);
     this.isNetworkTrusted = props.trustedNetwork === true;
-    declareProvider(this);
     const cluster = {
       name: this.name,
       datacenter: this.datacenter,
@@ -168,16 +150,6 @@ export class Cluster extends Construct {
   /** A copy. `addNode` adds to the list. */
   get nodes(): readonly Node[] {
     return [...this.allNodes];
-  }
-
-  /** A copy. `addService` adds to the list. */
-  get services(): readonly Service[] {
-    return [...this.allServices];
-  }
-
-  /** A copy. `addJob` adds to the list. */
-  get jobs(): readonly Job[] {
-    return [...this.allJobs];
   }
 
   /**
@@ -216,8 +188,8 @@ export class Cluster extends Construct {
     this.allNodes.push(node);
     // Alerts end before a destroy removes the first node.
     if (this.notify) dependOn(this.notify, node);
-    for (const one of this.afterNodes()) one.dependOn(node);
-    for (const { resource } of this.images.values()) dependOn(resource, node);
+    for (const one of [...this.allRoles, ...this.allFrameworks]) one.dependOn(node);
+    this.deployAfter(node);
     return node;
   }
 
@@ -234,52 +206,9 @@ export class Cluster extends Construct {
     return numbered(prefix, hosts).map(([name, host]) => this.addNode(name, host, options));
   }
 
-  /**
-   * Adds a program that runs until you remove it, in one or more instances.
-   * @throws Error if the cluster already has a service of this name, or the props contradict each
-   * other
-   */
-  addService(name: string, props: ServiceProps): Service {
-    this.checkNewService(name);
-    const service = new Service(this, idOf("service", name, this.allServices), {
-      ...props,
-      name,
-      accessKey: this.accessKey,
-    });
-    this.allServices.push(service);
-    for (const node of this.allNodes) service.dependOn(node);
-    return service;
-  }
-
-  /**
-   * Adds work that starts, does something and ends: by a schedule, after other jobs, or on request.
-   * @throws Error if the cluster already has a job of this name, or the props contradict each other
-   */
-  addJob(name: string, props: JobProps): Job {
-    if (this.allJobs.some((one) => one.name === name))
-      throw new Error(`cluster '${this.name}' already has a job '${name}'; names must differ`);
-    const job = new Job(this, idOf("job", name, this.allJobs), {
-      ...props,
-      name,
-      accessKey: this.accessKey,
-    });
-    this.allJobs.push(job);
-    for (const node of this.allNodes) job.dependOn(node);
-    return job;
-  }
-
-  /**
-   * Adds a volume, which services and jobs mount by `volumes: [volume.at("/data")]`.
-   * @throws Error if the name is taken
-   */
-  addVolume(name: string, props: DataVolumeProps): DataVolume {
-    if (this.allVolumes.some((one) => one.name === name))
-      throw new Error(`cluster '${this.name}' already has a volume '${name}'; names must differ`);
-    const config = { ...props, name, accessKey: this.accessKey };
-    const volume = new DataVolume(this, idOf("volume", name, this.allVolumes), config);
-    this.allVolumes.push(volume);
+  override addVolume(name: string, props: DataVolumeProps): DataVolume {
+    const volume = super.addVolume(name, props);
     checkNodesFor(volume, props, this);
-    for (const node of this.allNodes) volume.dependOn(node);
     return volume;
   }
 
@@ -328,22 +257,6 @@ export class Cluster extends Construct {
     return new ZooKeeper(this, name, props);
   }
 
-  /**
-   * The text by which this cluster's containers name a built image. Services, jobs and systems call it
-   * themselves. The image is built once, however many use it.
-   * @throws Error if the cluster has another image of this name
-   */
-  imageOf(image: Image): string {
-    const built = this.images.get(image.name) ?? new BuiltImage(this, image, this.accessKey);
-    if (!built.isSame(image))
-      throw new Error(
-        `cluster '${this.name}' already has an image '${image.name}', from ${built.image.folder}; give one of the two a name, as in Image.build("${image.folder}", { name: "other" })`,
-      );
-    this.images.set(image.name, built);
-    for (const node of this.allNodes) dependOn(built.resource, node);
-    return built.resource.reference;
-  }
-
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */
   secretFor(purpose: string): string {
     // Both are equal until the first rotation, and a provider of version 0.2.0 has no seed.
@@ -360,23 +273,6 @@ export class Cluster extends Construct {
     throw new Error(
       `${title} ${why}, so anybody who reaches a node could use it: set 'firewall: true' on cluster '${this.name}', or 'trustedNetwork: true' if only trusted machines can reach the nodes`,
     );
-  }
-
-  /**
-   * Adds HAProxy on the nodes' own addresses, in front of services. It is deployed after them.
-   * @throws Error if the cluster already has a service of this name, or the props contradict each
-   * other
-   */
-  addLoadBalancer(name: string, props: LoadBalancerProps): LoadBalancer {
-    this.checkNewService(name);
-    const balancer = new LoadBalancer(this, idOf("load-balancer", name, this.allLoadBalancers), {
-      ...props,
-      name,
-      accessKey: this.accessKey,
-    });
-    this.allLoadBalancers.push(balancer);
-    for (const node of this.allNodes) balancer.dependOn(node);
-    return balancer;
   }
 
   /**
@@ -417,25 +313,8 @@ export class Cluster extends Construct {
     return framework;
   }
 
-  private afterNodes(): readonly { dependOn(node: Node): void }[] {
-    const { allServices, allJobs, allLoadBalancers, allRoles, allFrameworks } = this;
-    return [
-      ...allServices,
-      ...allJobs,
-      ...this.allVolumes,
-      ...allLoadBalancers,
-      ...allRoles,
-      ...allFrameworks,
-    ];
-  }
-
-  /** A load balancer is a service, too, so their names must differ. */
-  private checkNewService(name: string): void {
-    const taken = (all: readonly { readonly name: string }[]) =>
-      all.some((one) => one.name === name);
-    const what = taken(this.allServices) ? "service" : "load balancer";
-    if (taken(this.allServices) || taken(this.allLoadBalancers))
-      throw new Error(`cluster '${this.name}' already has a ${what} '${name}'; names must differ`);
+  protected get reference(): string {
+    return this.accessKey;
   }
 
   private nodeAt(address: string): Node | undefined {
@@ -489,17 +368,4 @@ function firstOf(nodes: readonly Node[], count: number): unknown {
       ),
     );
   return Fn.zipmap(firstOfEach("name"), firstOfEach("address"));
-}
-
-/**
- * The construct's id. Ids must be known now, so a node or service with a late name is numbered
- * instead. The underscore keeps these ids apart from known names, which never have one.
- */
-function idOf(
-  kind: string,
-  name: string,
-  before: readonly unknown[],
-  id = `${kind}-${name}`,
-): string {
-  return isLate(name) ? `${kind}_${before.length + 1}` : id;
 }

@@ -2,6 +2,8 @@
  * Covey as constructs for CDKTF and CDK Terrain. Knows the provider's resources, but not how they
  * work.
  */
+export { ExistingCluster } from "./existing-cluster";
+export type { ExistingClusterProps } from "./existing-cluster";
 export { Cluster } from "./cluster";
 export type { ClusterProps, ExternalConsul } from "./cluster";
 export type { ClusterBackup } from "./cluster-backup";

@@ -26,6 +26,7 @@ import {
   Contacts,
   findState,
   reachAgentsBy,
+  useOwnKey,
   recovering,
   RecoveryFiles,
   throughEngine,
@@ -54,7 +55,7 @@ export const provider = withProviderData<ProviderData>().provider({
         optional: true,
         sensitive: true,
         description:
-          "The `access_key` of a cluster, used to import services. Default: COVEY_ACCESS_KEY. Resources name their cluster themselves.",
+          "The `access_key` of a cluster, used to import services; or a key from `covey principals key`, which also serves all resources whose `cluster` is just the cluster's name. Default: COVEY_ACCESS_KEY.",
       }),
       through: attributes.string({
         optional: true,
@@ -66,6 +67,7 @@ export const provider = withProviderData<ProviderData>().provider({
   },
   configure(context, config) {
     const data = dataOf(knownText(config.access_key));
+    useOwnKey(data.accessKey);
     const through = knownText(config.through) ?? setting("COVEY_THROUGH");
     reachAgentsBy(through === undefined ? undefined : throughEngine(data, through));
     data.recoveryFiles?.protectState(context);

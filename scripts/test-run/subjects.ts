@@ -35,6 +35,13 @@ export const subjects: readonly Subject[] = [
     tests: "new-secrets",
   },
   {
+    sources: [
+      ...agent("api/access/ master/term/audit- cli/audit.ts cli/principals.ts"),
+      ...provider("resources/cluster-client.ts"),
+    ],
+    tests: "audit",
+  },
+  {
     sources: agent("node/renewal/ adapters/tls/ x509/ wiring/renewal.ts adapters/consul/process/"),
     tests: "three-years",
   },

@@ -94,7 +94,7 @@ export function registerCommands(
   addDrainEnds(add, inquire);
   addTransfer(add("master", "act on the master"), inquire);
   registerFrameworks(add, inquire);
-  registerPrincipals(add("principals", "list the principals and their rights"), inquire);
+  registerPrincipals(add("principals", "list the principals and their rights"), inquire, terminal);
   registerVoters(add("voters", "list the voters, which elect the master"), inquire);
   registerNotify(add("notify", "list the receivers of alerts"), inquire);
   registerKeys(

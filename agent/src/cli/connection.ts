@@ -2,6 +2,7 @@ import { InvalidArgumentError, Option, type Command } from "commander";
 import type { Reach } from "../client/exec-connection";
 import { errorMessage } from "../model/error-message";
 import { ApiClient } from "../contract/index";
+import { decodePrincipalKey, type PrincipalKey } from "../contract/principal-key";
 import { httpsExchange } from "../client/index";
 import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
 import { findCluster } from "./find-cluster";
@@ -153,8 +154,19 @@ function foundPieces(
   { pieces, audience }: { readonly pieces: Partial<Pieces>; readonly audience: Audience },
 ): Partial<Pieces> & { readonly looked?: string } {
   if (audience === "this agent" || pieces.token !== undefined || pieces.ca !== undefined) return {};
-  const { place, looked } = findCluster(options.cluster ?? terminal.env["COVEY_CLUSTER"], terminal);
-  return place ?? { looked };
+  const name = options.cluster ?? terminal.env["COVEY_CLUSTER"];
+  const key = principalKeyOf(terminal);
+  if (key && (name ?? key.cluster) === key.cluster) return key;
+  const { place, looked } = findCluster(name, terminal);
+  return place ?? { looked: `${looked}; COVEY_ACCESS_KEY, for a key from 'covey principals key'` };
+}
+
+function principalKeyOf({ env }: Terminal): PrincipalKey | undefined {
+  try {
+    return decodePrincipalKey(env["COVEY_ACCESS_KEY"]);
+  } catch (cause) {
+    throw new UsageError(`COVEY_ACCESS_KEY: ${errorMessage(cause)}`, { cause });
+  }
 }
 
 /** Throws UsageError if a given file cannot be read or is empty. */

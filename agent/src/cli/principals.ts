@@ -5,9 +5,13 @@ import { InvalidArgumentError } from "commander";
 import { errorMessage } from "../model/error-message";
 import type { ApiClient, CallOptions, Principal, PrincipalInput, Right } from "../contract/index";
 import { rights } from "../contract/index";
+import { encodePrincipalKey, tokenWithDigestKey } from "../contract/principal-key";
+import { reachOf } from "./connection";
 import { aboveZero } from "./frameworks";
+import { leftBy, showLeft } from "./left-by";
 import type { Question } from "./question";
 import { cell, table } from "./table";
+import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
 
 type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
@@ -28,38 +32,66 @@ interface Made {
 }
 
 /** `covey principals`. Only digests of tokens and certificates leave this machine. */
-export function registerPrincipals(principals: Command, inquire: Inquire): void {
+export function registerPrincipals(
+  principals: Command,
+  inquire: Inquire,
+  terminal: Terminal,
+): void {
   inquire(principals, () => ({
     ask: (client, call) => client.principals(call),
     show: showPrincipals,
   }));
   addSet(principals.command("set <name>"), inquire);
+  addKey(principals.command("key <name>"), inquire, terminal);
   inquire(
     principals
       .command("token <name>")
       .description("make a new token for a principal; its earlier tokens stop working"),
     ([name = ""]) => ({
-      ask: async (client, call) => {
-        const known = (await find(client, call, name)) ?? absent(name);
-        const token = newToken();
-        const wanted = { ...inputOf(known), tokens: [digestOf(token)] };
-        return { principal: await client.putPrincipal(wanted, call), token };
-      },
+      ask: (client, call) => giveToken(client, call, name, newToken()),
       show: showMade,
     }),
   );
   inquire(
     principals
       .command("remove <name>")
-      .description("remove a principal, which can then no longer connect"),
+      .description("remove a principal, and list what it has made or changed"),
     ([name = ""]) => ({
       ask: async (client, call) => {
         await client.deletePrincipal(name, call);
-        return { name };
+        return { name, ...(await leftBy(client, name, call)) };
       },
-      show: () => `${name} is removed and can no longer connect\n`,
+      show: (left) => `${name} is removed and can no longer connect\n${showLeft(name, left)}`,
     }),
   );
+}
+
+function addKey(command: Command, inquire: Inquire, terminal: Terminal): void {
+  command.description(
+    "print a new COVEY_ACCESS_KEY with which a principal deploys; its earlier keys and tokens stop working",
+  );
+  inquire(command, ([name = ""]) => ({
+    ask: async (client, call) => {
+      const { endpoints, ca } = reachOf(command.opts(), terminal);
+      const { cluster } = await client.status(call);
+      const token = tokenWithDigestKey(newToken(), (await client.digestKey(call)).key);
+      const key = encodePrincipalKey({ cluster, endpoints, ca, token });
+      await giveToken(client, call, name, token);
+      return { name, key };
+    },
+    show: ({ key }) => `${key}\n`,
+  }));
+}
+
+async function giveToken(
+  client: ApiClient,
+  call: CallOptions,
+  name: string,
+  token: string,
+): Promise<Made> {
+  const known = (await find(client, call, name)) ?? absent(name);
+  const wanted = { ...inputOf(known), tokens: [digestOf(token)] };
+  return { principal: await client.putPrincipal(wanted, call), token };
 }
 
 function addSet(command: Command, inquire: Inquire): void {

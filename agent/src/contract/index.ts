@@ -75,6 +75,7 @@ export type { LayerUpload } from "../model/image/blob";
 export { platformPattern, runsOn } from "../model/image/platform";
 export { shortName } from "../model/image/reference";
 export { version } from "./version";
+export { decodePrincipalKey, digestKeyIn } from "./principal-key";
 export { newestPart, olderAgents } from "./since";
 export { leastOf } from "../model/scale";
 export { scaleProblems, yieldingJobProblems } from "./scale";

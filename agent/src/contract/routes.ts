@@ -258,6 +258,8 @@ export const api = {
   /** Resets the role to weight 1 and no quota. */
   deleteRole: remove("/v1/roles/:name").answers(),
   principals: get("/v1/principals").answers<Principal[]>(),
+  /** The key for digests of secrets that `covey principals key` puts into each token. */
+  digestKey: get("/v1/digest-key", agent).answers<{ key: string }>(),
   /** Replaces all settings of the principal. */
   putPrincipal: put("/v1/principals/:name", {
     body: "principalSchema",

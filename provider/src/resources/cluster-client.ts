@@ -1,9 +1,10 @@
+import { decodePrincipalKey } from "@covey/agent/contract";
 import { CoveyClient } from "../client";
 import { reasonOf } from "../connection";
 import { PluginError } from "../plugin";
 import { decodeAccessKey, originOf } from "./keys/access-key";
 import type { AccessKey } from "./keys/access-key";
-import { isPassing } from "./problems";
+import { isPassing, sentence } from "./problems";
 import { pause } from "./waiting";
 import type { Deadline } from "./waiting";
 import { wayToAgents } from "./way-to-agents";
@@ -13,12 +14,42 @@ const retryMs = 500;
 
 let last: { readonly text: string; readonly key: AccessKey } | undefined;
 
+/** No key has this form, because each has a dot. */
+const clusterName = /^[a-z0-9-]{1,63}$/;
+let ownKey: string | undefined;
+
+/** Sets the provider's own key. It belongs to the process, as the way to the agents does. */
+export function useOwnKey(text: string | undefined): void {
+  ownKey = text;
+}
+
+/** The value of `cluster` after an import with this key. A principal's key stays out of the state. */
+export function clusterAttributeOf(key: string): string {
+  return decodePrincipalKey(key)?.cluster ?? key;
+}
+
+function ownAccessTo(cluster: string): AccessKey {
+  try {
+    const key = decodePrincipalKey(ownKey);
+    if (!key) throw new Error("the provider has no principal's key");
+    if (key.cluster === cluster) return key;
+    throw new Error(`the provider's key belongs to cluster '${key.cluster}'`);
+  } catch (error) {
+    throw new PluginError(
+      "Invalid access key",
+      `${sentence(reasonOf(error))} A resource that only names its cluster needs COVEY_ACCESS_KEY, with the key that 'covey principals key NAME' prints there. Otherwise set cluster to the access_key of a covey_cluster.`,
+      ["cluster"],
+    );
+  }
+}
+
 /**
- * Decodes an access key. Keeps the last one, because most resources of a plan belong to one
+ * Decodes an access key, or for a cluster's name the provider's own key. Keeps the last one, because most resources of a plan belong to one
  * cluster.
  * @throws PluginError at `cluster` if the key is invalid
  */
 export function accessOf(text: string): AccessKey {
+  if (clusterName.test(text)) return ownAccessTo(text);
   try {
     if (last?.text !== text) last = { text, key: decodeAccessKey(text) };
     return last.key;
@@ -33,7 +64,10 @@ export function accessOf(text: string): AccessKey {
 
 /** Whether two access keys belong to one cluster, whose voters or secrets may have changed. */
 export function isSameCluster(one: string, other: string): boolean {
-  return one === other || originOf(accessOf(one)) === originOf(accessOf(other));
+  if (one === other) return true;
+  const [first, second] = [accessOf(one), accessOf(other)];
+  // A principal's key has no origin, but the present authority.
+  return originOf(first) === originOf(second) || first.ca === second.ca;
 }
 
 interface Shared {

@@ -2,7 +2,13 @@ import type { CallOptions, TaskView } from "@covey/agent/contract";
 import type { CoveyClient } from "../client";
 import { isUnknown, PluginError, UNKNOWN } from "../plugin";
 import type { OperationContext, Unknown } from "../plugin";
-import { accessOf, isSameCluster, persist, withCluster } from "./cluster-client";
+import {
+  accessOf,
+  clusterAttributeOf,
+  isSameCluster,
+  persist,
+  withCluster,
+} from "./cluster-client";
 import type { AccessKey } from "./keys/access-key";
 import { isPassing, told } from "./problems";
 import type { ProviderData } from "./provider-data";
@@ -180,8 +186,9 @@ export async function findToImport<View>(
       `${noun} cannot be imported`,
       `To import ${noun.toLowerCase()} '${name}', the provider must know its cluster: set COVEY_ACCESS_KEY, or access_key in the provider block, to the cluster's access_key. The ID is the ${noun.toLowerCase()}'s name.`,
     );
-  const found = await withCluster(accessOf(accessKey), (client) =>
+  const cluster = clusterAttributeOf(accessKey);
+  const found = await withCluster(accessOf(cluster), (client) =>
     told(`${noun} '${name}' cannot be imported`, () => find(client, name)),
   );
-  return found === undefined ? undefined : { found, cluster: accessKey };
+  return found === undefined ? undefined : { found, cluster };
 }

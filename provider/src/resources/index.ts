@@ -23,3 +23,4 @@ export { serviceResource } from "./service/service";
 export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { reachAgentsBy } from "./way-to-agents";
+export { useOwnKey } from "./cluster-client";

@@ -35,6 +35,7 @@ import { builtInRoutes, problemsRoute } from "./built-in-routes";
 import { chronosRoutes } from "./chronos-routes";
 import { consoleRoutes, isConsolePath, LazyConsole } from "./console-routes";
 import type { LoadConsole } from "./console-routes";
+import { digestKeyRoute } from "./digest-key-route";
 import { ExecDoor } from "./exec-door";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
@@ -132,7 +133,12 @@ export function createApi(options: ApiOptions): Api {
   const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
   const { principals = nobody, secrets } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
-  const ofAgent = [...agentRoutes, renewalRoute(options.sign), ...secretsRoutes(secrets, guard)];
+  const ofAgent = [
+    ...agentRoutes,
+    renewalRoute(options.sign),
+    digestKeyRoute(options.token, secrets),
+    ...secretsRoutes(secrets, guard),
+  ];
   const { keep, stop } = openOutbox({ ...options, token: () => secrets?.token() ?? options.token });
   const guarded = { ...options, guard, keep };
   const own = [

@@ -16,6 +16,8 @@ type ByRoute<T> = Partial<Record<keyof typeof api, T>>;
 const withoutEntry: ByRoute<string> = {
   consoleTicket: "a session has no rights of its own, and its changes have entries",
   dryRun: "it changes nothing",
+  planRestore: "it changes nothing",
+  uploadBackup: "a file has no effect before the restore",
   putPiece: "a layer has no effect before putImage",
   reportAudit: "it writes entries",
   reportExec: "it writes an entry",
@@ -32,6 +34,9 @@ const bodies: ByRoute<object> = {
   putImage: { name: "x", source: "a".repeat(64), configs: ["{}"] },
   putVolume: { name: "x", sizeMiB: 64 },
   actOnVolume: { action: "snapshot" },
+  putRepository: { repository: "s3:example.test/backups", password: "hunter2", joinKey: "hunter2" },
+  restore: { backup: `sha256:${"a".repeat(64)}`, mark: "a", key: "a" },
+  putNotify: { receivers: [{ url: "https://example.test/hunter2" }] },
   putRole: { name: "x" },
   putPrincipal: { name: "x", tokens: ["a".repeat(64)] },
 };
@@ -72,5 +77,5 @@ test("each command that needs more than the right to read describes its entry", 
       return rule?.right !== "read" && !rule?.done;
     }),
   );
-  expect(silent.sort()).toEqual(["prepareChange", "putPiece"]);
+  expect(silent.sort()).toEqual(["download", "planRestore", "prepareChange", "putPiece", "upload"]);
 });

@@ -1,5 +1,6 @@
 import { createHmac } from "node:crypto";
 import type { FastifyRequest } from "fastify";
+import { digestKeyIn } from "../../contract/principal-key";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { SecretsControl } from "../../ports/control/secrets";
@@ -46,7 +47,7 @@ export function frameworkRequest(
     caller,
     digest: (text) => {
       const token = tokenOf(request);
-      return createHmac("sha256", secrets?.digestKeyOf(token) ?? token)
+      return createHmac("sha256", digestKeyIn(secrets?.digestKeyOf(token) ?? token))
         .update(text)
         .digest("hex");
     },

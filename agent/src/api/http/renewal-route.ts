@@ -37,6 +37,7 @@ export function renewalRoute(sign: SignRenewal | undefined): AgentRoute {
       }
     }),
     operates: "renew a node's certificate",
+    done: "had a node's certificate renewed by",
   };
 }
 

@@ -1,3 +1,4 @@
+import { digestKeyIn } from "@covey/agent/contract";
 import { fingerprint } from "../../connection";
 import { decodeKey, encodeKey, Facts } from "./key-text";
 
@@ -45,5 +46,5 @@ export function originOf({ origin, ca }: AccessKey): string {
 
 /** The key of derived values that containers hold, which must outlast the token. */
 export function seedOf({ seed, token }: Pick<AccessKey, "seed" | "token">): string {
-  return seed ?? token;
+  return seed ?? digestKeyIn(token);
 }

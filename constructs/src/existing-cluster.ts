@@ -1,0 +1,21 @@
+import { DeployTarget } from "./deploy-target";
+import type { Construct } from "./engine";
+
+export interface ExistingClusterProps {
+  /** The cluster's name. @default the construct's id */
+  readonly name?: string;
+}
+
+/**
+ * A cluster that another program describes. The deploy reaches it with the key in
+ * `COVEY_ACCESS_KEY`, which `covey principals key` prints, so program and state hold no token.
+ */
+export class ExistingCluster extends DeployTarget {
+  constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
+    super(scope, id, props.name ?? id);
+  }
+
+  protected get reference(): string {
+    return this.name;
+  }
+}
