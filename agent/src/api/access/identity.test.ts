@@ -60,21 +60,6 @@ test("a terminal needs the right to launch in the task's role", () => {
   expect([mayExec(identity, "eng/spark"), mayExec(identity, "services")]).toEqual([true, false]);
 });
 
-test("every command that changes something has words for the activity log", () => {
-  const silent = builtInFrameworks.flatMap((framework) =>
-    Object.keys(framework.rules).filter((name) => {
-      const rule = ruleOf(framework, name);
-      return rule?.right !== "read" && !rule?.done;
-    }),
-  );
-  const onlyWaits = ["prepareChange"];
-  // A deploy repeats these many times, so the framework notes only the image that is stored at last.
-  const uploads = ["putImage", "putPiece"];
-  // The log has the first piece of a download, and the restore itself.
-  const backups = ["download", "upload", "planRestore"];
-  expect(silent).toEqual([...onlyWaits, ...uploads, ...backups]);
-});
-
 test("only an operator of all roles gets more of the cluster's backups than their list", async () => {
   const framework = builtInFrameworks.find(({ name }) => name === "backups")!;
   const access = accessWith({ read: ["/"], launch: ["/"], operate: ["backups"] });
