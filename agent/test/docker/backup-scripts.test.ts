@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { ensureOldResticImage, ensureResticImage } from "../../../scripts/images/restic-image";
+import { cluster } from "../../src/frameworks/backups/generated.json";
 import scripts from "../../src/frameworks/volumes/restic/generated.json";
 import { describeWith, dockerProbe } from "../needs";
 import { isFull } from "../share";
@@ -68,6 +69,14 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
   describe.each(versions)("with the %s restic", (version) => {
     beforeEach(() => {
       bench = new ResticBench(images[version]);
+    });
+
+    it("save a cluster that lacks an image, but fail and prune nothing", async () => {
+      const script = scripts.common + cluster + scripts.backup;
+      await succeeds(bench.shell(script, { KEEP: "1" }));
+      const lack = "mkdir /data/images; : >/data/images/incomplete\n";
+      await fails(bench.shell(lack + script, { KEEP: "1" }), 78);
+      expect(await listed()).toEqual(["own 12", "own 12"]);
     });
 
     it("prune only backups of the same data, and do not guess which data 'latest' means", async () => {

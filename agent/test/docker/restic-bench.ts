@@ -33,6 +33,7 @@ export class ResticBench {
     writeFileSync(join(this.repository, "keys", name), key);
     writeFileSync(join(this.repository, "config"), Buffer.from(empty.config, "base64"));
     this.usePassword("p");
+    writeFileSync(join(this.root, "secrets/join-key"), "the join key");
   }
 
   /** Takes the repository from an archive instead. */
