@@ -7,7 +7,7 @@ const topics = [
   {
     page: "cluster.md",
     title: "cluster and nodes",
-    files: /^(cluster|node|notify|host|ssh|role|framework)\b/,
+    files: /^(cluster|existing-cluster|node|notify|host|ssh|role|framework)\b/,
   },
   { page: "volumes.md", title: "volumes", files: /^volume/ },
   { page: "load-balancer.md", title: "load balancers", files: /^(load-balancer|listener)/ },

@@ -3,6 +3,7 @@ import { notifySchema, type NotifyView } from "../../contract/notify";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { NotifySettings } from "../../model/notify";
+import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework } from "../../ports/framework";
 
 /** The commands for users. Each throws ControlError. */
@@ -18,11 +19,11 @@ export interface AlertsCommands {
 
 const what = "the receivers of alerts";
 
-function operating(doing: string, done: string) {
+function operating(doing: string, done: string, more: Pick<Deed, "isUrgent"> = {}) {
   return {
     right: "operate",
     doing: () => `${doing} ${what}`,
-    done: () => ({ kind: "cluster", name: "", text: `${done} ${what}` }) as const,
+    done: () => ({ kind: "cluster", name: "", text: `${done} ${what}`, ...more }) as const,
   } as const;
 }
 
@@ -32,7 +33,7 @@ export const alertsFramework: BuiltInFramework<AlertsCommands> = {
     notify: { right: "read", doing: () => `see ${what}` },
     putNotify: operating("set", "set"),
     deleteNotify: operating("remove", "removed"),
-    testNotify: operating("test", "tested"),
+    testNotify: operating("test", "tested", { isUrgent: true }),
     receiverProblems: { right: "read", doing: () => `see ${what}`, unseen: () => [] },
   },
   routes: [

@@ -28,7 +28,7 @@ export function sized(
   });
 }
 
-/** The master as the API gives it to this principal, so that the activity log names it. */
+/** The master as the API gives it to this principal, so that the audit log names it. */
 export function masterAs(world: ClusterWorld, principal: string): MasterControl {
   return guardedMaster(world.masterControl(), wholeAccess(principal));
 }

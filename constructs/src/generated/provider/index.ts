@@ -9,7 +9,7 @@ import * as cdktf from '../../engine';
 
 export interface CoveyProviderConfig {
   /**
-  * The `access_key` of a cluster, used to import services. Default: COVEY_ACCESS_KEY. Resources name their cluster themselves.
+  * The `access_key` of a cluster, used to import services; or a key from `covey principals key`, which also serves all resources whose `cluster` is just the cluster's name. Default: COVEY_ACCESS_KEY.
   */
   readonly accessKey?: string;
   /**
