@@ -1,6 +1,6 @@
 import { choice, list, object, type StoredOf, text, whole } from "./definition/field";
 
-export const webhookFormats = ["slack", "discord", "teams", "ntfy", "json"] as const;
+const webhookFormats = ["slack", "discord", "teams", "ntfy", "json"] as const;
 export type WebhookFormat = (typeof webhookFormats)[number];
 
 const url = {

@@ -66,7 +66,8 @@ it("an old backup is a standing problem, although no run has failed", async () =
   jump(200_000);
   expect(problems()).toMatchObject([{ cause: "backup-old" }]);
   await cluster.world.settled(cluster.jobs.resumeJob("backup-data"));
-  await cluster.until("a new backup", () => problems().length === 0);
+  await run("backup-data");
+  expect(problems()).toEqual([]);
 });
 
 describe("a volume with members", () => {

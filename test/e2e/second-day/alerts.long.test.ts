@@ -180,6 +180,8 @@ it("tells that Consul is down, from a master that has never read it, and ends no
     await until("Consul to be down", async () => (await problems()).includes("store down"));
     await place.covey("master", "transfer");
     await told("ERROR: store Consul (down)");
+    await looks(2);
+    await place.covey("notify", "test");
   } finally {
     await onVoters("nft delete table inet cut");
   }

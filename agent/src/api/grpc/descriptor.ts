@@ -38,7 +38,8 @@ export const linkDescriptor: Descriptor = {
                     },
                   },
                 },
-                ...envelopes(),
+                ...agentMessages(),
+                ...masterMessages(),
                 ...nodeMessages(),
                 ...taskMessages(),
                 Pair: message({ key: ["string", 1], value: ["string", 2] }),
@@ -51,7 +52,7 @@ export const linkDescriptor: Descriptor = {
   },
 };
 
-function envelopes(): Messages {
+function agentMessages(): Messages {
   return {
     /** Agent to master. The first message of a stream is `attach`. */
     AgentMessage: message(
@@ -77,6 +78,11 @@ function envelopes(): Messages {
     }),
     Kept: message({ tasks: ["string", 1, "repeated"] }),
     KeysTaken: message({ version: ["uint64", 1] }),
+  };
+}
+
+function masterMessages(): Messages {
+  return {
     /** Master to agent. Every message carries the master's term. */
     MasterMessage: message(
       {

@@ -19,7 +19,7 @@ export function broughtProblems(
   const brought = spec.provision?.secrets?.filter(({ name }) => secretName.test(name)) ?? [];
   const endMs =
     expiries.get(spec) ??
-    Math.min(...brought.map(({ value = "" }) => authority.expiryOf(value) ?? Infinity));
+    Math.min(...brought.map(({ value }) => authority.expiryOf(value) ?? Infinity));
   expiries.set(spec, endMs);
   if (endMs - wallMs > warnBeforeMs) return [];
   const hasExpired = endMs <= wallMs;
