@@ -27,7 +27,7 @@ export function added(one: UsageFigures | undefined, other: UsageFigures): Usage
   return figuresOf((field) => (one?.[field] ?? 0) + other[field]);
 }
 
-export function rounded(figures: UsageFigures): UsageFigures {
+function rounded(figures: UsageFigures): UsageFigures {
   return figuresOf((field) => Number(figures[field].toFixed(field.endsWith("MiB") ? 1 : 3)));
 }
 
