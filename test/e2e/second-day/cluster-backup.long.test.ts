@@ -189,6 +189,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     await covey("restore", first, "--yes");
     expect((await json<views.Principal[]>("principals")).map(({ name }) => name)).toEqual(["ann"]);
     expect((await running("db")).map(({ id }) => id).sort()).toEqual(members);
+    expect(await covey("audit")).toMatch(/downloaded a backup.*'bob'.*restored backup/s);
     await serves("271");
     expect((await project.plan("-detailed-exitcode")).code).toBe(0);
   });
@@ -232,6 +233,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     await serves("270");
     expect(await covey("principals")).toContain("ann");
     expect([...(await consul("GET", "covey-services/lab/web/bytes?raw"))]).toEqual([0, 255, 200]);
+    expect(await covey("audit")).toMatch(/'ann'.*repository.*restored backup/s);
     expect(migrations).toHaveLength(1);
     expect(await runs("migrate")).toEqual(migrations);
     expect(await runs("tick")).toEqual(ticks);
