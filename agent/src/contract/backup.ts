@@ -16,7 +16,7 @@ export const clusterBackupSchema = withRule(schemaOf(clusterBackupInputFields), 
 export type ParsedClusterBackup = ParsedOf<typeof clusterBackupInputFields>;
 
 /** The id of a backup on the voters, or the digest of a file. */
-export const backupFileSchema = z.union([z.string().regex(backupIdPattern), digestSchema], {
+const backupFileSchema = z.union([z.string().regex(backupIdPattern), digestSchema], {
   error: "must be an id from 'covey backups', or the digest of a file",
 });
 

@@ -36,7 +36,7 @@ export function merged(
 }
 
 /** Among the records of the framework. */
-export const journalFolder = "journal/";
+const journalFolder = "journal/";
 
 /** The value of the item `restoring`. */
 export interface JournalMark {
