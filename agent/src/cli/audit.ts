@@ -1,11 +1,11 @@
 import { type Command, Option } from "commander";
-import type { AuditEntry, AuditQuery, AuditView } from "../contract/audit";
+import type { AuditEntry, AuditView } from "../contract/audit";
 import type { ApiClient, CallOptions } from "../contract/index";
 import { pointInTime } from "./logs";
 import type { Question } from "./question";
 import { UsageError } from "./usage-error";
 
-type Filter = Pick<AuditQuery, "since" | "until" | "by" | "cause" | "after">;
+type Filter = NonNullable<Parameters<ApiClient["audit"]>[0]>;
 
 interface AuditOptions extends Filter {
   readonly json?: boolean;

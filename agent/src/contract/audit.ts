@@ -19,7 +19,7 @@ export interface AuditView {
   readonly next?: string | undefined;
 }
 
-const time = z.iso.datetime({ offset: true });
+const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 
 export const auditQuerySchema = z.strictObject({
   since: time.optional(),
@@ -33,6 +33,7 @@ export const auditQuerySchema = z.strictObject({
   limit: z.coerce.number().int().min(1).max(1000).default(1000),
 });
 
+/** `since` and `until` are calendar times in milliseconds. */
 export type AuditQuery = z.output<typeof auditQuerySchema>;
 
 /** Unknown fields are dropped and any kind is taken, because a newer agent may report. */

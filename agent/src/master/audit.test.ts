@@ -123,7 +123,7 @@ test("a search by time finds an entry that was delivered late", async () => {
   const { bench, master } = await runningMaster(serviceSpec("web"));
   for (const day of ["03", "01", "02"])
     await bench.settled(note(master, day, { atMs: Date.parse(`2020-01-${day}`) }));
-  const range = { since: "2020-01-01T01:00:00+01:00", until: "2020-01-02T00:00:00Z" };
+  const range = { since: Date.parse("2020-01-01"), until: Date.parse("2020-01-02") };
   expect(await exported(bench, master.control, range)).toMatchObject([{ text: "01" }]);
 });
 

@@ -158,10 +158,9 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const over = new AbortController();
   const world = { clock: systemClock, log };
   const starting = consul && new ConsulStart(world, consul, (why) => node.lacks("consul", why));
-  const known = { principals, frameworks, ...restApis(config), console: webConsole(disk) };
+  const known = { principals, frameworks, ...restApis(config), ...partsOnDisk(disk) };
   const greeted = firewall && hearKnocks(tls, (from) => firewall.admit(from));
-  const outbox = { clock: systemClock, disk };
-  const shown = { ...doors, ...history.shown, sign: config.sign, greeted, outbox };
+  const shown = { ...doors, ...history.shown, sign: config.sign, greeted };
   const api = createApi({ control, token, secrets, ...known, tls, log, metrics, mesos, ...shown });
 
   const close = async (leave: boolean): Promise<void> => {
@@ -280,6 +279,11 @@ function restApis({ mesos }: AgentConfig): Pick<ApiOptions, "chronos" | "maratho
       return createMarathonApi({ services: servicesFramework, clock: systemClock, ...mesos });
     },
   };
+}
+
+/** The parts of the API that keep files of their own. */
+function partsOnDisk(disk: Disk): Pick<ApiOptions, "console" | "outbox"> {
+  return { console: webConsole(disk), outbox: { clock: systemClock, disk } };
 }
 
 /** Loaded at the first request, with the files of its page. */

@@ -3,7 +3,7 @@ import { knownPrincipals, samplePrincipal } from "../../../test/fakes/principals
 import { consoleActions, mayExec } from "../../contract/console";
 import { builtInFrameworks } from "../../frameworks/built-in";
 import type { Principal } from "../../model/principal";
-import { ControlError, ruleOf } from "../../ports/control";
+import { ControlError } from "../../ports/control";
 import { principalAccess, wholeAccess } from "./access";
 import { guardedMaster } from "./guarded-master";
 import { identityOf } from "./identity";

@@ -135,10 +135,15 @@ export function surplusPages(index: PageIndex): string[] {
 export async function search(
   index: PageIndex,
   read: (page: string) => Promise<readonly StoredEntry[]>,
-  { since, until, by, cause, after = "", limit }: AuditQuery,
+  {
+    since: sinceMs = -Infinity,
+    until: untilMs = Infinity,
+    by,
+    cause,
+    after = "",
+    limit,
+  }: AuditQuery,
 ): Promise<AuditView> {
-  const sinceMs = since === undefined ? -Infinity : Date.parse(since);
-  const untilMs = until === undefined ? Infinity : Date.parse(until);
   const pages = [...index]
     .filter(([id, page]) => id >= pageOf(after) && page.toMs >= sinceMs && page.fromMs < untilMs)
     .map(([id]) => id);
