@@ -8,7 +8,7 @@ import { attempt, run } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
-import { demoImage, haproxyImage, repository } from "../../../scripts/paths";
+import { binDir, demoImage, haproxyImage, repository } from "../../../scripts/paths";
 import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
@@ -92,7 +92,11 @@ export class Shop {
 
   /** Runs `covey`, and presses Ctrl-C as soon as the state has a resource of this type. */
   async interrupts(type: string, ...words: string[]): Promise<void> {
-    const child = spawn("covey", words, { cwd: this.folder, env: this.env, detached: true });
+    const child = spawn(join(binDir, "covey"), words, {
+      cwd: this.folder,
+      env: this.env,
+      detached: true,
+    });
     let said = "";
     for (const stream of [child.stdout, child.stderr])
       stream.on("data", (text) => (said += String(text)));
