@@ -268,6 +268,7 @@ it("warns of the authority's end", async () => {
   await renewedOn(3550, voters);
   await until("the problem", async () => {
     expect(await problems()).toMatchObject([
+      { name: "h4", cause: "lost" },
       { name: "authority", brief: "its certificate ends in 100 days" },
     ]);
   });
