@@ -80,6 +80,7 @@ describeWith("consul", consulProbe, "a managed Consul that gets new secrets", ()
     await eventually("its health", () => lists("/v1/health/service/web?passing"));
     await catalog.deregister(id);
     await eventually("its removal", async () => !(await lists("/v1/catalog/service/web")));
+    expect((await get("/v1/health/checks/web")).text).toBe("[]");
   });
 
   test("keeps the token that a service holds", async () => {
