@@ -30,9 +30,16 @@ describe("a question to the node's Consul", () => {
   it.each([
     ["a name", found],
     ["no such name", denied],
-    ["a failure", failed],
   ])("is answered at once while Consul runs: %s", async (_what, answer) => {
     expect(await askedWhile(() => answer)(5000)).toEqual({ code: rcodeOf(answer), heldMs: 0 });
+  });
+
+  it("waits while Consul finds another server, but fails at once after two seconds of failures", async () => {
+    const brief = askedWhile((ms) => (ms < 300 ? failed : found));
+    expect(await brief(0)).toEqual({ code: rcode.noError, heldMs: 300 });
+    const lasting = askedWhile(() => failed);
+    expect(await lasting(0)).toEqual({ code: rcode.serverFailure, heldMs: 2000 });
+    expect(await lasting(5000)).toEqual({ code: rcode.serverFailure, heldMs: 0 });
   });
 
   it("waits while Consul is away, has no leader, and replays its log", async () => {

@@ -12,6 +12,8 @@ const againMs = 50;
 const restartMs = 15_000;
 /** A server that has just started answers from its store while it still replays its log. */
 const replayMs = 1000;
+/** A client of Consul fails for a moment when the server that it asks restarts. */
+const otherServerMs = 2000;
 
 /**
  * Holds questions while the node's Consul restarts, so that clients get the right answer late
@@ -22,6 +24,7 @@ export class RestartingConsul {
   /** Since when Consul has given no answer but failures. The name server starts with it. */
   private awaySinceMs: number | undefined;
   private trustedFromMs = 0;
+  private failsSinceMs: number | undefined;
 
   constructor(private readonly time: Waiting) {
     this.awaySinceMs = time.nowMs();
@@ -44,9 +47,12 @@ export class RestartingConsul {
     const nowMs = this.time.nowMs();
     if (!answer) this.awaySinceMs ??= nowMs;
     const isRestarting = nowMs < (this.awaySinceMs ?? -Infinity) + restartMs;
-    if (!answer || rcodeOf(answer) === rcode.serverFailure) return isRestarting;
+    if (!answer || rcodeOf(answer) === rcode.serverFailure) {
+      this.failsSinceMs ??= nowMs;
+      return isRestarting || nowMs < this.failsSinceMs + otherServerMs;
+    }
     if (isRestarting) this.trustedFromMs = nowMs + replayMs;
-    this.awaySinceMs = undefined;
+    this.awaySinceMs = this.failsSinceMs = undefined;
     return !hasRecords(answer) && nowMs < this.trustedFromMs;
   }
 }
