@@ -19,6 +19,8 @@ const longestMs = 2 ** 31 - 1;
 export function deadlineIn(ms: number, interrupt: AbortSignal, spentMs = 0): Deadline {
   const startMs = performance.now() - spentMs;
   const timeout = AbortSignal.timeout(Math.min(longestMs, Math.max(0, Math.ceil(ms - spentMs))));
+  // Node.js collects a timeout that only AbortSignal.any refers to, and it then never fires.
+  timeout.addEventListener("abort", () => undefined);
   return {
     ms,
     extendedBy: (moreMs) => deadlineIn(ms + moreMs, interrupt, performance.now() - startMs),
@@ -32,6 +34,32 @@ export function deadlineIn(ms: number, interrupt: AbortSignal, spentMs = 0): Dea
     },
     get passed() {
       return timeout.aborted;
+    },
+  };
+}
+
+/** The user's interrupt, which arrives only after a step that must not stop half-way. */
+export function deferrable(interrupt: AbortSignal): {
+  readonly signal: AbortSignal;
+  readonly uninterrupted: (step: () => Promise<void>) => Promise<void>;
+} {
+  const passed = new AbortController();
+  // A signal of its own, because Node.js warns of more than ten listeners on the shared one.
+  const own = AbortSignal.any([interrupt]);
+  let isHeld = false;
+  const pass = (): void => {
+    if (own.aborted && !isHeld) passed.abort(own.reason);
+  };
+  own.addEventListener("abort", pass, { once: true });
+  pass();
+  return {
+    signal: passed.signal,
+    uninterrupted: (step) => {
+      isHeld = true;
+      return step().finally(() => {
+        isHeld = false;
+        pass();
+      });
     },
   };
 }

@@ -48,6 +48,20 @@ describeWith("sshd and docker", needs, "a node over SSH", () => {
     );
   });
 
+  test("has a running agent after an interrupt during its restart", async () => {
+    const wanted = nodes.config("127.77.8.41");
+    const first = await nodes.create(nodes.driver(), wanted);
+    const before = nodes.pid();
+    nodes.told = [];
+    const newer = nodes.driver({ release: 2, attached: false });
+    const update = newer.apply(wanted, first);
+    await nodes.reported("starting the agent");
+    await newer.interrupt();
+    expect((await update).error).toMatch(/interrupted/i);
+    expect((await nodes.driver().read(first)).state?.["status"]).toBe("alive");
+    expect(nodes.pid()).not.toBe(before);
+  });
+
   test("gets a new agent or a new Node.js in place, and keeps no old one", async () => {
     const first = await nodes.create(nodes.driver(), nodes.config("127.77.8.3"));
     const before = nodes.pid();

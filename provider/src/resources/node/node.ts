@@ -8,7 +8,7 @@ import type { ProviderData } from "../provider-data";
 import { completeRotation } from "../rotation/complete";
 import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
-import { deadlineIn } from "../waiting";
+import { deadlineIn, deferrable } from "../waiting";
 import type { Deadline } from "../waiting";
 import { refuseImpossibleFirewall } from "./firewall";
 import { firewallOf } from "./install/agent-config";
@@ -135,27 +135,34 @@ async function settle(
   const begin = (): void => {
     context.saveState({ ...plan, runtime_hash, status: "down" });
   };
+  const { signal, uninterrupted } = deferrable(context.signal);
   const install = (): Promise<void> =>
-    onMachine(context, plan, { begin, isNew: operation === "create" }, async (machine) => {
-      const { connection } = machine;
-      const options = await installOptions(context, plan, machine);
-      runtime_hash ??= options.runtime.hash;
-      context.log.info(`node ${plan.name}: checking ${connection.description}`);
-      const prepared = await prepareNode(options);
-      const news = prepared.consul?.news;
-      if (news !== undefined) context.diagnostics.warn("Consul was downloaded for the nodes", news);
-      begin();
-      context.log.info(`node ${plan.name}: installing on ${connection.description}`);
-      const boot = await installNode(options, prepared);
-      context.providerData.recoveryFiles?.keep(context, plan.cluster);
-      if (boot === "none" && operation === "create") warnOfBoot(context, plan, machine, prepared);
-      // The installation's steps have their own deadlines; this one covers the agent's start.
-      const deadline = deadlineIn(limitOf(plan, operation), context.signal);
-      deadline.throwIfInterrupted();
-      context.log.info(`node ${plan.name}: waiting until the cluster has it`);
-      if (await isAttached(context, options, prepared, deadline))
-        voted = () => awaitVoter(context, options.facts, deadline);
-    });
+    onMachine(
+      { ...context, signal },
+      plan,
+      { begin, isNew: operation === "create" },
+      async (machine) => {
+        const { connection } = machine;
+        const options = await installOptions(context, plan, machine);
+        runtime_hash ??= options.runtime.hash;
+        context.log.info(`node ${plan.name}: checking ${connection.description}`);
+        const prepared = await prepareNode(options);
+        const news = prepared.consul?.news;
+        if (news !== undefined)
+          context.diagnostics.warn("Consul was downloaded for the nodes", news);
+        begin();
+        context.log.info(`node ${plan.name}: installing on ${connection.description}`);
+        const boot = await installNode(options, prepared, uninterrupted);
+        context.providerData.recoveryFiles?.keep(context, plan.cluster);
+        if (boot === "none" && operation === "create") warnOfBoot(context, plan, machine, prepared);
+        // The installation's steps have their own deadlines; this one covers the agent's start.
+        const deadline = deadlineIn(limitOf(plan, operation), context.signal);
+        deadline.throwIfInterrupted();
+        context.log.info(`node ${plan.name}: waiting until the cluster has it`);
+        if (await isAttached(context, options, prepared, deadline))
+          voted = () => awaitVoter(context, options.facts, deadline);
+      },
+    );
   await explained(plan.name, async () => {
     await when(install);
     // Outside of the turn, because the change of voters may wait for the next node's update.

@@ -6,6 +6,7 @@ import type { ProviderData } from "../provider-data";
 import { accessOf, withCluster } from "../cluster-client";
 import { allKnown } from "../known";
 import { sentence } from "../problems";
+import { deadlineIn } from "../waiting";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { serviceInput } from "./service-input";
 
@@ -61,7 +62,7 @@ function ask(
   access: AccessKey,
   planned: ServicePlan,
 ): Promise<DryRunView> {
-  const within = AbortSignal.any([signal, AbortSignal.timeout(withinMs)]);
+  const within = deadlineIn(withinMs, signal).signal;
   return withCluster(access, (client) =>
     client.dryRun(serviceInput(withoutSecrets(knownPart(planned))), { signal: within }),
   );

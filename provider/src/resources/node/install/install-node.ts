@@ -105,6 +105,7 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
 export async function installNode(
   options: InstallOptions,
   prepared: Prepared,
+  uninterrupted: (step: () => Promise<void>) => Promise<void>,
 ): Promise<BootKind | undefined> {
   const { connection, facts, bundle, info } = options;
   const { paths } = prepared;
@@ -126,7 +127,8 @@ export async function installNode(
   const { cluster } = facts.key;
   const keeper = new Keeper(connection, paths, { cluster, node: facts.name });
   const { isKept } = await keeper.look();
-  if (!isKept || changed) await startAgent(options, prepared, keeper);
+  // An interrupt between stop and start would leave the node dead, and its tasks would be replaced.
+  if (!isKept || changed) await uninterrupted(() => startAgent(options, prepared, keeper));
   if (options.comesWithContainer) return undefined;
   const kind = await keeper.startWithMachine();
   return kind === "systemd" ? undefined : kind;
