@@ -254,15 +254,15 @@ it("refuses while a node is dead, and takes that node back after its boot", asyn
   await eventually("its Consul", async () => (await statusesAt("h4", before)).join() === "200,200");
 });
 
-it("goes on without a voter that dies half-way, and gives it the new secrets after its boot", async () => {
+it("warns while a voter that died half-way is off, and completes after its boot", async () => {
   const before = await configOf("h1");
   write(4, "again");
   await deployHalfWay("SIGINT");
   const tokens = (await Promise.all(voters.map(configOf))).map(({ token }) => token);
   const victim = voters[tokens.lastIndexOf(before.token)] ?? "";
   await lab.host(victim).kill();
-  expect((await startDeploy().ended).text).toContain(`These nodes are not alive: ${victim}.`);
-  await eventually("a refusal", async () => (await statusesAt("h4", before)).join() === "401,403");
+  expect((await startDeploy().ended).text).toContain(`Error: Node '${victim}'`);
+  expect((await project.plan()).text).toContain("The old secrets of cluster 'lab' may still work");
   await lab.boot(victim);
   expectDone(await startDeploy().ended);
   expectDone(await project.plan());
