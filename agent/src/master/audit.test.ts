@@ -88,6 +88,20 @@ test("10,000 reports of one moment take few writes, and the next master exports 
   expect(ofCluster.at(-1)?.text).toBe("n2 became master in term 2");
 });
 
+test("1,000 changes from 100 callers add few writes to their own", async () => {
+  const { bench, master } = await runningMaster(serviceSpec("web"));
+  let writes = 0;
+  bench.store.afterRecords = () => (writes += 1);
+  const asAnn = guardedMaster(master.control, wholeAccess("ann"));
+  const callers = Array.from({ length: 100 }, async (_, number) => {
+    for (let weight = 1; weight <= 10; weight++)
+      await asAnn.putRole({ name: `r${number}`, weight, guarantee: {}, limit: {} });
+  });
+  await bench.settled(Promise.all(callers), 20_000);
+  expect(await exported(bench, master.control)).toHaveLength(1000);
+  expect(writes).toBeLessThan(100);
+});
+
 test("whenever the master dies, each change has an entry, and each answered one is done", async () => {
   const seen = new Set<string>();
   for (let lifeMs = 0; lifeMs <= 24; lifeMs++) {

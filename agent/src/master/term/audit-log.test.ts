@@ -27,7 +27,8 @@ function bench() {
       return Promise.resolve();
     },
   });
-  const writer = { records, isHeld: true, settled: () => Promise.resolve() };
+  const figures = () => ({ waiting: 0, written: 0, failed: 0 });
+  const writer = { records, figures, isHeld: true, settled: () => Promise.resolve() };
   /** A master that stores the texts and then leads for some days. */
   const term = async (texts: readonly string[], days: number): Promise<AuditLog> => {
     const log = new AuditLog(++world.term, clock, writer);

@@ -17,6 +17,7 @@ const pagesPerWrite = 8;
 /** The most events that wait for an unavailable store. Users' changes are refused meanwhile. */
 const eventsWaitingMax = 10_000;
 const retryMs = 5000;
+const gathering = { fromQueue: 8, perChangeMs: 2 } as const;
 
 interface Waiting {
   readonly report: AuditReport & { readonly atMs: number };
@@ -58,7 +59,7 @@ export class AuditLog {
   constructor(
     private readonly term: number,
     private readonly clock: Clock,
-    private readonly writer: Pick<DesiredWriter, "records" | "isHeld" | "settled">,
+    private readonly writer: Pick<DesiredWriter, "records" | "isHeld" | "settled" | "figures">,
   ) {
     this.records = writer.records("audit");
     this.former = writer.records("activity");
@@ -147,6 +148,7 @@ export class AuditLog {
     try {
       if (!this.isRead) await this.read();
       do {
+        await this.gather();
         batch = this.waiting.splice(0);
         for (const { report } of batch) this.place(report);
         await this.write();
@@ -158,6 +160,16 @@ export class AuditLog {
       this.failed(error as Error, batch);
     }
     this.isBusy = false;
+  }
+
+  /**
+   * The store writes changes one after the other. While many queue there, a pause costs no
+   * throughput, and keeps the log from adding a write to each of them.
+   */
+  private async gather(): Promise<void> {
+    const queue = this.writer.figures().waiting;
+    if (queue < gathering.fromQueue) return;
+    await new Promise<void>((resolve) => this.clock.after(queue * gathering.perChangeMs, resolve));
   }
 
   private failed(error: Error, batch: readonly Waiting[]): void {
