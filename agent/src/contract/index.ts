@@ -50,15 +50,15 @@ export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
 export { marathonPath, mesosReads, mesosVersion, pingPath } from "./mesos-paths";
 export type { StandingProblem } from "./standing-problem";
-export { digestedUrl, notifySchema } from "./notify";
+export { notifySchema } from "./notify";
 export type { NotifyView } from "./notify";
-export { notifyFields } from "../model/notify";
+export { notifyFields, notifyProblem } from "../model/notify";
 export { setPatterns } from "./set-patterns";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { nameDockerApi, progressFault } from "../model/node/docker-api";
 export type { ProgressLine } from "../model/node/docker-api";
 export type { SecretsStep, SecretsView } from "./new-secrets";
-export { digestedText, secretPurpose } from "./secret-digest";
+export { digestedText, digestedUrl, secretPurpose } from "./secret-digest";
 export {
   artifactDefaults,
   artifactPatterns,

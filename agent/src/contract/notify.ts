@@ -1,6 +1,5 @@
-import { notifyFields, type NotifySettings, type WebhookFormat } from "../model/notify";
+import { notifyFields, notifyProblem, type WebhookFormat } from "../model/notify";
 import { schemaOf } from "./from-definition";
-import { digestedText } from "./secret-digest";
 import type { StandingProblem } from "./standing-problem";
 
 /** `PUT /v1/notify`. */
@@ -8,22 +7,6 @@ export const notifySchema = schemaOf(notifyFields).superRefine((settings, contex
   const message = notifyProblem(settings);
   if (message !== undefined) context.addIssue({ code: "custom", message });
 });
-
-function notifyProblem({ receivers, heartbeat }: NotifySettings): string | undefined {
-  const urls = receivers.map(({ url }) => url.trim());
-  if (urls.length === 0 && !heartbeat) return "it tells nobody: give a receiver or a heartbeat";
-  const bad = urls.findIndex((url) => !URL.canParse(url));
-  if (bad >= 0) return `the URL of receiver ${bad + 1} has no valid host or port`;
-  if (heartbeat && !URL.canParse(heartbeat.url.trim()))
-    return "the URL of the heartbeat has no valid host or port";
-  const again = urls.findIndex((url, index) => urls.indexOf(url) < index);
-  return again < 0 ? undefined : `receiver ${again + 1} has the URL of an earlier one: remove it`;
-}
-
-/** The text of which a URL's digest is made. */
-export function digestedUrl(url: string): string {
-  return digestedText("cluster notify", "url", url);
-}
 
 /** A URL is a secret, so only its host and its digest are shown. */
 export interface ReceiverView {

@@ -16,3 +16,8 @@ export const secretPurpose = {
 export function digestedText(service: string, what: string, value: string): string {
   return ["covey secret", service, what, value].join("\0");
 }
+
+/** The text of which a URL's digest is made. */
+export function digestedUrl(url: string): string {
+  return digestedText("cluster notify", "url", url);
+}

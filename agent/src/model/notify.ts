@@ -43,3 +43,21 @@ export const notifyFields = {
 } as const;
 
 export type NotifySettings = StoredOf<typeof notifyFields>;
+
+/** The rule between the URLs that these settings break. It names no URL, because each is a secret. */
+export function notifyProblem({
+  receivers,
+  heartbeat,
+}: {
+  readonly receivers: readonly { readonly url: string }[];
+  readonly heartbeat?: { readonly url: string } | null | undefined;
+}): string | undefined {
+  const urls = receivers.map(({ url }) => url.trim());
+  if (urls.length === 0 && !heartbeat) return "it tells nobody: give a receiver or a heartbeat";
+  const bad = urls.findIndex((url) => !URL.canParse(url));
+  if (bad >= 0) return `the URL of receiver ${bad + 1} has no valid host or port`;
+  if (heartbeat && !URL.canParse(heartbeat.url.trim()))
+    return "the URL of the heartbeat has no valid host or port";
+  const again = urls.findIndex((url, index) => urls.indexOf(url) < index);
+  return again < 0 ? undefined : `receiver ${again + 1} has the URL of an earlier one: remove it`;
+}

@@ -1,4 +1,5 @@
-import { digestedUrl, type NotifyView } from "../../contract/notify";
+import type { NotifyView } from "../../contract/notify";
+import { digestedUrl } from "../../contract/secret-digest";
 import type { DesiredState } from "../../model/desired-state";
 import type { NotifySettings } from "../../model/notify";
 import type { SchedulerCall } from "../../model/sharing/scheduler";

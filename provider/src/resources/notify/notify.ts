@@ -1,4 +1,4 @@
-import { digestedUrl, notifyFields, notifySchema, type NotifyView } from "@covey/agent/contract";
+import { digestedUrl, notifyFields, notifyProblem, type NotifyView } from "@covey/agent/contract";
 import { attributes, type Model, withProviderData } from "../../plugin";
 import type { OperationContext } from "../../plugin";
 import { accessOf, persist, withCluster } from "../cluster-client";
@@ -55,10 +55,8 @@ export const notifyResource = withProviderData<ProviderData>().resource({
   validate({ diagnostics }, { receivers, heartbeat }) {
     const given = { receivers, heartbeat };
     if (!allKnown(given)) return;
-    const issues = notifySchema.safeParse(inputOf(notifyFields, given)).error?.issues;
-    // The attributes' own validators report the others.
-    for (const { code, message } of issues ?? [])
-      if (code === "custom") diagnostics.error("Invalid 'notify'", `In 'notify', ${message}.`);
+    const problem = notifyProblem(inputOf(notifyFields, given));
+    if (problem !== undefined) diagnostics.error("Invalid 'notify'", `In 'notify', ${problem}.`);
   },
   modifyPlan: (_context, { planned }) => ({ ...planned, id: plannedId({ ...planned, name }) }),
   create: put,
