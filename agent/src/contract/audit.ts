@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { parseTime } from "../calendar/time";
 import type { ActivityView } from "./console";
 
 /** An entry of the audit log. */
@@ -19,7 +20,7 @@ export interface AuditView {
   readonly next?: string | undefined;
 }
 
-const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
+const time = z.iso.datetime({ offset: true }).transform(parseTime);
 
 export const auditQuerySchema = z.strictObject({
   since: time.optional(),

@@ -50,7 +50,7 @@ it("a reset of the delay launches at once", async () => {
   await bench.crash(version, 2, 0);
   expect(rollout()?.delayMs).toBeGreaterThan(500);
   expect(bench.cluster.tasks()).toEqual([]);
-  bench.services.resetDelay("web");
+  await bench.services.resetDelay("web");
   await bench.pass(100);
   expect(bench.cluster.tasks()).toHaveLength(1);
 });
