@@ -5,11 +5,11 @@
 import { AgentClient } from "../../../test/benches/console-client";
 import { ThreeAgents } from "../../../test/benches/three-agents";
 import { samplePrincipal } from "../../../test/fakes/principals";
+import { unchangedSecrets } from "../../../test/fakes/secrets";
 import type { Route } from "../../contract/route";
 import { api } from "../../contract/routes";
 import { builtInFrameworks } from "../../frameworks/built-in";
 import { ruleOf } from "../../ports/control";
-import type { SecretsControl } from "../../ports/control/secrets";
 
 type ByRoute<T> = Partial<Record<keyof typeof api, T>>;
 
@@ -44,8 +44,7 @@ const bodies: ByRoute<object> = {
 let agents: ThreeAgents;
 
 beforeAll(async () => {
-  const secrets = { nextToken: () => undefined, digestKeyOf: (token: string) => token };
-  agents = await ThreeAgents.start({ secrets: secrets as SecretsControl });
+  agents = await ThreeAgents.start({ secrets: unchangedSecrets });
   agents.principals.take([samplePrincipal("ann", { operate: ["/"] })]);
   // The entry comes before the command, so the commands need not work.
   const commands = new Proxy({}, { get: () => () => ({}) });

@@ -1,6 +1,7 @@
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import type { FastifyInstance } from "fastify";
 import { ThreeAgents } from "../../../test/benches/three-agents";
+import { unchangedSecrets } from "../../../test/fakes/secrets";
 import { httpsExchange } from "../../client/index";
 import { Rounds } from "../../contract/client/rounds";
 import * as requests from "../../contract/requests";
@@ -20,7 +21,7 @@ function noteRoutes(message: unknown): void {
 
 beforeAll(async () => {
   subscribe("fastify.initialization", noteRoutes);
-  agents = await ThreeAgents.start();
+  agents = await ThreeAgents.start({ secrets: unchangedSecrets });
   unsubscribe("fastify.initialization", noteRoutes);
   const { token, ca } = agents;
   const endpoints = [agents.at("n1").url];
