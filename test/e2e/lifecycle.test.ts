@@ -141,14 +141,11 @@ describeWith("docker", dockerProbe, "a cluster with one resource of each kind", 
     await terraform.forget(...addresses);
     const blocks = addresses.map((to) => ({ to, id: ids[to] }));
     terraform.configure(written(created, { import: blocks }));
-    // The cluster stores only a digest of the token, so the next apply creates a new token.
-    expect(await terraform.plan()).toEqual({ "covey_framework.spark": ["update"] });
+    expect(await terraform.plan()).toEqual({});
     await terraform.apply();
     terraform.configure(written(created));
     expect(await terraform.plan()).toEqual({});
-    const { token } = (await values())["covey_framework.spark"] ?? {};
-    const withNewToken = { ...made["covey_framework.spark"], token };
-    expect(await values()).toEqual({ ...made, "covey_framework.spark": withNewToken });
+    expect(await values()).toEqual(made);
     expect(await containers()).toEqual(running);
   });
 
