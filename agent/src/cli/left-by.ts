@@ -1,4 +1,4 @@
-/** What a removed principal has left in the cluster, by the audit log. */
+/** Lists the objects that a removed principal has left in the cluster, by the audit log. */
 import type { AuditEntry } from "../contract/audit";
 import { type ApiClient, type CallOptions } from "../contract/index";
 import { errorMessage } from "../model/error-message";

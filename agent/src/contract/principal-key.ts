@@ -1,4 +1,4 @@
-/** All that a principal's programs and commands need to reach a cluster, as one secret text. */
+/** A principal's programs and commands reach a cluster with this one secret text. */
 export interface PrincipalKey {
   readonly cluster: string;
   readonly endpoints: readonly string[];

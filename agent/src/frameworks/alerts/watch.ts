@@ -85,7 +85,7 @@ export class Watch {
     return true;
   }
 
-  /** What the store has must be read before it is replaced. */
+  /** The stored value must be read before it is replaced. */
   private async save(): Promise<void> {
     if (this.isSaving || this.host.unread()) return;
     this.isSaving = true;

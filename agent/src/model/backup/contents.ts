@@ -1,4 +1,4 @@
-/** What a backup holds of the store. */
+/** Selects the parts of the store that a backup holds. */
 import type { DesiredState } from "../desired-state";
 import type { Blob } from "../image/blob";
 import { places } from "../stored/places";

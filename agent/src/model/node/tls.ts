@@ -6,7 +6,7 @@ export interface StoredTls {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
-  /** What agent.json had at that time. */
+  /** The values in agent.json at that time. */
   readonly under: { readonly ca: string; readonly cert: string };
 }
 
