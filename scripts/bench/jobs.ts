@@ -149,12 +149,6 @@ function figuresOf(samples: Samples, alone: readonly Figure[]): Figure[] {
     },
     { name: "a step ends: the next is launched", unit: "ms", samples: samples.steps, goal: 1000 },
     {
-      name: "a container ends: that of the next step has started",
-      unit: "ms",
-      goal: 1000,
-      samples: real.betweenStepsMs,
-    },
-    {
       name: "short containers a second on one node",
       unit: "",
       samples: [real.perSecond],

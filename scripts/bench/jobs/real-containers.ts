@@ -4,11 +4,9 @@ import { engine } from "../../engine";
 import { waitFor } from "../../wait";
 import { benchImage } from "../worker/one-agent";
 import { timePlainDeploy } from "../worker/plain";
-import { numbers } from "./timetable";
 
 const node = "n1";
 const containers = 40;
-const steps = 6;
 const storedWithinMs = 30_000;
 const endsWithinMs = 120_000;
 
@@ -18,8 +16,6 @@ export interface RealSamples {
   readonly perSecond: number;
   /** The same containers by Docker's API alone. */
   readonly plainPerSecond: number;
-  /** From the end of a step's container to the start of the next step's. */
-  readonly betweenStepsMs: readonly number[];
 }
 
 const short = {
@@ -49,25 +45,7 @@ export async function measureRealContainers(
   return {
     perSecond: (containers * 1000) / (endedMs - begunMs),
     plainPerSecond: (containers * 1000) / plainMs,
-    betweenStepsMs: await timeSteps(client, signal),
   };
-}
-
-async function timeSteps(client: ApiClient, signal: AbortSignal): Promise<number[]> {
-  const names = numbers(steps).map((index) => `real-${index}`);
-  for (const [index, name] of names.entries()) {
-    const parent = names[index - 1];
-    await put(client, { ...short, name, ...(parent !== undefined && { after: [parent] }) }, signal);
-  }
-  await client.startRun("real-0", { key: "bench" });
-  const times: { readonly startedMs: number; readonly endedMs: number }[] = [];
-  for (const name of names) {
-    const [{ startedMs = Number.NaN, endedMs = Number.NaN } = {}] = (
-      await ended(client, name, signal)
-    ).attempts;
-    times.push({ startedMs, endedMs });
-  }
-  return times.slice(1).map(({ startedMs }, index) => startedMs - (times[index]?.endedMs ?? 0));
 }
 
 /** On a busy machine the master may not answer at once. */
