@@ -67,13 +67,23 @@ export class ChaosCluster {
     return this.#access;
   }
 
-  client(addresses = this.members.map(({ address }) => address)): ApiClient {
-    return new ApiClient({
-      endpoints: addresses.map((address) => `https://${address}:${apiPort}`),
+  /** The example's image in the lab's registry. */
+  get image(): string {
+    return `${this.lab.state.registry}/covey-demo-web:1`;
+  }
+
+  async withClient<T>(work: (client: ApiClient) => Promise<T>): Promise<T> {
+    const client = new ApiClient({
+      endpoints: this.members.map(({ address }) => `https://${address}:${apiPort}`),
       token: this.access.token,
       exchange: httpsExchange(this.access.ca),
       timeoutMs: askWithinMs,
     });
+    try {
+      return await work(client);
+    } finally {
+      client.close();
+    }
   }
 
   /**

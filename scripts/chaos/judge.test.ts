@@ -1,5 +1,5 @@
 import type { ServiceView, StatusView, TaskView } from "../../agent/src/contract/index";
-import { complaints } from "./judge";
+import { complaints, withoutNewRuns } from "./judge";
 import { Ledger } from "./ledger";
 import type { ContainerSeen, HostPicture, Picture } from "./picture";
 
@@ -78,6 +78,28 @@ const dns = (name: string, ...places: string[]): Picture =>
 describe("the judge of a healed cluster", () => {
   it("has nothing to say where all is in order", () => {
     expect(judged(inOrder())).toEqual([]);
+  });
+
+  it("expects as many instances of a service that scales as it wants", () => {
+    const wanting = (wish: number): Picture => {
+      const scale = { wish } as ServiceView["scale"];
+      return { ...inOrder(), services: [{ ...web(), scale }] };
+    };
+    expect(judged(wanting(2))).toEqual([]);
+    expect(judged(wanting(3))).toEqual([expect.stringMatching(/2 tasks, 2 well, not 3/)]);
+  });
+
+  it("finds what runs of jobs leave behind, unless they were due after the healing", () => {
+    const id = "tock.20260101T000010Z-ab12.0.1";
+    const starting = task(`${id}0`, "n1", { framework: "jobs", service: undefined });
+    const left = withHost("n3", () => ({ containers: [container(id)] }));
+    const picture = { ...left, tasks: [...left.tasks, starting] };
+    const healedAt = (time: string) => judged(withoutNewRuns(picture, Date.parse(time)));
+    expect(healedAt("2026-01-01T00:00:09Z")).toEqual([]);
+    expect(healedAt("2026-01-01T00:00:11Z")).toEqual([
+      expect.stringMatching(/is an orphan/),
+      expect.stringMatching(/has no container/),
+    ]);
   });
 
   it.each<[string, Picture, RegExp]>([

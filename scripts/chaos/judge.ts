@@ -1,3 +1,5 @@
+import { compactTime } from "../../agent/src/contract/index";
+import { jobsRole } from "../../agent/src/model/job";
 import { isTerminal } from "../../agent/src/model/task/task";
 import { describeWish, sameWish, type Ledger, type Wish } from "./ledger";
 import {
@@ -17,6 +19,23 @@ export function complaints(picture: Picture, ledger: Ledger): readonly string[] 
     ...ofContainers(picture),
     ...picture.hosts.flatMap((host) => ofDns(picture, host)),
   ];
+}
+
+/**
+ * Leaves out the jobs' tasks for times since the healing, and their containers, because they come
+ * and go. The next healing judges what they leave behind.
+ */
+export function withoutNewRuns(picture: Picture, healedMs: number): Picture {
+  const isNew = (task = ""): boolean =>
+    (/^[^.]+\.(\d{8}T\d{6}Z)/.exec(task)?.[1] ?? "") > compactTime(healedMs);
+  return {
+    ...picture,
+    tasks: picture.tasks.filter(({ id }) => !isNew(id)),
+    hosts: picture.hosts.map((host) => ({
+      ...host,
+      containers: host.containers.filter(({ task }) => !isNew(task)),
+    })),
+  };
 }
 
 /** All agents see all members and the same master and term, and Consul and Docker answer them. */
@@ -48,7 +67,7 @@ function ofService(picture: Picture, name: string, possible: readonly Wish[]): r
     ? []
     : [`${name} is ${describeWish(wish)}, but was ${possible.map(describeWish).join(" or ")}`];
   const tasks = liveTasks(picture).filter((task) => task.service === name);
-  const wanted = wish?.instances ?? 0;
+  const wanted = instancesOf(service);
   const well = tasks.filter(
     (task) =>
       task.state === "TASK_RUNNING" && task.healthy !== false && task.version === service?.version,
@@ -61,11 +80,17 @@ function ofService(picture: Picture, name: string, possible: readonly Wish[]): r
   ];
 }
 
+function instancesOf(service: Picture["services"][number] | undefined): number {
+  return service?.scale?.wish ?? service?.spec.instances ?? 0;
+}
+
 /** No service exists that was not put. */
 function ofStrangers(picture: Picture, { services }: Ledger): readonly string[] {
   const names = [
     ...picture.services.map(({ spec }) => spec.name),
-    ...liveTasks(picture).map(({ service }) => service ?? "no service"),
+    ...liveTasks(picture)
+      .filter(({ framework }) => framework !== jobsRole)
+      .map(({ service }) => service ?? "no service"),
   ];
   return [...new Set(names)]
     .filter((name) => !services.includes(name))
@@ -117,6 +142,6 @@ function expectedInDns(
     .flatMap(({ address, ports: [port] }) => (port ? [`${address}:${port.hostPort}`] : []));
 }
 
-function liveTasks({ tasks }: Picture): Picture["tasks"] {
+export function liveTasks({ tasks }: Picture): Picture["tasks"] {
   return tasks.filter(({ state }) => !isTerminal(state));
 }

@@ -19,7 +19,7 @@ import { Story } from "./story";
 const webInstances = 6;
 const boundMs = 150_000;
 const linesOfStory = 60;
-const linesOfLog = 40;
+const linesOfLog = 400;
 
 interface Options {
   readonly minutes: number;

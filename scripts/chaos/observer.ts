@@ -13,21 +13,15 @@ import {
 const dnsWithinMs = 2000;
 
 /** @throws Error if any part does not answer */
-export async function takePicture(
-  cluster: ChaosCluster,
-  services: readonly string[],
-): Promise<Picture> {
-  const client = cluster.client();
-  try {
+export function takePicture(cluster: ChaosCluster, services: readonly string[]): Promise<Picture> {
+  return cluster.withClient(async (client) => {
     const [hosts, found, tasks] = await Promise.all([
       Promise.all(cluster.members.map((member) => pictureOf(cluster, member, services))),
       client.services(),
       client.tasks(),
     ]);
     return { hosts, services: found, tasks };
-  } finally {
-    client.close();
-  }
+  });
 }
 
 async function pictureOf(

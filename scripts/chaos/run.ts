@@ -3,7 +3,7 @@ import { SeededRandom } from "../../agent/test/fakes/seeded-random";
 import type { ChaosCluster } from "./chaos-cluster";
 import { Executor } from "./executor";
 import { describeFault, stepsOf, type Fault, type Round } from "./fault";
-import { complaints } from "./judge";
+import { complaints, withoutNewRuns } from "./judge";
 import { Ledger } from "./ledger";
 import { MasterWatch } from "./master-watch";
 import { glimpse, takePicture } from "./observer";
@@ -11,6 +11,7 @@ import { planRound } from "./plan";
 import type { ChaosFigures, FaultDone } from "./report";
 import type { Story } from "./story";
 import { Visitor } from "./visitor";
+import { Workloads } from "./workloads";
 import { Writer } from "./writer";
 
 export interface ChaosRunOptions {
@@ -20,13 +21,14 @@ export interface ChaosRunOptions {
   readonly firstRound: number;
   /** Instances of the service `web`, which exists before the run. */
   readonly webInstances: number;
-  /** Time for the recovery after all faults were healed. */
+  /** Time for the cluster to recover after all faults were healed, and again for its workloads. */
   readonly boundMs: number;
   readonly signal: AbortSignal;
 }
 
 const glimpseEveryMs = 200;
 const pictureEveryMs = 500;
+const wishEveryMs = 1000;
 
 /** A broken rule, described by its message. */
 export class Violation extends Error {}
@@ -39,6 +41,7 @@ export class ChaosRun {
   readonly #ledger = new Ledger();
   readonly #masters = new MasterWatch();
   readonly #executor: Executor;
+  readonly #workloads: Workloads;
   readonly #faults: FaultDone[] = [];
   readonly #convergedMs: number[] = [];
   readonly #watching = new AbortController();
@@ -50,23 +53,34 @@ export class ChaosRun {
     readonly options: ChaosRunOptions,
   ) {
     this.#executor = new Executor(cluster.lab, options.signal);
+    this.#workloads = new Workloads(cluster, new SeededRandom(`chaos/${options.seed}/load`));
   }
 
   /** @throws Violation */
   async run(): Promise<ChaosFigures> {
-    const { cluster, options } = this;
+    try {
+      await this.#workloads.deploy(this.#ledger);
+      return await this.#rounds();
+    } finally {
+      this.#workloads.close();
+    }
+  }
+
+  async #rounds(): Promise<ChaosFigures> {
+    const { cluster, options, story } = this;
+    const workloads = this.#workloads;
     const { seed, minutes, signal, webInstances } = options;
     const web = this.#ledger.began("web", { revision: 0, instances: webInstances }, 0);
     this.#ledger.acknowledged("web", web);
     const random = new SeededRandom(`chaos/${seed}/writes`);
-    const writer = new Writer({ cluster, ledger: this.#ledger, story: this.story, random });
-    await this.#settled("before the first round");
+    const writer = new Writer({ cluster, ledger: this.#ledger, story, workloads, random });
+    await this.#recover("before the first round");
     const beganMs = performance.now();
     const visitor = new Visitor(
       "web",
       cluster.members.map(({ address }) => address),
     );
-    const watches = cluster.members.map((member) => this.#watch(member));
+    const watches = [...cluster.members.map((member) => this.#watch(member)), this.#watchWishes()];
     const plan = { seed, hosts: cluster.lab.hosts.map(({ name }) => name), voters: cluster.voters };
     try {
       let number = options.firstRound;
@@ -75,7 +89,7 @@ export class ChaosRun {
         await this.#faultsOf(planRound(plan, number));
         await writer.stop();
         await this.#executor.endAll();
-        this.#convergedMs.push(await this.#settled(`round ${number++}`));
+        this.#convergedMs.push(await this.#recover(`round ${number++}`));
         signal.throwIfAborted();
       } while (performance.now() - beganMs < minutes * 60_000);
     } finally {
@@ -86,6 +100,7 @@ export class ChaosRun {
     this.story.tell(
       `${acknowledgements} writes acknowledged, ${failures} not; ${this.#masters.terms} masters acted`,
     );
+    story.tell(await workloads.summary());
     return {
       faults: this.#faults,
       visits: visitor.visits,
@@ -123,36 +138,55 @@ export class ChaosRun {
     this.#faults.push({ kind, beganMs, endedMs: performance.now() });
   }
 
-  /** @returns how long the recovery took */
-  async #settled(when: string): Promise<number> {
+  /**
+   * First the cluster has to be in order. Then the load changes, and the workloads have to prove
+   * that they work again, which takes a round of the jobs.
+   * @returns how long the first part took
+   */
+  async #recover(when: string): Promise<number> {
+    const healedMs = Date.now();
+    const workloads = this.#workloads;
+    const look = async (withWorkloads: boolean): Promise<readonly string[]> => {
+      const picture = await takePicture(this.cluster, this.#ledger.services);
+      const wrong = complaints(withoutNewRuns(picture, healedMs), this.#ledger);
+      return withWorkloads && wrong.length === 0 ? workloads.complaints(picture) : wrong;
+    };
+    workloads.healed();
+    const tookMs = await this.#settled(`${when}: not in order`, () => look(false));
+    this.story.tell(`${when}: in order ${(tookMs / 1000).toFixed(1)} s after healing`);
+    this.story.note(`the load of elastic is ${workloads.changeLoad()}`);
+    const laterMs = await this.#settled(`${when}: the workloads are not in order`, () =>
+      look(true),
+    );
+    this.story.tell(`${when}: in order with all workloads ${(laterMs / 1000).toFixed(1)} s later`);
+    return tookMs;
+  }
+
+  /** @returns how long it took until `look` found nothing wrong */
+  async #settled(failure: string, look: () => Promise<readonly string[]>): Promise<number> {
     const { boundMs, signal } = this.options;
     const beganMs = performance.now();
     let inOrderMs: number | undefined;
     for (;;) {
       signal.throwIfAborted();
       this.#throwIfBroken();
-      const wrong = await this.#look();
+      const wrong = await look().catch((error: unknown) => [`it cannot be seen: ${String(error)}`]);
       const tookMs = performance.now() - beganMs;
       // A picture does not show one instant, so the cluster has to be in order twice in a row.
-      if (wrong.length === 0 && inOrderMs !== undefined) {
-        this.story.tell(`${when}: in order ${(inOrderMs / 1000).toFixed(1)} s after healing`);
-        return inOrderMs;
-      }
+      if (wrong.length === 0 && inOrderMs !== undefined) return inOrderMs;
       inOrderMs = wrong.length === 0 ? tookMs : undefined;
       if (wrong.length > 0) this.story.note(`not yet: ${wrong[0] ?? ""}`);
-      if (tookMs > boundMs)
-        throw new Violation(
-          `${when}: not in order ${boundMs / 1000} s after healing:\n${wrong.join("\n")}`,
-        );
+      if (wrong.length > 0 && tookMs > boundMs)
+        throw new Violation(`${failure} after ${boundMs / 1000} s:\n${wrong.join("\n")}`);
       await sleep(pictureEveryMs, undefined, { signal });
     }
   }
 
-  async #look(): Promise<readonly string[]> {
-    try {
-      return complaints(await takePicture(this.cluster, this.#ledger.services), this.#ledger);
-    } catch (error) {
-      return [`it cannot be seen: ${String(error)}`];
+  async #watchWishes(): Promise<void> {
+    while (!this.#watching.signal.aborted) {
+      // No master may answer during a fault.
+      await this.#workloads.noteWish().catch(() => undefined);
+      await sleep(wishEveryMs);
     }
   }
 
@@ -173,6 +207,7 @@ export class ChaosRun {
   }
 
   #throwIfBroken(): void {
-    if (this.#broken !== undefined) throw new Violation(this.#broken);
+    const broken = this.#broken ?? this.#workloads.breach;
+    if (broken !== undefined) throw new Violation(broken);
   }
 }
