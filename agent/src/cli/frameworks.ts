@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { InvalidArgumentError } from "commander";
+import { InvalidArgumentError, Option } from "commander";
 import type { FrameworkView, RoleView } from "../contract/index";
 import { addOffersOptions, offersQuestion } from "./offers";
 import type { Question } from "./question";
@@ -46,13 +46,19 @@ function registerRoles(roles: Command, inquire: Inquire): void {
     .command("set <role>")
     .description("set all settings of a role; omitted options get their defaults")
     .option("--weight <number>", "the role's share relative to others", aboveZero, 1)
-    .option(
-      "--guarantee <amounts>",
-      "resources reserved for the role, such as cpus=4,memMiB=2048",
-      amounts,
-      {},
+    .addOption(
+      new Option(
+        "--guarantee <amounts>",
+        "resources reserved for the role, such as cpus=4,memMiB=2048",
+      )
+        .argParser(amounts)
+        .default({}, "none"),
     )
-    .option("--limit <amounts>", "the most that the role is offered", amounts, {});
+    .addOption(
+      new Option("--limit <amounts>", "the most that the role is offered")
+        .argParser(amounts)
+        .default({}, "no limit"),
+    );
   inquire(set, ([name = ""]) => {
     const { weight, guarantee, limit } = set.opts<SaidOfRole>();
     return {

@@ -1,4 +1,5 @@
 import { Command } from "commander";
+import { registerCommands } from "./commands";
 import { registerHelp } from "./help";
 
 function helpOf(...words: string[]): string {
@@ -20,4 +21,16 @@ it("shows the help of the command that all words name", () => {
 
 it("fails for a command that does not exist", () => {
   expect(() => helpOf("volumes", "restroe")).toThrow("(outputHelp)");
+});
+
+it("shows no default as JSON in the help of any command", () => {
+  const program = new Command("covey");
+  registerCommands(program);
+  const helps = (command: Command): string[] => [
+    command.helpInformation(),
+    ...command.commands.flatMap(helps),
+  ];
+  const defaults = helps(program).flatMap((text) => text.match(/\(default:\s+\S+/g) ?? []);
+  expect(defaults).toContain("(default: 5)");
+  expect(defaults.filter((text) => /[[{]/.test(text))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { isIPv4 } from "node:net";
-import { InvalidArgumentError, type Command } from "commander";
+import { InvalidArgumentError, Option, type Command } from "commander";
 import { errorMessage } from "../model/error-message";
 import { MesosDoor, type DoorOptions } from "../client/mesos-door";
 import {
@@ -25,6 +25,8 @@ interface MesosDoorOptions extends ConnectionOptions {
   readonly keyFile?: string;
 }
 
+const usualPlace = "127.0.0.1:5050";
+
 /** Runs until a signal ends it. */
 export function registerMesosDoor(
   command: Command,
@@ -33,11 +35,10 @@ export function registerMesosDoor(
   addConnectionOptions(command)
     .option("--cert-file <file>", "a principal's client certificate (PEM), instead of a token")
     .option("--key-file <file>", "the certificate's private key (PEM)")
-    .option(
-      "--listen <address:port>",
-      "the address for frameworks; Mesos masters use port 5050",
-      place,
-      place("127.0.0.1:5050"),
+    .addOption(
+      new Option("--listen <address:port>", "the address for clients; Mesos masters use port 5050")
+        .argParser(place)
+        .default(place(usualPlace), usualPlace),
     )
     .option(
       "--whoever-reaches-it-is-the-principal",

@@ -1,7 +1,7 @@
 import { createHash, randomBytes, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Command } from "commander";
-import { InvalidArgumentError } from "commander";
+import { InvalidArgumentError, Option } from "commander";
 import { errorMessage } from "../model/error-message";
 import type { ApiClient, CallOptions, Principal, PrincipalInput, Right } from "../contract/index";
 import { rights } from "../contract/index";
@@ -99,17 +99,18 @@ function addSet(command: Command, inquire: Inquire): void {
     .description(
       "set all rights of a principal; makes a token if it has neither token nor certificate",
     )
-    .option(
-      "--may <right=role,...>",
-      `a right (${rights.join(", ")}) in these roles and the roles below them; / means all roles; repeatable`,
-      addRight,
-      {},
+    .addOption(
+      new Option(
+        "--may <right=role,...>",
+        `a right (${rights.join(", ")}) in these roles and the roles below them; / means all roles; repeatable`,
+      )
+        .argParser(addRight)
+        .default({}, "none"),
     )
-    .option(
-      "--certificate <file>",
-      "the principal's client certificate (PEM); repeatable",
-      more,
-      [],
+    .addOption(
+      new Option("--certificate <file>", "the principal's client certificate (PEM); repeatable")
+        .argParser(more)
+        .default([], "none"),
     )
     .option("--rate <number>", "the most calls a second to each agent", aboveZero)
     .option("--command-image <image>", "image for commands that its frameworks launch without one")

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { InvalidArgumentError, type Command } from "commander";
+import { InvalidArgumentError, Option, type Command } from "commander";
 import { ApiError, type ApiClient, type RunState, type RunView } from "../../contract/index";
 import { addConnectionOptions, connect, type ConnectionOptions } from "../connection";
 import type { Terminal } from "../terminal";
@@ -25,11 +25,10 @@ const forStart: Patience = { quietMs: answerMs, giveUpMs: 60_000, againMs: 500 }
  */
 export function registerRun(command: Command, { terminal, screen, fail }: World): void {
   addConnectionOptions(command)
-    .option(
-      "--env <name=value>",
-      "add a variable to the run's environment; repeatable",
-      variable,
-      {},
+    .addOption(
+      new Option("--env <name=value>", "add a variable to the run's environment; repeatable")
+        .argParser(variable)
+        .default({}, "none"),
     )
     .option("--detach", "print the run's id and do not wait for its end")
     .action(async (job: string, args: string[], options: RunOptions) => {
