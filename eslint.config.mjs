@@ -10,6 +10,13 @@ const pureFolders = ["model", "contract", "cluster", "master", "frameworks", "no
   (folder) => `agent/src/${folder}/**/*.ts`,
 );
 
+const collectedTimeout = {
+  selector: ["any", "timeout"]
+    .map((name) => `CallExpression[callee.object.name=AbortSignal][callee.property.name=${name}]`)
+    .join(" "),
+  message: "Node.js can collect this timeout before it fires: use timeLimit of agent/src/contract.",
+};
+
 export default defineConfig(
   globalIgnores([
     "**/node_modules/",
@@ -41,6 +48,7 @@ export default defineConfig(
         { ignoreArrowShorthand: true, ignoreVoidOperator: true },
       ],
       "no-console": "error",
+      "no-restricted-syntax": ["error", collectedTimeout],
       "max-lines-per-function": ["error", { max: 60, skipComments: true, skipBlankLines: true }],
       "max-params": ["error", 4],
       complexity: ["error", 12],
@@ -70,6 +78,7 @@ export default defineConfig(
     rules: {
       "no-restricted-syntax": [
         "error",
+        collectedTimeout,
         {
           selector:
             ":matches(Identifier, JSXIdentifier)[name=/^(dangerouslySetInner|inner|outer|insertAdjacent)HTML$/]",

@@ -1,4 +1,5 @@
 import { request } from "node:http";
+import { timeLimit } from "../agent/src/contract/client/time-limit";
 import { dockerSocket } from "./paths";
 
 const deadlineMs = 30_000;
@@ -15,7 +16,6 @@ export interface EngineCall {
 export function engine(method: string, path: string, call: EngineCall = {}): Promise<unknown> {
   const { body, socketPath = dockerSocket, signal } = call;
   const isTar = Buffer.isBuffer(body);
-  const deadline = AbortSignal.timeout(deadlineMs);
   return new Promise((resolve, reject) => {
     const sent = request(
       {
@@ -23,7 +23,7 @@ export function engine(method: string, path: string, call: EngineCall = {}): Pro
         method,
         path,
         headers: { "content-type": isTar ? "application/x-tar" : "application/json" },
-        signal: signal ? AbortSignal.any([deadline, signal]) : deadline,
+        signal: timeLimit(deadlineMs, signal),
       },
       (answer) => {
         let text = "";

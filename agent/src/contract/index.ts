@@ -4,6 +4,7 @@ export { agentConfigSchema } from "./agent-config";
 export type { AgentConfig, RawAgentConfig } from "./agent-config";
 export { ApiClient } from "./client/api-client";
 export type { ApiClientOptions, CallOptions } from "./client/route-calls";
+export { timeLimit } from "./client/time-limit";
 export { Endpoints, followRedirects, redirectTarget } from "./client/endpoints";
 export {
   allowedNetwork,

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
+import { timeLimit } from "../../contract/index";
 import type { MarathonAnswer } from "../../ports/control/marathon-door";
 
 type Stream = NonNullable<MarathonAnswer["stream"]>;
@@ -56,7 +57,6 @@ async function pass(out: ServerResponse, stream: Stream, listener: Listener): Pr
     const hasRoom = out.write(held.slice(0, end));
     held = held.slice(end);
     if (hasRoom) continue;
-    const limit = AbortSignal.any([signal, AbortSignal.timeout(stalledMs)]);
-    await once(out, "drain", { signal: limit }).catch(() => out.destroy());
+    await once(out, "drain", { signal: timeLimit(stalledMs, signal) }).catch(() => out.destroy());
   }
 }

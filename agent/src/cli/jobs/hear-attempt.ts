@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { ApiClient, AttemptView, LogsQuery } from "../../contract/index";
+import { type ApiClient, type AttemptView, type LogsQuery, timeLimit } from "../../contract/index";
 
 interface Heard {
   readonly attempt: AttemptView;
@@ -32,7 +32,7 @@ export async function hearAttempt(
     const isLast = hasEnded();
     let repeated = shown;
     try {
-      const call = { signal: AbortSignal.any([AbortSignal.timeout(answerMs), left]) };
+      const call = { signal: timeLimit(answerMs, left) };
       for await (const data of await client.logs(attempt.task, { ...query, follow: true }, call)) {
         const fresh = data.subarray(Math.min(repeated, data.length));
         repeated -= data.length - fresh.length;
