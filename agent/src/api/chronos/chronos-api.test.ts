@@ -412,3 +412,33 @@ it("monitors get the leader, and metrics by Chronos' names", async () => {
     histograms: { "jobs.run.time.Big_One": { count: 0, mean: 0, p99: 0 } },
   });
 });
+
+describe("without a store", () => {
+  const sent = {
+    name: "a",
+    command: "df",
+    container: docker,
+    schedule: "R/2100-01-01T00:00:00Z/P1D",
+  };
+  const changes = [["POST iso8601", sent], ["PUT job/a"], ["DELETE job/a"]] as const;
+
+  beforeEach(async () => {
+    await ask("POST iso8601", { ...sent, command: "du" });
+    bench.store.away = "no leader";
+  });
+
+  it("a posted job is to be repeated, but not a deletion that has begun", async () => {
+    await expect(ask("POST iso8601", sent)).rejects.toMatchObject({ fault: "recovering" });
+    await expect(ask("DELETE job/a")).rejects.toMatchObject({ fault: "store-unavailable" });
+  });
+
+  it("every change is to be repeated while a new master has not read it", async () => {
+    await bench.changeMaster();
+    await bench.pass(5000);
+    for (const [line, body] of changes)
+      await expect(ask(line, body)).rejects.toMatchObject({ fault: "recovering" });
+    bench.store.away = undefined;
+    await bench.pass(60_000);
+    for (const [line, body] of changes) expect(await ask(line, body)).toBeUndefined();
+  });
+});

@@ -8,6 +8,7 @@ import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
 import { type CommandedFramework, ControlError } from "../../ports/control";
 import type { ChronosDoor, ChronosRequest } from "../../ports/control/chronos-door";
+import { notingWrites } from "../mesos/writes";
 import { type ChronosJob, readChronosJob } from "./definition";
 import { fromJob } from "./from-job";
 import { graphOf, summariesOf } from "./graph";
@@ -57,13 +58,17 @@ const routes: Readonly<Record<string, Answer>> = {
   "GET leader": ({ request }) => ({ leader: request.leader }),
 };
 
+/** The other commands set a state, so a second call changes nothing more. */
+const unrepeatable: readonly (keyof JobsCommands)[] = ["startRun", "deleteJob"];
+
 export function createChronosApi(options: ChronosApiOptions): ChronosDoor {
   const storing = new Semaphore(1);
   return {
     answer: async (request, master) => {
-      const jobs = master.commandsOf(options.jobs);
       const { answer, part } = routeOf(request);
-      return await answer({ jobs, request, options, storing }, part);
+      return await notingWrites(master.commandsOf(options.jobs), unrepeatable, (jobs) =>
+        answer({ jobs, request, options, storing }, part),
+      );
     },
   };
 }

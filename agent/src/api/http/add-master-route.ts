@@ -1,12 +1,8 @@
 import type { Server } from "node:https";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import type { KeepReport } from "../access/audited";
 import { guardedMaster } from "../access/guarded-master";
 import type { Control } from "../../ports/control";
-import type { Log } from "../../ports/log";
-import type { Tls } from "../../ports/tls";
-import { forward } from "./forward";
-import { problemOf } from "./gates";
 import type { Guard } from "./guard";
 import type { MasterRoute } from "./master-routes";
 import { tooSlow } from "./problems";
@@ -16,13 +12,11 @@ interface World {
   readonly control: () => Control;
   readonly guard: Guard;
   readonly keep: KeepReport;
-  readonly log: Log;
   /** How long an answer may take. */
   readonly handlerMs: number;
-  readonly tls: Tls;
 }
 
-/** Registers a route that the master answers. Other agents redirect to it or ask it themselves. */
+/** Registers a route that the master answers. Other agents redirect to it. */
 export function addMasterRoute(
   app: FastifyInstance<Server>,
   route: MasterRoute,
@@ -47,40 +41,29 @@ export function addMasterRoute(
 function addRoute(
   app: FastifyInstance<Server>,
   route: MasterRoute,
-  { control, guard, keep, log, handlerMs, tls }: World,
+  { control, guard, keep, handlerMs }: World,
 ): void {
-  const { method, url, refusal } = route;
-  const forwards = ({ headers }: FastifyRequest): boolean =>
-    route.isForwarded === true && headers.authorization !== undefined;
+  const { method, url } = route;
   app.route({
     method,
     url,
     // Before the body is read: only the master judges it.
     onRequest: async (request, reply) => {
       const where = findMaster(control());
-      if (where.kind === "elsewhere" && !forwards(request))
+      if (where.kind === "elsewhere")
         return reply.redirect(`${where.api}${request.raw.url ?? ""}`, 307);
       return undefined;
     },
     handler: async (request, reply) => {
       const where = findMaster(control());
       if (where.kind === "elsewhere")
-        return forwards(request)
-          ? forward(request, reply, { api: where.api, ca: tls.ca, timeoutMs: handlerMs })
-          : reply.redirect(`${where.api}${request.raw.url ?? ""}`, 307);
+        return reply.redirect(`${where.api}${request.raw.url ?? ""}`, 307);
       const access = guard.accessOf(request.raw);
       const master = guardedMaster(where.master, access, keep);
       const answer = route.answer(master, request, control().agent, access.principal);
       const body = await within(handlerMs, answer);
       return body === undefined ? reply.code(204).send() : reply.send(body);
     },
-    ...(refusal && {
-      errorHandler: (error: unknown, request: FastifyRequest, reply: FastifyReply) => {
-        const { problem, headers } = problemOf(error, request, log);
-        const { status, body } = refusal(problem);
-        void reply.code(status).headers(headers).send(body);
-      },
-    }),
   });
 }
 
@@ -88,7 +71,7 @@ function addRoute(
  * Our own limit, because fastify's `handlerTimeout` ends as soon as a request's body has been read
  * (5.12).
  */
-async function within(limitMs: number, work: unknown): Promise<unknown> {
+export async function within(limitMs: number, work: unknown): Promise<unknown> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     timer = setTimeout(() => reject(tooSlow(limitMs)), limitMs);

@@ -32,7 +32,7 @@ import { AgentAsker } from "./ask-agent";
 import { auditRoutes, openOutbox, type OutboxParts } from "./audit-routes";
 import { answerBrokenRequest } from "./broken-request";
 import { builtInRoutes, problemsRoute } from "./built-in-routes";
-import { chronosRoutes } from "./chronos-routes";
+import { chronosApi } from "./chronos-routes";
 import { consoleRoutes, isConsolePath, LazyConsole } from "./console-routes";
 import type { LoadConsole } from "./console-routes";
 import { digestKeyRoute } from "./digest-key-route";
@@ -41,10 +41,11 @@ import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
 import { historyRoutes, noHistory } from "./history-routes";
-import { MarathonRoutes } from "./marathon-routes";
+import { marathonApi } from "./marathon-routes";
 import { masterRoutes, refusingQuery } from "./master-routes";
 import { mesosRoutes } from "./mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
+import { RelayedRoute } from "./relayed-route";
 import { renewalRoute } from "./renewal-route";
 import { rewritten } from "./rewrite";
 import { type MesosApis, mesosPaths, SchedulerRoute } from "./scheduler-route";
@@ -148,11 +149,7 @@ export function createApi(options: ApiOptions): Api {
     ...frameworkRoutes,
     ...auditRoutes,
   ];
-  const ofMaster = [
-    ...own.map(refusingQuery),
-    ...mesosRoutes,
-    ...(options.chronos ? chronosRoutes({ guard, load: options.chronos }) : []),
-  ];
+  const ofMaster = [...own.map(refusingQuery), ...mesosRoutes];
   const ofTasks = [...taskRoutes, ...historyRoutes, ...outputRoutes(options.frameworks)];
   const ofConsole = options.console ? consoleRoutes : [];
   const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
@@ -163,7 +160,7 @@ export function createApi(options: ApiOptions): Api {
   const world: TaskWorld = { control, output, archive, history, guard, streams: new Set() };
   for (const route of ofMaster) addMasterRoute(app, route, { ...guarded, handlerMs });
   for (const route of ofTasks) addTaskRoute(app, route, world);
-  const doors = addDoors(app, guarded, world);
+  const doors = addDoors(app, { ...guarded, handlerMs }, world);
   const mesos = mesosPaths.flatMap((path) => {
     const load = options.mesos?.[path];
     return load ? [new SchedulerRoute({ path, control, guard, keep, load })] : [];
@@ -234,8 +231,12 @@ function identityOf({ cert, key }: Tls): SecureContextOptions {
 
 type Guarded = ApiOptions & { readonly guard: Guard; readonly keep: KeepReport };
 
-/** The parts that hold connections open: commands in tasks, the console, and Marathon's events. */
-function addDoors(app: App, options: Guarded, world: TaskWorld): { close(): void } {
+/** The parts that hold connections open: commands in tasks, the console, and the relayed APIs. */
+function addDoors(
+  app: App,
+  options: Guarded & Pick<ApiTimeouts, "handlerMs">,
+  world: TaskWorld,
+): { close(): void } {
   const { control, frameworks, guard, keep, log, exec = noExec } = options;
   const closing = new AbortController();
   const { signal } = closing;
@@ -247,8 +248,12 @@ function addDoors(app: App, options: Guarded, world: TaskWorld): { close(): void
     options.console &&
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
   lazyConsole?.attach(app);
-  const { marathon: load, tls } = options;
-  if (load) new MarathonRoutes({ ...world, keep, log, tls, load, signal }).attach(app);
+  const { marathon, chronos, handlerMs, tls } = options;
+  for (const api of [
+    marathon && marathonApi(marathon, control),
+    chronos && chronosApi(chronos, handlerMs),
+  ])
+    if (api) new RelayedRoute(api, { control, guard, keep, log, tls, signal }).attach(app);
   app.server.on("upgrade", (request, socket, head) => {
     if (lazyConsole && isConsolePath(request.url ?? ""))
       void lazyConsole.upgrade(request, socket, head);

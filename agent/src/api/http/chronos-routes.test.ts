@@ -6,7 +6,7 @@ import { TestAuthority } from "../../../test/fakes/certificates";
 import { FakeControl } from "../../../test/fakes/control";
 import { silentLog } from "../../../test/fakes/silent-log";
 import { MesosDoor } from "../../client/mesos-door";
-import { ControlError } from "../../ports/control";
+import { ControlError, stillRecovering } from "../../ports/control";
 import type { ChronosRequest } from "../../ports/control/chronos-door";
 import { type Api, createApi } from "./api";
 
@@ -90,8 +90,8 @@ it("/metrics is Chronos' for its clients, and stays Prometheus' for all others",
 
 describe("an agent that is not the master", () => {
   const other = "127.77.5.33";
-  const post = (port: number, body: object): Promise<Asked> => {
-    const headers = { ...basic.headers, "content-type": "application/json" };
+  const post = (port: number, body: object, more = {}): Promise<Asked> => {
+    const headers = { ...basic.headers, ...more, "content-type": "application/json" };
     const path = "/v1/scheduler/iso8601";
     const sent = httpsRequest({
       host: other,
@@ -106,10 +106,12 @@ describe("an agent that is not the master", () => {
   };
   let authority: TestAuthority;
   let agents: Api[];
+  /** Of the agent that was opened last. */
+  let control: FakeControl;
 
   /** Opens the API of an agent that takes the one at this URL for the master. */
   async function agent(address: string, master: string | undefined): Promise<number> {
-    const control = new FakeControl(address);
+    const own = (control = new FakeControl(address));
     control.isMaster = master === undefined;
     if (master !== undefined) control.knownMaster = { name: "n1", address, api: master };
     const opened = createApi({
@@ -117,7 +119,7 @@ describe("an agent that is not the master", () => {
       frameworks: [],
       log: silentLog,
       tls: await authority.issue("n1", address),
-      control: () => control.control(),
+      control: () => own.control(),
       chronos: () => Promise.resolve({ answer: (...one) => api.chronos.answer(...one) }),
     });
     agents.push(opened);
@@ -142,10 +144,38 @@ describe("an agent that is not the master", () => {
   it("never lets a request travel in a cycle", async () => {
     const lost = await agent("127.77.5.34", `https://127.77.5.34:1`);
     const port = await agent(other, `https://127.77.5.34:${lost}`);
-    expect(await post(port, {})).toMatchObject({
+    // An agent does not wait for the door, which waits by itself.
+    expect(await post(port, {}, { "covey-mesos-door": "127.0.0.1:4400" })).toMatchObject({
       status: 503,
-      json: { message: expect.stringContaining("the master does not answer") as string },
+      json: { message: expect.stringContaining("the master has just changed") as string },
     });
+  });
+
+  it("waits while the master is dead, while there is none, and while the next recovers", async () => {
+    const next = `https://127.77.5.34:${await agent("127.77.5.34", undefined)}`;
+    const port = await agent(other, "https://127.77.5.34:1");
+    const look = jest.spyOn(control, "control");
+    look.mockImplementation(() => {
+      const looks = look.mock.calls.length;
+      if (looks > 3)
+        control.knownMaster = looks > 6 ? { name: "n2", address, api: next } : undefined;
+      return FakeControl.prototype.control.call(control);
+    });
+    const answer = jest.fn().mockRejectedValueOnce(stillRecovering()).mockResolvedValue(undefined);
+    api.chronos = { answer };
+    expect((await post(port, {})).status).toBe(204);
+    expect(answer).toHaveBeenCalledTimes(2);
+  });
+
+  it("answers 502 to a change that may have been stored, and does not send it again", async () => {
+    const port = await agent(other, `https://127.77.5.34:${await agent("127.77.5.34", undefined)}`);
+    const answer = jest.fn().mockRejectedValue(new ControlError("deposed", "no longer the master"));
+    api.chronos = { answer };
+    expect(await post(port, {})).toMatchObject({
+      status: 502,
+      json: { message: "no longer the master" },
+    });
+    expect(answer).toHaveBeenCalledTimes(1);
   });
 });
 

@@ -1,148 +1,32 @@
-/**
- * Marathon's REST API at every agent. An agent asks the master itself and waits out a change of
- * master, because clients drop their password at a redirect and take a 5xx for a dead server.
- */
-import type { Server } from "node:https";
-import { setTimeout as sleep } from "node:timers/promises";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { marathonPath, mesosDoorHeader } from "../../contract/index";
 import type { Control } from "../../ports/control";
-import type { MarathonAnswer, MarathonDoor } from "../../ports/control/marathon-door";
-import type { Log } from "../../ports/log";
-import type { KeepReport } from "../access/audited";
-import { guardedMaster } from "../access/guarded-master";
-import type { Tls } from "../../ports/tls";
-import { forwarded } from "./forward";
-import { problemOf } from "./gates";
-import type { Guard } from "./guard";
-import { askMaster, untilMasterChanges, untouched } from "./marathon-forward";
-import { sendEvents } from "./marathon-stream";
-import { type ProblemError, refuse } from "./problems";
-import { findMaster } from "./to-master";
+import type { MarathonDoor } from "../../ports/control/marathon-door";
+import { untilMasterChanges } from "./ask-master";
+import type { RestApi } from "./relayed-route";
 
-interface MarathonOptions {
-  readonly control: () => Control;
-  readonly guard: Guard;
-  readonly keep: KeepReport;
-  readonly log: Log;
-  readonly tls: Tls;
-  /** Called once, at the first request that this agent has to answer as master. */
-  readonly load: () => Promise<MarathonDoor>;
-  /** The API closes. */
-  readonly signal: AbortSignal;
-}
-
-/** An election and the return of the agents' tasks take less. */
-const patienceMs = 20_000;
-const pauseMs = 200;
-
-export class MarathonRoutes {
-  #door: Promise<MarathonDoor> | undefined;
-
-  constructor(private readonly options: MarathonOptions) {}
-
-  attach(app: FastifyInstance<Server>): void {
-    app.route({
-      method: ["GET", "PUT", "POST", "PATCH", "DELETE"],
-      url: `${marathonPath}*`,
-      handler: (request, reply) => this.#handle(request, reply),
-      errorHandler: (error, request, reply) =>
-        void send(reply, refusalOf(problemOf(error, request, this.options.log), request)),
-    });
-  }
-
-  async #handle(request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> {
-    const gone = new AbortController();
-    reply.raw.once("close", () => gone.abort());
-    const signal = AbortSignal.any([gone.signal, this.options.signal]);
-    const { raw, headers } = request;
-    const url = raw.url ?? "";
-    const isForwarded = headers[forwarded] !== undefined;
-    // Another agent and the door wait by themselves, and may find the next master sooner.
-    const waits = !isForwarded && headers[mesosDoorHeader] === undefined;
-    const endMs = performance.now() + (waits ? patienceMs : 0);
-    let answer = await this.#ask(request, url, signal);
-    while (answer.headers?.[untouched] && performance.now() < endMs && !signal.aborted) {
-      await sleep(pauseMs);
-      answer = await this.#ask(request, url, signal);
-    }
-    if (!answer.stream) return send(reply, answer);
-    const resumed = `${url}${url.includes("?") ? "&" : "?"}resumed=true`;
-    await sendEvents(reply.hijack().raw, answer.stream, {
-      signal,
-      isAdmitted: () => this.options.guard.stillAdmits(raw),
-      askAgain: isForwarded ? undefined : () => this.#ask(request, resumed, signal),
-    });
-    return reply;
-  }
-
-  async #ask(request: FastifyRequest, url: string, signal: AbortSignal): Promise<MarathonAnswer> {
-    const { control, tls, log } = this.options;
-    try {
-      const where = findMaster(control());
-      if (where.kind === "here") return await this.#answer(request, url, where.master);
-      if (request.headers[forwarded] !== undefined)
-        throw refuse(503, "no-master", "the master has just changed: try again in a second");
-      // Only the client can present its certificate to the master.
-      if (request.headers.authorization === undefined)
-        return { status: 307, headers: { location: where.api + url } };
-      return await askMaster(request, new URL(where.api + url), { control, ca: tls.ca, signal });
-    } catch (error) {
-      return refusalOf(problemOf(error, request, log), request);
-    }
-  }
-
-  async #answer(
-    { method, params, headers, raw, body }: FastifyRequest,
-    url: string,
-    master: NonNullable<Control["master"]>,
-  ): Promise<MarathonAnswer> {
-    const { control, guard, load } = this.options;
-    const access = guard.accessOf(raw);
-    const { "*": rest = "" } = params as { readonly "*"?: string };
-    this.#door ??= load();
-    const { stream, ...answer } = await (
-      await this.#door
-    ).answer({
-      method: method === "HEAD" ? "GET" : method,
-      path: rest.split("/").filter((part) => part !== ""),
-      query: new URL(url, "https://agent").searchParams,
-      body,
-      accept: headers.accept,
-      caller: access.principal,
-      commandImage: access.commandImage,
-      doorAddress: headers[mesosDoorHeader]?.toString(),
-      master: guardedMaster(master, access, this.options.keep),
-      agent: control().agent,
-    });
-    if (!stream) return answer;
-    return {
-      stream: async function* (signal) {
-        const term = untilMasterChanges(control, signal);
-        try {
-          yield* stream(term.signal);
-        } finally {
-          term.end();
-        }
-      },
-    };
-  }
-}
-
-function send(reply: FastifyReply, { status, headers = {}, body }: MarathonAnswer): FastifyReply {
-  void reply.code(status ?? (body === undefined ? 204 : 200)).headers(headers);
-  if (body === undefined) return reply.send();
-  const isText = typeof body === "string";
-  const type = headers["content-type"] ?? (isText ? "text/plain" : "application/json");
-  return reply.type(type).send(isText || Buffer.isBuffer(body) ? body : JSON.stringify(body));
-}
-
-/** Clients read `message`, and only from `application/json`. */
-function refusalOf({ problem, headers }: ProblemError, { method }: FastifyRequest): MarathonAnswer {
-  const { status, code, detail: message } = problem;
-  if (status !== 503) return { status, headers, body: { message } };
-  if (method === "GET" || code === "no-master" || code === "recovering")
-    return { status, headers: { ...headers, [untouched]: "1" }, body: { message } };
-  // The change may have been made, and the door sends a request again after a 503.
-  return { status: 502, body: { message } };
+/** `load` is called once, at the first request that this agent has to answer as master. */
+export function marathonApi(load: () => Promise<MarathonDoor>, control: () => Control): RestApi {
+  let door: Promise<MarathonDoor> | undefined;
+  return {
+    path: marathonPath,
+    answer: async ({ headers }, asked) => {
+      door ??= load();
+      const { accept } = headers;
+      const doorAddress = headers[mesosDoorHeader]?.toString();
+      const { stream, ...answer } = await (await door).answer({ ...asked, accept, doorAddress });
+      if (!stream) return answer;
+      return {
+        stream: async function* (signal) {
+          const term = untilMasterChanges(control, signal);
+          try {
+            yield* stream(term.signal);
+          } finally {
+            term.end();
+          }
+        },
+      };
+    },
+    // Clients read `message`, and only from `application/json`.
+    refusal: ({ status, detail }) => ({ status, body: { message: detail } }),
+  };
 }

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from "fastify";
 import * as z from "zod";
 import { drainSchema, transferSchema, votersSchema } from "../../contract/index";
-import type { MasterTerm, Problem, TaskView, VotersView } from "../../contract/index";
+import type { MasterTerm, TaskView, VotersView } from "../../contract/index";
 import { serviceFilterSchema } from "../../contract/requests";
 import { type Route, serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -20,15 +20,6 @@ export interface MasterRoute extends Route {
     agent: AgentControl,
     caller?: string,
   ): unknown;
-  /** Other agents ask the master themselves, because clients would drop their password. */
-  readonly isForwarded?: true;
-  /** How refusals look to the route's clients. undefined: they are problems. */
-  readonly refusal?: ((problem: Problem) => Refusal) | undefined;
-}
-
-export interface Refusal {
-  readonly status: number;
-  readonly body: object;
 }
 
 export const masterRoutes: readonly MasterRoute[] = [

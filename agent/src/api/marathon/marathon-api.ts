@@ -5,13 +5,13 @@ import type { Clock } from "../../ports/clock";
 import type { CommandedFramework } from "../../ports/control";
 import type { MarathonAnswer, MarathonDoor } from "../../ports/control/marathon-door";
 import { clip } from "../mesos/refusal";
+import { notingWrites } from "../mesos/writes";
 import { appRoutes } from "./app-routes";
 import { InvalidDefinition } from "./definition";
 import { groupRoutes, podRefusal } from "./group-routes";
 import { MarathonRefusal } from "./refusal";
 import type { Asked, Route, Routes } from "./seam";
 import { createWatch } from "./watch/watch";
-import { notingWrites } from "./writes";
 
 interface MarathonApiOptions {
   readonly services: CommandedFramework<ServicesCommands>;
@@ -19,6 +19,15 @@ interface MarathonApiOptions {
   /** The image for apps that name none, unless the caller has one. */
   readonly commandImage?: string | undefined;
 }
+
+const writing: readonly (keyof ServicesCommands)[] = [
+  "putService",
+  "editService",
+  "restartService",
+  "deleteService",
+  "killInstance",
+  "abandonRollout",
+];
 
 export function createMarathonApi(options: MarathonApiOptions): MarathonDoor {
   const watch = createWatch(options.clock);
@@ -28,8 +37,10 @@ export function createMarathonApi(options: MarathonApiOptions): MarathonDoor {
     answer: async (given) => {
       const request = { ...given, commandImage: given.commandImage ?? options.commandImage };
       try {
-        return await notingWrites(request.master.commandsOf(options.services), (services) =>
-          answer(table, { ...common, request, services }),
+        return await notingWrites(
+          request.master.commandsOf(options.services),
+          writing,
+          (services) => answer(table, { ...common, request, services }),
         );
       } catch (error) {
         return refusalOf(error);

@@ -2,7 +2,7 @@ import { errorMessage } from "../../../model/error-message";
 import { every, type Clock } from "../../../ports/clock";
 import { refusalIn } from "../../http/ask-agent";
 import type { ConsoleWorld } from "../../http/console-routes";
-import { forwarded } from "../../http/forward";
+import { forwarded } from "../../http/ask-master";
 import { findMaster } from "../../http/to-master";
 import { readEvents } from "../event-stream";
 import { controllerWithin, pause } from "../signals";

@@ -4,7 +4,7 @@ import { identityOf } from "../../access/identity";
 import type { ClusterEvents } from "../../../contract/console";
 import { serviceFilterSchema } from "../../../contract/requests";
 import { every } from "../../../ports/clock";
-import { forwarded } from "../../http/forward";
+import { forwarded } from "../../http/ask-master";
 import { parseQuery } from "../../http/input";
 import { refuse } from "../../http/problems";
 import { findMaster } from "../../http/to-master";

@@ -1,4 +1,4 @@
-/** Lets the master answer a request to Marathon's API, with the sender's credentials. */
+/** Lets the master answer a request to the API of Marathon or Chronos, with the sender's credentials. */
 import type { IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { buffer } from "node:stream/consumers";
@@ -7,8 +7,10 @@ import { mesosDoorHeader } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { Control } from "../../ports/control";
 import type { MarathonAnswer } from "../../ports/control/marathon-door";
-import { forwarded } from "./forward";
 import { refuse } from "./problems";
+
+/** Tells an agent that the request has been forwarded, so that it never travels in a cycle. */
+export const forwarded = "covey-forwarded";
 
 /** Marks a refusal that changed nothing, so that the request may be sent again. */
 export const untouched = "covey-untouched";
