@@ -14,6 +14,7 @@ const template = /(?<!\$)\$\{|(?<!%)%\{/;
 /** Matches the code of a late number in a text: `-8.109562212591391e+298`. */
 const writtenNumber = /-\d(?:\.\d+)?e\+\d{3}/g;
 
+/** Whether the value, or a part of the text, is known only when Terraform runs. */
 export function isLate(value: unknown): boolean {
   return Token.isUnresolved(value) || (typeof value === "string" && isLateText(value));
 }
@@ -48,6 +49,7 @@ export function knownOf<T>(values: readonly T[]): readonly T[] {
   return values.filter((one) => !isLate(one));
 }
 
+/** Multiplies an amount that may be known only when Terraform runs. */
 export function product(amount: number, factor: number): number {
   return isLate(amount) ? Token.asNumber(Op.mul(amount, factor)) : amount * factor;
 }

@@ -11,14 +11,14 @@ import type { Size } from "./size";
 export interface NodeResources {
   /** Processors for tasks. @default the machine's processors */
   readonly cpus?: number;
-  /** Memory for tasks. @default the machine's memory, less what the system needs */
+  /** Memory for tasks. @default the machine's memory less 1 GiB, but at least half of it */
   readonly memory?: Size;
   /**
    * Disk space for tasks and volumes.
-   * @default the size of the file system with the data directory
+   * @default the file system of the data directory less 5 GiB, but at least half of it
    */
   readonly disk?: Size;
-  /** Host ports for tasks, such as "31000-32000". @default the agent's own range */
+  /** Host ports for tasks. @default "31000-32000" */
   readonly ports?: string;
   /**
    * GPUs by index or UUID (Nvidia's) or by device. Empty: none.

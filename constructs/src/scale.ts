@@ -27,7 +27,9 @@ export class Load {
 
 /** A number that follows the work. */
 export interface Range {
+  /** The fewest instances. */
   readonly min: number;
+  /** The most instances. */
   readonly max: number;
   /**
    * The number shrinks when the load has been lower for this long.
@@ -37,7 +39,10 @@ export interface Range {
 }
 
 export interface Scale extends Range {
-  /** @default with `yields`, the service takes idle room for up to `max` instances */
+  /**
+   * The load that the number follows.
+   * @default with `yields`, the service takes idle room for up to `max` instances
+   */
   readonly on?: Load;
 }
 

@@ -19,7 +19,7 @@ import type { InCluster, VolumeMount } from "./workload";
 export type Interval = Duration | `${number}${"m" | "h" | "d"}`;
 
 export interface Repository {
-  /** For restic: a folder that exists on the nodes, `sftp:USER@HOST:PATH` or `s3:HOST/BUCKET`. */
+  /** For restic: a folder that exists on the nodes, `sftp:USER@HOST:PATH`, `s3:HOST/BUCKET` or `rest:URL`. */
   readonly repository: string;
   /** Keep it outside the cluster: no backup can be read without it. */
   readonly password: string;
@@ -28,7 +28,7 @@ export interface Repository {
    * @default none
    */
   readonly credentials?: Readonly<Record<string, string>>;
-  /** An image with restic. @default restic's own */
+  /** An image with restic. @default "restic/restic:0.18.1" */
   readonly image?: string;
   /** Memory of the container that runs restic. @default 512 MiB */
   readonly memory?: Size;

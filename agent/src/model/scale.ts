@@ -29,7 +29,7 @@ const loadFields = {
       rule: "a path that begins with '/', without blanks, such as /backlog",
     },
     max: taskLimits.labelBytes,
-    says: "With `report`: the path that the master reads by HTTP on that service's first port. If that service has a `loadCommand`, the command runs instead, and finds the path in `COVEY_LOAD_PATH`.",
+    says: "With `report`: the path that the master reads by HTTP on that service's first port. If that service has a load command, the command runs instead, and finds the path in `COVEY_LOAD_PATH`.",
   }),
 } as const;
 

@@ -13,9 +13,11 @@ const programPath = "/program";
 
 /** The numbers of members with which a system works. */
 export interface MemberCount {
+  /** The number if the user gives none. */
   readonly default: number;
   /** The fewest members. @default 1 */
   readonly least?: number;
+  /** The most members. */
   readonly most: number;
   /** Refuses even numbers, for systems that decide by a majority. @default false */
   readonly odd?: boolean;
@@ -30,6 +32,7 @@ export interface MemberDefinition extends Omit<
   readonly kind: string;
   /** The system's name in messages. @default `kind` */
   readonly title?: string;
+  /** The numbers of members with which the system works. */
   readonly members: MemberCount;
   /** The path at which each member finds its own volume. */
   readonly dataAt: string;
@@ -40,7 +43,7 @@ export interface MemberDefinition extends Omit<
   /** The command that starts a member, in place of the image's entrypoint. @default the image's */
   readonly start?: readonly string[];
   /**
-   * Files in `/run/secrets`. A value that is undefined is generated from the cluster's token.
+   * Files in `/run/secrets`. A value that is undefined is generated from the cluster's seed.
    * @default none
    */
   readonly passwords?: Readonly<Record<string, string | undefined>>;
@@ -48,6 +51,8 @@ export interface MemberDefinition extends Omit<
   readonly scratch?: Readonly<Record<string, Size>>;
   /** These are deployed before the members, and destroyed after them. @default none */
   readonly after?: readonly (MemberSet | Service)[];
+  /** Time from the signal TERM, which asks a member to end, to KILL. @default 60000 */
+  readonly killGraceMs?: number;
 }
 
 /**

@@ -678,11 +678,17 @@ export interface NodeDocker {
   * Authority that signed the engine's certificate. Default: the system's authorities.
   */
   readonly ca?: string;
+  /**
+  * A file with `ca`, on the machine Terraform runs on.
+  */
   readonly caFile?: string;
   /**
   * Client certificate for the engine.
   */
   readonly cert?: string;
+  /**
+  * A file with `cert`, on the machine Terraform runs on.
+  */
   readonly certFile?: string;
   /**
   * Processors for the container: agent and tasks together. Changes in place. The node offers all of them unless `resources` says otherwise. Default: no limit.
@@ -704,6 +710,9 @@ export interface NodeDocker {
   * Private key of `cert`. It is stored in the state; the content of `key_file` is not.
   */
   readonly key?: string;
+  /**
+  * A file with `key`, on the machine Terraform runs on.
+  */
   readonly keyFile?: string;
   /**
   * Memory for the container, in MiB: agent and tasks together. Changes in place. The node offers this less 384 MiB (at most half) unless `resources` says otherwise. Default: no limit.

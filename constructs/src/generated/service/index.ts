@@ -5268,7 +5268,7 @@ export interface ServiceScaleOn {
   */
   readonly kind: string;
   /**
-  * With `report`: the path that the master reads by HTTP on that service's first port. If that service has a `loadCommand`, the command runs instead, and finds the path in `COVEY_LOAD_PATH`.
+  * With `report`: the path that the master reads by HTTP on that service's first port. If that service has a load command, the command runs instead, and finds the path in `COVEY_LOAD_PATH`.
   */
   readonly path?: string;
   /**

@@ -17,7 +17,7 @@ const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
 export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeof ofData)[number]> {
   /** From three on, a lost member is replaced, and no commit rests on one machine. @default 3 */
   readonly members?: number;
-  /** The password of the user `postgres`. @default generated from the cluster's token */
+  /** The password of the user `postgres`. @default generated from the cluster's seed */
   readonly password?: string;
   /** The size of each member's volume. @default 10 GiB */
   readonly size?: Size;

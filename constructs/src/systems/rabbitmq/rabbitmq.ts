@@ -15,13 +15,13 @@ import type { Settings } from "./settings";
 export interface RabbitMQProps extends MemberProps {
   /** An odd number up to 9. From three on, a lost member is replaced. @default 3 */
   readonly members?: number;
-  /** The password of the user `admin`. @default generated from the cluster's token */
+  /** The password of the user `admin`. @default generated from the cluster's seed */
   readonly password?: string;
-  /** The password of the user `metrics`. @default generated from the cluster's token */
+  /** The password of the user `metrics`. @default generated from the cluster's seed */
   readonly metricsPassword?: string;
   /**
    * The secret that members share, in letters and digits. It cannot change while they run.
-   * @default generated from the cluster's token
+   * @default generated from the cluster's seed
    */
   readonly cookie?: string;
   /** The size of each member's volume. @default 10 GiB */

@@ -41,6 +41,8 @@ export interface SparkApplication extends Omit<JobProps, Fixed | "image"> {
   readonly cpus?: number;
   /** The driver's memory. @default 1 GiB */
   readonly memory?: Size;
+  /** Time from the signal TERM, which asks the driver to end, to KILL. @default 30000 */
+  readonly killGraceMs?: number;
   /** The most cores of all executors together. @default all that are free */
   readonly cores?: number;
   /** The cores of each executor. @default all of a worker */

@@ -38,7 +38,7 @@ const program = join(__dirname, "program");
 export interface ZooKeeperProps extends MemberProps {
   /** 1 to 9. Three survive the death of one machine, five of two. @default 3 */
   readonly members?: number;
-  /** The password of the user `client`. @default generated from the cluster's token */
+  /** The password of the user `client`. @default generated from the cluster's seed */
   readonly password?: string;
   /** The size of each member's volume. @default 5 GiB */
   readonly size?: Size;

@@ -104,7 +104,13 @@ export const managedConsul = {
   key: null,
 } as const;
 
-const secret = { computed: true, sensitive: true, planModifiers: [useStateForUnknown()] } as const;
+const seed = { computed: true, sensitive: true, planModifiers: [useStateForUnknown()] } as const;
+const secret = {
+  ...seed,
+  planModifiers: [
+    { ...useStateForUnknown(), description: "a higher `secrets_version` replaces it" },
+  ],
+} as const;
 
 export const clusterSchema = {
   description:
@@ -221,7 +227,7 @@ export const clusterSchema = {
       description: "Bearer token of the API, and management token of a managed Consul.",
     }),
     seed: string({
-      ...secret,
+      ...seed,
       description:
         "The cluster's first token, which stays when `secrets_version` rises. Derive passwords from it, not from `token`.",
     }),

@@ -26,6 +26,8 @@ export interface YarnJob extends Omit<JobProps, Fixed | "image">, ContainerSizes
   readonly cpus?: number;
   /** The client's memory. Half of it is Java's heap. @default 512 MiB */
   readonly memory?: Size;
+  /** Time from the signal TERM, which asks the client to end, to KILL. @default 60000 */
+  readonly killGraceMs?: number;
   /** HDFS and YARN take the job for this user. @default "app" */
   readonly user?: string;
   /** Hadoop's keys, on top of those of `addYarn`. They are not kept secret. @default none */

@@ -63,9 +63,21 @@ export const dockerAttribute = single(
       description:
         "Private key of `cert`. It is stored in the state; the content of `key_file` is not.",
     }),
-    ca_file: string({ optional: true, validators: [localPath()] }),
-    cert_file: string({ optional: true, validators: [localPath()] }),
-    key_file: string({ optional: true, validators: [localPath()] }),
+    ca_file: string({
+      optional: true,
+      validators: [localPath()],
+      description: "A file with `ca`, on the machine Terraform runs on.",
+    }),
+    cert_file: string({
+      optional: true,
+      validators: [localPath()],
+      description: "A file with `cert`, on the machine Terraform runs on.",
+    }),
+    key_file: string({
+      optional: true,
+      validators: [localPath()],
+      description: "A file with `key`, on the machine Terraform runs on.",
+    }),
     ssh: single(
       {
         ...sshLogin,
