@@ -18,6 +18,7 @@ import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
 import { runNodeKillBench } from "./node-kill";
+import { runNodesBench } from "./nodes/nodes";
 import { runOwnCodeBench } from "./own-code/own-code";
 import { runProviderPlanBench } from "./provider-plan";
 import { runProviderStartBench } from "./provider-start";
@@ -44,6 +45,13 @@ const benches: readonly Bench[] = [
     about: "the demo's own times, and an agent's memory",
     defaultRounds: 3,
     run: runDemoBench,
+  },
+  {
+    name: "nodes",
+    about:
+      "20 and 50 real nodes: the deploy, an idle node's cost, elections at a load of 30 for ROUNDS minutes",
+    defaultRounds: 10,
+    run: runNodesBench,
   },
   {
     name: "mesh-false-positives",

@@ -37,6 +37,7 @@ interface StateResource {
 
 export const exampleName = "examples/hello";
 export const exampleDir = join(repository, exampleName);
+const exampleState = join(exampleDir, "terraform.hello.tfstate");
 const stateFiles = [
   "terraform.hello.tfstate",
   "terraform.hello.tfstate.backup",
@@ -137,8 +138,8 @@ export function causeIn(text: string): string {
 }
 
 /** undefined: nothing is deployed. */
-export function readDeployed(): Deployed | undefined {
-  const resources = stateResources();
+export function readDeployed(stateFile = exampleState): Deployed | undefined {
+  const resources = stateResources(stateFile);
   const cluster = resources.find(({ type }) => type === "covey_cluster")?.instances[0]?.attributes;
   if (!cluster) return undefined;
   return {
@@ -160,11 +161,10 @@ export function readDeployed(): Deployed | undefined {
 
 /** The number of resources in Terraform's state of the example. */
 export function deployedResources(): number {
-  return stateResources().length;
+  return stateResources(exampleState).length;
 }
 
-function stateResources(): readonly StateResource[] {
-  const file = join(exampleDir, "terraform.hello.tfstate");
+function stateResources(file: string): readonly StateResource[] {
   if (!existsSync(file)) return [];
   const state = JSON.parse(readFileSync(file, "utf8")) as { resources?: readonly StateResource[] };
   return state.resources ?? [];

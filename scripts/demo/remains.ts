@@ -11,7 +11,6 @@ export const clusterName = "hello";
 export const clusterDir = join("/var/lib/covey", clusterName);
 
 const docker = ["-H", `unix://${dockerSocket}`];
-const filter = ["--filter", `label=covey.cluster=${clusterName}`];
 
 /**
  * Everything on this machine that belongs to the example's cluster, one line each; empty: nothing.
@@ -47,29 +46,38 @@ export async function anythingRuns(): Promise<boolean> {
  */
 export async function removeRemains(): Promise<void> {
   for (let round = 0; round < 3; round++) {
-    await removeOnce();
+    await removeCluster(clusterName, clusterDir);
+    removeIfEmpty(dirname(clusterDir));
+    forgetExample();
     if ((await findRemains()).length === 0) return;
   }
 }
 
-/** Processes first, so that they recreate nothing. */
-async function removeOnce(): Promise<void> {
+/**
+ * Removes a cluster whose nodes are on this machine, with their data in `folder`. Processes go
+ * first, so that they recreate nothing.
+ */
+export async function removeCluster(cluster: string, folder: string): Promise<void> {
   await waitFor({ what: "the cluster's processes to end", deadlineMs: 20_000, everyMs: 50 }, () => {
-    const left = processesOf(clusterDir);
+    const left = processesOf(folder);
     for (const { pid } of left) signalProcess(pid, "SIGKILL");
     const names = left.map(({ pid, command }) => `${pid} ${command.slice(0, 60)}`).join("; ");
     return left.length === 0 ? Promise.resolve(true) : Promise.reject(new Error(names));
   });
-  const containers = await list(["ps", "--all", "--quiet"]);
-  if (containers.length > 0) await attempt("docker", [...docker, "rm", "--force", ...containers]);
-  const networks = await list(["network", "ls", "--quiet"]);
-  if (networks.length > 0) await attempt("docker", [...docker, "network", "rm", ...networks]);
-  rmSync(clusterDir, { recursive: true, force: true });
-  removeIfEmpty(dirname(clusterDir));
-  forgetExample();
+  const containers = await list(["ps", "--all", "--quiet"], cluster);
+  const remove = (...words: readonly string[]): Promise<unknown> =>
+    attempt("docker", [...docker, ...words], { deadlineMs: 300_000 });
+  if (containers.length > 0) await remove("rm", "--force", ...containers);
+  const networks = await list(["network", "ls", "--quiet"], cluster);
+  if (networks.length > 0) await remove("network", "rm", ...networks);
+  rmSync(folder, { recursive: true, force: true });
 }
 
-async function list(args: readonly [string, ...string[]]): Promise<readonly string[]> {
+async function list(
+  args: readonly [string, ...string[]],
+  cluster = clusterName,
+): Promise<readonly string[]> {
+  const filter = ["--filter", `label=covey.cluster=${cluster}`];
   const [first, ...rest] = args;
   const head = first === "network" ? [first, ...rest.splice(0, 1)] : [first];
   const { stdout } = await attempt("docker", [...docker, ...head, ...filter, ...rest]);

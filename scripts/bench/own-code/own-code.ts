@@ -1,13 +1,14 @@
-import { randomBytes, randomUUID } from "node:crypto";
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { randomBytes } from "node:crypto";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { attempt, run } from "../../command";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { type Lab, withLab } from "../../lab/lab";
-import { demoImage, haproxyImage, repository } from "../../paths";
+import { demoImage, haproxyImage } from "../../paths";
 import { projectEnvironment } from "../../project-environment";
+import { createProject } from "../cdktf-project";
 import type { Figure } from "../figure";
 import { withScratch } from "../scratch";
 
@@ -95,17 +96,8 @@ class Project {
     private readonly signal: AbortSignal,
   ) {
     this.url = `http://${lab.host("h1").address}/`;
-    mkdirSync(join(this.cwd, "app"), { recursive: true });
-    symlinkSync(join(repository, "node_modules"), join(this.cwd, "node_modules"));
-    const app = `node --import tsx ${join(__dirname, "program.ts")}`;
-    const settings = {
-      language: "typescript",
-      app,
-      projectId: randomUUID(),
-      sendCrashReports: "false",
-    };
-    this.write("cdktf.json", JSON.stringify(settings));
-    this.write("package.json", "{}");
+    createProject(this.cwd, join(__dirname, "program.ts"));
+    mkdirSync(join(this.cwd, "app"));
     this.write("app/Dockerfile", `FROM ${demoImage}\nCOPY libraries /\nCOPY version /\n`);
     this.write("app/libraries", randomBytes(baseBytes));
     this.save();
