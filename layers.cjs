@@ -10,6 +10,7 @@ module.exports = {
     model: { may: [] },
     calendar: { may: ["model"], npm: ["croner"] },
     x509: { may: ["model"], npm: ["@peculiar/x509", "reflect-metadata"], node: true },
+    protobuf: { may: [], npm: ["@grpc/grpc-js", "protobufjs"] },
     contract: { may: ["model", "calendar"], npm: ["zod"] },
     config: { may: ["model", "contract"], npm: ["zod"], node: true },
     ports: { may: ["model", "contract"] },
@@ -112,8 +113,8 @@ module.exports = {
       node: true,
     },
     "api/grpc": {
-      may: ["model", "ports"],
-      npm: ["@grpc/grpc-js", "@grpc/proto-loader"],
+      may: ["model", "ports", "protobuf"],
+      npm: ["@grpc/grpc-js"],
       node: true,
     },
     "api/mesos": {
@@ -141,7 +142,7 @@ module.exports = {
     "adapters/tls": { may: ["model", "ports", "x509"], node: true },
     "adapters/disk": { may: ["model", "ports"], node: true },
     "adapters/system": { may: ["model", "ports"], node: true },
-    "adapters/grpc": { may: ["ports"], npm: ["@grpc/grpc-js", "@grpc/proto-loader"] },
+    "adapters/grpc": { may: ["ports", "protobuf"], npm: ["@grpc/grpc-js"] },
     "adapters/metrics": { may: ["ports"], npm: ["prom-client"] },
     "adapters/log": { may: ["ports"], npm: ["pino"], node: true },
     client: { may: ["contract"], npm: ["ws"], node: true },
@@ -172,6 +173,7 @@ module.exports = {
     "wiring/external-scheduler.ts": { may: ["*"], npm: ["commander"], node: true },
     "wiring/command-line.ts": { may: ["*"], npm: ["commander"], node: true },
     "main.ts": { may: ["*"], node: true },
+    "start.ts": { may: [], node: true },
   },
   provider: {
     plugin: {

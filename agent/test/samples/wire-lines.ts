@@ -1,4 +1,5 @@
-import type { Descriptor, Messages } from "../../src/api/grpc/message-declaration";
+import type { Messages } from "../../src/api/grpc/message-declaration";
+import type { Descriptor } from "../../src/protobuf/method";
 
 interface WireField {
   readonly type: string;

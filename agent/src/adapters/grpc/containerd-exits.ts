@@ -1,8 +1,9 @@
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
 import { fromJSON } from "@grpc/proto-loader";
-import type { ClientReadableStream } from "@grpc/grpc-js";
+import type { ClientReadableStream, MethodDefinition } from "@grpc/grpc-js";
 import type { MethodDefinition } from "@grpc/proto-loader";
 import type { FollowExits } from "../../ports/containers";
+import { methodOf } from "../../protobuf/method";
 
 /**
  * Sockets of the containerd that Docker starts for itself, and of the machine's own containerd,
@@ -76,7 +77,7 @@ export function followSocket(socket: string, ...[heard, signal]: Parameters<Foll
  */
 function subscribeMethod(): MethodDefinition<object, Envelope> {
   const service = "containerd.services.events.v1";
-  const definition = fromJSON(
+  return methodOf(
     {
       nested: {
         [service]: {
@@ -107,9 +108,7 @@ function subscribeMethod(): MethodDefinition<object, Envelope> {
         },
       },
     },
-    { defaults: true },
+    `${service}.Events`,
+    "Subscribe",
   );
-  return (definition[`${service}.Events`] as Record<string, unknown>)[
-    "Subscribe"
-  ] as MethodDefinition<object, Envelope>;
 }

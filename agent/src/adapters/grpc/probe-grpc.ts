@@ -1,8 +1,7 @@
 import { Client, credentials, status } from "@grpc/grpc-js";
-import type { ServiceError } from "@grpc/grpc-js";
-import { fromJSON } from "@grpc/proto-loader";
-import type { MethodDefinition } from "@grpc/proto-loader";
+import type { MethodDefinition, ServiceError } from "@grpc/grpc-js";
 import { nothingListens, type ProbeFault, tooLate } from "../../ports/prober";
+import { methodOf } from "../../protobuf/method";
 
 interface Answer {
   readonly status: string;
@@ -60,7 +59,7 @@ function explain(error: ServiceError, timeoutMs: number): ProbeFault {
 }
 
 function healthCheckMethod(): MethodDefinition<object, Answer> {
-  const definition = fromJSON(
+  return methodOf(
     {
       nested: {
         "grpc.health.v1": {
@@ -83,9 +82,7 @@ function healthCheckMethod(): MethodDefinition<object, Answer> {
         },
       },
     },
-    { enums: String, defaults: true },
+    "grpc.health.v1.Health",
+    "Check",
   );
-  return (definition["grpc.health.v1.Health"] as Record<string, unknown>)[
-    "Check"
-  ] as MethodDefinition<object, Answer>;
 }

@@ -1,7 +1,8 @@
 /** The protocol by which nodes keep copies of each other's output. */
 import type { MethodDefinition } from "@grpc/grpc-js";
 import type { CopyPiece, CopyState } from "../../ports/output-copies";
-import { type Descriptor, message, methodOf } from "./message-declaration";
+import { type Descriptor, methodOf } from "../../protobuf/method";
+import { message } from "./message-declaration";
 import { WireMessage } from "./wire";
 
 /** The rules for changes are those of `descriptor.ts`. */

@@ -1,4 +1,5 @@
-import { type Descriptor, message, type Messages } from "./message-declaration";
+import type { Descriptor } from "../../protobuf/method";
+import { message, type Messages } from "./message-declaration";
 import { taskMessages } from "./task-codec";
 
 /**

@@ -9,7 +9,7 @@ import {
   encodeAgentMessage,
   encodeMasterMessage,
 } from "./message-codec";
-import { methodOf } from "./message-declaration";
+import { methodOf } from "../../protobuf/method";
 import { WireError, WireMessage } from "./wire";
 
 /**

@@ -1,7 +1,5 @@
-import type { MethodDefinition, ServiceDefinition } from "@grpc/grpc-js";
-import { fromJSON } from "@grpc/proto-loader";
+import type { Descriptor } from "../../protobuf/method";
 
-export type Descriptor = Parameters<typeof fromJSON>[0];
 export type Messages = NonNullable<Descriptor["nested"]>;
 
 type Field = readonly [type: string, id: number, rule?: "repeated" | "optional"];
@@ -34,22 +32,4 @@ interface WireField {
   readonly id: number;
   readonly rule?: "repeated";
   readonly options?: { readonly proto3_optional: true };
-}
-
-/** A method that converts plain objects to bytes and back, without checks. */
-export function methodOf(
-  descriptor: Descriptor,
-  service: string,
-  name: string,
-): MethodDefinition<object, object> {
-  const definition = fromJSON(descriptor, {
-    keepCase: true,
-    longs: Number,
-    defaults: true,
-    arrays: true,
-    oneofs: true,
-  })[service];
-  const method = (definition as Partial<ServiceDefinition> | undefined)?.[name];
-  if (!method) throw new Error(`the descriptor has no ${service}.${name}`);
-  return method as MethodDefinition<object, object>;
 }

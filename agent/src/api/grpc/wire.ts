@@ -21,7 +21,7 @@ export class UnknownKind extends WireError {
 }
 
 /**
- * A message from proto-loader, whose fields are read one by one with checks. Proto3's defaults are
+ * A message from protobufjs, whose fields are read one by one with checks. Proto3's defaults are
  * already filled in.
  */
 export class WireMessage {
