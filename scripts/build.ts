@@ -39,6 +39,7 @@ const inputs = [
   "scripts/bundle.ts",
   "scripts/console/build.ts",
   "scripts/libraries-beside.ts",
+  "scripts/program-parts.ts",
   "agent/package.json",
 ];
 const outputs = [

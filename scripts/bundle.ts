@@ -1,10 +1,11 @@
-import { chmodSync, renameSync, rmSync } from "node:fs";
+import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
 import { builtinsOnce } from "./builtins-once";
 import { withConsole } from "./console/build";
 import { LibrariesBeside } from "./libraries-beside";
 import { repository } from "./paths";
+import { programInParts } from "./program-parts";
 
 interface LeftOut {
   readonly filter: RegExp;
@@ -54,21 +55,67 @@ const leftOut: readonly LeftOut[] = [
   },
 ];
 
-const withoutLeftOut: Plugin = {
-  name: "without-left-out",
-  setup(esbuild) {
-    for (const { filter, because, stub } of leftOut)
-      esbuild.onLoad({ filter }, ({ path }) => {
-        const name = path.split("node_modules/").at(-1) ?? path;
-        const complaint = `${name} is left out of this bundle: ${because}`;
-        return { contents: `module.exports = ${stub(complaint)};`, loader: "js" };
-      });
+const withoutLeftOut = without(leftOut);
+
+function without(parts: readonly LeftOut[]): Plugin {
+  return {
+    name: "without-left-out",
+    setup(esbuild) {
+      for (const { filter, because, stub } of parts)
+        esbuild.onLoad({ filter }, ({ path }) => {
+          const name = path.split("node_modules/").at(-1) ?? path;
+          const complaint = `${name} is left out of this bundle: ${because}`;
+          return { contents: `module.exports = ${stub(complaint)};`, loader: "js" };
+        });
+    },
+  };
+}
+
+const leftOutOfAgent: readonly LeftOut[] = [
+  {
+    filter: /(tar-fs|@balena[\\/]dockerignore)[\\/][^\\/]+\.js$/,
+    because: "dockerode packs a folder for a build with it, and the agent builds no images",
+    stub: throws,
   },
-};
+  {
+    filter: /@grpc[\\/]proto-loader[\\/]/,
+    because:
+      "grpc-js needs it only for the services channelz and ORCA, which the agent does not serve",
+    stub: throws,
+  },
+  {
+    filter: /light-my-request[\\/]index\.js$/,
+    because: "fastify needs it only for `inject`, which is for tests",
+    stub: throws,
+  },
+];
+
+/** The programs in `covey`, and the large libraries and files that most processes do not need. */
+const agentParts = new RegExp(
+  [
+    "^agent/src/wiring/(agent|command-line)\\.ts$",
+    "^agent/src/adapters/consul/names/serve-names\\.ts$",
+    "^agent/src/api/console/built-files\\.ts$",
+    "node_modules/(acme-client|@peculiar/x509|reflect-metadata|re2js|yaml)/",
+  ].join("|"),
+);
 
 /** Builds one executable file that contains everything except Node.js. */
 export async function bundleAgent(to: string): Promise<void> {
-  await bundleProgram(join(repository, "agent/src/main.ts"), to, [withoutWebAssembly, withConsole]);
+  const text = await programInParts(join(repository, "agent/src/main.ts"), agentParts, {
+    ...common,
+    // docker-modem brings a copy of an old `node:stream`.
+    alias: { ...common.alias, "readable-stream": "stream" },
+    plugins: [
+      without([...leftOut, ...leftOutOfAgent]),
+      builtinsOnce(),
+      withoutWebAssembly,
+      withConsole,
+    ],
+  });
+  mkdirSync(dirname(to), { recursive: true });
+  writeFileSync(`${to}.new`, text);
+  replaceProgram(to);
 }
 
 /**
@@ -160,7 +207,11 @@ export async function bundleProgram(
     plugins: [withoutLeftOut, builtinsOnce(), ...plugins],
     metafile: true,
   });
-  chmodSync(`${to}.new`, 0o755);
-  renameSync(`${to}.new`, to);
+  replaceProgram(to);
   return metafile;
+}
+
+function replaceProgram(path: string): void {
+  chmodSync(`${path}.new`, 0o755);
+  renameSync(`${path}.new`, path);
 }

@@ -1,0 +1,89 @@
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { programInParts } from "./program-parts";
+
+describe("a program in parts", () => {
+  const folder = mkdtempSync(join(tmpdir(), "covey-parts-"));
+  const file = join(folder, "program.js");
+  const sources = {
+    "main.ts": `
+      const [, , what] = process.argv;
+      const run = async () => {
+        if (what === "text") console.log(JSON.stringify((await import("./part-text")).said));
+        if (what === "twice") console.log((await import("./part-text")).said === (await import("./part-text")).said);
+        if (what === "fail") await import("./part-fails");
+        if (what === "memory") { gc(); gc(); console.log(process.memoryUsage().heapUsed + process.memoryUsage().external); }
+      };
+      if (process.argv[3] !== "later") setImmediate(run);
+      else { console.error("runs"); process.stdin.resume().on("end", () => run().catch((error) => console.log(error.message))); }`,
+    "part-text.ts": "export const said = [`one\n// two\n//\n*/ ü €`, /^[µμ]+$/.test('μµ')];",
+    "part-fails.ts": "export {}; throw new Error('broken');",
+    "part-large.ts": `export const large = "${"x".repeat(20_000_000)}";`,
+  };
+  let built;
+
+  beforeAll(async () => {
+    sources["main.ts"] += `if (what === "large") void import("./part-large");`;
+    for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, name), source);
+    const options = { bundle: true, platform: "node", format: "cjs", minifyWhitespace: true };
+    built = await programInParts(join(folder, "main.ts"), /part-\w+\.ts$/, options);
+  });
+  beforeEach(() => writeFileSync(file, built));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  const run = (what) =>
+    execFileSync(process.execPath, ["--expose-gc", file, what], {
+      encoding: "utf8",
+      stdio: "pipe",
+    });
+  const said = ["one\n// two\n//\n*/ ü €", true];
+
+  async function runAfter(change) {
+    const child = spawn(process.execPath, [file, "text", "later"]);
+    await once(child.stderr, "data");
+    change();
+    child.stdin.end();
+    return text(child.stdout);
+  }
+
+  it("keeps texts and regular expressions as they are, in a file of ASCII", () => {
+    expect(JSON.parse(run("text"))).toEqual(said);
+    expect(Buffer.byteLength(built)).toBe(built.length);
+  });
+
+  it("runs a part once", () => {
+    expect(run("twice")).toBe("true\n");
+  });
+
+  it("does not keep the text of a part that it has not used", () => {
+    expect(Number(run("memory"))).toBeLessThan(15_000_000);
+  });
+
+  it("names the line of the file in which an error was thrown", () => {
+    const line =
+      readFileSync(file, "utf8")
+        .split("\n")
+        .findIndex((one) => one.includes("broken")) + 1;
+    expect(() => run("fail")).toThrow(`${file}:${line}:`);
+  });
+
+  it("loads its own part after an upgrade has replaced the file", async () => {
+    const output = await runAfter(() => {
+      writeFileSync(`${file}.new`, "// another version");
+      renameSync(`${file}.new`, file);
+    });
+    expect(JSON.parse(output)).toEqual(said);
+  });
+
+  it.each(["// short", `// longer\n${"/".repeat(21_000_000)}`])(
+    "says that the file was overwritten (%#)",
+    async (content) => {
+      const output = await runAfter(() => writeFileSync(file, content));
+      expect(output).toContain("was overwritten while it ran: start it again");
+    },
+  );
+});
