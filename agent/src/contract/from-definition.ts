@@ -21,12 +21,18 @@ type ParsedValue<F> = F extends { readonly kind: "list"; readonly of: infer E }
     ? ParsedOf<O>
     : ValueOf<F>;
 
-/** The API's schema for a definition: a strict object, which refuses unknown fields. */
+/**
+ * The API's schema for a definition: a strict object, which refuses unknown fields. It is built at
+ * its first use, because it takes megabytes and only a master needs it.
+ */
 export function schemaOf<F extends Fields>(fields: F): z.ZodType<ParsedOf<F>, InputOf<F>> {
-  const entries = Object.entries(fields).filter(([, field]) => field.internal !== true);
-  const shape = Object.fromEntries(entries.map(([name, field]) => [name, flagged(field)]));
   // Zod cannot infer types from a shape that is made at run time.
-  return z.strictObject(shape) as unknown as z.ZodType<ParsedOf<F>, InputOf<F>>;
+  return z.lazy(() => objectSchema(fields)) as unknown as z.ZodType<ParsedOf<F>, InputOf<F>>;
+}
+
+function objectSchema(fields: Fields): z.ZodType {
+  const entries = Object.entries(fields).filter(([, field]) => field.internal !== true);
+  return z.strictObject(Object.fromEntries(entries.map(([name, field]) => [name, flagged(field)])));
 }
 
 function flagged(field: Field): z.ZodType {
@@ -59,7 +65,7 @@ function schemaOfField(field: Field): z.ZodType {
     case "pairs":
       return pairsSchema(field);
     case "object":
-      return schemaOf(field.fields);
+      return objectSchema(field.fields);
   }
 }
 
