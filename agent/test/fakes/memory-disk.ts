@@ -49,6 +49,14 @@ export class MemoryDisk implements Disk {
     this.files.set(name, JSON.stringify(value));
   }
 
+  writeBehind(name: string, value: unknown, failed: (error: unknown) => void): void {
+    try {
+      this.write(name, value);
+    } catch (error) {
+      failed(error);
+    }
+  }
+
   private young(): typeof this.unwritten {
     return this.unwritten.filter(({ atMs }) => this.clock.nowMs() - atMs < liesForMs);
   }

@@ -1,6 +1,15 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { eventually } from "../../../test/consul/eventually";
 import { openDisk } from "./disk";
 
 let root: string;
@@ -71,5 +80,31 @@ describe("disk", () => {
   test("a folder that cannot be is an error naming it", () => {
     writeFileSync(join(root, "file"), "");
     expect(() => openDisk(join(root, "file/state"))).toThrow(/cannot use folder .*file\/state/);
+  });
+});
+
+describe("a write behind", () => {
+  test("returns before the disk is touched, and skips the values that waited for it", async () => {
+    const disk = openDisk(root);
+    const [written, failed] = [[], jest.fn()];
+    for (let revision = 1; revision <= 100; revision++)
+      disk.writeBehind("desired", { toJSON: () => (written.push(revision), revision) }, failed);
+    expect(disk.read("desired")).toBeUndefined();
+    await eventually("the last value", async () => disk.read("desired") === 100);
+    expect(written).toEqual([1, 100]);
+    expect(statSync(join(root, "desired.json")).mode & 0o777).toBe(0o600);
+    expect(failed).not.toHaveBeenCalled();
+  });
+
+  test("reports a failure, keeps the old value, and writes again afterwards", async () => {
+    const disk = openDisk(root);
+    disk.write("desired", "old");
+    mkdirSync(join(root, "desired.json.new"));
+    const error = await new Promise((failed) => disk.writeBehind("desired", "lost", failed));
+    expect(String(error)).toContain("is the disk full or read-only?");
+    expect(disk.read("desired")).toBe("old");
+    rmSync(join(root, "desired.json.new"), { recursive: true });
+    disk.writeBehind("desired", "new", () => undefined);
+    await eventually("the new value", async () => disk.read("desired") === "new");
   });
 });

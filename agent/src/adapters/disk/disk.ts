@@ -10,7 +10,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { statfs } from "node:fs/promises";
+import { open, readFile, rename, rm, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { usedPercent } from "../../model/node/disk-use";
 import type { Disk } from "../../ports/disk";
@@ -38,6 +38,7 @@ export function openDisk(dir: string): Disk {
   }
   return {
     boot: bootId(),
+    writeBehind: writerBehind(dir),
     usedPercent: () => statfs(dir).then(usedPercent),
     read: (name) => readValue(pathOf(dir, name)),
     write: (name, value) => writeValue(dir, pathOf(dir, name), value),
@@ -77,11 +78,15 @@ function damaged(path: string, text: string, fault: string): Error {
   );
 }
 
-function writeValue(dir: string, path: string, value: unknown): void {
+function textOf(path: string, value: unknown): string {
   const json = JSON.stringify(value) as string | undefined;
   if (json === undefined)
     throw new Error(`cannot write ${path}: the value cannot be written as JSON`);
-  const text = `${json}\n${checksumMark}${checksum(json)}\n`;
+  return `${json}\n${checksumMark}${checksum(json)}\n`;
+}
+
+function writeValue(dir: string, path: string, value: unknown): void {
+  const text = textOf(path, value);
   const beside = `${path}.new`;
   try {
     const file = openSync(beside, "w", 0o600);
@@ -96,10 +101,48 @@ function writeValue(dir: string, path: string, value: unknown): void {
     if (readFileSync(path, "utf8") !== text) throw new Error("it reads back differently");
   } catch (cause) {
     rmSync(beside, { force: true });
-    throw new Error(`cannot write ${path}: ${reasonOf(cause)}; is the disk full or read-only?`, {
-      cause,
-    });
+    throw notWritten(path, cause);
   }
+}
+
+function writerBehind(dir: string): Disk["writeBehind"] {
+  /** The files that are being written, each with the write that waits for it. */
+  const busy = new Map<string, (() => Promise<void>) | undefined>();
+  const drain = async (path: string): Promise<void> => {
+    for (let write = busy.get(path); write; write = busy.get(path)) {
+      busy.set(path, undefined);
+      await write();
+    }
+    busy.delete(path);
+  };
+  return (name, value, failed) => {
+    const path = pathOf(dir, name);
+    const isIdle = !busy.has(path);
+    busy.set(path, () => writeValueAside(dir, path, value).catch(failed));
+    if (isIdle) void drain(path);
+  };
+}
+
+/** The steps of `writeValue`, on the threads of Node.js. */
+async function writeValueAside(dir: string, path: string, value: unknown): Promise<void> {
+  const text = textOf(path, value);
+  const beside = `${path}.new`;
+  try {
+    await writeFile(beside, text, { mode: 0o600, flush: true });
+    await rename(beside, path);
+    const folder = await open(dir, "r");
+    await folder.sync().finally(() => folder.close());
+    if ((await readFile(path, "utf8")) !== text) throw new Error("it reads back differently");
+  } catch (cause) {
+    await rm(beside, { force: true }).catch(() => undefined);
+    throw notWritten(path, cause);
+  }
+}
+
+function notWritten(path: string, cause: unknown): Error {
+  return new Error(`cannot write ${path}: ${reasonOf(cause)}; is the disk full or read-only?`, {
+    cause,
+  });
 }
 
 /**

@@ -58,11 +58,10 @@ export class PulledImages {
 
   private write(nowMs: number): void {
     this.writtenAtMs = nowMs;
-    try {
-      this.disk.write(fileName, this.all());
-    } catch (error) {
-      this.log.warn("cannot store the list of pulled images", { error: String(error) });
-    }
+    // A pull has just filled the disk's queue.
+    this.disk.writeBehind(fileName, this.all(), (error) =>
+      this.log.warn("cannot store the list of pulled images", { error: String(error) }),
+    );
   }
 }
 
