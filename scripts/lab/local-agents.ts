@@ -17,7 +17,7 @@ import { docker } from "../../agent/test/docker/engine";
 import { TestAuthority } from "../../agent/test/fakes/certificates";
 import { httpsExchange } from "../../agent/src/client/index";
 import { ApiClient, type RawAgentConfig } from "../../agent/src/contract/index";
-import { frugalEnvironment, frugalFlag } from "../../provider/src/connection/keep-running/frugal";
+import { frugalEnvironment, frugalFlags } from "../../provider/src/connection/keep-running/frugal";
 import { processesOf, signalProcess, type ProcessSeen } from "../demo/processes";
 import { agentBundle } from "../paths";
 import { waitFor } from "../wait";
@@ -135,7 +135,7 @@ export class LocalAgents {
     const agent = this.agent(name);
     const log = openSync(join(agent.dataDir, "agent.log"), "a");
     const configFile = this.#configFile(agent);
-    const args = [frugalFlag, bundle, "agent", "--config", configFile];
+    const args = [...frugalFlags, bundle, "agent", "--config", configFile];
     const [command, ...words] = this.options.named
       ? ([...ownHosts, this.#hostsFile, process.execPath, ...args] as const)
       : ([process.execPath, ...args] as const);

@@ -3,6 +3,7 @@
  * update and destroy.
  */
 import { existsSync, writeFileSync } from "node:fs";
+import { getPriority } from "node:os";
 import { join } from "node:path";
 import { TerraformWorkspace, type Configuration } from "../../provider/src/plugin/testing";
 import type { RoleView } from "@covey/agent/contract";
@@ -122,6 +123,12 @@ describeWith("docker", dockerProbe, "a cluster with one resource of each kind", 
     expect(await statedRoles()).toEqual([
       expect.objectContaining({ weight: 2, guarantee: { cpus: 1, memMiB: 64 }, limit: {} }),
     ]);
+  });
+
+  it("puts the voter's agent, Consul and name server before other programs", () => {
+    const own = processesOf(place.folder).filter(({ command }) => / (agent|names) /.test(command));
+    const expected = process.getuid?.() === 0 && getPriority() === 0 ? -15 : getPriority();
+    expect(own.map(({ pid }) => getPriority(pid))).toEqual([expected, expected, expected]);
   });
 
   it("is imported as it was created, and no container restarts", async () => {

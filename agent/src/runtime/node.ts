@@ -269,7 +269,10 @@ export class CoveyNode {
         resumed: () => this.resumed(),
         deposed: (term, reason) => this.deposed(term, reason),
         following: (term, master) => this.following(term, master),
-        voterChanged: (isVoter) => this.registration.actAsVoter(isVoter),
+        voterChanged: (isVoter) => {
+          this.registration.actAsVoter(isVoter);
+          this.options.votes?.(isVoter);
+        },
       },
     );
   }

@@ -43,6 +43,8 @@ export interface NodeOptions {
   readonly recoverConsul: () => Promise<string>;
   /** Called when the node has left the cluster: end the process. */
   readonly left: () => void;
+  /** Called at the start, and when the voters change. */
+  readonly votes?: (isVoter: boolean) => void;
   /** Called with each status of this node's tasks, also when it is sent again. */
   readonly reported?: (task: TaskRecord) => void;
   /** Called when the status of another member changes. */

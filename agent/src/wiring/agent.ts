@@ -22,6 +22,7 @@ import { systemClock } from "../adapters/system/clock";
 import { readGpus, readMachine } from "../adapters/system/machine";
 import { findOwnAddress, watchOwnAddress } from "../adapters/system/own-address";
 import { notifier } from "../adapters/system/notifier";
+import { raisePriority } from "../adapters/system/priority";
 import { createProber } from "../adapters/system/prober";
 import { systemRandom } from "../adapters/system/random";
 import { systemResolver } from "../adapters/system/resolver";
@@ -81,15 +82,16 @@ const externalConsul =
 
 /**
  * V8 discards compiled code that has not run since the last full garbage collection, instead of
- * after six of them: most code runs only once, at the start.
+ * after six of them: most code runs only once, at the start. It collects the small young generation
+ * on one thread, because waking others costs more than they save.
  */
-const forgetful = "--bytecode-old-age=1 --flush-baseline-code";
+const frugal = "--bytecode-old-age=1 --flush-baseline-code --no-parallel-scavenge";
 
 /** The words that start this program again. */
 const program = [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)];
 
 export async function runAgent(configFile: string): Promise<void> {
-  setFlagsFromString(forgetful);
+  setFlagsFromString(frugal);
   const { config: declared, hash } = loadConfig(configFile);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);
@@ -420,6 +422,7 @@ function nodeOptions(
     ],
     configHash,
     pid: process.pid,
+    votes: (isVoter) => raisePriority(process.pid, isVoter),
   };
 }
 
@@ -476,6 +479,7 @@ function resolverOf(config: AgentConfig): string | undefined {
 function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefined {
   if (config.consul.mode !== "managed") return undefined;
   const { binary, httpPort, dnsPort, gossipKey, token, recursors } = config.consul;
+  const server = config.node in config.voters;
   return new ManagedConsul({
     binary,
     httpPort,
@@ -490,7 +494,8 @@ function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefine
     node: config.node,
     address: config.address,
     datacenter: config.datacenter,
-    server: config.node in config.voters,
+    server,
+    runs: (pid) => raisePriority(pid, server),
     // Consul resolves the names itself at each attempt, but must be told which address is its own.
     servers: Object.entries(config.voters).map(([name, host]) =>
       name === config.node ? config.address : host,

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn, type StdioOptions } from "node:child_process";
+import { getPriority, setPriority } from "node:os";
 
 const usualMs = 600_000;
 /** Copying or removing terabytes takes long. */
@@ -42,6 +43,7 @@ function start(program: string, [command, ...words]: Words, options: Options): P
     signal,
     stdio: talk?.stdio ?? ["ignore", "pipe", "pipe"],
   });
+  atUsualPriority(child.pid);
   let [out, errors] = ["", ""];
   if (talk) talk.connect(child);
   else child.stdout?.on("data", (part: Buffer) => (out = (out + part.toString()).slice(-65_536)));
@@ -75,4 +77,13 @@ export function succeeds(work: Promise<unknown>): Promise<boolean> {
 /** Leaves alone whatever is still mounted below the path. */
 export async function removeTree(path: string): Promise<void> {
   await run(["rm", "-rf", "--one-file-system", path], { deadlineMs: longMs });
+}
+
+/** A child inherits the agent's raised priority, with which a long copy would starve other programs. */
+function atUsualPriority(pid: number | undefined): void {
+  try {
+    if (pid !== undefined && getPriority() < 0) setPriority(pid, 0);
+  } catch {
+    // The program has ended already.
+  }
 }

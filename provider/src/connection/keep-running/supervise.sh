@@ -86,8 +86,8 @@ delay=$delay_first
 
 while [ -z "$stopping" ]; do
   begun=$(date +%s)
-  # shellcheck disable=SC2086,SC2163 # Each word is NAME=VALUE.
-  (export $FRUGAL_SETTINGS && exec "$runtime" "$FRUGAL_FLAG" covey.js agent --config agent.json) \
+  # shellcheck disable=SC2086,SC2163 # Both variables are lists of words.
+  (export $FRUGAL_SETTINGS && exec "$runtime" $FRUGAL_FLAGS covey.js agent --config agent.json) \
     < /dev/null >> "$log" 2>&1 &
   child=$!
   write_pid agent.pid "$child"

@@ -1,4 +1,4 @@
-import { frugalFlag, frugalSettings } from "./frugal";
+import { frugalFlags, frugalSettings } from "./frugal";
 import { InstallError } from "../install-error";
 import type { NodeName } from "../network/node-network";
 import type { NodePaths } from "../install/node-paths";
@@ -28,7 +28,8 @@ export function unitOwner({ cluster, node }: NodeName): string {
 /**
  * `KillMode=process`: Consul and containers outlive the agent (docs/decisions/0003). An agent that
  * exits with 0 has left its
- * cluster and is not restarted.
+ * cluster and is not restarted. `CPUWeight`: where systemd shares the processors between units, the
+ * agent's nice value counts only within its own.
  * @param version of systemd: before 254 it does not support a growing delay
  */
 export function unitText(
@@ -37,7 +38,7 @@ export function unitText(
   runtime: string,
   version: number,
 ): string {
-  const program = [runtime, frugalFlag];
+  const program = [runtime, ...frugalFlags];
   const agent = [paths.bundle, "agent", "--config", paths.config];
   const growingDelay = version >= 254 ? "RestartSteps=5\nRestartMaxDelaySec=30\n" : "";
   return `${unitOwner(name)}
@@ -54,6 +55,7 @@ Environment=${frugalSettings}
 ExecStart=${[...program, ...agent].map((word) => quoted(word)).join(" ")}
 UMask=0077
 LimitNOFILE=65536
+CPUWeight=1000
 KillMode=process
 TimeoutStopSec=15
 Restart=on-failure

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
-import type { Clock, Timer } from "../../../ports/clock";
+import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { findProcess, isRunning, readText, terminate } from "../process/os-process";
 import type { OsProcess } from "../process/os-process";
@@ -19,6 +19,8 @@ export interface NamesProcessOptions extends NamesSettings {
   readonly program: readonly string[];
   readonly log: Log;
   readonly clock: Clock;
+  /** Called with each process that was started or taken over. */
+  readonly runs?: (pid: number) => void;
 }
 
 const startDeadlineMs = 20_000;
@@ -52,6 +54,7 @@ export class NamesProcess {
       );
     this.running = runningNames(this.files.namesPid);
     if (!this.running || readText(this.files.names) !== this.settings) await this.launchAndWait();
+    if (this.running) this.options.runs?.(this.running.pid);
     this.lookAgain();
   }
 
@@ -85,10 +88,11 @@ export class NamesProcess {
   private lookAgain(): void {
     const { clock, log } = this.options;
     this.timer?.cancel();
-    this.timer = clock.after(lookIntervalMs, () => {
+    this.timer = clock.after(untilRoundMs(clock, lookIntervalMs), () => {
       if (!this.running || !isRunning(this.running)) {
         log.warn("the name server ended and is being restarted", { lastWords: this.said() });
         this.running = this.launch([]);
+        if (this.running) this.options.runs?.(this.running.pid);
       }
       this.lookAgain();
     });
@@ -116,7 +120,8 @@ export class NamesProcess {
     const errors = openSync(this.files.namesErrors, "w", 0o600);
     try {
       const [command = "", ...more] = program;
-      const child = spawn(command, [...more, "names", this.files.names, this.digest(), ...flags], {
+      const words = ["--expose-gc", ...more, "names", this.files.names, this.digest(), ...flags];
+      const child = spawn(command, words, {
         // Its own session, so that signals to our terminal or process group do not reach it.
         detached: true,
         stdio: ["ignore", "ignore", errors],

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { createConsulCall, parseAnswer } from "../http";
 import type { OsProcess } from "../process/os-process";
 import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";
 import { processFiles } from "../process/process-config";
@@ -51,6 +50,8 @@ export async function serveNames(
   );
   const pid: NamesPid = { pid: process.pid, startTicks: 0, ...findProcess(process.pid), digest };
   writeFileSync(files.namesPid, JSON.stringify(pid), { mode: 0o600 });
+  // This process makes so little garbage that V8 would keep the text of all of `covey.js`.
+  globalThis.gc?.();
   while (existsSync(files.pid) && !isConsuls(settings.at, files.config))
     await delay(lookIntervalMs);
   rmSync(files.namesPid, { force: true });
@@ -129,6 +130,8 @@ function readNamesPid(file: string): NamesPid | undefined {
 
 /** Consul's agent knows its members even without a leader. */
 async function nodesOf(address: string): Promise<readonly string[]> {
+  // Most name servers never get here, and Node.js' HTTP and TLS take 2 MB.
+  const { createConsulCall, parseAnswer } = await import("../http.js");
   const call = createConsulCall({ address });
   const answer = await call({
     method: "GET",

@@ -32,6 +32,8 @@ export interface ConsulProcessOptions extends ProcessSettings {
   readonly clock: Clock;
   /** Called before a running Consul is ended because its configuration changed. */
   readonly beforeRestart?: () => Promise<void>;
+  /** Called with each process that was started or taken over, as soon as it works. */
+  readonly runs?: (pid: number) => void;
 }
 
 const startDeadlineMs = 20_000;
@@ -39,10 +41,7 @@ const answerDeadlineMs = 5000;
 /** A running Consul that has not answered for this long counts as hanging. */
 const hangsAfterMs = 30_000;
 const lookIntervalMs = 1000;
-/**
- * Each look checks that the process runs. Its API is asked less often: the answer is long, and only
- * shows a hang.
- */
+/** Each look checks that the process runs. Its API is asked less often, because that shows only a hang. */
 const askIntervalMs = 5000;
 /** Used while Consul has no leader that knows its tokens. */
 const eagerIntervalMs = 200;
@@ -54,6 +53,12 @@ const maxBackOffMs = 30_000;
 const steadyAfterMs = 60_000;
 /** By then the agent has registered again what Consul may have lost with its data. */
 const restoredAfterMs = 30_000;
+
+/**
+ * Settings of Go for a client, which has little to do. With several processors Go wakes a second
+ * thread for each of Consul's many timers. Go before 1.16 keeps freed memory unless told otherwise.
+ */
+const frugalClient = { GOMAXPROCS: "1", GOGC: "50", GODEBUG: "madvdontneed=1" };
 
 /**
  * Runs and supervises the node's Consul: a server on voters, a client elsewhere.
@@ -191,6 +196,7 @@ export class ConsulProcess {
     const found = this.disk.findRunning();
     if (found?.digest === this.digest && (await this.answersWithin(found.process))) {
       this.running = found.process;
+      this.options.runs?.(found.process.pid);
       this.answeredAtMs = this.startedAtMs = this.options.clock.nowMs();
       log.info("took over the Consul that runs", { pid: found.process.pid });
     } else {
@@ -208,7 +214,7 @@ export class ConsulProcess {
     const { binary, dataDir, clock } = this.options;
     this.disk.clearForStart();
     this.resynced = this.swept = false;
-    this.running = launchConsul(binary, dataDir, {
+    this.running = launchConsul(this.options, {
       exited: () => {
         // During `start`, that function watches the process itself, and nobody else may start
         // another.
@@ -221,6 +227,7 @@ export class ConsulProcess {
     this.startedAtMs = clock.nowMs();
     if (running && (await this.answersWithin(running))) {
       this.answeredAtMs = clock.nowMs();
+      this.options.runs?.(running.pid);
       return;
     }
     // The caller that ended the supervision will stop Consul or take it over later.
@@ -242,28 +249,40 @@ export class ConsulProcess {
   }
 
   private async answersWithin(target: OsProcess): Promise<boolean> {
-    const untilMs = this.options.clock.nowMs() + startDeadlineMs;
-    while (isRunning(target) && this.options.clock.nowMs() < untilMs && !this.over.signal.aborted) {
-      if (await this.answers()) return true;
-      await delay(pollMs);
+    const beganMs = this.options.clock.nowMs();
+    const waitedMs = (): number => this.options.clock.nowMs() - beganMs;
+    while (isRunning(target) && waitedMs() < startDeadlineMs && !this.over.signal.aborted) {
+      if (await this.isOurs()) return true;
+      // A slow start means a busy machine, on which each question takes time from Consul.
+      await delay(Math.min(lookIntervalMs, pollMs + waitedMs() / 4));
     }
     return false;
   }
 
   /** Whether the answer comes from our node's Consul, not from another that had the port before. */
+  private async isOurs(): Promise<boolean> {
+    const self = (await this.read("/v1/agent/self")) as { Config?: { NodeName?: unknown } } | null;
+    return self?.Config?.NodeName === this.options.node;
+  }
+
+  /** Asks for a short answer: `/v1/agent/self` holds Consul's whole configuration. */
   private async answers(): Promise<boolean> {
+    return (await this.read("/v1/agent/checks")) !== undefined;
+  }
+
+  /** undefined: Consul does not answer, or refuses. */
+  private async read(path: string): Promise<unknown> {
     try {
+      const { signal } = this.over;
       const answer = await this.local({
         method: "GET",
-        path: "/v1/agent/self",
+        path,
         deadlineMs: answerDeadlineMs,
-        signal: this.over.signal,
+        signal,
       });
-      if (answer.status !== 200) return false;
-      const self = parseAnswer(answer) as { Config?: { NodeName?: unknown } } | null;
-      return self?.Config?.NodeName === this.options.node;
+      return answer.status === 200 ? parseAnswer(answer) : undefined;
     } catch {
-      return false;
+      return undefined;
     }
   }
 
@@ -345,8 +364,7 @@ interface LaunchHandlers {
 
 /** Starts `consul agent` so that it outlives the agent; undefined if it did not start. */
 function launchConsul(
-  binary: string,
-  dataDir: string,
+  { binary, dataDir, server }: ConsulProcessOptions,
   handlers: LaunchHandlers,
 ): OsProcess | undefined {
   const files = processFiles(dataDir);
@@ -356,7 +374,7 @@ function launchConsul(
       cwd: dataDir,
       // Its own session, so that signals to our terminal or process group do not reach it.
       detached: true,
-      env: {},
+      env: server ? {} : frugalClient,
       // Consul logs to its own, bounded files; a pipe to us would break when we end.
       stdio: ["ignore", "ignore", errors],
     });
