@@ -2,7 +2,11 @@ import type { Catalog, CatalogEntry } from "../ports/catalog";
 import type { Clock, Timer } from "../ports/clock";
 import type { Log } from "../ports/log";
 
-const checkIntervalMs = 1000;
+/**
+ * How often Consul checks the agent. DNS must drop a dead master at once, and each voter may become
+ * the master. On other nodes so many checks would be a tenth of an idle node's work.
+ */
+const checkIntervalMs = { voter: 1000, other: 5000 };
 const retryMs = 1000;
 /** A catalog that lost the entry gets it back within this time. */
 const auditIntervalMs = 15_000;
@@ -121,7 +125,7 @@ export class SelfRegistration {
       port: apiPort,
       tags: [...(this.isVoter ? ["voter"] : []), ...(this.isMaster ? ["master"] : [])],
       meta: { version },
-      check: { kind: "tcp", intervalMs: checkIntervalMs },
+      check: { kind: "tcp", intervalMs: checkIntervalMs[this.isVoter ? "voter" : "other"] },
     };
   }
 }

@@ -42,6 +42,7 @@ export async function awaitNode(options: AwaitOptions): Promise<Outcome> {
   const seen: Seen = { pids: new Set(), upSince: undefined, last: "its API does not answer" };
   const client = ownClient(options.access);
   let looked = -Infinity;
+  const begun = performance.now();
   try {
     while (!deadline.signal.aborted) {
       const outcome = await look(client, options, seen);
@@ -53,7 +54,9 @@ export async function awaitNode(options: AwaitOptions): Promise<Outcome> {
         if (seen.pids.size >= endsMax)
           return { kind: "failed", reason: `the agent ended ${endsMax - 1} times in a row` };
       }
-      await pause(timing.pollMs, deadline);
+      // A slow start means a busy machine, on which each question takes time from the agent.
+      const patienceMs = Math.min(5 * timing.pollMs, (performance.now() - begun) / 8);
+      await pause(Math.max(timing.pollMs, patienceMs), deadline);
     }
   } finally {
     client.close();
