@@ -24,25 +24,30 @@ describe("a program in parts", () => {
     "part-fails.ts": "export {}; throw new Error('broken');",
     "part-large.ts": `export const large = "${"x".repeat(20_000_000)}";`,
   };
-  let built;
+  let built: string;
 
   beforeAll(async () => {
     sources["main.ts"] += `if (what === "large") void import("./part-large");`;
     for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, name), source);
-    const options = { bundle: true, platform: "node", format: "cjs", minifyWhitespace: true };
+    const options = {
+      bundle: true,
+      platform: "node",
+      format: "cjs",
+      minifyWhitespace: true,
+    } as const;
     built = await programInParts(join(folder, "main.ts"), /part-\w+\.ts$/, options);
   });
   beforeEach(() => writeFileSync(file, built));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  const run = (what) =>
+  const run = (what: string) =>
     execFileSync(process.execPath, ["--expose-gc", file, what], {
       encoding: "utf8",
       stdio: "pipe",
     });
   const said = ["one\n// two\n//\n*/ ü €", true];
 
-  async function runAfter(change) {
+  async function runAfter(change: () => void) {
     const child = spawn(process.execPath, [file, "text", "later"]);
     await once(child.stderr, "data");
     change();

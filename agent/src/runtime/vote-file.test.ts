@@ -4,6 +4,9 @@ import type { Disk } from "../ports/disk";
 import { VoteFile } from "./vote-file";
 
 class OneFile implements Disk {
+  writeBehind = (): never => {
+    throw new Error("a vote must be on the disk before it is sent");
+  };
   readonly clock = new VirtualClock();
   boot = "first";
   stored: unknown;

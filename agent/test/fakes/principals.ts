@@ -5,7 +5,12 @@ import { silentLog } from "./silent-log";
 
 /** The principals that an agent knows. Tests set them without a store. */
 export function knownPrincipals(...principals: readonly Principal[]): PrincipalCache {
-  const disk = { boot: "", read: () => undefined, write: () => undefined };
+  const disk = {
+    boot: "",
+    read: () => undefined,
+    write: () => undefined,
+    writeBehind: () => undefined,
+  };
   const book = new PrincipalCache({ disk, log: silentLog });
   book.take(principals);
   return book;

@@ -86,7 +86,8 @@ describe("disk", () => {
 describe("a write behind", () => {
   test("returns before the disk is touched, and skips the values that waited for it", async () => {
     const disk = openDisk(root);
-    const [written, failed] = [[], jest.fn()];
+    const written: number[] = [];
+    const failed = jest.fn();
     for (let revision = 1; revision <= 100; revision++)
       disk.writeBehind("desired", { toJSON: () => (written.push(revision), revision) }, failed);
     expect(disk.read("desired")).toBeUndefined();

@@ -1,7 +1,5 @@
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
-import { fromJSON } from "@grpc/proto-loader";
 import type { ClientReadableStream, MethodDefinition } from "@grpc/grpc-js";
-import type { MethodDefinition } from "@grpc/proto-loader";
 import type { FollowExits } from "../../ports/containers";
 import { methodOf } from "../../protobuf/method";
 

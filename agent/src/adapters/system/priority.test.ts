@@ -25,19 +25,20 @@ describeWith("root", mayRaise, "the priority of a process", () => {
   ])("is raised for all its threads and its session (voter: %s)", async (isVoter, value) => {
     const program = "console.log('runs'); process.stdin.resume()";
     const child = spawn(process.execPath, ["-e", program], { detached: true });
+    const pid = Number(child.pid);
     try {
       await once(child.stdout, "data");
-      raisePriority(child.pid, isVoter);
-      const threads = readdirSync(`/proc/${child.pid}/task`).map(Number);
+      raisePriority(pid, isVoter);
+      const threads = readdirSync(`/proc/${pid}/task`).map(Number);
       expect(threads.length).toBeGreaterThan(1);
       expect(threads.map((thread) => getPriority(thread))).toEqual(threads.map(() => value));
-      const file = `/proc/${child.pid}/autogroup`;
+      const file = `/proc/${pid}/autogroup`;
       const group = existsSync(file) ? readFileSync(file, "utf8") : `nice ${value}`;
       expect(group).toContain(`nice ${value}`);
     } finally {
       child.kill();
       await once(child, "close");
     }
-    expect(() => raisePriority(child.pid, isVoter)).not.toThrow();
+    expect(() => raisePriority(pid, isVoter)).not.toThrow();
   });
 });
