@@ -1,33 +1,26 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { seeContainers } from "../containers";
 import { destroy } from "../demo/steps/destroy";
 import { raise } from "../demo/demo";
 import type { DemoTimes } from "../demo/demo-times";
 import { forgetKept } from "../demo/kept";
 import { takeLock } from "../demo/lock";
-import { processesOf } from "../demo/processes";
 import { findRemains, removeRemains } from "../demo/remains";
 import type { Scene } from "../demo/scene";
 import { silentStage } from "../demo/show";
 import { engine } from "../engine";
 import type { Figure } from "./figure";
-import { residentMb } from "./process-cost";
 import { timePlainStarts } from "./worker/plain";
 
 const plainSamples = 5;
-/** The pause between the last deploy and the reading of memory. */
-const idleMs = 10_000;
 
 /** The measurements of one round of the demo. */
 interface Round {
   readonly times: DemoTimes;
-  /** Memory of each agent, in MB (10^6 bytes). */
-  readonly agentRssMb: readonly number[];
   /** Time to create and start such a container, and nothing else. */
   readonly plainStartMs: readonly number[];
 }
 
-/** The demo's own times over some rounds, and an agent's memory. */
+/** The demo's own times over some rounds. */
 export async function runDemoBench(rounds: number): Promise<Figure[]> {
   const release = takeLock();
   const interrupt = new AbortController();
@@ -54,9 +47,7 @@ async function oneRound(signal: AbortSignal): Promise<Round> {
   const { scene, times } = await raise({ stage: silentStage, signal });
   try {
     const plainStartMs = await timeDockerAlone(scene);
-    await sleep(idleMs, undefined, { signal });
-    const agentRssMb = readAgentRss(scene);
-    return { times: { ...times, ...(await destroy(scene)) }, agentRssMb, plainStartMs };
+    return { times: { ...times, ...(await destroy(scene)) }, plainStartMs };
   } finally {
     scene.api.close();
   }
@@ -79,12 +70,6 @@ function figuresOf(rounds: readonly Round[]): Figure[] {
     { name: "master succeeded", unit: "ms", samples: of("succeededMs"), goal: 4000 },
     { name: "scale by one", unit: "ms", samples: of("scaleMs") },
     { name: "destroy", unit: "ms", samples: of("destroyMs") },
-    {
-      name: "agent RSS idle",
-      unit: "MB",
-      samples: rounds.flatMap((round) => round.agentRssMb),
-      goal: 80,
-    },
   ];
 }
 
@@ -93,15 +78,4 @@ async function timeDockerAlone({ deployed }: Scene): Promise<number[]> {
   const [model] = await seeContainers(engine, { label: `covey.cluster=${deployed.cluster}` });
   if (!model) throw new Error("no container of the demo runs");
   return timePlainStarts(model, plainSamples);
-}
-
-function readAgentRss(scene: Scene): number[] {
-  return scene.deployed.nodes.flatMap(({ dataDir }) => {
-    const folder = dataDir.slice(0, dataDir.lastIndexOf("/"));
-    const agent = processesOf(folder).find(
-      ({ command, directory }) => directory === dataDir && /covey\.js agent /.test(command),
-    );
-    if (!agent) throw new Error(`no agent runs in ${dataDir}`);
-    return [residentMb(agent.pid)];
-  });
 }

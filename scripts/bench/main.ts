@@ -42,7 +42,7 @@ interface Bench {
 const benches: readonly Bench[] = [
   {
     name: "demo",
-    about: "the demo's own times, and an agent's memory",
+    about: "the demo's own times",
     defaultRounds: 3,
     run: runDemoBench,
   },
@@ -116,8 +116,7 @@ const benches: readonly Bench[] = [
   },
   {
     name: "volumes",
-    about:
-      "the start of a task with a volume, its synchronous writes and a sequential read, on local forms and on Ceph",
+    about: "the start of a task with a volume, and its synchronous writes, beside a plain folder",
     defaultRounds: 7,
     run: runVolumesBench,
   },

@@ -5,14 +5,15 @@ import { run } from "../../command";
 import { ensureOldResticImage } from "../../images/restic-image";
 import { waitFor } from "../../wait";
 import { type Figure, median } from "../figure";
-import { runCephBench } from "./ceph-volumes";
-import { syncedWrites } from "./fio";
 import { withOneAgent, type OneAgent } from "./one-agent";
 
 const forms = ["directory", "image"] as const;
 const kinds = ["plain", ...forms] as const;
 type Kind = (typeof kinds)[number];
 const slowerStartMs = 300;
+/** Options of fio for writes of 8 KiB, each synced as a database's log is. */
+const syncedWrites =
+  "--output-format=json --name=log --size=16m --overwrite=1 --rw=write --bs=8k --fdatasync=1 --time_based --runtime=2";
 
 interface Sample {
   readonly startMs: number;
@@ -21,12 +22,8 @@ interface Sample {
   readonly device: number;
 }
 
-export async function runVolumesBench(rounds: number): Promise<Figure[]> {
-  return [...(await runLocalBench(rounds)), ...(await runCephBench(rounds))];
-}
-
 /** Tasks with a volume of each form, beside one that mounts a plain folder of the same disk. */
-async function runLocalBench(rounds: number): Promise<Figure[]> {
+export async function runVolumesBench(rounds: number): Promise<Figure[]> {
   const image = await ensureOldResticImage((line) => console.error(line));
   const folder = mkdtempSync(join(tmpdir(), "covey-bench-plain-"));
   return withOneAgent("bench-volumes", async (node) => {
@@ -76,7 +73,9 @@ async function measure(
   const [container] = await node.containers();
   const inside = (...words: string[]): Promise<string> =>
     run("docker", ["exec", container?.Id ?? "", ...words]);
-  const writes = await syncedWrites(inside, target);
+  const printed = await inside("fio", `--directory=${target}`, ...syncedWrites.split(" "));
+  const { jobs } = JSON.parse(printed) as { jobs: { write: { iops: number } }[] };
+  const writes = jobs[0]?.write.iops ?? NaN;
   const device = Number(await inside("stat", "-c", "%d", target));
   await node.remove("db");
   return { startMs, writes, device };
