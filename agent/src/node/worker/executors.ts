@@ -9,7 +9,7 @@ import type { TaskFirewall } from "../../ports/firewall";
 import type { TaskVolumes } from "../../ports/volumes";
 import type { StepName, StepOf, TaskReport } from "../reconcile/step";
 import { isSentRequests } from "./catalog-entry";
-import type { Semaphore } from "../../model/semaphore";
+import type { Semaphore, Urgency } from "../../model/semaphore";
 import type { Task } from "./task";
 
 /** The parts of the worker that executors use. */
@@ -83,7 +83,9 @@ const executors: Executors = {
       if (task.ending) return;
     }
     task.startUnknown = true;
-    const started = withMounts(task, world, () => world.containers.start(step.containerId));
+    // Urgent, or no task of a large deploy would run before all their containers are created.
+    const start = (): Promise<void> => world.containers.start(step.containerId);
+    const started = withMounts(task, world, start, "urgent");
     await endingOn(task, "container-start-failed", started);
     task.startUnknown = false;
   },
@@ -116,10 +118,11 @@ function withMounts<T>(
   { spec }: Task,
   { volumes, semaphores }: TaskWorld,
   call: (mounts: readonly Mount[]) => Promise<T>,
+  urgency?: Urgency,
 ): Promise<T> {
-  if (!hasMounts(spec)) return semaphores.engine.run(() => call([]));
+  if (!hasMounts(spec)) return semaphores.engine.run(() => call([]), urgency);
   if (!volumes) return Promise.reject(new ContainerError("refused", "this node keeps no volumes"));
-  return volumes.mounts(spec).then((mounts) => semaphores.engine.run(() => call(mounts)));
+  return volumes.mounts(spec).then((mounts) => semaphores.engine.run(() => call(mounts), urgency));
 }
 
 function hasMounts(spec: TaskSpec): boolean {

@@ -86,6 +86,17 @@ describe("launch", () => {
     expect(bench.containers.all()).toHaveLength(8);
   });
 
+  it("starts the containers that exist before it creates more", async () => {
+    const bench = new WorkerBench({ create: 100, start: 100 });
+    await bench.start();
+    for (let index = 0; index < 40; index++)
+      bench.launch(benchTask(`t${index}`, { ports: [portOf(index)] }));
+    await bench.clock.advanceSettled(350);
+    expect(bench.states("t0")).toEqual(["TASK_RUNNING"]);
+    await bench.clock.advanceSettled(2000);
+    expect(bench.states("t39")).toEqual(["TASK_RUNNING"]);
+  });
+
   it("does not wait for the images of other tasks", async () => {
     const bench = new WorkerBench();
     await bench.start();
