@@ -31,6 +31,8 @@ export interface TaskAim {
   readonly startUnknown: boolean;
   /** The engine did not answer the creation. Until it answers one, it counts as unreliable. */
   readonly createUnknown: boolean;
+  /** The process has ended with exit code 0, though the engine may still call it running. */
+  readonly succeeded?: boolean;
   /** The last reported state. */
   readonly reported: TaskState;
   /** The framework has acknowledged the terminal report. */
@@ -107,7 +109,8 @@ function towardsEnd(
 
 function afterEnd(aim: TaskAim, container: ContainerView | undefined): Step | undefined {
   const taskId = aim.spec.id;
-  if (container?.state === "running") return stop(aim, container);
+  if (container?.state === "running")
+    return aim.succeeded && !aim.acknowledged ? undefined : stop(aim, container);
   // The node is unhealthy and receives no tasks, so only this task can test whether the engine
   // creates containers again. The resulting container is removed.
   if (!container && aim.createUnknown && !aim.unread)

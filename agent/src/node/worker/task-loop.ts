@@ -73,7 +73,11 @@ export class TaskLoop {
    * running.
    */
   exited(ended: ContainerEnd): void {
-    for (const task of this.world.tasks()) if (this.reportEnd(task, ended)) task.hold();
+    for (const task of this.world.tasks()) {
+      if (task.containerId !== ended.containerId) continue;
+      task.succeeded = ended.exitCode === 0;
+      if (this.reportEnd(task, ended)) task.hold();
+    }
   }
 
   /**
@@ -96,9 +100,13 @@ export class TaskLoop {
     this.stopped = true;
   }
 
-  /** Returns true if the end was reported. */
+  /**
+   * Returns true if the end was reported. A failure waits for the steps under way, because only the
+   * engine can tell a failed start or a lack of memory.
+   */
   private reportEnd(task: Task, { containerId: id, exitCode, oomKilled }: ContainerEnd): boolean {
-    if (task.progress || this.stopped || task.containerId !== id) return false;
+    const isBusy = task.succeeded ? task.doing : task.progress;
+    if (isBusy || this.stopped || task.containerId !== id) return false;
     const step = decideTask(task, { id, state: "exited", exitCode, oomKilled, error: "" });
     if (step?.name !== "report") return false;
     void perform(step, task, this.world);
@@ -136,12 +144,19 @@ export class TaskLoop {
       if (task.doing) this.engine.answered({ taskId: task.spec.id, step: task.doing });
       task.doing = undefined;
       if (step.name === "forget") return;
+      if (step.name === "start") this.started(task, step.containerId);
       if (!besideContainer.has(step.name)) container = await this.look(task);
     }
   }
 
+  /** The engine answers a look at an ended container only after it has removed its network. */
+  private started(task: Task, containerId: string): void {
+    if (task.succeeded && !task.ending) this.exited({ containerId, exitCode: 0, oomKilled: false });
+  }
+
   private async look(task: Task): Promise<FoundContainer | undefined> {
     const container = await this.looking.run(() => this.world.containers.look(task.spec.id));
+    if (container?.state !== "running") task.release();
     if (container) {
       // The engine has added a label that identifies the image's build.
       if (!task.seen) task.spec = { ...task.spec, labels: container.spec.labels };

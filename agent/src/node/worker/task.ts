@@ -17,6 +17,7 @@ export class Task implements TaskAim {
   seen = false;
   startUnknown = false;
   createUnknown = false;
+  succeeded = false;
   acknowledged = false;
   unread = false;
   /** The image disappeared between the look and the creation. It is fetched once more. */
