@@ -40,6 +40,42 @@ describe("the death of a host ends no task elsewhere", () => {
   });
 });
 
+describe("the instances of a dead host", () => {
+  const countsOn = (world: ClusterWorld, names: readonly string[]): number[] =>
+    names.map((name) => tasksOf(world, name).length);
+
+  it.each([
+    ["refuses", { away: "No cluster leader" }],
+    ["hangs", { silent: true }],
+  ])("are spread by a new master while the store %s", async (_how, fault) => {
+    await eachCluster(5, { nodes: 4 }, async (world) => {
+      const victim = await served(world, web);
+      const rest = others(world, victim);
+      await world.advance(watchedMs);
+      Object.assign(world.store, fault);
+      world.powerOff(victim);
+      // A read of the store is given up after 10 s.
+      await within(world, 8000, "all run", () => tasksOf(world, ...rest).length === web.instances);
+      expect(countsOn(world, rest)).toEqual([4, 4, 4]);
+    });
+  });
+
+  it("do not count against their version or their host when it returns", async () => {
+    await eachCluster(5, { nodes: 5 }, async (world) => {
+      await served(world, { ...web, instances: 20, rebalance: false });
+      await world.advance(watchedMs);
+      const [first = "", second = ""] = others(world, masterOf(world));
+      world.powerOff(first);
+      await world.advance(watchedMs);
+      world.powerOn(first);
+      await world.advance(watchedMs);
+      world.powerOff(second);
+      await world.advance(watchedMs);
+      expect(countsOn(world, others(world, second))).toEqual([5, 5, 5, 5]);
+    });
+  });
+});
+
 it("announced restarts of 15 s, also of the master, replace no task", async () => {
   await eachCluster(5, { nodes: 4 }, async (world) => {
     await served(world, web);

@@ -12,7 +12,7 @@ import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state"
 import { whyStays } from "./drained-instance";
 import { dryRun } from "./dry-run";
 import { noBackoff } from "../kit/backoff";
-import { isDying, isReady, update } from "../kit/known-task";
+import { isDying, isLostSight, isReady, update } from "../kit/known-task";
 import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
 import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./image-build";
@@ -551,6 +551,8 @@ const lostWithItsNode: ReadonlySet<TaskState> = new Set<TaskState>([
 /** Whether the instance ended by itself: we did not kill it, and its node is there. */
 function isFailure(instance: Instance, status: TaskStatus): boolean {
   if (instance.killAskedMs !== undefined) return false;
+  // A machine that has lost its power reports the ends of its instances when it is back.
+  if (isLostSight(instance)) return false;
   // It never ran. Without a back-off it might be launched and dropped in an endless loop.
   if (status.state === "TASK_DROPPED") return true;
   return !killed.has(status.reason) && !lostWithItsNode.has(status.state);

@@ -47,6 +47,8 @@ export interface TermWorld {
 
 /** The time to answer a restore's request, before the term ends so that the next can write it. */
 const restoreAfterMs = 1000;
+/** A store that has not answered a new master for this long does not delay a failover. */
+const storePatienceMs = 1000;
 
 type Admission = Extract<KernelEffect, { kind: "admit" | "readmit" }>;
 
@@ -133,6 +135,10 @@ export class Term {
         one.event ? builtInInfo(name) : [],
       ),
     });
+    // A framework revives when it has work. One that still waits for the store would be offered
+    // most nodes, and the tasks of a dead master's host would all go to the rest.
+    for (const [name, one] of this.frameworks)
+      if (one.event) this.run(name, () => [{ kind: "suppress" }]);
     for (const { record, status } of this.world.members())
       if (record.pausing)
         this.dispatch({ kind: "member", node: record.name, status, pausing: true });
@@ -204,6 +210,8 @@ export class Term {
     const news = this.memberNews.of(member);
     if (news) this.note(news);
     this.dispatch({ kind: "member", node: record.name, status, pausing: record.pausing });
+    // Consul's leader may have died too, and a read that was sent to it hangs for seconds.
+    if (status === "dead" && this.now().nowMs - this.begun.nowMs >= storePatienceMs) this.useCopy();
   }
 
   agentSaid(connection: AgentConnection, message: AgentMessage): void {
@@ -239,12 +247,16 @@ export class Term {
     this.audit.resume();
   }
 
-  /** Failover continues with the copy on disk. Recovery does not wait for the store. */
   private storeAway(reason: string): void {
     this.world.log.warn(
       "the store is unavailable: running tasks are not affected, writes are refused",
       { reason },
     );
+    this.useCopy();
+  }
+
+  /** Failover continues with the copy on disk. Recovery does not wait for the store. */
+  private useCopy(): void {
     const { desired } = this.writer;
     if (!this.authoritative && desired.term > 0)
       this.dispatch(desiredEvent(desired, this.authoritative));
