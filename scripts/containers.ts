@@ -3,7 +3,10 @@ export interface ContainerSeen {
   readonly Id: string;
   /** Begins with a slash. */
   readonly Name: string;
-  readonly State: { readonly StartedAt: string };
+  readonly Created: string;
+  /** The id of its image. */
+  readonly Image: string;
+  readonly State: { readonly StartedAt: string; readonly FinishedAt: string };
   readonly Config: Readonly<Record<string, unknown>>;
   readonly HostConfig: Readonly<Record<string, unknown>>;
 }
@@ -44,6 +47,6 @@ export async function seeContainers(
 }
 
 /** Start time by the engine's clock. */
-export function startedAtMs({ State }: Pick<ContainerSeen, "State">): number {
+export function startedAtMs({ State }: { readonly State: { readonly StartedAt: string } }): number {
   return Date.parse(State.StartedAt);
 }

@@ -1,37 +1,41 @@
-import { seeContainers } from "../containers";
+import { type ContainerSeen, seeContainers, startedAtMs } from "../containers";
 import type { LabHost } from "../lab/lab-host";
 
 /** The state of the surviving hosts' containers after another host has died. */
 export interface Moved {
-  /** Until the last replacement had started, by the engines' own clock. */
+  /** Until the first replacement was created, by the engines' own clock. */
+  readonly createdMs: number;
+  /** Until the last replacement had started. */
   readonly runningMs: number;
   /** How many of the earlier containers were restarted. */
   readonly restarted: number;
 }
 
-/** Id and start time of every container on a lab's hosts, at the time of the call. */
+/** Every container on a lab's hosts, at the time of the call. */
 export class HostContainers {
   private constructor(
     private readonly hosts: readonly LabHost[],
-    private readonly startedAt: ReadonlyMap<string, string>,
+    private readonly byId: ReadonlyMap<string, ContainerSeen>,
   ) {}
 
   static async of(hosts: readonly LabHost[]): Promise<HostContainers> {
     const lists = await Promise.all(
       hosts.map((host) => seeContainers((method, path) => host.engine(method, path))),
     );
-    const all = lists.flat().map(({ Id, State }) => [Id, State.StartedAt] as const);
+    const all = lists.flat().map((one) => [one.Id, one] as const);
     return new HostContainers(hosts, new Map(all));
   }
 
   /** Compares the present containers with the recorded ones. */
   async since(killedAtMs: number): Promise<Moved> {
-    const { startedAt: after } = await HostContainers.of(this.hosts);
-    const before = this.startedAt;
-    const started = [...after].filter(([id]) => !before.has(id)).map(([, at]) => Date.parse(at));
+    const { byId: after } = await HostContainers.of(this.hosts);
+    const added = [...after.values()].filter(({ Id }) => !this.byId.has(Id));
+    const isRestarted = ({ Id, State }: ContainerSeen): boolean =>
+      after.get(Id)?.State.StartedAt !== State.StartedAt;
     return {
-      runningMs: Math.max(...started) - killedAtMs,
-      restarted: [...before].filter(([id, at]) => after.get(id) !== at).length,
+      createdMs: Math.min(...added.map(({ Created }) => Date.parse(Created))) - killedAtMs,
+      runningMs: Math.max(...added.map(startedAtMs)) - killedAtMs,
+      restarted: [...this.byId.values()].filter(isRestarted).length,
     };
   }
 }

@@ -27,6 +27,7 @@ import { runAgentCostBench } from "./worker/agent-cost";
 import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
 import { runHttpsBench } from "./worker/https";
+import { runJobStepsBench } from "./worker/job-steps";
 import { runRollingUpdateBench } from "./worker/rolling-update";
 import { runVolumesBench } from "./worker/volumes";
 
@@ -145,7 +146,7 @@ const benches: readonly Bench[] = [
     name: "node-kill",
     about:
       "a lab of five hosts: one with ten tasks dies, until they run elsewhere and it is gone from DNS",
-    defaultRounds: 20,
+    defaultRounds: 10,
     run: runNodeKillBench,
   },
   {
@@ -156,9 +157,15 @@ const benches: readonly Bench[] = [
   },
   {
     name: "deploy-50",
-    about: "one real agent: 50 tasks to running, beside Docker's API alone",
+    about: "one real agent: 50 tasks to running, beside Docker's API alone and Swarm",
     defaultRounds: 3,
     run: runDeployBench,
+  },
+  {
+    name: "job-steps",
+    about: "three real agents: a job's container ends, until the next step's has started",
+    defaultRounds: 5,
+    run: runJobStepsBench,
   },
   {
     name: "rolling-update",

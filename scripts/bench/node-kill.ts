@@ -24,8 +24,12 @@ const movedWithinMs = 60_000;
  */
 const healthyLookMs = 250;
 
-/** Swarm's rounds take longer. */
-const swarmRoundsMax = 3;
+/**
+ * Swarm's rounds take longer, so it gets one for ten of Covey's. A worker is its best case, and the
+ * leader its worst.
+ */
+const swarmVictims = ["h4", "h1"];
+const roundsForOneOfSwarm = 10;
 
 interface Kill extends Moved {
   readonly goneMs: number;
@@ -46,7 +50,11 @@ export function runNodeKillBench(rounds: number): Promise<Figure[]> {
     const kills = await withLab(hosts, signal, (lab) => killAll(lab, { folder, rounds, signal }));
     const swarmKills = await withLab(hosts, signal, async (lab) => {
       const swarm = await Swarm.on(lab, instances, signal);
-      return inTurn(lab, Math.min(rounds, swarmRoundsMax), (victim) => swarm.killHost(victim));
+      await swarm.empty(lab.host(`h${hosts}`));
+      const moves: Moved[] = [];
+      for (const name of swarmVictims.slice(0, Math.ceil(rounds / roundsForOneOfSwarm)))
+        moves.push(await swarm.killHost(lab.host(name)));
+      return moves;
     });
     return figuresOf(kills, swarmKills);
   });
@@ -63,17 +71,10 @@ async function killAll(lab: Lab, { folder, rounds, signal }: Kills): Promise<rea
   keepReturnedHostsEmpty(join(folder, "main.tf.json"));
   await terraform(folder, signal, "init");
   await terraform(folder, signal, "apply", "-auto-approve");
-  return inTurn(lab, rounds, (victim) => killAndBoot(lab, victim, folder, signal));
-}
-
-async function inTurn<T>(
-  lab: Lab,
-  rounds: number,
-  kill: (victim: LabHost) => Promise<T>,
-): Promise<T[]> {
+  const kill = (victim: LabHost): Promise<Kill> => killAndBoot(lab, victim, folder, signal);
   // At first each host has eight; after one has died, each of the others has ten.
   await kill(lab.host(`h${hosts}`));
-  const kills: T[] = [];
+  const kills: Kill[] = [];
   for (let round = 1; round <= rounds; round++) {
     kills.push(await kill(lab.host(`h${((round - 1) % hosts) + 1}`)));
     console.error(`round ${round}: ${JSON.stringify(kills.at(-1))}`);
@@ -147,8 +148,13 @@ function figuresOf(kills: readonly Kill[], swarm: readonly Moved[]): Figure[] {
   };
   const gone = { unit: "ms", samples: kills.map(({ goneMs }) => goneMs) };
   return [
-    { ...running, name: "ten tasks running elsewhere: p50", goal: 5000 },
+    { ...running, name: "ten tasks running elsewhere: p50", goal: 4500 },
     { ...running, name: "ten tasks running elsewhere: p90", quantile: 0.9 },
+    {
+      name: "of that, until the first container is created",
+      unit: "ms",
+      samples: kills.map(({ createdMs }) => createdMs),
+    },
     { ...gone, name: "dead host gone from DNS: p50", goal: 4000 },
     { ...gone, name: "dead host gone from DNS: p90", quantile: 0.9 },
     { name: "all healthy in DNS: p50", unit: "ms", samples: kills.map((one) => one.healthyMs) },

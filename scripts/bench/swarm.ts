@@ -1,6 +1,6 @@
 /** Docker Swarm on the engines of a lab's hosts, with which benches compare Covey. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { listContainers } from "../containers";
+import { listContainers, seeContainers, startedAtMs } from "../containers";
 import type { Lab } from "../lab/lab";
 import type { LabHost } from "../lab/lab-host";
 import { demoImage } from "../paths";
@@ -12,7 +12,10 @@ const managers = 3;
 const withinMs = 120_000;
 
 interface SwarmNode {
-  readonly Status: { readonly State: string };
+  readonly ID: string;
+  readonly Version: { readonly Index: number };
+  readonly Spec: object;
+  readonly Status: { readonly State: string; readonly Addr: string };
   readonly ManagerStatus?: {
     readonly Leader?: boolean;
     readonly Reachability: string;
@@ -69,6 +72,43 @@ export class Swarm {
     return tookMs;
   }
 
+  /**
+   * Creates another service, and removes it again.
+   * @returns the milliseconds until the last of its tasks had started, by the engine's clock
+   */
+  async timeDeploy(service: object, instances: number, everyMs: number): Promise<number> {
+    const host = this.lab.host("h1");
+    const ask = host.engine.bind(host);
+    const label = "com.docker.swarm.service.name=timed";
+    const body = { ...service, Name: "timed", Mode: { Replicated: { Replicas: instances } } };
+    const began = Date.now();
+    await ask("POST", "/services/create", { body });
+    const has = async (count: number, all: boolean): Promise<boolean> =>
+      (await listContainers(ask, { label, all })).length === count;
+    await this.#wait("Swarm's tasks to run", () => has(instances, false), everyMs);
+    const startsMs = (await seeContainers(ask, { label })).map(startedAtMs);
+    await ask("DELETE", "/services/timed");
+    await this.#wait("Swarm's tasks to be removed", () => has(0, true));
+    return Math.max(...startsMs) - began;
+  }
+
+  /** Moves a host's tasks to the others, and leaves it ready for new ones. */
+  async empty(host: LabHost): Promise<void> {
+    await this.#setAvailability(host, "drain");
+    await this.#running(this.lab.hosts.filter(({ name }) => name !== host.name));
+    await this.#setAvailability(host, "active");
+  }
+
+  async #setAvailability({ name, address }: LabHost, Availability: string): Promise<void> {
+    const manager = this.lab.host("h1");
+    const node = (await nodesAt(manager)).find(({ Status }) => Status.Addr === address);
+    if (!node) throw new Error(`${name} is not in the Swarm`);
+    const body = { ...node.Spec, Availability };
+    await manager.engine("POST", `/nodes/${node.ID}/update?version=${node.Version.Index}`, {
+      body,
+    });
+  }
+
   /** Cuts a host's power, waits until its tasks run elsewhere, and boots it again. */
   async killHost(victim: LabHost): Promise<Moved> {
     const others = this.lab.hosts.filter(({ name }) => name !== victim.name);
@@ -114,8 +154,8 @@ export class Swarm {
     });
   }
 
-  async #wait(what: string, look: () => Promise<boolean>): Promise<void> {
-    const options = { what, deadlineMs: withinMs, everyMs: 100, signal: this.signal };
+  async #wait(what: string, look: () => Promise<boolean>, everyMs = 100): Promise<void> {
+    const options = { what, deadlineMs: withinMs, everyMs, signal: this.signal };
     await waitFor(options, async () => (await look()) || undefined);
   }
 

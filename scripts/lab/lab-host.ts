@@ -242,9 +242,15 @@ export class LabHost {
     path: string,
     call: Omit<EngineCall, "socketPath"> = {},
   ): Promise<unknown> {
+    const socketPath = this.engineSocket;
+    if (socketPath === undefined) return Promise.reject(new Error(`host ${this.name} is off`));
+    return engine(method, path, { ...call, socketPath });
+  }
+
+  /** undefined: the host is off. */
+  get engineSocket(): string | undefined {
     const first = this.processes.first();
-    if (first === undefined) return Promise.reject(new Error(`host ${this.name} is off`));
-    return engine(method, path, { ...call, socketPath: `/proc/${first}/root/run/docker.sock` });
+    return first === undefined ? undefined : `/proc/${first}/root/run/docker.sock`;
   }
 
   #startInit(consul: string): void {

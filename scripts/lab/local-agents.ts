@@ -49,6 +49,8 @@ export interface LocalAgentsOptions {
   /** Default: `local`, whose short timeouts change the master on a busy machine. */
   readonly preset?: RawAgentConfig["preset"];
   readonly mesos?: RawAgentConfig["mesos"];
+  /** Default: the machine's own engine. `close` removes containers only there. */
+  readonly docker?: RawAgentConfig["docker"];
   /** Consul's DNS port; with 53, tasks use it as their resolver. Default 8600. */
   readonly dnsPort?: number;
   /**
@@ -306,6 +308,7 @@ export class LocalAgents {
         recursors: ["127.0.0.1"],
       },
       mesos: this.options.mesos,
+      docker: this.options.docker,
       preset: this.options.preset ?? "local",
       logLevel: this.options.logLevel ?? "debug",
     };

@@ -1,71 +1,102 @@
 import type { ServiceInput } from "../../../agent/src/contract/index";
-import { startedAtMs } from "../../containers";
+import { type ContainerSeen, startedAtMs } from "../../containers";
+import { withLab } from "../../lab/lab";
+import { demoImage } from "../../paths";
 import { median, type Figure } from "../figure";
-import { benchImage, withOneAgent, type OneAgent } from "./one-agent";
+import { withScratch } from "../scratch";
+import { Swarm } from "../swarm";
+import { withOneAgent, type OneAgent } from "./one-agent";
 import { timePlainDeploy } from "./plain";
 
 const tasks = 50;
 const networks = ["host", "bridge"] as const;
 const goalOfPlain = 1.1;
 const sleeper = { command: ["sleep", "100000"], cpus: 0.25, memMiB: 16 };
+/** The times are Docker's. Asking more often would only take the processor from the starts. */
+const lookMs = 1000;
 
 type Network = (typeof networks)[number];
 
-interface Deploys {
-  /** From the request to the last start by Docker's clock. */
-  readonly startedMs: number[];
-  /** From the request until the API reports all tasks as running. */
-  readonly knownMs: number[];
-  readonly plainMs: number[];
+/** From the request to the last start. */
+interface Round {
+  readonly network: Network;
+  readonly coveyMs: number;
+  readonly plainMs: number;
+  readonly swarmMs: number;
 }
 
 /**
  * Fifty tasks on one real agent, on the host's network and on the bridge with a port each: from the
  * request until the last has started. Alternates with Docker's API alone, four containers at a
- * time.
+ * time, and with Swarm. All three use the engine of a lab's host, because Swarm changes the packet
+ * rules of its machine.
  */
-export async function runDeployBench(rounds: number): Promise<Figure[]> {
-  const ours = await withOneAgent("bench-deploy", async (node) => {
-    const all: Record<Network, Deploys> = { host: empty(), bridge: empty() };
-    for (let round = 1; round <= rounds; round++)
-      for (const network of networks) await deployOnce(node, network, all[network]);
-    return all;
-  });
-  return networks.flatMap((network) => figuresOf(network, ours[network]));
+export function runDeployBench(rounds: number): Promise<Figure[]> {
+  return withScratch((signal) =>
+    withLab(1, signal, async (lab) => {
+      const swarm = await Swarm.on(lab, 0, signal);
+      const image = `${lab.state.registry}/${demoImage}`;
+      const docker = { socket: lab.host("h1").engineSocket ?? "" };
+      const measure = async (node: OneAgent): Promise<Figure[]> => {
+        await node.run({ ...serviceOn("host", image), name: "pull", instances: 1 });
+        await node.remove("pull");
+        const all: Round[] = [];
+        while (all.length < rounds * networks.length)
+          for (const network of networks) all.push(await deployOnce(node, swarm, network, image));
+        return networks.flatMap((network) => figuresOf(network, all));
+      };
+      return withOneAgent("bench-deploy", measure, { docker });
+    }),
+  );
 }
 
-async function deployOnce(node: OneAgent, network: Network, done: Deploys): Promise<void> {
-  const service = serviceOn(network);
+async function deployOnce(
+  node: OneAgent,
+  swarm: Swarm,
+  network: Network,
+  image: string,
+): Promise<Round> {
+  const service = serviceOn(network, image);
   const began = Date.now();
   await node.put(service);
-  await node.running(service.name, tasks);
-  done.knownMs.push(Date.now() - began);
+  await node.running(service.name, tasks, lookMs);
   const containers = await node.containers();
-  done.startedMs.push(Math.max(...containers.map(startedAtMs)) - began);
+  const coveyMs = Math.max(...containers.map(startedAtMs)) - began;
   const [model] = containers;
   if (!model) throw new Error("no container runs");
   await node.remove(service.name);
-  done.plainMs.push(await timePlainDeploy(model, tasks, "started"));
+  const plainMs = await timePlainDeploy(model, tasks, "started", node.engine);
+  const swarmMs = await swarm.timeDeploy(swarmServiceOn(network, model), tasks, lookMs);
+  return { network, coveyMs, plainMs, swarmMs };
 }
 
-function serviceOn(network: Network): ServiceInput {
+function serviceOn(network: Network, image: string): ServiceInput {
   const ports = network === "bridge" ? [{ name: "http", containerPort: 80 }] : [];
-  return { name: network, image: benchImage, instances: tasks, network, ports, ...sleeper };
+  return { name: network, image, instances: tasks, network, ports, ...sleeper };
 }
 
-function figuresOf(network: Network, { startedMs, knownMs, plainMs }: Deploys): Figure[] {
-  return [
-    {
-      name: `${tasks} started, ${network} network`,
-      unit: "ms",
-      samples: startedMs,
-      goal: median(plainMs) * goalOfPlain,
-      peer: { name: "Docker's API, 4 at once", samples: plainMs },
+/** Names the image by its id, because Swarm asks the registry for a tag at each start. */
+function swarmServiceOn(network: Network, { Image }: ContainerSeen): object {
+  const Limits = { NanoCPUs: sleeper.cpus * 1e9, MemoryBytes: sleeper.memMiB * 1024 * 1024 };
+  const port = { Protocol: "tcp", TargetPort: 80, PublishMode: "host" };
+  return {
+    TaskTemplate: {
+      ContainerSpec: { Image, Args: sleeper.command, Init: true },
+      Resources: { Limits },
+      Networks: network === "host" ? [{ Target: "host" }] : [],
     },
-    { name: `${tasks} known to run, ${network} network`, unit: "ms", samples: knownMs },
-  ];
+    EndpointSpec: { Ports: network === "host" ? [] : [port] },
+  };
 }
 
-function empty(): Deploys {
-  return { startedMs: [], knownMs: [], plainMs: [] };
+function figuresOf(network: Network, all: readonly Round[]): Figure[] {
+  const rounds = all.filter((round) => round.network === network);
+  const ours = { unit: "ms", samples: rounds.map(({ coveyMs }) => coveyMs) };
+  const plain = { name: "Docker's API, 4 at once", samples: rounds.map(({ plainMs }) => plainMs) };
+  const swarm = { name: "Docker Swarm", samples: rounds.map(({ swarmMs }) => swarmMs) };
+  const name = `${tasks} started, ${network} network`;
+  return [
+    { ...ours, name, goal: median(plain.samples) * goalOfPlain, peer: plain },
+    { ...ours, name: `${name}, beside Swarm`, goal: median(swarm.samples), peer: swarm },
+  ];
 }

@@ -30,6 +30,12 @@ export class OneAgent {
     return this.agents.pid("n1");
   }
 
+  /** Calls the agent's engine. */
+  readonly engine: typeof engine = (method, path, call) => {
+    const socketPath = this.agents.options.docker?.socket;
+    return engine(method, path, { ...call, ...(socketPath && { socketPath }) });
+  };
+
   /** Returns when all instances are healthy. */
   async run(service: ServiceInput): Promise<void> {
     await this.put(service);
@@ -40,9 +46,9 @@ export class OneAgent {
     await this.agents.withClient((client) => client.putService(service));
   }
 
-  running(name: string, instances: number): Promise<true> {
+  running(name: string, instances: number, everyMs = 20): Promise<true> {
     return this.agents.withClient((client) =>
-      this.wait(`${instances} of ${name} to run`, 20, async () => {
+      this.wait(`${instances} of ${name} to run`, everyMs, async () => {
         const service = await client.findService(name);
         return service?.healthy === instances ? true : undefined;
       }),
@@ -59,11 +65,11 @@ export class OneAgent {
       const all = await this.containers(true);
       return all.every(({ Name }) => Name.startsWith("/ended-")) ? all : undefined;
     });
-    await Promise.all(ended.map(({ Id }) => engine("DELETE", `/containers/${Id}?v=true`)));
+    await Promise.all(ended.map(({ Id }) => this.engine("DELETE", `/containers/${Id}?v=true`)));
   }
 
   containers(all = false): Promise<readonly ContainerSeen[]> {
-    return seeContainers(engine, { label: `covey.cluster=${this.agents.cluster}`, all });
+    return seeContainers(this.engine, { label: `covey.cluster=${this.agents.cluster}`, all });
   }
 
   wait<T>(what: string, everyMs: number, look: () => Promise<T | undefined>): Promise<T> {
@@ -75,7 +81,7 @@ export class OneAgent {
 export function withOneAgent<T>(
   title: string,
   use: (node: OneAgent) => Promise<T>,
-  more: Pick<LocalAgentsOptions, "dnsPort"> = {},
+  more: Pick<LocalAgentsOptions, "dnsPort" | "docker"> = {},
 ): Promise<T> {
   return withScratch(async (signal) => {
     buildTestImage();

@@ -49,29 +49,30 @@ export async function timePlainDeploy(
   model: ContainerSeen,
   count: number,
   until: "started" | "ended",
+  ask = engine,
 ): Promise<number> {
   const ids: string[] = [];
   const began = performance.now();
   try {
     const indexes = Array.from({ length: count }, (_, index) => index);
     await atOnce(indexes, sideBySide, async (index) => {
-      const id = await createAndStart(likeness(model, index), ids);
-      if (until === "ended") await engine("POST", `/containers/${id}/wait`);
+      const id = await createAndStart(likeness(model, index), ids, ask);
+      if (until === "ended") await ask("POST", `/containers/${id}/wait`);
     });
     return performance.now() - began;
   } finally {
-    await removeAll(ids);
+    await removeAll(ids, ask);
   }
 }
 
 /** Adds the container to `ids` as soon as it exists. */
-async function createAndStart(body: object, ids: string[]): Promise<string> {
-  const { Id } = (await engine("POST", "/containers/create", { body })) as { readonly Id: string };
+async function createAndStart(body: object, ids: string[], ask = engine): Promise<string> {
+  const { Id } = (await ask("POST", "/containers/create", { body })) as { readonly Id: string };
   ids.push(Id);
-  await engine("POST", `/containers/${Id}/start`);
+  await ask("POST", `/containers/${Id}/start`);
   return Id;
 }
 
-async function removeAll(ids: readonly string[]): Promise<void> {
-  await atOnce(ids, sideBySide, (id) => engine("DELETE", `/containers/${id}?force=true&v=true`));
+async function removeAll(ids: readonly string[], ask = engine): Promise<void> {
+  await atOnce(ids, sideBySide, (id) => ask("DELETE", `/containers/${id}?force=true&v=true`));
 }
