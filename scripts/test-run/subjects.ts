@@ -25,7 +25,8 @@ export const subjects: readonly Subject[] = [
   { sources: agent("cli/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
-    tests: "voters all-voters recover keys names paused-master lab lab-faults chaos dead-server",
+    tests:
+      "voters all-voters recover keys names paused-master steady-master lab lab-faults chaos dead-server",
   },
   {
     sources: [
