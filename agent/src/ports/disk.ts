@@ -14,10 +14,11 @@ export interface Disk {
    */
   write(name: string, value: unknown): void;
   /**
-   * Like `write`, but returns at once, so that a slow disk does not stop the agent. Of the values
-   * that wait for the disk, only the last is written. Use only one of the two for a name.
+   * Like `write`, but a slow disk does not stop the agent. Of the values that wait for the disk,
+   * only the last is written, and all their promises settle with that write. Use only one of the two
+   * methods for a name.
    */
-  writeBehind(name: string, value: unknown, failed: (error: unknown) => void): void;
+  writeBehind(name: string, value: unknown): Promise<void>;
   /** How full the file system is. Absent: it has no size. */
   usedPercent?(): Promise<number>;
 }

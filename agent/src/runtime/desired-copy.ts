@@ -35,8 +35,8 @@ export class DesiredCopy {
     // A master must not act on half of a restore.
     if (isRestoring(state)) return;
     this.state = recall(state, this.state);
-    // All voters write at each change. If they waited for a slow disk, the master would lose its lease.
-    this.world.disk.writeBehind(copyFile, this.state, (error) =>
+    // All voters write at each change. If they waited for a slow disk, no heartbeat would pass.
+    this.world.disk.writeBehind(copyFile, this.state).catch((error: unknown) =>
       this.world.log.error("cannot write the copy of the desired state to disk", {
         error: String(error),
       }),

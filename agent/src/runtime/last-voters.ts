@@ -72,14 +72,12 @@ export class LastVoters {
   }
 
   private save(isNew: boolean): void {
-    try {
-      this.world.disk.write(file, this.places);
-      this.isSaved = true;
-    } catch (error) {
+    this.isSaved = true;
+    this.world.disk.writeBehind(file, this.places).catch((error: unknown) => {
       this.isSaved = false;
       if (isNew)
         this.world.log.warn("cannot write the voters' addresses to disk", { error: String(error) });
-    }
+    });
   }
 
   private load(): readonly Place[] {

@@ -49,12 +49,11 @@ export class MemoryDisk implements Disk {
     this.files.set(name, JSON.stringify(value));
   }
 
-  writeBehind(name: string, value: unknown, failed: (error: unknown) => void): void {
-    try {
+  writeBehind(name: string, value: unknown): Promise<void> {
+    return new Promise((resolve) => {
       this.write(name, value);
-    } catch (error) {
-      failed(error);
-    }
+      resolve();
+    });
   }
 
   private young(): typeof this.unwritten {

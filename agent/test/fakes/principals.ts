@@ -9,7 +9,7 @@ export function knownPrincipals(...principals: readonly Principal[]): PrincipalC
     boot: "",
     read: () => undefined,
     write: () => undefined,
-    writeBehind: () => undefined,
+    writeBehind: () => Promise.resolve(),
   };
   const book = new PrincipalCache({ disk, log: silentLog });
   book.take(principals);

@@ -9,7 +9,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { eventually } from "../../../test/consul/eventually";
 import { openDisk } from "./disk";
 
 let root: string;
@@ -84,28 +83,31 @@ describe("disk", () => {
 });
 
 describe("a write behind", () => {
-  test("returns before the disk is touched, and skips the values that waited for it", async () => {
+  test("skips the values that waited for the disk, and resolves when a later one is there", async () => {
     const disk = openDisk(root);
     const written: number[] = [];
-    const failed = jest.fn();
-    for (let revision = 1; revision <= 100; revision++)
-      disk.writeBehind("desired", { toJSON: () => (written.push(revision), revision) }, failed);
+    const write = async (revision: number) => {
+      await disk.writeBehind("desired", { toJSON: () => (written.push(revision), revision) });
+      return disk.read("desired");
+    };
+    const first = write(1);
+    // The first write begins.
+    await Promise.resolve();
+    const later = [2, 3, 4].map(write);
     expect(disk.read("desired")).toBeUndefined();
-    await eventually("the last value", async () => disk.read("desired") === 100);
-    expect(written).toEqual([1, 100]);
+    expect(await Promise.all([first, ...later])).toEqual([1, 4, 4, 4]);
+    expect(written).toEqual([1, 4]);
     expect(statSync(join(root, "desired.json")).mode & 0o777).toBe(0o600);
-    expect(failed).not.toHaveBeenCalled();
   });
 
-  test("reports a failure, keeps the old value, and writes again afterwards", async () => {
+  test("rejects if it fails, keeps the old value, and works again afterwards", async () => {
     const disk = openDisk(root);
     disk.write("desired", "old");
     mkdirSync(join(root, "desired.json.new"));
-    const error = await new Promise((failed) => disk.writeBehind("desired", "lost", failed));
-    expect(String(error)).toContain("is the disk full or read-only?");
+    await expect(disk.writeBehind("desired", "lost")).rejects.toThrow("full or read-only?");
     expect(disk.read("desired")).toBe("old");
     rmSync(join(root, "desired.json.new"), { recursive: true });
-    disk.writeBehind("desired", "new", () => undefined);
-    await eventually("the new value", async () => disk.read("desired") === "new");
+    await disk.writeBehind("desired", "new");
+    expect(disk.read("desired")).toBe("new");
   });
 });

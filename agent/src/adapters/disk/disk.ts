@@ -106,20 +106,20 @@ function writeValue(dir: string, path: string, value: unknown): void {
 }
 
 function writerBehind(dir: string): Disk["writeBehind"] {
-  /** The files that are being written, each with the write that waits for it. */
-  const busy = new Map<string, (() => Promise<void>) | undefined>();
-  const drain = async (path: string): Promise<void> => {
-    for (let write = busy.get(path); write; write = busy.get(path)) {
-      busy.set(path, undefined);
-      await write();
-    }
-    busy.delete(path);
-  };
-  return (name, value, failed) => {
+  /** By path: the last write that was asked for, and the value of one that has not begun. */
+  const writes = new Map<string, Promise<void>>();
+  const waiting = new Map<string, unknown>();
+  return async (name, value) => {
     const path = pathOf(dir, name);
-    const isIdle = !busy.has(path);
-    busy.set(path, () => writeValueAside(dir, path, value).catch(failed));
-    if (isIdle) void drain(path);
+    const begin = (): Promise<void> => {
+      const last = waiting.get(path);
+      waiting.delete(path);
+      return writeValueAside(dir, path, last);
+    };
+    if (!waiting.has(path))
+      writes.set(path, (writes.get(path) ?? Promise.resolve()).then(begin, begin));
+    waiting.set(path, value);
+    await writes.get(path);
   };
 }
 

@@ -96,17 +96,14 @@ export class AuditOutbox {
   /** Reports that fail together share a write. A full disk must not stop the command that mends it. */
   private save(): Promise<void> {
     const { clock, disk, log } = this.world;
-    this.saving ??= new Promise((resolve) => {
-      clock.after(0, () => {
+    this.saving ??= new Promise<void>((resolve) => clock.after(0, resolve))
+      .then(() => {
         this.saving = undefined;
-        try {
-          disk.write(file, { reports: [...this.waiting.values()] });
-        } catch (error) {
-          log.error("entries of the audit log wait in memory only", { error: errorMessage(error) });
-        }
-        resolve();
-      });
-    });
+        return disk.writeBehind(file, { reports: [...this.waiting.values()] });
+      })
+      .catch((error: unknown) =>
+        log.error("entries of the audit log wait in memory only", { error: errorMessage(error) }),
+      );
     return this.saving;
   }
 

@@ -59,9 +59,11 @@ export class PulledImages {
   private write(nowMs: number): void {
     this.writtenAtMs = nowMs;
     // A pull has just filled the disk's queue.
-    this.disk.writeBehind(fileName, this.all(), (error) =>
-      this.log.warn("cannot store the list of pulled images", { error: String(error) }),
-    );
+    this.disk
+      .writeBehind(fileName, this.all())
+      .catch((error: unknown) =>
+        this.log.warn("cannot store the list of pulled images", { error: String(error) }),
+      );
   }
 }
 
