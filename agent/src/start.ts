@@ -4,6 +4,7 @@
  * first requires it, and keeps only those parts in memory.
  */
 import { fstatSync, openSync, readSync } from "node:fs";
+import { createRequire } from "node:module";
 import { runInThisContext } from "node:vm";
 
 export interface Part {
@@ -23,6 +24,7 @@ export function start(parts: Readonly<Record<string, Part>>): void {
   // Stays open, because an upgrade puts another file under this name while the process runs.
   const file = openSync(__filename, "r");
   const { size } = fstatSync(file);
+  const ofNodeJs = createRequire(__filename);
   const loaded = new Map<string, { exports: unknown }>();
 
   const sourceOf = ({ fromEnd, bytes, heading }: Part): string => {
@@ -35,7 +37,7 @@ export function start(parts: Readonly<Record<string, Part>>): void {
 
   const load = (name: string): unknown => {
     const part = parts[name];
-    if (!part) return require(name);
+    if (!part) return ofNodeJs(name);
     const known = loaded.get(name);
     if (known) return known.exports;
     const program = runInThisContext(sourceOf(part), {

@@ -196,7 +196,6 @@ export class ConsulProcess {
     const found = this.disk.findRunning();
     if (found?.digest === this.digest && (await this.answersWithin(found.process))) {
       this.running = found.process;
-      this.options.runs?.(found.process.pid);
       this.answeredAtMs = this.startedAtMs = this.options.clock.nowMs();
       log.info("took over the Consul that runs", { pid: found.process.pid });
     } else {
@@ -227,7 +226,6 @@ export class ConsulProcess {
     this.startedAtMs = clock.nowMs();
     if (running && (await this.answersWithin(running))) {
       this.answeredAtMs = clock.nowMs();
-      this.options.runs?.(running.pid);
       return;
     }
     // The caller that ended the supervision will stop Consul or take it over later.
@@ -252,7 +250,10 @@ export class ConsulProcess {
     const beganMs = this.options.clock.nowMs();
     const waitedMs = (): number => this.options.clock.nowMs() - beganMs;
     while (isRunning(target) && waitedMs() < startDeadlineMs && !this.over.signal.aborted) {
-      if (await this.isOurs()) return true;
+      if (await this.isOurs()) {
+        this.options.runs?.(target.pid);
+        return true;
+      }
       // A slow start means a busy machine, on which each question takes time from Consul.
       await delay(Math.min(lookIntervalMs, pollMs + waitedMs() / 4));
     }
