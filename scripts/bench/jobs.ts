@@ -1,8 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { buildTestImage } from "../../agent/test/docker/engine";
 import { LocalAgents } from "../lab/local-agents";
-import type { Figure } from "./figure";
+import { type Figure, median } from "./figure";
 import { JobCluster } from "./jobs/job-cluster";
+import { dispatchInNomad, nomadVersion } from "./jobs/nomad";
 import { measureRealContainers, type RealSamples } from "./jobs/real-containers";
 import type { Launch } from "./jobs/short-runs";
 import {
@@ -29,6 +30,7 @@ const spareMs = 2000;
 const betweenMs = 15_000;
 const lastSeconds = 5;
 const launchedWithinMs = 60_000;
+const goalOfNomad = 0.7;
 
 interface Idle {
   readonly masterMb: number;
@@ -54,11 +56,14 @@ export async function runJobsBench(): Promise<Figure[]> {
   const alone = await measureInProcess(["jobs-measure"]);
   return withScratch(async (signal) => {
     buildTestImage();
+    const nomad = await dispatchInNomad(dueAtOnce, signal);
     const resources = { cpus: 64, memMiB: 16_384, ports: [{ begin: 29_000, end: 29_199 }] };
-    const agents = new LocalAgents({ title: "bench-jobs", net, resources, logLevel: "info" });
+    // With the timeouts of `local`, a master can lose its lease while it reads 10,000 jobs.
+    const settings = { net, resources, logLevel: "info", preset: "lan" } as const;
+    const agents = new LocalAgents({ title: "bench-jobs", ...settings });
     try {
       await agents.startAll();
-      return figuresOf(await measure(agents, signal), alone);
+      return figuresOf(await measure(agents, signal), alone, nomad);
     } finally {
       await agents.close();
     }
@@ -132,12 +137,17 @@ async function launches(
   };
 }
 
-function figuresOf(samples: Samples, alone: readonly Figure[]): Figure[] {
+function figuresOf(samples: Samples, alone: readonly Figure[], nomad: readonly number[]): Figure[] {
   const { without, with: idle, real } = samples;
   const due = { name: `${dueAtOnce} of ${jobCount} jobs are due at once: launched`, unit: "ms" };
   const rate = `${steady.perSecond} runs a second for ${steady.seconds} s`;
   return [
-    { ...due, samples: samples.due },
+    {
+      ...due,
+      samples: samples.due,
+      goal: Math.round(median(nomad) * goalOfNomad),
+      peer: { name: `Nomad ${nomadVersion}, dispatched`, samples: nomad },
+    },
     { ...due, name: `${due.name}, p99`, samples: samples.due, quantile: 0.99, goal: 1000 },
     ...alone,
     { name: `${rate}: launched`, unit: "ms", samples: samples.steady },
