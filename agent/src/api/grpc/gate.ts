@@ -24,6 +24,7 @@ import { CopyDoor } from "./copy-door";
 import { HistoryDoor } from "./history-service";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
 import { liveCertificates } from "./live-certificates";
+import { sendAhead } from "./send-ahead";
 import { VolumeDoor } from "./volume-service";
 
 export interface GrpcOptions {
@@ -61,6 +62,8 @@ const defaultMaxStreams = 16_384;
 /** A busy machine may need seconds to list a node's thousands of tasks. */
 const defaultAttachTimeoutMs = 15_000;
 const closeGraceMs = 1000;
+/** Small, because messages that are sent ahead do not count as waiting for the agent. */
+const partAhead = 1 / 64;
 
 /**
  * Listens for agents, and refuses them until `gate.serve` gets handlers. Throws Error if the
@@ -72,6 +75,7 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
   const server = new Server({
     ...channelOptions(options),
     "grpc.max_concurrent_streams": 16,
+    interceptors: [sendAhead((options.maxQueued ?? maxQueuedMessages) * partAhead)],
   });
   const gate = new Gate(options);
   server.addService(linkService, {

@@ -38,6 +38,20 @@ test("an agent attaches, and messages pass both ways in order", async () => {
   expect(await agent.next()).toEqual({ kind: "launch", term: 7, spec });
 });
 
+test("a burst beyond what is sent ahead arrives in order, and before the stream's end", async () => {
+  const { master, server } = await startMaster();
+  const agent = await attached(server, master, "n2");
+  const burst = Array.from({ length: 2000 }, (_, index): MasterMessage => ({
+    kind: "launch",
+    term: 7,
+    spec: { ...spec, id: `t${index}` },
+  }));
+  for (const message of burst) master.connections[0]?.send(message);
+  master.connections[0]?.close("enough");
+  for (const message of burst) expect(await agent.next()).toEqual(message);
+  expect(await agent.closed).toContain("enough");
+});
+
 test("any agent tells any node of the cluster the mesh's keys, and nobody else", async () => {
   const { server } = await startMaster();
   server.gate.serve(undefined);
