@@ -18,6 +18,7 @@ export class Ledger {
   private under = 0;
   private pause: Timer | undefined;
   private isOver = false;
+  private isFlushDue = false;
   private awaited: { readonly isDone: () => boolean; readonly settle: () => void }[] = [];
 
   constructor(
@@ -25,8 +26,20 @@ export class Ledger {
     private readonly scheduler: JobsScheduler,
   ) {}
 
-  /** Writes what has changed. */
+  /**
+   * Writes what has changed, once the master has finished its present work. So a run of a burst, which
+   * begins and is placed within that work, takes one write.
+   */
   flush(): void {
+    if (this.isFlushDue) return;
+    this.isFlushDue = true;
+    void Promise.resolve().then(() => {
+      this.isFlushDue = false;
+      this.writeChanges();
+    });
+  }
+
+  private writeChanges(): void {
     while (this.under < writesAtOnce && !this.pause && !this.isOver) {
       const batch = this.nextBatch();
       if (batch.length === 0) return;
