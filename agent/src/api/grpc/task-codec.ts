@@ -65,10 +65,11 @@ export function encodeReportedSpec(spec: TaskSpec): object {
 /** Throws WireError. */
 export function decodeTaskSpec(wire: WireMessage): TaskSpec {
   return {
-    ...wire.all((value, reading) => readStored(templateFields, value, "", reading)),
-    image: wire.filled("image"),
+    // These come first, because V8 is slow to add fields to an object that begins as a copy.
     id: wire.filled("id"),
     framework: wire.filled("framework"),
+    ...wire.all((value, reading) => readStored(templateFields, value, "", reading)),
+    image: wire.filled("image"),
     name: wire.optional("name", (field) => wire.text(field)),
     role: wire.optional("role", (field) => wire.text(field)),
     labels: wire.pairs("labels"),

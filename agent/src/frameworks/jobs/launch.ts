@@ -97,14 +97,12 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
     return spec.everywhere === true || volumes?.isReplica === true;
   }
   const { room, ports, nextPort } = placement;
-  const task = pass.launch(
-    room,
-    taskOf({ spec: { ...spec, volumes: volumes?.mounts }, run, part, ports, nodes }, room),
-  );
+  const mounted = volumes ? { ...spec, volumes: volumes.mounts } : spec;
+  const task = pass.launch(room, taskOf({ spec: mounted, run, part, ports, nodes }, room));
   placing.fill(taskResources(task));
   room.nextPort = nextPort;
   job.refusals = [];
-  state.tasks.set(task.id, { ...launchedTask(task, room.node, at.nowMs), isHeld: true });
+  state.tasks.set(task.id, { isHeld: true, ...launchedTask(task, room.node, at.nowMs) });
   const number = part.count + 1;
   const { id, node } = { id: task.id, node: room.node };
   addAttempt(part, { number, task: id, node, state: "TASK_STAGING", message: "" });

@@ -26,16 +26,17 @@ interface Started {
 export function taskOf(started: Started, { node, attributes }: Candidate): TaskSpec {
   const { spec, run, part, ports } = started;
   const number = part.count + 1;
-  const { command, ...template } = templateOf(spec);
+  const { command } = spec;
   const { args = [] } = run;
   const id = `${spec.name}.${run.id}.${part.key}.${number}`;
   return {
-    ...template,
+    // These come first, because V8 is slow to add fields to an object that begins as a copy.
+    id,
+    framework: frameworkName,
+    ...templateOf(spec),
     provision: provisionOf(spec.provision, id),
     command: args.length > 0 ? [...(command ?? []), ...args] : command,
     env: { ...spec.env, ...ownEnv(started, number), ...run.env },
-    id,
-    framework: frameworkName,
     labels: {
       [taskLabels.job]: spec.name,
       [taskLabels.run]: run.id,

@@ -47,12 +47,11 @@ export function taskBuilder(
   return more ? (...given) => Object.assign(build(...given), more) : build;
 }
 
-/** The other fields that the service sets. Unset ones are left out, because each takes 8 bytes a task. */
+/** The other fields that the service sets. */
 function moreFieldsOf(spec: ServiceSpec): object | undefined {
   const { image, command, env, cpus, memMiB, network, health, readiness, killGraceMs, ...others } =
     templateOf(spec);
-  const set = Object.entries(others).filter(([, value]) => value !== undefined);
-  return set.length === 0 ? undefined : Object.fromEntries(set);
+  return Object.keys(others).length === 0 ? undefined : others;
 }
 
 function envOf(spec: ServiceSpec, { address, attributes }: OfferedRoom): TaskSpec["env"] {

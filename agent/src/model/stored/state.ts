@@ -59,6 +59,8 @@ const singles: Readonly<Record<Single, Kind & { readonly at: string }>> = {
   maintenance: { at: places.maintenance, decode: (_, value) => readMaintenance(value) },
 };
 
+const singleKinds = entriesOf(singles);
+
 /** The position in the state of the value stored under a key. */
 interface Slot {
   readonly field: Single | Collection;
@@ -167,8 +169,8 @@ export function recall(state: DesiredState, before: DesiredState): DesiredState 
 const unparsed = Symbol("no JSON");
 
 function slotAt(place: string): Slot | undefined {
-  for (const [field, { at, ...kind }] of entriesOf(singles))
-    if (at === place) return { field, name: undefined, kind };
+  for (const [field, kind] of singleKinds)
+    if (kind.at === place) return { field, name: undefined, kind };
   const [field = "", name, ...rest] = place.split("/");
   if (!isCollection(field) || name === undefined || rest.length > 0) return undefined;
   return { field, name: decoded(name), kind: collections[field] };

@@ -312,9 +312,13 @@ type Template = StoredOf<typeof templateFields>;
 
 const templateNames = Object.keys(templateFields) as (keyof Template)[];
 
-/** The fields that the tasks of a service take over unchanged. */
+/**
+ * The fields that the tasks of a service take over unchanged. Unset ones are left out, because each
+ * costs memory in every task, and time in every copy of it.
+ */
 export function templateOf(service: Template): Template {
-  return Object.fromEntries(templateNames.map((name) => [name, service[name]])) as Template;
+  const set = templateNames.filter((name) => service[name] !== undefined);
+  return Object.fromEntries(set.map((name) => [name, service[name]])) as Template;
 }
 
 export interface TaskPort {
