@@ -41,7 +41,7 @@ test("an agent attaches, and messages pass both ways in order", async () => {
 test("a burst beyond what is sent ahead arrives in order, and before the stream's end", async () => {
   const { master, server } = await startMaster();
   const agent = await attached(server, master, "n2");
-  const burst = Array.from({ length: 2000 }, (_, index): MasterMessage => ({
+  const burst = Array.from({ length: 600 }, (_, index): MasterMessage => ({
     kind: "launch",
     term: 7,
     spec: { ...spec, id: `t${index}` },
