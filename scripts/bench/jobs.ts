@@ -58,9 +58,7 @@ export async function runJobsBench(): Promise<Figure[]> {
     buildTestImage();
     const nomad = await dispatchInNomad(dueAtOnce, signal);
     const resources = { cpus: 64, memMiB: 16_384, ports: [{ begin: 29_000, end: 29_199 }] };
-    // With the timeouts of `local`, a master can lose its lease while it reads 10,000 jobs.
-    const settings = { net, resources, logLevel: "info", preset: "lan" } as const;
-    const agents = new LocalAgents({ title: "bench-jobs", ...settings });
+    const agents = new LocalAgents({ title: "bench-jobs", net, resources, logLevel: "info" });
     try {
       await agents.startAll();
       return figuresOf(await measure(agents, signal), alone, nomad);

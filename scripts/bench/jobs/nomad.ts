@@ -6,6 +6,7 @@ import { Agent, type IncomingMessage, request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { timeLimit } from "../../../agent/src/contract/index";
 import { fromCondaForge } from "../../program-checks/tools";
 import { waitFor } from "../../wait";
 import { numbers } from "./timetable";
@@ -39,7 +40,7 @@ const job = {
  */
 export async function dispatchInNomad(count: number, stopped: AbortSignal): Promise<number[]> {
   const program = await fromCondaForge("nomad", nomadVersion);
-  const signal = AbortSignal.any([stopped, AbortSignal.timeout(2 * readyWithinMs)]);
+  const signal = timeLimit(2 * readyWithinMs, stopped);
   setMaxListeners(0, signal);
   const folder = mkdtempSync(join(tmpdir(), "nomad-"));
   const running = servers.map((address) => startServer(program, folder, address));
