@@ -14,11 +14,11 @@ export interface Disk {
    */
   write(name: string, value: unknown): void;
   /**
-   * Like `write`, but a slow disk does not stop the agent. Of the values that wait for the disk,
-   * only the last is written, and all their promises settle with that write. Use only one of the two
-   * methods for a name.
+   * Like `write`, but neither a slow disk nor a large value stops the agent. The value is read
+   * later. Of the values that wait for the disk, only the last is written, and all their promises
+   * settle with that write. Use only one of the two methods for a name.
    */
-  writeBehind(name: string, value: unknown): Promise<void>;
+  writeBehind(name: string, value: object): Promise<void>;
   /** How full the file system is. Absent: it has no size. */
   usedPercent?(): Promise<number>;
 }

@@ -104,10 +104,10 @@ describe("a write behind", () => {
     const disk = openDisk(root);
     disk.write("desired", "old");
     mkdirSync(join(root, "desired.json.new"));
-    await expect(disk.writeBehind("desired", "lost")).rejects.toThrow("full or read-only?");
+    await expect(disk.writeBehind("desired", ["lost"])).rejects.toThrow("full or read-only?");
     expect(disk.read("desired")).toBe("old");
     rmSync(join(root, "desired.json.new"), { recursive: true });
-    await disk.writeBehind("desired", "new");
-    expect(disk.read("desired")).toBe("new");
+    await disk.writeBehind("desired", ["new"]);
+    expect(disk.read("desired")).toEqual(["new"]);
   });
 });

@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import {
   chmodSync,
   closeSync,
+  createReadStream,
   fsyncSync,
   mkdirSync,
   openSync,
@@ -10,10 +11,11 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { open, readFile, rename, rm, statfs, writeFile } from "node:fs/promises";
+import { open, rename, rm, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { usedPercent } from "../../model/node/disk-use";
 import type { Disk } from "../../ports/disk";
+import { jsonInPieces } from "./json-pieces";
 
 const checksumMark = "sha256:";
 
@@ -78,15 +80,11 @@ function damaged(path: string, text: string, fault: string): Error {
   );
 }
 
-function textOf(path: string, value: unknown): string {
+function writeValue(dir: string, path: string, value: unknown): void {
   const json = JSON.stringify(value) as string | undefined;
   if (json === undefined)
     throw new Error(`cannot write ${path}: the value cannot be written as JSON`);
-  return `${json}\n${checksumMark}${checksum(json)}\n`;
-}
-
-function writeValue(dir: string, path: string, value: unknown): void {
-  const text = textOf(path, value);
+  const text = `${json}\n${checksumMark}${checksum(json)}\n`;
   const beside = `${path}.new`;
   try {
     const file = openSync(beside, "w", 0o600);
@@ -108,11 +106,11 @@ function writeValue(dir: string, path: string, value: unknown): void {
 function writerBehind(dir: string): Disk["writeBehind"] {
   /** By path: the last write that was asked for, and the value of one that has not begun. */
   const writes = new Map<string, Promise<void>>();
-  const waiting = new Map<string, unknown>();
+  const waiting = new Map<string, object>();
   return async (name, value) => {
     const path = pathOf(dir, name);
     const begin = (): Promise<void> => {
-      const last = waiting.get(path);
+      const last = waiting.get(path) ?? value;
       waiting.delete(path);
       return writeValueAside(dir, path, last);
     };
@@ -123,16 +121,26 @@ function writerBehind(dir: string): Disk["writeBehind"] {
   };
 }
 
-/** The steps of `writeValue`, on the threads of Node.js. */
-async function writeValueAside(dir: string, path: string, value: unknown): Promise<void> {
-  const text = textOf(path, value);
+/** The steps of `writeValue`, on the threads of Node.js and a piece at a time. */
+async function writeValueAside(dir: string, path: string, value: object): Promise<void> {
   const beside = `${path}.new`;
+  const [written, read] = [createHash("sha256"), createHash("sha256")];
+  function* pieces(): Generator<string> {
+    for (const piece of jsonInPieces(value)) {
+      written.update(piece);
+      yield piece;
+    }
+    const last = `\n${checksumMark}${written.copy().digest("hex")}\n`;
+    written.update(last);
+    yield last;
+  }
   try {
-    await writeFile(beside, text, { mode: 0o600, flush: true });
+    await writeFile(beside, pieces(), { mode: 0o600, flush: true });
     await rename(beside, path);
     const folder = await open(dir, "r");
     await folder.sync().finally(() => folder.close());
-    if ((await readFile(path, "utf8")) !== text) throw new Error("it reads back differently");
+    for await (const chunk of createReadStream(path)) read.update(chunk as Buffer);
+    if (!read.digest().equals(written.digest())) throw new Error("it reads back differently");
   } catch (cause) {
     await rm(beside, { force: true }).catch(() => undefined);
     throw notWritten(path, cause);

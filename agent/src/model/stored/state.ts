@@ -92,6 +92,14 @@ export class StoredState {
     return this.takeValue(place, value, text);
   }
 
+  /** Takes the value of `known`, whose stored text has not changed. false: it could not be read then. */
+  keep(place: string): boolean {
+    if (this.known.unread?.[place]) return false;
+    const slot = slotAt(place);
+    if (slot) this.put(slot, valueIn(this.known, slot));
+    return true;
+  }
+
   takeValue(place: string, value: unknown, text = JSON.stringify(value)): string | undefined {
     const slot = slotAt(place);
     if (!slot) return undefined;

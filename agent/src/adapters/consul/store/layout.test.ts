@@ -39,6 +39,40 @@ describe("the desired state as keys and values", () => {
     );
   });
 
+  test("values that are kept from the last answer give the state that reading all would give", () => {
+    const stored = fc.oneof(
+      service.map((spec) =>
+        encodeChange(layout, { kind: "put-service", spec: { ...spec, name: "a" } }),
+      ),
+      fc
+        .tuple(fc.constantFrom("x", "y"), fc.nat(2))
+        .map(([name, version]) =>
+          encodeChange(layout, { kind: "put-item", framework: "jobs", name, item: { version } }),
+        ),
+      fc
+        .constantFrom(places.service("a"), places.item("jobs/x"), places.voters, "later/kind")
+        .map((place) => ({ key: layout.prefix + place, value: "damaged" })),
+    );
+    const step = fc.record({ change: stored, isDeleted: fc.nat(4).map((one) => one === 0) });
+    fc.assert(
+      fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
+        const store = new Map([[layout.term, pair(layout.term, encodeTerm(4, "n1"))]]);
+        let known: DesiredState | undefined;
+        for (const { change, isDeleted } of steps) {
+          const from = new Map([...store].map(([key, { value }]) => [key, value]));
+          if (isDeleted) store.delete(change.key);
+          else store.set(change.key, pair(change.key, change.value ?? ""));
+          const quick = decodeState(layout, [...store.values()], known, from);
+          expect(quick).toStrictEqual(decodeState(layout, [...store.values()], known));
+          for (const [name, item] of Object.entries(quick.state.items ?? {}))
+            if (layout.prefix + places.item(name) !== change.key)
+              expect(item).toBe(known?.items?.[name]);
+          known = quick.state;
+        }
+      }),
+    );
+  });
+
   test("the voters that are wanted, and those there are, come back; damaged they stand as last read", () => {
     const electorate = { term: 4, version: 2, voters: ["n1", "n4"] };
     const pairs = [

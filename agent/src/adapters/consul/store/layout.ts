@@ -54,11 +54,13 @@ export interface DecodedState {
 /**
  * The state in `pairs`. A value that cannot be read is reported, and the state has its value from
  * `known`, the state last read.
+ * @param knownFrom the stored values of `known` by key; a value that is still the same is not read again
  */
 export function decodeState(
   layout: Layout,
   pairs: readonly StoredPair[],
   known?: DesiredState,
+  knownFrom?: ReadonlyMap<string, string | null>,
 ): DecodedState {
   const stored = new StoredState(known);
   const unreadable: { key: string; modifyIndex: number; why: string }[] = [];
@@ -66,6 +68,9 @@ export function decodeState(
   let termIndex = 0;
   for (const pair of pairs) {
     const { key, modifyIndex } = pair;
+    const place = key.slice(layout.prefix.length);
+    // Each answer has all keys. Reading 10,000 jobs again would outlast the master's lease.
+    if (key !== layout.term && knownFrom?.get(key) === pair.value && stored.keep(place)) continue;
     const text = Buffer.from(pair.value ?? "", "base64").toString("utf8");
     let why: string | undefined;
     if (key === layout.term) {
@@ -73,8 +78,7 @@ export function decodeState(
       const found = readTerm(text);
       if (typeof found === "string") why = found;
       else claim = found;
-    } else if (key.startsWith(layout.prefix))
-      why = stored.take(key.slice(layout.prefix.length), text);
+    } else if (key.startsWith(layout.prefix)) why = stored.take(place, text);
     if (why !== undefined) unreadable.push({ key, modifyIndex, why });
   }
   const { term, master } = claim;

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { DesiredChange, DesiredState } from "../../../model/desired-state";
 import { emptyDesiredState } from "../../../model/desired-state";
 import type { Log } from "../../../ports/log";
@@ -69,6 +70,8 @@ class ConsulStore implements Store {
   private claimed: { readonly term: number; readonly index: number } | undefined;
   /** The state as last read; its values replace stored values that became unreadable. */
   private known: DesiredState = emptyDesiredState;
+  /** The stored values from which `known` was read, by key. */
+  private knownFrom: ReadonlyMap<string, string | null> = new Map();
   private readonly reported = new Map<string, number>();
 
   constructor(private readonly options: ConsulStoreOptions) {
@@ -145,7 +148,7 @@ class ConsulStore implements Store {
 
   watch(listener: (state: DesiredState) => void, signal: AbortSignal): void {
     const { log } = this.options;
-    let told: string | undefined;
+    let told: DesiredState | undefined;
     const onPairs = (answer: ConsulAnswer): void => {
       const decoded = this.decode(answer.status === 404 ? [] : parseAnswer(answer));
       // Without a term, nobody has claimed this store or it was emptied. An empty state would
@@ -157,9 +160,9 @@ class ConsulStore implements Store {
           });
         return;
       }
-      const text = JSON.stringify(decoded.state);
-      if (text === told) return;
-      told = text;
+      // Quick, because a value that has not changed is the same object.
+      if (isDeepStrictEqual(decoded.state, told)) return;
+      told = decoded.state;
       listener(decoded.state);
     };
     const target = {
@@ -265,8 +268,9 @@ class ConsulStore implements Store {
     return this.unavailable(explainAnswer(answer, this.options.address));
   }
 
-  private decode(pairs: unknown): DecodedState {
-    const decoded = decodeState(this.layout, parsePairs(pairs), this.known);
+  private decode(answer: unknown): DecodedState {
+    const pairs = parsePairs(answer);
+    const decoded = decodeState(this.layout, pairs, this.known, this.knownFrom);
     for (const { key, modifyIndex, why } of decoded.unreadable) {
       if (this.reported.get(key) === modifyIndex) continue;
       this.reported.set(key, modifyIndex);
@@ -278,7 +282,9 @@ class ConsulStore implements Store {
         },
       );
     }
-    if (decoded.term !== undefined) this.known = decoded.state;
+    if (decoded.term === undefined) return decoded;
+    this.known = decoded.state;
+    this.knownFrom = new Map(pairs.map(({ key, value }) => [key, value]));
     return decoded;
   }
 
