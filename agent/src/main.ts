@@ -10,6 +10,7 @@ async function main(argv: readonly string[]): Promise<void> {
   // Supervisors start an agent with exactly these words. The full command line parser would stay in
   // the agent's memory.
   if (command === "agent" && option === "--config" && file !== undefined && more.length === 0) {
+    (await import("./adapters/system/heap.js")).tuneHeap();
     const { runAgent } = await import("./wiring/agent.js");
     await runAgent(file);
   } else if (command === "names" && option !== undefined && file !== undefined) {

@@ -82,16 +82,15 @@ const externalConsul =
 
 /**
  * V8 discards compiled code that has not run since the last full garbage collection, instead of
- * after six of them: most code runs only once, at the start. It collects the small young generation
- * on one thread, because waking others costs more than they save.
+ * after six of them: most code runs only once, at the start.
  */
-const frugal = "--bytecode-old-age=1 --flush-baseline-code --no-parallel-scavenge";
+const forgetful = "--bytecode-old-age=1 --flush-baseline-code";
 
 /** The words that start this program again. */
 const program = [process.execPath, ...process.execArgv, ...process.argv.slice(1, 2)];
 
 export async function runAgent(configFile: string): Promise<void> {
-  setFlagsFromString(frugal);
+  setFlagsFromString(forgetful);
   const { config: declared, hash } = loadConfig(configFile);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);

@@ -163,8 +163,8 @@ withTerraform("a release", () => {
   }, 120_000);
 
   it("brings the Node.js of the agent that it carries", async () => {
-    const flags = ["--optimize-for-size", "--no-compilation-cache"];
-    const env = { PATH: "/nowhere", NODE_OPTIONS: "--max-semi-space-size=1" };
+    const flags = ["--no-compilation-cache"];
+    const env = { PATH: "/nowhere", NODE_OPTIONS: "--max-semi-space-size=16" };
     const agent = join(complete.folder, "covey.js");
     const told = await run(complete.runtime, [...flags, agent, "--version"], { env });
     expect(told).toMatch(/^\d+\.\d+\.\d+\n$/u);

@@ -27,6 +27,8 @@ const startDeadlineMs = 20_000;
 const pollMs = 20;
 const toldBytes = 600;
 const lookIntervalMs = 2000;
+/** The name server keeps little, and collects its garbage once after its start. */
+const frugalFlags = ["--optimize-for-size", "--expose-gc"];
 
 /** Keeps the node's name server running (serve-names.ts). Like Consul, it outlives the agent. */
 export class NamesProcess {
@@ -120,7 +122,7 @@ export class NamesProcess {
     const errors = openSync(this.files.namesErrors, "w", 0o600);
     try {
       const [command = "", ...more] = program;
-      const words = ["--expose-gc", ...more, "names", this.files.names, this.digest(), ...flags];
+      const words = [...frugalFlags, ...more, "names", this.files.names, this.digest(), ...flags];
       const child = spawn(command, words, {
         // Its own session, so that signals to our terminal or process group do not reach it.
         detached: true,
