@@ -1,8 +1,9 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "../../command";
+import { stripVTControlCharacters } from "node:util";
+import { attempt } from "../../command";
 import { ClusterApi } from "../../demo/api";
-import { readDeployed, type Deployed } from "../../demo/example";
+import { causeIn, readDeployed, type Deployed } from "../../demo/example";
 import { removeCluster } from "../../demo/remains";
 import { projectEnvironment } from "../../project-environment";
 import { createProject } from "../cdktf-project";
@@ -42,12 +43,13 @@ export class ManyNodes {
     const wanted: Wanted = { name, folder, runtime, nodes, instances };
     const env = { ...projectEnvironment(), WANTED: JSON.stringify(wanted) };
     const beganMs = performance.now();
-    await run("cdktf", ["deploy", "--auto-approve"], {
-      cwd,
-      env,
-      signal,
-      deadlineMs: deployWithinMs,
-    });
+    const options = { cwd, env, signal, deadlineMs: deployWithinMs };
+    const { code, stdout, stderr } = await attempt("cdktf", ["deploy", "--auto-approve"], options);
+    signal.throwIfAborted();
+    if (code !== 0) {
+      const cause = causeIn(stripVTControlCharacters(stdout + stderr));
+      throw new Error(`the deploy of ${nodes} nodes and ${instances} instances failed:\n${cause}`);
+    }
     return (performance.now() - beganMs) / 1000;
   }
 

@@ -1,7 +1,8 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { errorMessage } from "../../../agent/src/model/error-message";
 import { unpackNode } from "../../release/node-package";
-import type { Figure } from "../figure";
+import { formatRows, toRow, type Figure } from "../figure";
 import { withScratch } from "../scratch";
 import { measureUnderLoad } from "./busy-machine";
 import { measureIdle } from "./idle-cost";
@@ -24,10 +25,22 @@ export function runNodesBench(minutes: number): Promise<Figure[]> {
       ...(await measureIdle(cluster)),
       ...(await measureUnderLoad(cluster, minutes)),
     ]);
+    console.error(formatRows(twenty.map(toRow)));
     const fifty = await using(50, async (cluster) => [
-      { name: "50 nodes by one deploy", unit: "s", samples: [await cluster.deploy(0)], goal: 120 },
-      { name: "then a service of 100 instances", unit: "s", samples: [await cluster.deploy(100)] },
+      { ...(await deployed(cluster, "50 nodes by one deploy", 0)), goal: 120 },
+      await deployed(cluster, "then a service of 100 instances", 100),
     ]);
     return [...twenty, ...fifty];
   });
+}
+
+/** A failed deploy gives a figure without samples, which counts as missed. The other figures stay. */
+async function deployed(cluster: ManyNodes, name: string, instances: number): Promise<Figure> {
+  try {
+    return { name, unit: "s", samples: [await cluster.deploy(instances)] };
+  } catch (error) {
+    cluster.signal.throwIfAborted();
+    console.error(errorMessage(error));
+    return { name, unit: "s", samples: [] };
+  }
 }
