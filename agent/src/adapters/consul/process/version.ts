@@ -18,7 +18,10 @@ const newestMajor = 2;
  * missing, cannot be run, or has a version that Covey cannot configure (supported are 1.8 up to the
  * last 2.x).
  */
-export async function readConsulVersion(binary: string): Promise<ConsulVersion> {
+export async function readConsulVersion(
+  binary: string,
+  deadlineMs = versionDeadlineMs,
+): Promise<ConsulVersion> {
   try {
     accessSync(binary, constants.X_OK);
   } catch {
@@ -26,7 +29,7 @@ export async function readConsulVersion(binary: string): Promise<ConsulVersion> 
       `consul program ${binary} is missing or not executable: install Consul there, or set consul.binary to where it is`,
     );
   }
-  const version = parseVersion(await runVersion(binary));
+  const version = parseVersion(await runVersion(binary, deadlineMs));
   if (version === undefined)
     throw new Error(`${binary} is not Consul: set consul.binary to a consul program`);
   if (!isAtLeast(version, oldest.major, oldest.minor) || version.major > newestMajor)
@@ -47,11 +50,19 @@ export function isAtLeast(version: ConsulVersion, major: number, minor: number):
   return version.major > major || (version.major === major && version.minor >= minor);
 }
 
-function runVersion(binary: string): Promise<string> {
+function runVersion(binary: string, deadlineMs: number): Promise<string> {
   return new Promise((resolve, reject) => {
-    const options = { timeout: versionDeadlineMs, maxBuffer: 64 * 1024, env: {} };
+    // With `timeout`, a program that ends just too late would seem to have printed nothing.
+    const signal = AbortSignal.timeout(deadlineMs);
+    const options = { signal, maxBuffer: 64 * 1024, env: {} };
     execFile(binary, ["version"], options, (error, stdout) => {
-      if (error)
+      if (error && signal.aborted)
+        reject(
+          new Error(
+            `${binary} did not print its version within ${deadlineMs} ms: check whether the machine or its disk is overloaded`,
+          ),
+        );
+      else if (error)
         reject(
           new Error(
             `${binary} cannot be run (${error.message.trim()}): install a Consul for this machine`,
