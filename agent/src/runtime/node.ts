@@ -97,7 +97,7 @@ export class CoveyNode {
     const membership = new Membership(options.membership, record, incarnation, draw);
     this.mesh = new Mesh(world, membership, record.name, {
       memberChanged: (member) => {
-        options.seen?.(member.record.mesh.address, member.status);
+        options.seen?.(member.record, member.status);
         this.transfer.memberChanged(member.record.name, member.status);
         this.master.memberChanged(member);
       },

@@ -48,5 +48,5 @@ export interface NodeOptions {
   /** Called with each status of this node's tasks, also when it is sent again. */
   readonly reported?: (task: TaskRecord) => void;
   /** Called when the status of another member changes. */
-  readonly seen?: (address: string, status: MemberStatus) => void;
+  readonly seen?: (member: MemberRecord, status: MemberStatus) => void;
 }

@@ -92,6 +92,8 @@ const program = [process.execPath, ...process.execArgv, ...process.argv.slice(1,
 export async function runAgent(configFile: string): Promise<void> {
   setFlagsFromString(forgetful);
   const { config: declared, hash } = loadConfig(configFile);
+  // The start needs the priority too: an agent that restarts too slowly loses its tasks.
+  raisePriority(process.pid, declared.node in declared.voters);
   const log = createLog({ level: declared.logLevel, name: declared.node });
   const address = await findOwnAddress(declared.address, systemResolver);
   const hasRunBefore = existsSync(join(declared.dataDir, "state"));
@@ -199,14 +201,14 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
 
 /** Passes the mesh's news to the firewall and to a managed Consul. */
 function memberNews(
-  { address, consul }: PlacedConfig,
+  { address, consul, node, voters }: PlacedConfig,
   log: Log,
   firewall: Firewall | undefined,
 ): NonNullable<NodeOptions["seen"]> {
   const acts = consul.mode === "managed" ? actsOnConsul({ address, ...consul }, log) : undefined;
-  const tellConsul = acts && followMembers(systemClock, acts);
+  const tellConsul = acts && followMembers(systemClock, acts, node in voters);
   return (member, status) => {
-    firewall?.seen(member);
+    firewall?.seen(member.mesh.address);
     tellConsul?.(member, status);
   };
 }

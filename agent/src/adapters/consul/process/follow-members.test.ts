@@ -1,19 +1,26 @@
 import { VirtualClock } from "../../../../test/fakes/virtual-clock";
-import { followMembers } from "./follow-members";
+import type { MemberStatus } from "../../../model/mesh/member";
+import { followMembers, type MemberActs } from "./follow-members";
 
 describe("this node's Consul is told what the mesh sees", () => {
   let clock: VirtualClock;
   let told: string[];
-  let seen: ReturnType<typeof followMembers>;
+  let follow: ReturnType<typeof followMembers>;
+  const server = "10.0.0.1";
+  const acts: MemberActs = {
+    lost: (address) => void told.push(`lost ${address}`),
+    returned: (addresses) => void told.push(["back", ...addresses].join(" ")),
+  };
 
   beforeEach(() => {
     clock = new VirtualClock();
     told = [];
-    seen = followMembers(clock, {
-      lost: (address) => void told.push(`lost ${address}`),
-      returned: (addresses) => void told.push(`back ${addresses.join(" ")}`),
-    });
+    follow = followMembers(clock, acts, true);
   });
+
+  function seen(address: string, status: MemberStatus): void {
+    follow({ mesh: { address, port: 7442 }, voter: address === server }, status);
+  }
 
   function miss(addresses: readonly string[], forMs: number): void {
     for (const address of addresses) seen(address, "suspect");
@@ -33,6 +40,31 @@ describe("this node's Consul is told what the mesh sees", () => {
     expect(told).toEqual(["back 10.0.0.2 10.0.0.3 10.0.0.4"]);
     miss(["10.0.0.5"], 4000);
     expect(told).toHaveLength(2);
+  });
+
+  it("servers before other members", () => {
+    miss(["10.0.0.2", "10.0.0.3", "10.0.0.4", server], 4000);
+    expect(told).toEqual([`back ${server} 10.0.0.2 10.0.0.3`]);
+  });
+
+  it("on a node that is no server, to join only servers", () => {
+    follow = followMembers(clock, acts, false);
+    miss(["10.0.0.2"], 4000);
+    miss(["10.0.0.2", server], 4000);
+    expect(told).toEqual(["back", `back ${server}`]);
+  });
+
+  it("once in three seconds while members keep returning, and of the last one too", () => {
+    const members = [...Array.from({ length: 99 }, (_, at) => `10.0.1.${at}`), server];
+    for (const address of members) seen(address, "suspect");
+    clock.advance(4000);
+    for (const address of members) {
+      seen(address, "alive");
+      clock.advance(300);
+    }
+    clock.advance(3000);
+    expect(told).toHaveLength(11);
+    expect(told.at(-1)).toContain(`back ${server} `);
   });
 
   it("one that was dead and is back, too", () => {

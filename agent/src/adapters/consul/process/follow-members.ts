@@ -1,5 +1,5 @@
 import { errorMessage } from "../../../model/error-message";
-import type { MemberStatus } from "../../../model/mesh/member";
+import type { MemberRecord, MemberStatus } from "../../../model/mesh/member";
 import type { Clock } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { type ConsulCall, createConsulCall } from "../http";
@@ -16,26 +16,35 @@ const askedAtOnce = 3;
 export interface MemberActs {
   /** A server whose machine may be dead. */
   lost(address: string): void;
-  /** Members that were missed and answer again; at most a few of them. */
+  /** Missed members answer again. Consul should join these of them, which may be none. */
   returned(addresses: readonly string[]): void;
 }
 
 /**
  * Tells this node's Consul what the mesh already knows and Consul would learn only by waiting: that
  * a server is dead, and that other members can be reached again.
- * @returns takes each change of a member's status, with the member's address
+ *
+ * A member is often missed because it is overloaded, and a join from every node would keep it so.
+ * So only pairs with a server join, and a node acts at most once in `missedForMs`.
+ * @returns takes each change of a member's status
  */
 export function followMembers(
   clock: Clock,
   acts: MemberActs,
-): (address: string, status: MemberStatus) => void {
+  isServer: boolean,
+): (member: Pick<MemberRecord, "mesh" | "voter">, status: MemberStatus) => void {
   const missedAtMs = new Map<string, number>();
-  let back: string[] = [];
+  /** By address: whether the member is a server. */
+  const back = new Map<string, boolean>();
+  let restsUntilMs = -Infinity;
   const tell = (): void => {
-    acts.returned(back.slice(0, askedAtOnce));
-    back = [];
+    const servers = [...back.keys()].filter((address) => back.get(address));
+    const joined = new Set([...servers, ...(isServer ? back.keys() : [])]);
+    acts.returned([...joined].slice(0, askedAtOnce));
+    back.clear();
+    restsUntilMs = clock.nowMs() + missedForMs;
   };
-  return (address, status) => {
+  return ({ mesh: { address }, voter }, status) => {
     if (status === "dead") acts.lost(address);
     if (status === "dead" || status === "suspect") {
       if (!missedAtMs.has(address)) missedAtMs.set(address, clock.nowMs());
@@ -45,7 +54,8 @@ export function followMembers(
     missedAtMs.delete(address);
     if (status !== "alive" || sinceMs === undefined) return;
     if (clock.nowMs() - sinceMs < missedForMs) return;
-    if (back.push(address) === 1) clock.after(togetherMs, tell);
+    if (back.size === 0) clock.after(Math.max(togetherMs, restsUntilMs - clock.nowMs()), tell);
+    back.set(address, voter);
   };
 }
 
