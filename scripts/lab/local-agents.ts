@@ -250,8 +250,10 @@ export class LocalAgents {
    * The cluster's running containers as `id startedAt`, sorted: equal lists mean that nothing was
    * restarted.
    */
-  containers(): string[] {
-    const ids = docker("ps", "-q", "--no-trunc", "--filter", `label=covey.cluster=${this.cluster}`);
+  containers(node?: string): string[] {
+    const filters = [`--filter=label=covey.cluster=${this.cluster}`];
+    if (node !== undefined) filters.push(`--filter=label=covey.node=${node}`);
+    const ids = docker("ps", "-q", "--no-trunc", ...filters);
     if (ids === "") return [];
     const format = "{{.Id}} {{.State.StartedAt}}";
     return docker("inspect", "--format", format, ...ids.split("\n"))

@@ -36,7 +36,7 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
     });
     afterAll(() => cluster.close());
 
-    test("is refused by the store after its pause, steps down, and no task restarts", async () => {
+    test("is refused by the store after its pause, steps down, and other nodes keep their tasks", async () => {
       const client = cluster.client();
       const long = { signal: AbortSignal.timeout(120_000) };
       await client.putService(sleeper("web", 3), long);
@@ -44,10 +44,10 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
         const running = (await client.tasks()).filter(({ state }) => state === "TASK_RUNNING");
         return running.length === 3 ? true : undefined;
       });
-      const before = cluster.containers();
-      expect(before).toHaveLength(3);
       const { name: old, term } = await cluster.master();
       const others = cluster.agents.map(({ name }) => name).filter((name) => name !== old);
+      const before = others.flatMap((name) => cluster.containers(name));
+      expect(before).toHaveLength(2);
       // Writes to the store in the old master's name and term, as that master would after its
       // pause.
       const store = storeOf(cluster, old);
@@ -86,8 +86,11 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
       expect(cluster.log(old)).toContain("no longer master");
       const services = await rest.services();
       expect(services.map(({ spec }) => spec.name).sort()).toEqual(["during", "web"]);
+      // A pause of some seconds counts as a death, and the paused node's task is then replaced.
+      await waitFor({ what: "exactly four containers", deadlineMs: 60_000, everyMs: 200 }, () =>
+        Promise.resolve(cluster.containers().length === 4 ? true : undefined),
+      );
       expect(cluster.containers()).toEqual(expect.arrayContaining(before));
-      expect(cluster.containers()).toHaveLength(4);
       line.close();
       client.close();
       rest.close();
