@@ -1,5 +1,12 @@
 /** Managed Consul servers whose raft log is damaged, as by a full disk or a power cut. */
-import { existsSync, mkdirSync, readdirSync, truncateSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import type { ConsulProcess } from "../../src/adapters/consul/process/consul-process";
@@ -64,7 +71,9 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
 
   test.each([
     ["was overwritten", overwriteStart, "invalid database"],
-    ["was cut", (path: string) => truncateSync(path, 9000), "fatal error: fault"],
+    // The page that Consul reads first decides how it ends.
+    ["was cut", (path: string) => truncateSync(path, 9000), "(fatal error: fault|BoltDB: panic)"],
+    ["has only zeros after its header", zeroPages, "BoltDB: panic"],
   ])("is taken in again too where its file %s", async (_, damage, lastWords) => {
     await processes[2]?.stop({ leave: false });
     damage(join(raft("n3"), "raft.db"));
@@ -120,3 +129,8 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
     }
   });
 });
+
+/** BoltDB has a checksum only for its first two pages. */
+function zeroPages(path: string): void {
+  writeFileSync(path, readFileSync(path).fill(0, 2 * 4096));
+}

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { silentLog } from "../../../../test/fakes/silent-log";
-import { isLogDamaged, putDamagedLogAside } from "./damaged-log";
+import { isLogDamaged, panicIn, putDamagedLogAside } from "./damaged-log";
 
 const panic = "panic: log not found";
 
@@ -46,6 +46,17 @@ describe("a Consul that ended at once", () => {
   ])("with %j has a damaged raft log: %s", (lastWords, expected) => {
     expect(isLogDamaged(lastWords)).toBe(expected);
   });
+});
+
+it.each([
+  ["panic: invalid page type: 0: 0", "github.com/boltdb/bolt.(*Cursor).search", true],
+  ["panic: runtime error: index out of range", "go.etcd.io/bbolt.(*freelist).read", true],
+  ["panic: runtime error: index out of range", "github.com/hashicorp/serf/serf.Create", false],
+  ["fatal error: out of memory", "go.etcd.io/bbolt.(*freelist).read", false],
+])("%j in %s means a damaged log: %s", (line, frame, expected) => {
+  const bystander = "goroutine 7 [syscall]:\ngo.etcd.io/bbolt.fdatasync()\n";
+  const stderr = `${line}\n\ngoroutine 1 [running]:\n${frame}(0x1)\n\n${bystander}`;
+  expect(isLogDamaged(panicIn(stderr) ?? "")).toBe(expected);
 });
 
 describe("a damaged raft log", () => {

@@ -18,8 +18,18 @@ const askMs = 5000;
 const signs =
   "log not found|invalid database|checksum error|WAL is corrupt|unsealed segment is not at tail";
 const damaged = new RegExp(
-  `^panic: (?:${signs})|^fatal error: fault$|Failed to start Raft: .*(?:${signs})`,
+  `^panic: (?:${signs})|^BoltDB: panic: |^fatal error: fault$|Failed to start Raft: .*(?:${signs})`,
 );
+
+/**
+ * The first line of a Go program's crash; the stacks that follow help few people. BoltDB trusts the
+ * pages of its file, and a damaged one can cause any panic. So its panics get its name.
+ */
+export function panicIn(stderr: string): string | undefined {
+  const line = /^(?:panic|fatal error): .*/m.exec(stderr)?.[0];
+  const [, stack = ""] = stderr.split(/^goroutine \d+ .*/m, 2);
+  return line?.startsWith("panic") && /^\S*\/b?bolt\./m.test(stack) ? `BoltDB: ${line}` : line;
+}
 
 export function isLogDamaged(lastWords: string): boolean {
   return damaged.test(lastWords);

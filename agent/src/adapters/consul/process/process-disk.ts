@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { panicIn } from "./damaged-log";
 import { forgetHealthOfEarlierRuns } from "./machine-run";
 import { keepNodeId } from "./node-id";
 import type { OsProcess } from "./os-process";
@@ -137,11 +138,9 @@ function readPidFile(path: string): (OsProcess & { readonly digest: string }) | 
   }
 }
 
-/** For a panic, only its first line: the stacks that follow help few people. */
 function lastWords(path: string): string {
   const text = readText(path);
-  const panic = /^(?:panic|fatal error): .*/m.exec(text)?.[0];
-  return panic?.slice(0, toldBytes) ?? text.trim().replace(/\s+/g, " ").slice(-toldBytes);
+  return panicIn(text)?.slice(0, toldBytes) ?? text.trim().replace(/\s+/g, " ").slice(-toldBytes);
 }
 
 function lastErrors(dir: string): string {
