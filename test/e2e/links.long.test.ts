@@ -11,7 +11,7 @@ import { findAgents, findSupervisors, startAgents } from "../../scripts/lab/agen
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { waitFor } from "../../scripts/wait";
 import { LabCluster, type Program } from "./lab-cluster";
-import { buildProbeImage, missingForProbes, probeImage } from "./links/probe-image";
+import { buildProbeImage, probeImage } from "./links/probe-image";
 import { expectDone } from "./terraform-project";
 
 jest.setTimeout(300_000);
@@ -97,10 +97,9 @@ async function requestsPerSecond(address: string): Promise<number> {
 }
 
 const tablesOf = (node: string): Promise<string> => host(node).shell("nft list tables");
-const labProbe = () => missingForLab() ?? missingForProbes();
 
 describeWith("Docker", dockerProbe, "links", () => {
-  describeWith("a lab and compilers", labProbe, "on three hosts", () => {
+  describeWith("a lab", missingForLab, "on three hosts", () => {
     beforeAll(async () => {
       await buildProbeImage();
       await cluster.up(3, [probeImage]);

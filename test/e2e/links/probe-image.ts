@@ -3,20 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { run } from "../../../scripts/command";
 import { dockerSocket } from "../../../scripts/paths";
-import { findProgram } from "../../../scripts/programs";
+import { fromDebian } from "../../../scripts/program-checks/tools";
 
 export const probeImage = "covey-link-probe:1";
 
 const needed = { go: "golang-go", gcc: "gcc", "musl-gcc": "musl-tools", wrk: "wrk" };
 
-/** undefined: all programs are there. */
-export function missingForProbes(): string | undefined {
-  const absent = Object.entries(needed).filter(([name]) => findProgram(name) === undefined);
-  return absent.length === 0 ? undefined : `install ${absent.map(([, from]) => from).join(", ")}`;
-}
-
 /** Busybox, `probe` in Go, and `ask.c` as `ask-glibc` and `ask-musl`. */
 export async function buildProbeImage(): Promise<void> {
+  for (const [name, from] of Object.entries(needed)) await fromDebian(name, from);
   const folder = mkdtempSync(join(tmpdir(), "covey-probe-"));
   const [tree, archive] = [join(folder, "tree"), join(folder, "tree.tar")];
   const bin = (name: string): string => join(tree, "bin", name);
