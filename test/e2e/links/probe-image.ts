@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { run } from "../../../scripts/command";
 import { dockerSocket } from "../../../scripts/paths";
 import { fromDebian } from "../../../scripts/program-checks/tools";
+import { findProgram } from "../../../scripts/programs";
 
 export const probeImage = "covey-link-probe:1";
 
