@@ -1,4 +1,5 @@
 import { connect } from "node:net";
+import Docker from "dockerode";
 import { createProber } from "../../src/adapters/system/prober";
 import type { TaskSpec } from "../../src/model/task/task";
 import { ContainerError } from "../../src/ports/containers";
@@ -110,6 +111,33 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     await containers.remove(id);
     expect(await containers.list()).toEqual([]);
   });
+
+  it.each(["before", "after"])(
+    "are listed as ended although Docker's list is stale, if events flow from %s the end",
+    async (when) => {
+      const [agent, over] = [engine.connect(), new AbortController()];
+      const events: ContainerEvent[] = [];
+      const heard = (count: number) => eventually("an event", 30_000, () => events[count - 1]);
+      const watch = () => {
+        agent.watch((event) => events.push(event), over.signal);
+        return heard(1);
+      };
+      const id = await started(engine.task("stale"));
+      const list = jest.spyOn(Docker.prototype, "listContainers");
+      try {
+        if (when === "before") await watch();
+        expect(await agent.list()).toMatchObject([{ state: "running" }]);
+        // Docker updates its list only after it has written the container's state to the disk.
+        list.mockReturnValue(list.mock.results[0]?.value as never);
+        await containers.stop(id, 0);
+        await (when === "before" ? heard(2) : watch());
+        expect(await agent.list()).toMatchObject([{ state: "exited" }]);
+      } finally {
+        list.mockRestore();
+        over.abort();
+      }
+    },
+  );
 
   it("get TERM before KILL", async () => {
     const spec = engine.task("term", {

@@ -90,8 +90,10 @@ class DockerContainers implements Containers {
   private readonly volumes: VolumeDirectories;
   /**
    * The containers that ran at the last listing, by id: their details stay valid while they run.
+   * Each event, and each gap in the events, discards them: if a container ends while the disk is
+   * full, Docker keeps listing it as running, and only an inspection shows its end.
    */
-  private running: ReadonlyMap<string, FoundContainer> = new Map();
+  private running = new Map<string, FoundContainer>();
 
   constructor(private readonly options: DockerOptions) {
     this.deadlineMs = options.deadlineMs ?? 30_000;
@@ -108,6 +110,8 @@ class DockerContainers implements Containers {
   }
 
   async list(): Promise<FoundContainer[]> {
+    // An event during this listing replaces the map, so what is found here is then not kept.
+    const { running } = this;
     const sweep = await this.files.sweeping();
     const labelled = await this.engine.call("listing containers", (abortSignal) =>
       this.docker.listContainers({
@@ -124,7 +128,8 @@ class DockerContainers implements Containers {
       for (const one of await Promise.all(some.map((listed) => this.findListed(listed))))
         if (one) found.push(one);
     }
-    this.running = new Map(found.filter(isRunning).map((one) => [one.id, one]));
+    running.clear();
+    for (const one of found.filter(isRunning)) running.set(one.id, one);
     return found;
   }
 
@@ -257,6 +262,10 @@ class DockerContainers implements Containers {
 
   watch(listener: (event: ContainerEvent) => void, signal: AbortSignal): void {
     const filters = { type: ["container"], event: actions, label: this.ownLabels() };
+    const changed = (event: ContainerEvent): void => {
+      this.running = new Map();
+      listener(event);
+    };
     this.options.exits?.((ended) => listener({ kind: "exited", ended }), signal);
     void followEvents(
       this.docker,
@@ -264,9 +273,9 @@ class DockerContainers implements Containers {
       {
         event: (event) => {
           if (event.action === "oom") this.ooms.note(event);
-          else listener(this.ooms.changeOf(event));
+          else changed(this.ooms.changeOf(event));
         },
-        reconnected: () => listener({ kind: "resync" }),
+        reconnected: () => changed({ kind: "resync" }),
       },
       { signal, log: this.options.log },
     );
