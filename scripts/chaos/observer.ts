@@ -43,7 +43,6 @@ async function pictureOf(
 interface Listed {
   readonly Id: string;
   readonly Names: readonly string[];
-  readonly State: string;
   readonly Labels: Readonly<Record<string, string>>;
 }
 
@@ -51,14 +50,17 @@ async function containersOf(
   cluster: ChaosCluster,
   host: string,
 ): Promise<readonly ContainerSeen[]> {
-  const all = (await cluster.lab.host(host).engine("GET", "/containers/json?all=true")) as Listed[];
+  const ask = (path: string): Promise<unknown> => cluster.lab.host(host).engine("GET", path);
+  const all = (await ask("/containers/json?all=true")) as Listed[];
   // Leaves out containers that are kept only for their logs.
   const tasks = all.filter(({ Names }) => !Names.some((name) => name.startsWith("/ended-covey-")));
-  return tasks.map(({ Id, State, Labels }) => ({
-    id: Id,
-    running: State === "running",
-    task: Labels["covey.task"],
-  }));
+  return Promise.all(
+    tasks.map(async ({ Id, Labels }) => {
+      // The list keeps the old state of a container that started or ended while the disk was full.
+      const { State } = (await ask(`/containers/${Id}/json`)) as { State: { Status: string } };
+      return { id: Id, running: State.Status === "running", task: Labels["covey.task"] };
+    }),
+  );
 }
 
 /**

@@ -167,6 +167,7 @@ export class ChaosRun {
     const { boundMs, signal } = this.options;
     const beganMs = performance.now();
     let inOrderMs: number | undefined;
+    let noted: string | undefined;
     for (;;) {
       signal.throwIfAborted();
       this.#throwIfBroken();
@@ -175,7 +176,9 @@ export class ChaosRun {
       // A picture does not show one instant, so the cluster has to be in order twice in a row.
       if (wrong.length === 0 && inOrderMs !== undefined) return inOrderMs;
       inOrderMs = wrong.length === 0 ? tookMs : undefined;
-      if (wrong.length > 0) this.story.note(`not yet: ${wrong[0] ?? ""}`);
+      // Repetitions would push the faults out of the story's last lines.
+      if (wrong[0] !== undefined && wrong[0] !== noted) this.story.note(`not yet: ${wrong[0]}`);
+      noted = wrong[0];
       if (wrong.length > 0 && tookMs > boundMs)
         throw new Violation(`${failure} after ${boundMs / 1000} s:\n${wrong.join("\n")}`);
       await sleep(pictureEveryMs, undefined, { signal });
