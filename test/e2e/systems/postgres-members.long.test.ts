@@ -177,14 +177,14 @@ describe("a database of release 0.2.0", () => {
   });
 });
 
-describe("two members with Patroni 3", () => {
+describe.each([2, 3])("%i members with Patroni 3", (members) => {
   beforeAll(begin);
   afterAll(() => db.down());
 
   it("commit without a replica that has left before the store knew of it", async () => {
-    const two = definitionOf({ image: await ensureOldPostgresImage(() => undefined), members: 2 });
-    for (const member of [0, 1]) await db.start(member, two);
-    await db.ready(0, 1);
+    const defined = definitionOf({ image: await ensureOldPostgresImage(() => undefined), members });
+    for (const member of all.slice(0, members)) await db.start(member, defined);
+    await db.ready(...all.slice(0, members));
     await db.loseUnrecorded(1, 0);
     await write();
     await expectRows([0]);

@@ -203,14 +203,24 @@ export class PostgresMembers {
     await run("docker", ["unpause", this.#name(member)]);
   }
 
-  /** Ends the only replica as if the primary had not yet recorded it in the store. */
+  /** Makes all replicas synchronous, and ends one as if the primary had not yet recorded it. */
   async loseUnrecorded(replica: number, primary: number): Promise<void> {
-    await eventually("a synchronous replica", () => this.#hasStandby());
+    const url = (key: string): string => `${consulUrl}/v1/kv/db/uid/${key}`;
+    const read = async (key: string) =>
+      (await (await fetch(`${url(key)}?raw`)).json()) as Record<string, string | undefined>;
+    const change = async (key: string, values: object) =>
+      fetch(url(key), { method: "PUT", body: JSON.stringify({ ...(await read(key)), ...values }) });
+    const count = this.#running.size - 1;
+    await change("config", { synchronous_node_count: count });
+    const standbys = await eventually("all replicas to be synchronous", async () => {
+      const names = (await read("sync"))["sync_standby"]?.split(",");
+      return names?.length === count ? names : undefined;
+    });
+    const kept = standbys.filter((name) => name !== `member${replica}`);
     await run("docker", ["pause", this.#name(primary)]);
     await run("docker", ["rm", "--force", this.#name(replica)]);
     this.#running.delete(replica);
-    const body = JSON.stringify({ leader: `member${primary}`, sync_standby: null });
-    await fetch(`${consulUrl}/v1/kv/db/uid/sync`, { method: "PUT", body });
+    await change("sync", { sync_standby: kept.join(",") || null });
     await run("docker", ["unpause", this.#name(primary)]);
   }
 

@@ -81,6 +81,13 @@ def remembered_config():
         return {}
 
 
+def awaited_standbys():
+    # The names in synchronous_standby_names. Patroni's file has them, and costs less than a query.
+    with open(DATA + "/postgresql.conf", encoding="utf-8", errors="replace") as file:
+        setting = re.search(r"^synchronous_standby_names\b.*", file.read(), re.MULTILINE)
+    return re.findall(r"member\d+|\*", setting[0]) if setting else []
+
+
 def psql(target, statements, password="", within_s=10):
     # Returns the rows as text. Raises OSError with psql's first line, which quotes no statement.
     command = [programs_of(version()) + "/psql", "-qAtXw", "-v", "ON_ERROR_STOP=1", target]

@@ -10,6 +10,8 @@ CURRENT_WITHIN_S = 40
 # gets more, because pg_rewind and the first steps of a recovery show no progress.
 LOOKS_WHILE_RUNNING = 30
 LOOKS_WHILE_DOWN = 300
+# Patroni records a synchronous replica within two of its cycles.
+LOOKS_UNTIL_RECORDED = 6
 MOST_MEMBERS = 32
 NEVER = float("-inf")
 
@@ -97,11 +99,6 @@ def steered(config, name, leader, members):
     if name == notes.get("handover", {}).get("by", leader):
         config["synchronous_mode_strict"] = members >= 3
     return config
-
-
-def needs_no_standby(config, standbys, own):
-    # Whether a primary has no replica, and may commit without one.
-    return not (config.get("synchronous_mode_strict") or standbys or own.get("replication"))
 
 
 def why_not_found(name, reports, members):
@@ -234,6 +231,23 @@ class Replication:
         if streams_to(primary, self.name):
             return "it has not caught up with the primary"
         return "it does not replicate"
+
+
+class UnrecordedStandbys:
+    # Notices that the primary's commits wait for a replica that Patroni's store does not name.
+
+    def __init__(self):
+        self.looks = 0
+
+    def is_due(self, config, awaited, standbys, own):
+        # In strict mode, a primary without a synchronous replica waits for any: "*".
+        recorded = {*standbys, "*"} if config.get("synchronous_mode_strict") else set(standbys)
+        if config.get("synchronous_mode") is not True or set(awaited) <= recorded:
+            self.looks = 0
+            return False
+        self.looks = (self.looks + 1) % LOOKS_UNTIL_RECORDED
+        # Without any replica, Patroni cannot be about to record one.
+        return self.looks == 0 or not (recorded or own.get("replication"))
 
 
 class SecondRestart:

@@ -101,6 +101,25 @@ class Configuration(unittest.TestCase):
         self.assertEqual(facts(rolled_back), (2, True))
 
 
+class UnrecordedStandbys(unittest.TestCase):
+    def due_looks(self, members, awaited, standbys, own, **more):
+        config, unrecorded = {**rules.first_config({}, members), **more}, rules.UnrecordedStandbys()
+        return [look for look in range(1, 13) if unrecorded.is_due(config, awaited, standbys, own)]
+
+    def test_patroni_gets_time_to_record_a_replica(self):
+        self.assertEqual(self.due_looks(3, ["member1", "member2"], ["member1"], primary(9)), [6, 12])
+        self.assertEqual(self.due_looks(2, ["member1"], [], primary(9)), [6, 12])
+
+    def test_a_primary_that_may_commit_alone_does_not_wait(self):
+        for awaited in ("member1", "*"):
+            self.assertEqual(self.due_looks(2, [awaited], [], {})[0], 1)
+
+    def test_recorded_replicas_strict_mode_and_other_modes_are_left_alone(self):
+        self.assertEqual(self.due_looks(3, ["member1"], ["member1"], primary(9)), [])
+        self.assertEqual(self.due_looks(3, ["*"], [], {}), [])
+        self.assertEqual(self.due_looks(3, ["member1"], [], primary(9), synchronous_mode="quorum"), [])
+
+
 class Stops(unittest.TestCase):
     # Member 0 leads, and member 1 is its synchronous replica.
     PRIMARY = {**primary(9), "state": "running", "role": "primary"}

@@ -20,7 +20,7 @@ class Watch:
         self.replication = rules.Replication(settings.name)
         self.has_set_passwords = False
         self.has_files = False
-        self.commits_alone = False
+        self.unrecorded = rules.UnrecordedStandbys()
         # None while Patroni does not answer.
         self.avoids_sync = None
         self.restart = rules.SecondRestart(settings.name)
@@ -88,15 +88,12 @@ class Watch:
     def release_commits(self, own):
         # Patroni 3 compares the replicas with its store, and not with the server.
         #
-        # If a replica leaves after the server was told of it, but before the store was, commits wait
-        # forever. A name in the store that no member has makes Patroni correct both.
+        # If it drops a replica after the server was told of it, but before the store was, commits wait
+        # for that replica forever. A name in the store that no member has makes Patroni correct both.
         keys = self.keys
-        if not rules.needs_no_standby(keys.json("config"), keys.standbys, own):
-            self.commits_alone = False
-        elif not self.commits_alone:
-            self.commits_alone = not data.psql("dbname=postgres", "show synchronous_standby_names").strip()
-            if not self.commits_alone:
-                self.store.write("sync", {"leader": self.settings.name, "sync_standby": "nobody"}, keys)
+        if self.unrecorded.is_due(keys.json("config"), data.awaited_standbys(), keys.standbys, own):
+            standbys = ",".join(sorted({*keys.standbys, "nobody"}))
+            self.store.write("sync", {"leader": self.settings.name, "sync_standby": standbys}, keys)
 
     def why_not_serving(self):
         if not self.has_set_passwords:
