@@ -258,7 +258,13 @@ interface Success {
 }
 
 function successesOf(job: WatchedJob, history: JobsHistory): Success[] {
-  const { parallel = 1 } = job.spec;
+  const { parallel = 1, everywhere = false } = job.spec;
+  const givenUp = new Set(
+    (everywhere ? job.runs : [])
+      .flatMap(({ attempts }) => attempts)
+      .filter(({ state }) => state === "TASK_UNREACHABLE")
+      .map(({ task }) => task),
+  );
   return [...grouped(job.containers, ({ run }) => run).values()].flatMap((containers) => {
     const all = [...grouped(containers, (one) => partOf(job, one)).values()];
     const parts = all.map((attempts) =>
@@ -270,11 +276,14 @@ function successesOf(job: WatchedJob, history: JobsHistory): Success[] {
       }),
     );
     if (parts.length < parallel || parts.some((ends) => ends.length === 0)) return [];
-    const atMs = Math.max(...parts.map((ends) => Math.min(...ends)));
+    const fromMs = Math.min(...containers.map((one) => one.fromMs));
+    // A container on a node that the run has given up may start or succeed after the run's end.
+    const isGivenUp = (one: JobContainer): boolean =>
+      givenUp.has(one.task) && !isCalm(history, fromMs, one.untilMs);
+    const awaited = parts.filter((_, index) => !all[index]?.some(isGivenUp));
+    const atMs = Math.max(fromMs, ...awaited.map((ends) => Math.min(...ends)));
     const knownMs = calmFrom(history, Math.max(...parts.flat())) + soonMs;
-    const isPlain =
-      !job.spec.everywhere ||
-      isCalm(history, Math.min(...containers.map(({ fromMs }) => fromMs)), knownMs - soonMs);
+    const isPlain = !job.spec.everywhere || isCalm(history, fromMs, knownMs - soonMs);
     const isSure = isPlain && all.every((attempts) => attempts.at(-1)?.exitCode === 0);
     return [{ forMs: containers[0]?.forMs ?? 0, atMs, knownMs, isSure }];
   });
