@@ -16,7 +16,8 @@ import { expectDone } from "./terraform-project";
 jest.setTimeout(400_000);
 
 const rounds = Number(process.env["COVEY_ROUNDS"] ?? 20);
-const place = new LabCluster();
+// Each round leaves an old copy on the killed host, and the restore needs room beside them.
+const place = new LabCluster({ diskMib: 16_384 });
 const { lab } = place;
 const confirmed: string[] = [];
 let image: string;

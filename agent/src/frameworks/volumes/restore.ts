@@ -140,7 +140,7 @@ function chooseNode(registry: Registry, account: DiskAccount, volume: Volume): s
   const full = homes.filter((home) => !near.includes(home)).join(", ");
   throw refusal(
     volume,
-    `needs ${sizeMiB} MiB more on node ${full}, because its present data is kept: make room there, undrain the node, or move the volume`,
+    `needs ${sizeMiB} MiB more on node ${full}, because its present data is kept: make room there ('covey volumes why ${volume.name}' lists old copies), undrain the node, or move the volume`,
   );
 }
 
