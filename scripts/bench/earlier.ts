@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { tmpdir } from "node:os";
+import { existsSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { run } from "../command";
-import { repository } from "../paths";
+import { coveyDir, repository } from "../paths";
 import type { FigureRow } from "./figure";
 import { withScratch } from "./scratch";
 import { formatTable } from "./table";
@@ -12,11 +12,9 @@ import { formatTable } from "./table";
 /** Runs a commit's own bench in a clone, with the packages and the build of that commit. */
 export function benchOf(commit: string, name: string, rounds: number): Promise<FigureRow[]> {
   return withScratch(async () => {
-    const cwd = join(tmpdir(), "clone");
-    await run("git", ["clone", "--quiet", "--shared", "--no-checkout", repository, cwd]);
-    await run("git", ["checkout", "--quiet", commit], { cwd });
+    const cwd = await cloneOf(commit);
     const words = ["run", "--silent", "bench", "--", name, "--json", "--rounds", String(rounds)];
-    // It shares the terminal, so it gets Ctrl-C too, and cleans up before the clone is removed.
+    // It shares the terminal, so it gets Ctrl-C too, and cleans up before its files are removed.
     const bench = spawn("npm", words, { cwd, stdio: ["ignore", "pipe", "inherit"] });
     const [output] = await Promise.all([text(bench.stdout), once(bench, "close")]);
     // A missed goal also ends the bench with an error, so only its last line tells.
@@ -25,6 +23,18 @@ export function benchOf(commit: string, name: string, rounds: number): Promise<F
       throw new Error(`bench '${name}' of commit ${commit} gave no figures: see its error above`);
     return (JSON.parse(last) as { figures: FigureRow[] }).figures;
   });
+}
+
+/** The clone stays, because its installation takes longer than most benches. */
+async function cloneOf(commit: string): Promise<string> {
+  const clone = join(coveyDir, "benches", commit);
+  if (existsSync(clone)) return clone;
+  const cwd = `${clone}.new`;
+  rmSync(cwd, { recursive: true, force: true });
+  await run("git", ["clone", "--quiet", "--shared", "--no-checkout", repository, cwd]);
+  await run("git", ["checkout", "--quiet", commit], { cwd });
+  renameSync(cwd, clone);
+  return clone;
 }
 
 /** Both runs side by side. A figure that only one of them has in this unit gets no ratio. */

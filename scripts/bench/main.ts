@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV]` exits with 0 only if every
- * goal is met. `--against` also runs the bench of that commit, and compares.
+ * goal is met. `--against` also runs the bench of that commit, and compares; it may be repeated.
  * `--page` prints the table of docs/performance.md. `npm run bench` lists the names.
  */
 import { loadavg } from "node:os";
@@ -11,7 +11,7 @@ import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { benchOf, formatComparison } from "./earlier";
 import { runElectionBench } from "./election";
-import { formatPage, formatRows, toRow, type Figure } from "./figure";
+import { formatPage, formatRows, toRow, type Figure, type FigureRow } from "./figure";
 import { runJobsBench } from "./jobs";
 import { runMasterKillBench } from "./master-kill";
 import { measureInProcess } from "./measure-in-process";
@@ -192,7 +192,7 @@ interface Options {
   readonly rounds: number;
   readonly json: boolean;
   readonly page: boolean;
-  readonly against: string | undefined;
+  readonly against: readonly string[];
 }
 
 /** undefined: there is nothing to run, and the reason has been printed. */
@@ -203,7 +203,7 @@ function parseOptions(): Options | undefined {
       json: { type: "boolean", default: false },
       page: { type: "boolean", default: false },
       rounds: { type: "string" },
-      against: { type: "string" },
+      against: { type: "string", multiple: true, default: [] },
     },
   });
   const name = positionals[0];
@@ -223,13 +223,14 @@ async function main(): Promise<number> {
   const options = parseOptions();
   if (!options) return 0;
   const { bench, rounds, against } = options;
-  const earlier =
-    against === undefined ? [] : await benchOf(await commitOf(against), bench.name, rounds);
+  const earlier = new Map<string, FigureRow[]>();
+  for (const revision of against)
+    earlier.set(revision, await benchOf(await commitOf(revision), bench.name, rounds));
   const load = { before: loadavg()[0] ?? 0, after: 0 };
   const rows = (await bench.run(rounds)).map(toRow);
   load.after = loadavg()[0] ?? 0;
   console.log(options.page ? formatPage(rows) : formatRows(rows));
-  if (against !== undefined) console.log(`\n${formatComparison(rows, earlier, against)}`);
+  for (const [revision, its] of earlier) console.log(`\n${formatComparison(rows, its, revision)}`);
   console.log(
     `machine load (1 min): ${load.before.toFixed(2)} before, ${load.after.toFixed(2)} after`,
   );
