@@ -149,6 +149,30 @@ describe("the master", () => {
     expect(bench.agent("n1").tasks.size + bench.agent("n2").tasks.size).toBe(3);
   });
 
+  describe.each(["web", "new"])("stores the service '%s' while its lease lapses", (name) => {
+    const spec = serviceSpec(name, { instances: 1 });
+
+    it("and answers with that definition once the lease is back", async () => {
+      const { bench, master } = await running();
+      const answer = servicesOf(master.control).putService(spec);
+      bench.mayAct = false;
+      bench.clock.after(50, () => {
+        bench.mayAct = true;
+        master.resume();
+      });
+      expect(await bench.settled(answer)).toMatchObject({ spec: { name, instances: 1 } });
+    });
+
+    it("and tells the client to ask again if the lease stays away", async () => {
+      const { bench, master } = await running();
+      const answer = servicesOf(master.control).putService(spec);
+      bench.mayAct = false;
+      const refusal = answer.catch((error: unknown) => error);
+      await bench.clock.advanceSettled(4000);
+      expect(await refusal).toMatchObject({ fault: "deposed" });
+    });
+  });
+
   it("refuses an agent whose certificate is for another node", async () => {
     const { bench, master } = await running();
     bench.agent("n2").say({ kind: "attach", node: nodeInfo("n3"), tasks: [] });

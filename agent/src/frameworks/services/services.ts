@@ -1,3 +1,4 @@
+import { caughtUp } from "../kit/caught-up";
 import type { NodeFacts } from "../kit/node-facts";
 import type {
   CertificateView,
@@ -251,6 +252,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private async commit(change: Change): Promise<ServiceView> {
     await this.specs.put(change.after);
     this.history.note(change);
+    await caughtUp(this.host);
     return this.view(change.after.name);
   }
 
