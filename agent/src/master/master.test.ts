@@ -163,6 +163,21 @@ describe("the master", () => {
       expect(await bench.settled(answer)).toMatchObject({ spec: { name, instances: 1 } });
     });
 
+    it("and gives a client that asks again meanwhile the same answer", async () => {
+      const { bench, master } = await running();
+      const services = servicesOf(master.control);
+      const first = services.putService(spec);
+      bench.mayAct = false;
+      await bench.clock.advanceSettled(50);
+      const second = services.putService(spec);
+      bench.clock.after(50, () => {
+        bench.mayAct = true;
+        master.resume();
+      });
+      const stored = { spec: { name, instances: 1 } };
+      expect(await bench.settled(Promise.all([first, second]))).toMatchObject([stored, stored]);
+    });
+
     it("and tells the client to ask again if the lease stays away", async () => {
       const { bench, master } = await running();
       const answer = servicesOf(master.control).putService(spec);

@@ -1,4 +1,5 @@
 import type { PoolMember } from "../../model/sharing/room-want";
+import { inTurn } from "../kit/in-turn";
 import { instantOf } from "../kit/term-timer";
 import type {
   BackfillRange,
@@ -186,17 +187,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   private async change<T>(job: string, work: (at: Instant) => T): Promise<T> {
     await this.host.settled();
     this.refuseEarly();
-    const result = await new Promise<T>((resolve, reject) => {
-      this.host.run((at) => {
-        try {
-          resolve(work(at));
-        } catch (error) {
-          reject(error instanceof Error ? error : new Error(String(error)));
-          return [];
-        }
-        return this.passOn(this.scheduler.tick(at));
-      });
-    });
+    const result = await inTurn(this.host, work, (at) => this.passOn(this.scheduler.tick(at)));
     await this.ledger.stored(job);
     return result;
   }

@@ -1,4 +1,4 @@
-import { caughtUp } from "../kit/caught-up";
+import { inTurn } from "../kit/in-turn";
 import type { NodeFacts } from "../kit/node-facts";
 import type {
   CertificateView,
@@ -252,8 +252,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private async commit(change: Change): Promise<ServiceView> {
     await this.specs.put(change.after);
     this.history.note(change);
-    await caughtUp(this.host);
-    return this.view(change.after.name);
+    return inTurn(this.host, () => this.view(change.after.name));
   }
 
   /** Writes only what changes. */
@@ -267,7 +266,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
     const spec = this.scheduler.keepVersion(stored, wanted);
     return stored && sameSpec(stored, spec)
-      ? this.view(spec.name)
+      ? inTurn(this.host, () => this.view(spec.name))
       : this.commit({ before: stored, after: spec, by });
   }
 
