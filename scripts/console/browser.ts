@@ -8,7 +8,7 @@ import {
 } from "playwright-core";
 import { consolePaths } from "../../agent/src/contract/console";
 import { findProgram } from "../programs";
-import { installPackages } from "./install-packages";
+import { installPackages } from "../setup-steps/debian-package";
 
 const networkChanged = "net::ERR_NETWORK_CHANGED";
 const programs = ["chromium", "chromium-browser", "google-chrome"];

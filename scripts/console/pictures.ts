@@ -6,9 +6,9 @@ import { startSimulatedCluster } from "../../agent/test/benches/simulated-cluste
 import { attempt } from "../command";
 import { repository } from "../paths";
 import { runScript } from "../script";
+import { installPackages } from "../setup-steps/debian-package";
 import { type Door, openBrowser, signedInPage, visit } from "./browser";
 import { buildConsole } from "./build";
-import { installPackages } from "./install-packages";
 
 const folder = join(repository, "docs/images");
 const width = 1280;

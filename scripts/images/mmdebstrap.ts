@@ -1,5 +1,5 @@
 import { attempt } from "../command";
-import { installPackage, mayInstall } from "../setup-steps/debian-package";
+import { installPackages } from "../setup-steps/debian-package";
 
 /**
  * mmdebstrap builds a Debian system from packages. It is installed where that is permitted, like
@@ -7,10 +7,5 @@ import { installPackage, mayInstall } from "../setup-steps/debian-package";
  */
 export async function ensureMmdebstrap(say: (line: string) => void): Promise<void> {
   if ((await attempt("mmdebstrap", ["--version"])).code === 0) return;
-  if (!mayInstall())
-    throw new Error(
-      "mmdebstrap is missing, which builds the image of a node's container (Debian: apt-get install mmdebstrap)",
-    );
-  say("installing mmdebstrap (apt-get)");
-  await installPackage("mmdebstrap");
+  await installPackages(["mmdebstrap"], say);
 }

@@ -4,7 +4,7 @@ import { dirname, isAbsolute, join } from "node:path";
 import { installFromCondaForge } from "../conda-forge";
 import { cacheDir } from "../paths";
 import { findProgram } from "../programs";
-import { inScratch, installPackage, mayInstall } from "../setup-steps/debian-package";
+import { inScratch, installPackages, mayInstall } from "../setup-steps/debian-package";
 import { say } from "../setup-steps/say";
 
 /**
@@ -36,10 +36,7 @@ export async function fromCondaForge(name: string, version: string): Promise<str
 export async function fromDebian(name: string, debianPackage: string): Promise<string> {
   const find = (): string | undefined =>
     isAbsolute(name) ? [name].find(existsSync) : findProgram(name);
-  if (find() === undefined && mayInstall()) {
-    say(`installing ${debianPackage} (apt-get)`);
-    await installPackage(debianPackage);
-  }
+  if (find() === undefined && mayInstall()) await installPackages([debianPackage]);
   const path = find();
   if (path !== undefined) return path;
   throw new Error(`${name} is missing: install it (Debian: apt-get install ${debianPackage})`);

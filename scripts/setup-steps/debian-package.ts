@@ -3,9 +3,10 @@ import { dirname, join } from "node:path";
 import { attempt, run } from "../command";
 import { cacheDir } from "../paths";
 import { findProgram } from "../programs";
+import { say } from "./say";
 
 const downloadWithinMs = 180_000;
-const installWithinMs = 300_000;
+const installWithinMs = 600_000;
 
 /**
  * Creates a folder in the cache for `work` and removes it afterwards, even if the process is ended.
@@ -33,14 +34,21 @@ export function mayInstall(): boolean {
   return process.getuid?.() === 0 && findProgram("apt-get") !== undefined;
 }
 
-/** Installs a Debian package from the system's sources. */
-export async function installPackage(name: string): Promise<void> {
+/**
+ * Installs Debian packages from the system's sources.
+ * @throws Error with the command for the user, if this process may not
+ */
+export async function installPackages(names: readonly string[], tell = say): Promise<void> {
+  const list = names.join(" ");
+  if (!mayInstall())
+    throw new Error(`this machine lacks ${list} (Debian: apt-get install ${list})`);
+  tell(`installing ${list} (apt-get)`);
   const env = { ...process.env, DEBIAN_FRONTEND: "noninteractive" };
   const options = { env, deadlineMs: installWithinMs };
   const install = ["install", "-y", "--no-install-recommends", "-o", "DPkg::Lock::Timeout=300"];
-  if ((await attempt("apt-get", [...install, name], options)).code === 0) return;
+  if ((await attempt("apt-get", [...install, ...names], options)).code === 0) return;
   await run("apt-get", ["update"], options);
-  await run("apt-get", [...install, name], options);
+  await run("apt-get", [...install, ...names], options);
 }
 
 /** Downloads a Debian package from the system's sources into `folder`. */
