@@ -96,4 +96,29 @@ describe("who watches jobs", () => {
     ] as const;
     expect(await brokenOf(jobs, well)).toContain("started before m had succeeded in its round");
   });
+
+  describe("and a follower that starts while its parent still runs on one node", () => {
+    it.each([
+      { isGivenUp: true, isCalm: false, isExcused: true },
+      { isGivenUp: true, isCalm: true, isExcused: false },
+      { isGivenUp: false, isCalm: false, isExcused: false },
+    ])("excuses it only for a node given up in a fault: %j", async (given) => {
+      const year = new JobsYear("quiet", () => well);
+      await year.start();
+      await year.put({ ...daily, everywhere: true, mayRepeat: true });
+      await year.put({ ...follower, after: ["a"] });
+      await year.live(year.wallMs + 86_400_000, () => false);
+      const history = await year.history();
+      const [parent] = history.jobs;
+      const late = parent.containers.at(-1);
+      late.untilMs += 5000;
+      const attempts = parent.runs.flatMap((run) => run.attempts);
+      if (given.isGivenUp)
+        attempts.find(({ task }) => task === late.task).state = "TASK_UNREACHABLE";
+      const broken = brokenPromises({ ...history, calm: given.isCalm ? history.calm : [] });
+      expect(broken).toEqual(
+        given.isExcused ? [] : [expect.stringContaining("before a had succeeded")],
+      );
+    });
+  });
 });
