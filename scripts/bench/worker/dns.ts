@@ -27,6 +27,8 @@ export function runDnsBench(rounds: number): Promise<Figure[]> {
     const resolver = new Resolver({ timeout: 1000, tries: 1 });
     resolver.setServers([`${node.address}:${dnsPort}`]);
     const dns = new Names(node, resolver);
+    // A new name server holds "no such name" back for a second, which would hide the first kill.
+    await dns.becomes(false);
     const started: number[] = [];
     const killed: number[] = [];
     for (let round = 1; round <= rounds; round++) {
