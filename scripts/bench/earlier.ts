@@ -11,11 +11,13 @@ import { formatTable } from "./table";
 
 /** Runs a commit's own bench in a clone, with the packages and the build of that commit. */
 export function benchOf(commit: string, name: string, rounds: number): Promise<FigureRow[]> {
+  // Within our scratch folder, the paths of its sockets would pass the limit of 104 bytes.
+  const env = { ...process.env };
   return withScratch(async () => {
     const cwd = await cloneOf(commit);
     const words = ["run", "--silent", "bench", "--", name, "--json", "--rounds", String(rounds)];
-    // It shares the terminal, so it gets Ctrl-C too, and cleans up before its files are removed.
-    const bench = spawn("npm", words, { cwd, stdio: ["ignore", "pipe", "inherit"] });
+    // It shares the terminal, so it gets Ctrl-C too, and cleans up while this process waits.
+    const bench = spawn("npm", words, { cwd, env, stdio: ["ignore", "pipe", "inherit"] });
     const [output] = await Promise.all([text(bench.stdout), once(bench, "close")]);
     // A missed goal also ends the bench with an error, so only its last line tells.
     const last = output.trimEnd().split("\n").at(-1) ?? "";

@@ -75,7 +75,7 @@ export function formatRows(rows: readonly FigureRow[]): string {
     String(row.min),
     String(row.max),
     String(row.n),
-    row.goal === null ? "-" : `${row.isLeast ? ">=" : "<"} ${row.goal}`,
+    row.goal === null ? "-" : `${row.isLeast ? ">=" : "<"} ${round(row.goal)}`,
     row.peer === null ? "-" : `${row.peer.name}: ${row.peer.median}`,
     row.goal === null ? "" : row.met ? "met" : "MISSED",
   ]);

@@ -11,7 +11,7 @@ import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { benchOf, formatComparison } from "./earlier";
 import { runElectionBench } from "./election";
-import { formatPage, formatRows, toRow, type Figure, type FigureRow } from "./figure";
+import { formatPage, formatRows, toRow, type Figure } from "./figure";
 import { runJobsBench } from "./jobs";
 import { runMasterKillBench } from "./master-kill";
 import { measureInProcess } from "./measure-in-process";
@@ -223,14 +223,16 @@ async function main(): Promise<number> {
   const options = parseOptions();
   if (!options) return 0;
   const { bench, rounds, against } = options;
-  const earlier = new Map<string, FigureRow[]>();
-  for (const revision of against)
-    earlier.set(revision, await benchOf(await commitOf(revision), bench.name, rounds));
+  const commits = new Map<string, string>();
+  for (const revision of against) commits.set(revision, await commitOf(revision));
   const load = { before: loadavg()[0] ?? 0, after: 0 };
   const rows = (await bench.run(rounds)).map(toRow);
   load.after = loadavg()[0] ?? 0;
   console.log(options.page ? formatPage(rows) : formatRows(rows));
-  for (const [revision, its] of earlier) console.log(`\n${formatComparison(rows, its, revision)}`);
+  for (const [revision, commit] of commits) {
+    const earlier = await benchOf(commit, bench.name, rounds);
+    console.log(`\n${formatComparison(rows, earlier, revision)}`);
+  }
   console.log(
     `machine load (1 min): ${load.before.toFixed(2)} before, ${load.after.toFixed(2)} after`,
   );
