@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from "node:util";
 import { attempt } from "../../command";
 import { ClusterApi } from "../../demo/api";
 import { causeIn, readDeployed, type Deployed } from "../../demo/example";
+import { endTree, processes } from "../../demo/processes";
 import { removeCluster } from "../../demo/remains";
 import { projectEnvironment } from "../../project-environment";
 import { createProject } from "../cdktf-project";
@@ -65,6 +66,9 @@ export class ManyNodes {
   }
 
   remove(): Promise<void> {
+    // Terraform outlives a cdktf that was ended, and would go on creating nodes.
+    for (const { pid, directory, command } of processes())
+      if (directory.startsWith(`${this.cwd}/`) && /terraform|tofu/.test(command)) endTree(pid);
     return removeCluster(name, this.folder);
   }
 }
