@@ -52,12 +52,7 @@ export class LinkAgents {
   /** Tells all agents of the master at once; they attach as real agents do. */
   follow(master: MasterRecord, obey: Obey = () => undefined): void {
     for (const { node, tasks, tls } of this.agents) {
-      const dialer = createMasterDialer({
-        tls,
-        log: silentLog,
-        keepaliveMs: patientMs,
-        connectTimeoutMs: patientMs,
-      });
+      const dialer = createMasterDialer({ tls, log: silentLog, keepaliveMs: patientMs });
       const disk = new MemoryDisk(systemClock);
       const attachment: Attachment = new Attachment(
         { clock: systemClock, random: systemRandom, dialer, disk, log: silentLog },

@@ -86,7 +86,13 @@ export interface AgentStreamHandlers {
 
 /** Connects an agent to the master. */
 export interface MasterDialer {
-  dial(address: string, port: number, handlers: AgentStreamHandlers): AgentStream;
+  /** @param patienceMs how long the master may take to answer, if that is more than the usual 3 s */
+  dial(
+    address: string,
+    port: number,
+    handlers: AgentStreamHandlers,
+    patienceMs?: number,
+  ): AgentStream;
   /**
    * Asks any agent, master or not, for its key ring. For a node that missed a rotation. Rejects if
    * there is no answer within some seconds.

@@ -11,13 +11,13 @@ const master = { term, name: "m", address: "10.0.0.1", apiPort: 7440, grpcPort: 
 
 interface Handshake {
   readonly handlers: AgentStreamHandlers;
-  readonly dialledMs: number;
+  readonly untilMs: number;
   leftMs: number;
 }
 
 /**
  * A master with one core, which works on all handshakes in turn, a little on each. An agent gives
- * up a dial after 3 s.
+ * up a dial after 3 s, unless it has more patience.
  */
 class BusyMaster implements MasterDialer {
   dials = 0;
@@ -29,9 +29,15 @@ class BusyMaster implements MasterDialer {
     private readonly handshakeMs: number,
   ) {}
 
-  dial(_address: string, _port: number, handlers: AgentStreamHandlers): AgentStream {
+  dial(
+    _address: string,
+    _port: number,
+    handlers: AgentStreamHandlers,
+    patienceMs = 0,
+  ): AgentStream {
     this.dials++;
-    const one = { handlers, dialledMs: this.clock.nowMs(), leftMs: this.handshakeMs };
+    const untilMs = this.clock.nowMs() + Math.max(3000, patienceMs);
+    const one = { handlers, untilMs, leftMs: this.handshakeMs };
     this.open.add(one);
     return { send: () => undefined, close: () => void this.open.delete(one) };
   }
@@ -48,9 +54,9 @@ class BusyMaster implements MasterDialer {
         this.open.delete(one);
         this.attached++;
         one.handlers.message({ kind: "attached", term });
-      } else if (this.clock.nowMs() - one.dialledMs >= 3000) {
+      } else if (this.clock.nowMs() >= one.untilMs) {
         this.open.delete(one);
-        one.handlers.closed("did not answer within 3000 ms");
+        one.handlers.closed("did not answer in time");
       }
     }
   }
@@ -88,13 +94,37 @@ describe("agents that follow a new master", () => {
   it.each([
     { agents: 1000, handshakeMs: 2.5, within: 4000 },
     { agents: 5000, handshakeMs: 2.5, within: 20_000 },
-    { agents: 3000, handshakeMs: 6, within: 90_000 },
+    { agents: 3000, handshakeMs: 6, within: 20_000 },
+    { agents: 500, handshakeMs: 20, within: 11_000 },
+    { agents: 1000, handshakeMs: 12, within: 13_000 },
+    { agents: 5000, handshakeMs: 12, within: 65_000 },
   ])(
     "are $agents, each $handshakeMs ms of its core, and all attach within $within ms",
     ({ agents, handshakeMs, within }) => {
-      expect(failOver(agents, handshakeMs).tookMs).toBeLessThan(within);
+      const { tookMs, dials } = failOver(agents, handshakeMs);
+      expect(tookMs).toBeLessThan(within);
+      expect(dials).toBe(agents);
     },
   );
+
+  it("are patient only with a master that they have not reached yet", () => {
+    const clock = new VirtualClock();
+    const dialer = new BusyMaster(clock, 1);
+    const dial = jest.spyOn(dialer, "dial");
+    const attachment = new Attachment(
+      { clock, random: new SeededRandom(1), dialer, disk: new MemoryDisk(clock), log: silentLog },
+      { members: () => 1000, tasks: () => [], obey: () => undefined, info: () => nodeInfo("n1") },
+    );
+    attachment.start();
+    attachment.follow(master);
+    clock.advance(4000);
+    dialer.work(1);
+    dial.mock.calls[0][2].closed("the network failed");
+    clock.advance(4000);
+    attachment.follow({ ...master, term: term + 1 });
+    clock.advance(4000);
+    expect(dial.mock.calls.map((call) => call[3])).toEqual([30_000, 0, 30_000]);
+  });
 });
 
 it.each([

@@ -3,7 +3,13 @@ import type { NodeInfo } from "../model/node/node-info";
 import type { Clock, Timer } from "../ports/clock";
 import type { Disk } from "../ports/disk";
 import type { Log } from "../ports/log";
-import type { AgentMessage, AgentStream, MasterDialer, MasterMessage } from "../ports/master-link";
+import type {
+  AgentMessage,
+  AgentStream,
+  AgentStreamHandlers,
+  MasterDialer,
+  MasterMessage,
+} from "../ports/master-link";
 import type { Random } from "../ports/random";
 import type { TaskRecord } from "../model/task/task";
 import { ReservedCopy } from "./reserved-copy";
@@ -17,6 +23,11 @@ const longestRetryMs = 2000;
  */
 const spreadPerMember = 0.03;
 const longestSpreadMs = 30_000;
+/**
+ * A slow master needs longer than the spread. Agents that gave up meanwhile would waste its work on
+ * their handshakes, so that none attaches and it starts all their tasks again.
+ */
+const patiencePerMemberMs = 30;
 /**
  * After a change of master, or of this node's address, some seconds without a master are normal.
  */
@@ -49,6 +60,7 @@ export class Attachment {
   /** The description in the last `attach`. It may change before the master answers. */
   private told: NodeInfo | undefined;
   private followed = 0;
+  private isMasterNew = true;
   private started = false;
   private stopped = false;
   /** Undefined while attached, and before the first failure. */
@@ -92,6 +104,7 @@ export class Attachment {
     if (this.stopped || (this.master && master.term < this.master.term)) return;
     const same = this.master?.term === master.term && this.master.name === master.name;
     if (!same && master.name !== undefined) this.followed++;
+    if (!same) this.isMasterNew = true;
     this.master = master;
     if (same && (this.stream || this.retry)) return;
     this.retryMs = firstRetryMs;
@@ -142,14 +155,16 @@ export class Attachment {
     this.retry = undefined;
     const master = this.master;
     if (master?.name === undefined) return;
-    const stream = this.world.dialer.dial(master.address, master.grpcPort, {
+    const handlers: AgentStreamHandlers = {
       message: (message) => {
         if (this.stream === stream) this.receive(message);
       },
       closed: (reason) => {
         if (this.stream === stream) this.ended(reason);
       },
-    });
+    };
+    const patienceMs = this.isMasterNew ? this.source.members() * patiencePerMemberMs : 0;
+    const stream = this.world.dialer.dial(master.address, master.grpcPort, handlers, patienceMs);
     this.stream = stream;
     const { source, reserved } = this;
     const [node, tasks] = [source.info(), source.tasks()];
@@ -160,6 +175,7 @@ export class Attachment {
   private receive(message: MasterMessage): void {
     if (message.kind === "attached") {
       this.attachedTerm = message.term;
+      this.isMasterNew = false;
       this.retryMs = firstRetryMs;
       this.failure = undefined;
       this.world.log.info("attached to the master", {

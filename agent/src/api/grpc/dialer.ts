@@ -46,8 +46,11 @@ const defaultConnectTimeoutMs = 3000;
 /** Each dial opens its own connection, which ends with its stream. */
 export function createMasterDialer(options: DialerOptions): MasterDialer {
   return {
-    dial: (address, port, handlers) =>
-      new DialledStream(connect(options, address, port), `${address}:${port}`, handlers, options),
+    dial: (address, port, handlers, patienceMs = 0) =>
+      new DialledStream(connect(options, address, port), `${address}:${port}`, handlers, {
+        ...options,
+        connectTimeoutMs: Math.max(patienceMs, options.connectTimeoutMs ?? defaultConnectTimeoutMs),
+      }),
     askKeys: (address, port) => askKeys(connect(options, address, port), options),
   };
 }
@@ -111,12 +114,12 @@ class DialledStream implements AgentStream {
     private readonly client: Client,
     private readonly target: string,
     private readonly handlers: AgentStreamHandlers,
-    options: DialerOptions,
+    options: DialerOptions & { readonly connectTimeoutMs: number },
   ) {
     this.#maxQueued = options.maxQueued ?? maxQueuedMessages;
     const { path, requestSerialize, responseDeserialize } = attachMethod;
     this.#call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
-    const timeoutMs = options.connectTimeoutMs ?? defaultConnectTimeoutMs;
+    const timeoutMs = options.connectTimeoutMs;
     this.#connectTimer = setTimeout(() => {
       this.#end(`the master at ${target} did not answer within ${timeoutMs} ms`);
     }, timeoutMs);
