@@ -1,5 +1,5 @@
 import { failovers } from "../../agent/test/simulation/failovers";
-import { eachSeed, seeds } from "../../agent/test/simulation/seeds";
+import { allSeeds, eachSeed } from "../../agent/test/simulation/seeds";
 import type { Figure } from "./figure";
 
 /** Repeats only that seed, in all settings. */
@@ -27,7 +27,7 @@ export function runElectionBench(rounds: number): Promise<Figure[]> {
         throw new Error(`not done after ${deadlineMs / 60_000} minutes: ask for fewer --rounds`);
       return failovers(seed, { voters, loss }, Math.min(failoversPerSeed, rounds));
     };
-    const all = seeds(Math.ceil(rounds / failoversPerSeed));
+    const all = allSeeds(Math.ceil(rounds / failoversPerSeed));
     const samples = eachSeed(all, measure, replay).flat().slice(0, rounds);
     const name = `${voters} voters, ${loss * 100} % loss`;
     // With loss there is no goal; the figure only shows its cost.

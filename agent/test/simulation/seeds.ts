@@ -11,8 +11,13 @@ const root = join(__dirname, "../../..");
  * `COVEY_SEED` names a seed, only that one.
  */
 export function seeds(count: number, others: readonly number[] = []): number[] {
+  return allSeeds(someOf(count), others);
+}
+
+/** As `seeds`, but never a share of them. */
+export function allSeeds(count: number, others: readonly number[] = []): number[] {
   return onlySeed === undefined
-    ? [...Array.from({ length: someOf(count) }, (_, index) => index + 1), ...others]
+    ? [...Array.from({ length: count }, (_, index) => index + 1), ...others]
     : [Number(onlySeed)];
 }
 
