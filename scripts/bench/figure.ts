@@ -82,7 +82,7 @@ export function formatRows(rows: readonly FigureRow[]): string {
   return formatTable([["figure", "value", "min", "max", "n", "goal", "peer", ""], ...cells]);
 }
 
-/** The same as a Markdown table, in the form of docs/performance.md. */
+/** The same as a Markdown table. */
 export function formatPage(rows: readonly FigureRow[]): string {
   const cells = rows.map(({ name, unit, value, min, max, n, goal, isLeast, peer, met }) => {
     const withUnit = (number: number): string => `${shown(number)} ${unit}`.trim();

@@ -1,7 +1,7 @@
 /**
  * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV]` exits with 0 only if every
  * goal is met. `--against` also runs the bench of that commit, and compares; it may be repeated.
- * `--page` prints the table of docs/performance.md. `npm run bench` lists the names.
+ * `--page` prints a Markdown table. `npm run bench` lists the names.
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";

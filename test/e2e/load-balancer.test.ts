@@ -71,7 +71,6 @@ function write(rules: readonly Record<string, unknown>[], sticky = false, more =
   });
 }
 
-/** For docs/performance.md. */
 function report(line: string): void {
   process.stderr.write(`load balancer: ${line}\n`);
 }
