@@ -119,7 +119,7 @@ describe("agents that follow a new master", () => {
     attachment.follow(master);
     clock.advance(4000);
     dialer.work(1);
-    dial.mock.calls[0][2].closed("the network failed");
+    dial.mock.calls[0]?.[2].closed("the network failed");
     clock.advance(4000);
     attachment.follow({ ...master, term: term + 1 });
     clock.advance(4000);

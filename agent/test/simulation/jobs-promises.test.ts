@@ -110,11 +110,13 @@ describe("who watches jobs", () => {
       await year.live(year.wallMs + 86_400_000, () => false);
       const history = await year.history();
       const [parent] = history.jobs;
-      const late = parent.containers.at(-1);
+      const late = parent?.containers.at(-1);
+      const attempt = parent?.runs
+        .flatMap((run) => run.attempts)
+        .find(({ task }) => task === late?.task);
+      if (!late || !attempt) throw new Error("nothing ran");
       late.untilMs += 5000;
-      const attempts = parent.runs.flatMap((run) => run.attempts);
-      if (given.isGivenUp)
-        attempts.find(({ task }) => task === late.task).state = "TASK_UNREACHABLE";
+      if (given.isGivenUp) Object.assign(attempt, { state: "TASK_UNREACHABLE" });
       const broken = brokenPromises({ ...history, calm: given.isCalm ? history.calm : [] });
       expect(broken).toEqual(
         given.isExcused ? [] : [expect.stringContaining("before a had succeeded")],

@@ -1,14 +1,17 @@
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
+import type { FrameworkHost } from "../../ports/framework";
 import { inTurn } from "./in-turn";
+
+type Event = Parameters<FrameworkHost["run"]>[0];
 
 /** A master whose lease has lapsed, so that its events wait. */
 function lapsed() {
-  const waiting = [];
-  const host = { clock: new VirtualClock(), run: (event) => waiting.push(event) };
+  const waiting: Event[] = [];
+  const host = { clock: new VirtualClock(), run: (event: Event) => waiting.push(event) };
   return { host, renew: () => waiting.flatMap((event) => event({ nowMs: 0, wallMs: 0 })) };
 }
 
-const revive = () => [{ kind: "revive" }];
+const revive = () => [{ kind: "revive" as const }];
 
 describe("a request that arrives while the master's lease lapses", () => {
   it("is done when the lease returns", async () => {
@@ -31,7 +34,7 @@ describe("a request that arrives while the master's lease lapses", () => {
 
   it("gives its error to the client, and not to the event loop", async () => {
     const { host, renew } = lapsed();
-    const answer = inTurn(host, () => JSON.parse("{"), revive);
+    const answer = inTurn(host, (): unknown => JSON.parse("{"), revive);
     expect(renew()).toEqual([]);
     await expect(answer).rejects.toThrow("JSON");
   });
