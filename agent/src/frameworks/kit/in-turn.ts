@@ -21,7 +21,12 @@ export function inTurn<T>(
     let isRefused = false;
     const timer = host.clock.after(renewsWithinMs, () => {
       isRefused = true;
-      reject(new ControlError("deposed", "the master has lost its lease: ask again"));
+      reject(
+        new ControlError(
+          "deposed",
+          "the master has lost its lease, and may have stored the change: ask again",
+        ),
+      );
     });
     host.run((at) => {
       if (isRefused) return [];
