@@ -68,8 +68,12 @@ export async function removeCluster(cluster: string, folder: string): Promise<vo
   const remove = (...words: readonly string[]): Promise<unknown> =>
     attempt("docker", [...docker, ...words], { deadlineMs: 300_000 });
   if (containers.length > 0) await remove("rm", "--force", ...containers);
-  const networks = await list(["network", "ls", "--quiet"], cluster);
-  if (networks.length > 0) await remove("network", "rm", ...networks);
+  // Docker still creates the networks that an ended deploy had asked for.
+  for (let round = 0; round < 10; round++) {
+    const networks = await list(["network", "ls", "--quiet"], cluster);
+    if (networks.length === 0) break;
+    await remove("network", "rm", ...networks);
+  }
   rmSync(folder, { recursive: true, force: true });
 }
 
