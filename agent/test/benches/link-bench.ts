@@ -76,6 +76,7 @@ export async function dial(
   to: { port: number },
   node: string,
   options: Partial<DialerOptions> = {},
+  patienceMs?: number,
 ): Promise<Dialled> {
   const tls = await (await authority).issue(node, address);
   const dialer = createMasterDialer({ tls, log, ...options });
@@ -83,13 +84,18 @@ export async function dial(
   let calls = 0;
   let close: (reason: string) => void = () => undefined;
   const closed = new Promise<string>((resolve) => (close = resolve));
-  const stream = dialer.dial(address, to.port, {
-    message: (message) => inbox.put(message),
-    closed: (reason) => {
-      calls += 1;
-      close(reason);
+  const stream = dialer.dial(
+    address,
+    to.port,
+    {
+      message: (message) => inbox.put(message),
+      closed: (reason) => {
+        calls += 1;
+        close(reason);
+      },
     },
-  });
+    patienceMs,
+  );
   started.push(stream);
   return { stream, closed, closedCalls: () => calls, next: () => inbox.next() };
 }

@@ -260,6 +260,14 @@ describe("limits", () => {
     expect(await agent.closed).toContain("did not answer within 100 ms");
   });
 
+  test.each([
+    [250, 250],
+    [10, 100],
+  ])("a dial with a patience of %i ms waits %i ms for a mute peer", async (patienceMs, waitsMs) => {
+    const agent = await dial(await muteServer(), "n2", { connectTimeoutMs: 100 }, patienceMs);
+    expect(await agent.closed).toContain(`did not answer within ${waitsMs} ms`);
+  });
+
   test("an address that is taken is said in a sentence", async () => {
     const { server } = await startMaster();
     const tls = await (await authority).issue("n1", address);
