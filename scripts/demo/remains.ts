@@ -64,17 +64,29 @@ export async function removeCluster(cluster: string, folder: string): Promise<vo
     const names = left.map(({ pid, command }) => `${pid} ${command.slice(0, 60)}`).join("; ");
     return left.length === 0 ? Promise.resolve(true) : Promise.reject(new Error(names));
   });
-  const containers = await list(["ps", "--all", "--quiet"], cluster);
+  await removeFromDocker(cluster);
+  rmSync(folder, { recursive: true, force: true });
+}
+
+/** Repeats, because Docker still creates what the ended processes had asked for. */
+async function removeFromDocker(cluster: string): Promise<void> {
   const remove = (...words: readonly string[]): Promise<unknown> =>
     attempt("docker", [...docker, ...words], { deadlineMs: 300_000 });
-  if (containers.length > 0) await remove("rm", "--force", ...containers);
-  // Docker still creates the networks that an ended deploy had asked for.
-  for (let round = 0; round < 10; round++) {
+  for (let round = 0; ; round++) {
+    const containers = await list(["ps", "--all", "--quiet"], cluster);
     const networks = await list(["network", "ls", "--quiet"], cluster);
-    if (networks.length === 0) break;
-    await remove("network", "rm", ...networks);
+    const left = [
+      ...containers.map((id) => `container ${id}`),
+      ...networks.map((id) => `network ${id}`),
+    ];
+    if (left.length === 0) return;
+    if (round === 10)
+      throw new Error(
+        `Docker keeps ${left.join(", ")} of cluster ${cluster} after ${round} attempts: "docker rm --force" or "docker network rm" tells why`,
+      );
+    if (containers.length > 0) await remove("rm", "--force", ...containers);
+    if (networks.length > 0) await remove("network", "rm", ...networks);
   }
-  rmSync(folder, { recursive: true, force: true });
 }
 
 async function list(
