@@ -1,12 +1,12 @@
 /** Five hosts behind a firewall, with ZooKeeper and HDFS in the smallest sizes that work. */
 import { appendFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Duration, Size } from "@covey/constructs";
 import type { Cluster, Hdfs, HdfsProps, ZooKeeper, ZooKeeperProps } from "@covey/constructs";
 import type { TaskView } from "../../../agent/src/contract/views";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { coveyDir } from "../../../scripts/paths";
 import { LabCluster, type LabClusterOptions, type Program } from "../lab-cluster";
 import type { Outcome } from "../terraform-project";
 
@@ -95,7 +95,7 @@ export class HadoopLab extends LabCluster {
 
   /** Appends the end of each container's log to a file, for a test that has failed, and names the file. */
   async saveLogs(heading: string): Promise<void> {
-    const file = join(tmpdir(), `covey-hadoop-${process.pid}.log`);
+    const file = join(coveyDir, `hadoop-${process.pid}.log`);
     const script = `for one in $(docker ps --all --format '{{.Names}}'); do echo "--- $one"; docker logs --tail 300 "$one" 2>&1; done`;
     for (const host of this.lab.hosts.filter(({ isUp }) => isUp))
       appendFileSync(file, `=== ${heading}: ${host.name}\n${await host.shell(script)}\n`);
