@@ -48,8 +48,8 @@ function write(form: "failover" | "small" = "failover"): void {
       constraints,
       listeners: [{ port: 8080, service: hdfs.webPage, users: { ops: "secret" } }],
     });
-    // Both clients must fit beside a ZooKeeper, a JournalNode and a DataNode.
-    const client = { image: hdfs.image, cpus: 0.8, memory: Size.mebibytes(384), constraints };
+    // Both clients must fit beside the balancer, a ZooKeeper, and an updated JournalNode and DataNode.
+    const client = { image: hdfs.image, cpus: 0.7, memory: Size.mebibytes(384), constraints };
     cluster.addService("load", {
       ...client,
       instances: hasLoad ? 1 : 0,
