@@ -81,6 +81,20 @@ async function mastersLog(): Promise<string> {
   return (await Promise.all(own.map(({ id }) => place.covey("logs", id)))).join("\n");
 }
 
+/** For each worker on a host that is up, the logs of its executors. */
+async function executorLogs(): Promise<string[]> {
+  const own = (await runningTasks("spark-worker")).filter(({ node }) => lab.host(node).isUp);
+  const script = 'cat "$SPARK_HOME"/work-dir/*/*/stderr';
+  return Promise.all(own.map(({ id }) => place.covey("exec", id, "sh", "-c", script)));
+}
+
+/** Spark goes on without a watch that it cannot load, and recovers two minutes later by itself. */
+async function expectExecutorsDidNotWait(): Promise<void> {
+  const log = (await executorLogs()).join("\n");
+  expect(log.match(/.*(cannot be instantiated|has been quiet for).*/g)).toBeNull();
+  expect(log).toContain("ending the connections to it");
+}
+
 beforeAll(async () => {
   images.spark = await ensureSparkImage(() => undefined);
   images.zookeeper = await ensureZooKeeperImage(() => undefined);
@@ -144,6 +158,7 @@ it("computes the part of a worker again whose host dies", async () => {
   report("a worker's host killed, its part computed again", killedMs);
   expect(gates.arrivals("squaring").length).toBeGreaterThan(mapTasks);
   expect(await mastersLog()).toContain("removing its workers");
+  await expectExecutorsDidNotWait();
 });
 
 it("ends the application rightly when the leader's host dies, with a worker", async () => {
@@ -165,6 +180,7 @@ it("ends the application rightly when the leader's host dies, with a worker", as
   const log = await mastersLog();
   expect(log).toContain("The master that was first in line is gone");
   expect(log).toContain("recovering without it");
+  await expectExecutorsDidNotWait();
 });
 
 it("runs the next application, and replaces the lost master on another host", async () => {

@@ -19,8 +19,13 @@ public class ApplicationWatch implements Source {
   private static final AtomicBoolean STARTED = new AtomicBoolean();
 
   public ApplicationWatch() {
-    exitUnlessRegistered();
+    if (isDriver()) exitUnlessRegistered();
     if (!STARTED.getAndSet(true)) new Watch().start();
+  }
+
+  // An executor loads its sources of metrics before it has a SparkEnv.
+  private static boolean isDriver() {
+    return SparkEnv.get() != null;
   }
 
   // When no master has answered, Spark makes up an id and stops the context in another thread. A job
@@ -39,7 +44,7 @@ public class ApplicationWatch implements Source {
 
   public MetricRegistry metricRegistry() {
     MetricRegistry registry = new MetricRegistry();
-    if (SparkEnv.get().conf().contains("spark.covey.worker.cores"))
+    if (isDriver() && SparkEnv.get().conf().contains("spark.covey.worker.cores"))
       registry.register("wantedMilliWorkers", new Demand());
     return registry;
   }
