@@ -1,89 +1,12 @@
+import { BusyMaster, failOver, master } from "../../test/benches/busy-master";
 import { MemoryDisk } from "../../test/fakes/memory-disk";
 import { SeededRandom } from "../../test/fakes/seeded-random";
 import { silentLog } from "../../test/fakes/silent-log";
 import { nodeInfo } from "../../test/samples/specs";
 import { VirtualClock } from "../../test/fakes/virtual-clock";
-import type { AgentStream, AgentStreamHandlers, MasterDialer } from "../ports/master-link";
 import { Attachment } from "./attachment";
 
-const term = 2;
-const master = { term, name: "m", address: "10.0.0.1", apiPort: 7440, grpcPort: 7441 };
-
-interface Handshake {
-  readonly handlers: AgentStreamHandlers;
-  readonly untilMs: number;
-  leftMs: number;
-}
-
-/**
- * A master with one core, which works on all handshakes in turn, a little on each. An agent gives
- * up a dial after 3 s, unless it has more patience.
- */
-class BusyMaster implements MasterDialer {
-  dials = 0;
-  attached = 0;
-  private readonly open = new Set<Handshake>();
-
-  constructor(
-    private readonly clock: VirtualClock,
-    private readonly handshakeMs: number,
-  ) {}
-
-  dial(
-    _address: string,
-    _port: number,
-    handlers: AgentStreamHandlers,
-    patienceMs = 0,
-  ): AgentStream {
-    this.dials++;
-    const untilMs = this.clock.nowMs() + Math.max(3000, patienceMs);
-    const one = { handlers, untilMs, leftMs: this.handshakeMs };
-    this.open.add(one);
-    return { send: () => undefined, close: () => void this.open.delete(one) };
-  }
-
-  askKeys(): Promise<never> {
-    return Promise.reject(new Error("not asked here"));
-  }
-
-  work(forMs: number): void {
-    const shareMs = forMs / this.open.size;
-    for (const one of this.open) {
-      one.leftMs -= shareMs;
-      if (one.leftMs <= 0) {
-        this.open.delete(one);
-        this.attached++;
-        one.handlers.message({ kind: "attached", term });
-      } else if (this.clock.nowMs() >= one.untilMs) {
-        this.open.delete(one);
-        one.handlers.closed("did not answer in time");
-      }
-    }
-  }
-}
-
-/** How long until all of them are attached, and how often they dialled. */
-function failOver(agents: number, handshakeMs: number): { tookMs: number; dials: number } {
-  const clock = new VirtualClock();
-  const random = new SeededRandom(1);
-  const busy = new BusyMaster(clock, handshakeMs);
-  const disk = new MemoryDisk(clock);
-  const source = { members: () => agents, tasks: () => [], obey: () => undefined };
-  for (let index = 0; index < agents; index++) {
-    const info = nodeInfo(`n${index}`);
-    const world = { clock, random, dialer: busy, disk, log: silentLog };
-    const attachment = new Attachment(world, { ...source, info: () => info });
-    attachment.start();
-    attachment.follow(master);
-  }
-  const stepMs = 5;
-  let tookMs = 0;
-  for (; busy.attached < agents && tookMs < 600_000; tookMs += stepMs) {
-    clock.advance(stepMs);
-    busy.work(stepMs);
-  }
-  return { tookMs, dials: busy.dials };
-}
+const { term } = master;
 
 describe("agents that follow a new master", () => {
   it("connect at once if they are few", () => {

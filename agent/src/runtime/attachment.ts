@@ -1,5 +1,6 @@
 import type { MasterRecord } from "../model/mesh/member";
 import type { NodeInfo } from "../model/node/node-info";
+import { slowestAttachMs } from "../model/node/slowest-attach";
 import type { Clock, Timer } from "../ports/clock";
 import type { Disk } from "../ports/disk";
 import type { Log } from "../ports/log";
@@ -23,11 +24,6 @@ const longestRetryMs = 2000;
  */
 const spreadPerMember = 0.03;
 const longestSpreadMs = 30_000;
-/**
- * A slow master needs longer than the spread. Agents that gave up meanwhile would waste its work on
- * their handshakes, so that none attaches and it starts all their tasks again.
- */
-const patiencePerMemberMs = 30;
 /**
  * After a change of master, or of this node's address, some seconds without a master are normal.
  */
@@ -163,7 +159,7 @@ export class Attachment {
         if (this.stream === stream) this.ended(reason);
       },
     };
-    const patienceMs = this.isMasterNew ? this.source.members() * patiencePerMemberMs : 0;
+    const patienceMs = this.isMasterNew ? this.source.members() * slowestAttachMs : 0;
     const stream = this.world.dialer.dial(master.address, master.grpcPort, handlers, patienceMs);
     this.stream = stream;
     const { source, reserved } = this;

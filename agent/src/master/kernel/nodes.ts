@@ -363,6 +363,9 @@ export function loseOverdue(state: KernelState): void {
 
 /** Until when the agent may simply be waiting for its turn to attach. */
 function latestAttachMs(state: KernelState, name: string): number {
+  const isAwaited = state.missing.has(name) && !state.nodes.get(name)?.info;
+  if (isAwaited && state.recoverUntilMs !== undefined)
+    return state.at.nowMs + patienceMs(state, name);
   const sinceMs = state.missing.get(name) ?? -Infinity;
   return Math.min(sinceMs + streamlessMostMs, state.attachedLastMs + nextAttachMs);
 }

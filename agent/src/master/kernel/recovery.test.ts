@@ -1,9 +1,23 @@
+import { failOver } from "../../../test/benches/busy-master";
 import { desired, KernelBench } from "../../../test/benches/kernel-bench";
 import { nodeInfo, taskSpec } from "../../../test/samples/specs";
 import { Kernel } from "./kernel";
+import { streamlessMs } from "./nodes";
 import { recoveryMs } from "./recovery";
 
 const t1 = taskSpec("t1");
+
+function withAgents(count: number) {
+  const names = Array.from({ length: count }, (_, index) => `n${index}`);
+  const members = Object.fromEntries(names.map((name) => [name, "alive"] as const));
+  return { names, bench: new KernelBench(names, members).call({ kind: "suppress" }) };
+}
+
+/** Gives the kernel each tick that it asks for. */
+function passUntil(bench: KernelBench, atMs: number): void {
+  while (bench.nowMs < atMs)
+    bench.pass(Math.min(bench.kernel.deadlineMs() ?? atMs, atMs) - bench.nowMs);
+}
 
 describe("recovery", () => {
   it("offers nothing until every admitted node that the mesh sees has attached", () => {
@@ -35,6 +49,40 @@ describe("recovery", () => {
     // A node that comes and goes is waited for only once.
     bench.feed({ kind: "detached", node: "n1" });
     bench.attach("n1").pass(1);
+    expect(bench.kernel.recovering).toBe(false);
+  });
+
+  it.each([
+    { agents: 500, handshakeMs: 29 },
+    { agents: 2000, handshakeMs: 29 },
+    { agents: 5000, handshakeMs: 12 },
+    { agents: 5000, handshakeMs: 20 },
+  ])("waits for all of $agents agents that take $handshakeMs ms each", (crowd) => {
+    const { bench, names } = withAgents(crowd.agents);
+    for (const [index, atMs] of failOver(crowd.agents, crowd.handshakeMs).attachedAtMs.entries()) {
+      passUntil(bench, atMs);
+      expect(bench.kernel.recovering).toBe(true);
+      bench.attach(names[index]);
+    }
+    expect(bench.kernel.recovering).toBe(false);
+    expect(bench.take().filter((line) => line.startsWith("failure"))).toEqual([]);
+  });
+
+  it("ends 3 s after the last agent of a crowd, although one is still missing", () => {
+    const { bench, names } = withAgents(1000);
+    passUntil(bench, 20_000);
+    for (const name of names.slice(1)) bench.attach(name);
+    passUntil(bench, 23_000);
+    expect(bench.kernel.recovering).toBe(false);
+    passUntil(bench, 23_000 + streamlessMs);
+    expect(bench.take().filter((line) => line.startsWith("failure"))).toEqual(["failure n0"]);
+  });
+
+  it("gives up on a crowd that never attaches, after 30 ms for each agent", () => {
+    const { bench } = withAgents(1000);
+    passUntil(bench, 29_999);
+    expect(bench.kernel.recovering).toBe(true);
+    passUntil(bench, 30_000);
     expect(bench.kernel.recovering).toBe(false);
   });
 

@@ -1,3 +1,4 @@
+import { slowestAttachMs } from "../../model/node/slowest-attach";
 import type { KernelEvent } from "./events";
 import * as frameworks from "./frameworks";
 import * as nodes from "./nodes";
@@ -31,8 +32,14 @@ export function endWhenComplete(state: KernelState): void {
   // Members count, not only admitted nodes: a new cluster has no admitted nodes, and the first node
   // to attach would receive everything.
   const allBack = state.desiredKnown && state.missing.size === 0;
-  if (state.recoverUntilMs <= state.at.nowMs) state.recoverUntilMs = lastRestartMs(state);
+  if (state.recoverUntilMs <= state.at.nowMs)
+    state.recoverUntilMs = Math.max(lastRestartMs(state), crowdMs(state));
   if (allBack || state.recoverUntilMs <= state.at.nowMs) state.recoverUntilMs = undefined;
+}
+
+/** Until when a slow master may be busy with the missing agents. They are counted anew every 3 s. */
+function crowdMs({ begunMs, missing, at }: KernelState): number {
+  return Math.min(begunMs + missing.size * slowestAttachMs, at.nowMs + nodes.nextAttachMs);
 }
 
 /** The tasks of a restarting agent still run, and frameworks would launch them again. */
