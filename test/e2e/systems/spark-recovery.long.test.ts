@@ -176,7 +176,9 @@ it("ends the application rightly when the leader's host dies, with a worker", as
   const { activeapps, completedapps } = await masterPage();
   expect([...activeapps, ...completedapps].map(({ name }) => name)).toEqual([job]);
   // Neither ZooKeeper's session nor Spark's timeouts have decided.
-  expect(result.stdout + result.stderr).toContain("dropping its executors");
+  const output = result.stdout + result.stderr;
+  expect(output).toContain("dropping its executors");
+  expect(output.match(/.*(Cannot receive any reply|Exception in thread).*/g)).toBeNull();
   const log = await mastersLog();
   expect(log).toContain("The master that was first in line is gone");
   expect(log).toContain("recovering without it");

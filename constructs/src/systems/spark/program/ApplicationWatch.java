@@ -87,12 +87,9 @@ public class ApplicationWatch implements Source {
     // No master would name these executors if the leader has died with them.
     void look() throws Exception {
       if (formerNodes.isEmpty()) return;
-      Option<?> active = SparkContext$.MODULE$.getActive();
-      if (active.isEmpty()) return;
-      SparkContext context = (SparkContext) active.get();
-      if (!(context.schedulerBackend() instanceof StandaloneSchedulerBackend)) return;
-      StandaloneSchedulerBackend backend = (StandaloneSchedulerBackend) context.schedulerBackend();
-      TaskSchedulerImpl scheduler = (TaskSchedulerImpl) context.taskScheduler();
+      TaskSchedulerImpl scheduler = scheduler();
+      if (scheduler == null) return;
+      StandaloneSchedulerBackend backend = (StandaloneSchedulerBackend) scheduler.backend();
       Set<String> used = new HashSet<String>();
       for (Object host : formerNodes)
         if (scheduler.hasExecutorsAliveOnHost("" + host)) used.add("" + host);
@@ -106,10 +103,22 @@ public class ApplicationWatch implements Source {
     }
 
     // An application cannot mend a broken connection between its driver and the master or the
-    // executors. These stay, so that it outlives a host that is only cut off for a while.
-    boolean mayCut(int localPort, int remotePort) {
-      boolean isOfDriver = driverPort.equals("" + localPort) || driverPort.equals("" + remotePort);
-      return !isOfDriver && remotePort != MASTER_PORT;
+    // executors. These stay, so that it outlives a host that is only cut off for a while. But an
+    // open request to a dropped executor would hold up the application's end for two minutes.
+    boolean mayCut(int localPort, String host, int remotePort) {
+      if (!driverPort.equals("" + localPort))
+        return !driverPort.equals("" + remotePort) && remotePort != MASTER_PORT;
+      TaskSchedulerImpl scheduler = scheduler();
+      return scheduler != null && !scheduler.hasExecutorsAliveOnHost(host);
+    }
+
+    // Null in an executor, and in a driver whose application does not run on the cluster.
+    private static TaskSchedulerImpl scheduler() {
+      Option<?> active = SparkContext$.MODULE$.getActive();
+      if (active.isEmpty()) return null;
+      SparkContext context = (SparkContext) active.get();
+      if (!(context.schedulerBackend() instanceof StandaloneSchedulerBackend)) return null;
+      return (TaskSchedulerImpl) context.taskScheduler();
     }
   }
 }

@@ -41,7 +41,7 @@ abstract class DeadHosts extends Thread {
   abstract void look() throws Exception;
 
   // Whether a connection to a dead host may be ended.
-  abstract boolean mayCut(int localPort, int remotePort);
+  abstract boolean mayCut(int localPort, String host, int remotePort);
 
   public void run() {
     String lastFailure = "";
@@ -175,8 +175,8 @@ abstract class DeadHosts extends Thread {
   private String peerOf(FileDescriptor socket) throws Exception {
     try {
       InetSocketAddress remote = endOf(socket, "remoteAddress");
-      boolean may = mayCut(endOf(socket, "localAddress").getPort(), remote.getPort());
-      return may ? remote.getAddress().getHostAddress() : null;
+      String host = remote.getAddress().getHostAddress();
+      return mayCut(endOf(socket, "localAddress").getPort(), host, remote.getPort()) ? host : null;
     } catch (InvocationTargetException noConnection) {
       return null;
     }

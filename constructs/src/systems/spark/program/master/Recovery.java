@@ -50,7 +50,7 @@ public class Recovery extends StandaloneRecoveryModeFactory {
     }
 
     // ZooKeeper's client would wait 40 s for a dead server.
-    boolean mayCut(int localPort, int remotePort) {
+    boolean mayCut(int localPort, String host, int remotePort) {
       return (master.conf().get(ZOOKEEPER_URL, "") + ",").contains(":" + remotePort + ",");
     }
 
