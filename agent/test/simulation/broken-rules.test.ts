@@ -167,4 +167,20 @@ describe("the rules that are watched in every cluster", () => {
     await expect(broken).rejects.toThrow(`'${rule}': `);
     await expect(broken).rejects.toThrow(what);
   });
+
+  it.each([
+    { signal: "SIGTERM", hasTask: true, brokenAfter: "for 40" },
+    { signal: "SIGTERM", hasTask: false, brokenAfter: "for 20" },
+    { signal: "SIGKILL", hasTask: true, brokenAfter: "for 20" },
+  ] as const)("allow more time only for an announced restart beside a task: %j", async (one) => {
+    const world = new ClusterWorld({ seed: 1, nodes: 7 });
+    await served(world, webOf({ instances: 3 }));
+    world.invariants.watchServices();
+    const node = world.names.findLast(
+      (name) => name !== world.master() && tasksOf(world, name).length > 0 === one.hasTask,
+    );
+    world.killAgent(node ?? "", one.signal);
+    wantOf(5)(world);
+    await expect(world.advance(60_000)).rejects.toThrow(`of 5 run, ${one.brokenAfter}`);
+  });
 });

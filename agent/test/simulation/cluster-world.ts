@@ -56,6 +56,8 @@ export class ClusterWorld {
   /** Gives each new agent further parts. */
   equip: ((name: string, life: Life, clock: Clock) => MoreParts) | undefined;
   readonly left = new Set<string>();
+  /** The agents that have announced a restart, and have not started again. */
+  readonly restarting = new Set<string>();
   private readonly agents = new Map<string, ClusterAgent>();
   private readonly catalogs = new Map<string, MemoryCatalog>();
   readonly roads: ClusterRoads;
@@ -105,6 +107,7 @@ export class ClusterWorld {
   startAgent(name: string): void {
     const machine = this.machine(name);
     if (this.agents.has(name) || !machine.up) return;
+    this.restarting.delete(name);
     const life = (this.lives.get(name) ?? 0) + 1;
     this.lives.set(name, life);
     const { adjust = (options: NodeOptions) => options } = this.options;
@@ -148,7 +151,10 @@ export class ClusterWorld {
   killAgent(name: string, signal: "SIGKILL" | "SIGTERM" = "SIGKILL"): void {
     const agent = this.agents.get(name);
     if (!agent) return;
-    if (signal === "SIGTERM") agent.life.run(() => void agent.node.stop());
+    if (signal === "SIGTERM") {
+      this.restarting.add(name);
+      agent.life.run(() => void agent.node.stop());
+    }
     this.agents.delete(name);
     this.runningNames = undefined;
     agent.life.end();

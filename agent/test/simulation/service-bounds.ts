@@ -1,3 +1,4 @@
+import { lanMembership } from "../../src/cluster/membership/options";
 import type { ServiceSpec } from "../../src/model/service";
 import type { ClusterWorld } from "./cluster-world";
 
@@ -10,6 +11,8 @@ interface Wrong {
   readonly sinceMs: number;
   /** A Docker engine hung in that time. */
   isHung: boolean;
+  /** The master counted on a task whose agent had announced a restart (docs/mesh.md). */
+  isRestarting: boolean;
 }
 
 /**
@@ -66,7 +69,7 @@ export class ServiceBounds {
   private lasts(
     what: "tooMany" | "tooFew",
     isWrong: boolean,
-    of: Omit<Wrong, "sinceMs" | "isHung">,
+    of: Pick<Wrong, "master" | "spec">,
     words: string,
   ): string | undefined {
     const nowMs = this.world.clock.nowMs();
@@ -77,14 +80,28 @@ export class ServiceBounds {
       return undefined;
     }
     if (known?.master !== of.master || known.spec !== of.spec) {
-      this.wrong.set(key, { ...of, sinceMs: nowMs, isHung: false });
+      this.wrong.set(key, { ...of, sinceMs: nowMs, isHung: false, isRestarting: false });
       return undefined;
     }
     const lastedMs = nowMs - known.sinceMs;
     known.isHung ||= [...this.world.machines.values()].some(({ engine }) => engine.fault);
-    return lastedMs > serviceBounds[`${what}Ms`] + (known.isHung ? silentEngineMs : 0)
+    known.isRestarting ||= what === "tooFew" && this.awaitsRestart(of.spec.name);
+    const excusedMs =
+      (known.isHung ? silentEngineMs : 0) + (known.isRestarting ? lanMembership.pauseMs : 0);
+    return lastedMs > serviceBounds[`${what}Ms`] + excusedMs
       ? `${of.spec.name}: ${words}, for ${Math.round(lastedMs)} ms`
       : undefined;
+  }
+
+  private awaitsRestart(name: string): boolean {
+    const { world } = this;
+    return world
+      .masterControl()
+      .tasks()
+      .some(
+        ({ service, node, state }) =>
+          service === name && world.restarting.has(node) && state !== "TASK_UNREACHABLE",
+      );
   }
 
   /** Whether the master acts, knows all tasks and has its store. Otherwise it kills nothing. */
