@@ -79,8 +79,10 @@ it(
 it(
   "reports blocks with too few copies, and the safe mode",
   probes.watched(async () => {
-    await probes.shell("hdfs dfs -setrep 3 /first && hdfs dfsadmin -safemode enter");
+    await probes.shell("hdfs dfs -setrep 3 /first");
     expect(await probes.problem("blocks", "too few copies")).toMatchObject({ severity: "warning" });
+    // The NameNode counts copies every 3 s, and not at all in safe mode.
+    await probes.shell("hdfs dfsadmin -safemode enter");
     expect(await probes.problem("writes", "is in safe mode")).toMatchObject({ severity: "error" });
     await probes.shell("hdfs dfsadmin -safemode leave && hdfs dfs -setrep 2 /first");
   }),
