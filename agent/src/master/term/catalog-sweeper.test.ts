@@ -14,7 +14,9 @@ const entry: CatalogEntry = {
   check: { kind: "ttl", ttlMs: 120_000 },
 };
 
-function bench(failures: number) {
+const master = { log: silentLog, members: () => [], mayAct: () => true };
+
+function bench(failures: number, mayAct = master.mayAct) {
   const clock = new VirtualClock();
   const catalog = new MemoryCatalog({ clock, node: "n1" });
   const triedMs: number[] = [];
@@ -25,7 +27,7 @@ function bench(failures: number) {
   return {
     clock,
     triedMs,
-    sweeper: new CatalogSweeper({ clock, catalog, log: silentLog, members: () => [] }),
+    sweeper: new CatalogSweeper({ clock, catalog, ...master, mayAct }),
   };
 }
 
@@ -38,12 +40,27 @@ describe("the entries of a lost node", () => {
     expect(triedMs.map((ms) => ms - beganMs).slice(0, 4)).toEqual([0, 500, 1500, 3500]);
   });
 
+  it.each([
+    { attempt: "a retry", failures: 1 },
+    { attempt: "a later look", failures: 0 },
+  ])("stay while the lease has lapsed, also if $attempt is due", async ({ failures }) => {
+    let hasLease = true;
+    const { clock, triedMs, sweeper } = bench(failures, () => hasLease);
+    sweeper.sweep("n2");
+    hasLease = false;
+    await clock.advanceSettled(60_000);
+    expect(triedMs).toHaveLength(1);
+    hasLease = true;
+    await clock.advanceSettled(500);
+    expect(triedMs).toHaveLength(2);
+  });
+
   it("are removed again if the node's Consul agent registers them anew", async () => {
     const clock = new VirtualClock();
     const world = new MemoryCatalogWorld();
     const lost = new MemoryCatalog({ clock, node: "n2", world });
     const catalog = new MemoryCatalog({ clock, node: "n1", world });
-    const sweeper = new CatalogSweeper({ clock, catalog, log: silentLog, members: () => [] });
+    const sweeper = new CatalogSweeper({ clock, catalog, ...master });
     await lost.register(entry);
     sweeper.sweep("n2");
     for (let minute = 1; minute <= 2; minute++) {
@@ -62,7 +79,7 @@ describe("the entries of a lost node", () => {
     const [catalog] = catalogs;
     if (!catalog) throw new Error("no catalog");
     for (const one of catalogs) await one.register(entry);
-    const sweeper = new CatalogSweeper({ clock, catalog, log: silentLog, members: () => [] });
+    const sweeper = new CatalogSweeper({ clock, catalog, ...master });
     const store: { admitted?: string[] } = {};
     sweeper.sweepUnknown(() => store.admitted);
     catalog.down = true;

@@ -19,6 +19,8 @@ interface SweeperWorld {
   readonly catalog: Catalog;
   readonly log: Log;
   members(): readonly Member[];
+  /** Whether the lease is valid right now. */
+  mayAct(): boolean;
 }
 
 interface Job {
@@ -93,6 +95,11 @@ export class CatalogSweeper {
 
   private async attempt(node: string, job: Job, retryMs: number): Promise<void> {
     const { catalog, clock, log } = this.world;
+    // A master that wakes from a pause runs its timers before it hears that the node is back.
+    if (!this.world.mayAct()) {
+      job.timer = clock.after(firstRetryMs, () => void this.attempt(node, job, retryMs));
+      return;
+    }
     job.timer = undefined;
     try {
       const removed = await catalog.removeNode(node);
