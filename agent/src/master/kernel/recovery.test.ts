@@ -58,11 +58,11 @@ describe("recovery", () => {
     { agents: 5000, handshakeMs: 12 },
     { agents: 5000, handshakeMs: 20 },
   ])("waits for all of $agents agents that take $handshakeMs ms each", (crowd) => {
-    const { bench, names } = withAgents(crowd.agents);
+    const { bench } = withAgents(crowd.agents);
     for (const [index, atMs] of failOver(crowd.agents, crowd.handshakeMs).attachedAtMs.entries()) {
       passUntil(bench, atMs);
       expect(bench.kernel.recovering).toBe(true);
-      bench.attach(names[index]);
+      bench.attach(`n${index}`);
     }
     expect(bench.kernel.recovering).toBe(false);
     expect(bench.take().filter((line) => line.startsWith("failure"))).toEqual([]);
