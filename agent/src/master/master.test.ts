@@ -82,6 +82,17 @@ describe("the master", () => {
     expect(bench.swept).toEqual(["n2", "n3", "n2"]);
   });
 
+  it("stops sweeping a node that attaches while the mesh still takes it for dead", async () => {
+    const { bench, master } = await running();
+    bench.links.isolate("n3", true);
+    bench.turn(master, "n3", "dead");
+    await bench.clock.advanceSettled(14_000);
+    bench.links.isolate("n3", false);
+    bench.agent("n3").attach(nodeInfo("n1").address);
+    await bench.clock.advanceSettled(5000);
+    expect(bench.swept).toEqual(["n3"]);
+  });
+
   it("keeps a stored drain if the agent attaches to a new master that has not read the store yet", async () => {
     const { bench, master } = await runningMaster(serviceSpec("web", { instances: 1 }));
     await bench.settled(master.control.drain("n3", 0));

@@ -336,6 +336,8 @@ export class Term {
 
   private tellAgent({ node, message }: Extract<KernelEffect, { kind: "to-agent" }>): void {
     this.links.send(node, message);
+    // The agent restores its catalog entries once, and the mesh may report it alive only later.
+    if (message.kind === "attached") this.sweeper.spare(node);
     if (message.kind === "launch") this.tellOfTask(message.spec);
   }
 
