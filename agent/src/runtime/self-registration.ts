@@ -99,9 +99,10 @@ export class SelfRegistration {
       if (this.auditDue) {
         this.auditDue = false;
         const { catalog } = this.world;
-        const own = await (this.checksCatalog ? catalog.listEntered() : catalog.listOwn());
+        const own = this.checksCatalog ? catalog.listEntered() : catalog.listOwn();
+        // Cleared before the answer, because the node may return meanwhile.
         this.checksCatalog = false;
-        if (!own.includes(this.entryId)) this.mustRegister = true;
+        if (!(await own).includes(this.entryId)) this.mustRegister = true;
       }
       while (this.mustRegister && !this.stopped) {
         this.mustRegister = false;

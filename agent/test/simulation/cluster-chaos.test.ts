@@ -5,7 +5,7 @@ import { convergedWithin, served, stepsSince, tasksOf, webOf, within } from "./c
 import { seeds } from "./seeds";
 
 /** Seeds with which `npm run simulate` found bugs. */
-const brokeOnce = [745, 1814, 3352, 3427, 4261, 5332, 58152, 511581, 530965, 546801];
+const brokeOnce = [745, 1814, 3352, 3427, 4261, 5332, 6499, 7284, 58152, 511581, 530965, 546801];
 const lossy = { minDelayMs: 0.3, maxDelayMs: 20, loss: 0.05, duplication: 0.03 };
 
 // These runs take many seconds, more on a busy machine.
