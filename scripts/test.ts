@@ -9,7 +9,7 @@ import { ensureOldPostgresImage } from "./images/postgres-image";
 import { ensureResticImage } from "./images/restic-image";
 import { addCounts, formatCounts, type Counts } from "./test-run/counts";
 import { laneCount } from "./test-run/lanes";
-import { runJest } from "./test-run/run-jest";
+import { runJest, workerMemoryLimit } from "./test-run/run-jest";
 import { inTestRun, type TestRun } from "./test-run/test-run";
 
 /** The jest projects that run side by side. */
@@ -49,7 +49,8 @@ async function runRounds(
   const all: Counts[] = [];
   for (const projects of rounds) {
     if (run.isInterrupted) break;
-    const args = ["--selectProjects", ...projects, ...options, ...more];
+    const limits = projects === nodeRound ? [workerMemoryLimit] : [];
+    const args = ["--selectProjects", ...projects, ...options, ...limits, ...more];
     all.push(await runJest({ name: projects[0], args }));
   }
   return all;

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { repository } from "../paths";
+import { workerMemoryLimit } from "./run-jest";
 
 export interface LongTest {
   readonly name: string;
@@ -19,12 +20,12 @@ const withAllCounts: readonly LongTest[] = [
   {
     name: "simulations",
     what: "All seeds of the simulated clusters.",
-    args: ["--selectProjects", "simulation", "--maxWorkers=100%"],
+    args: ["--selectProjects", "simulation", "--maxWorkers=100%", workerMemoryLimit],
   },
   {
     name: "properties",
     what: "All examples of the property tests.",
-    args: ["--selectProjects", "unit", "--maxWorkers=100%"],
+    args: ["--selectProjects", "unit", "--maxWorkers=100%", workerMemoryLimit],
   },
   {
     name: "backup-scripts",

@@ -5,6 +5,9 @@ import { coveyDir, repository } from "../paths";
 import { projectEnvironment } from "../project-environment";
 import { countsOf, type Counts, type JestReport } from "./counts";
 
+/** Restarts a large worker between two files, because hundreds of files can fill its heap. */
+export const workerMemoryLimit = "--workerIdleMemoryLimit=2GB";
+
 export interface JestRun {
   /** Name of jest's report, `.covey/test-NAME.json`. */
   readonly name: string;
