@@ -36,8 +36,8 @@ const noMembers: PoolMembers = new Map();
 
 /**
  * The master as a pure state machine: events in, effects out. Its state is not durable. After a
- * change of master the agents' reports rebuild it. Until they have arrived, or `recoveryMs` have
- * passed, nothing is offered, so no task is launched twice.
+ * change of master the agents' reports rebuild it. Until they have arrived, or the recovery has
+ * timed out, nothing is offered, so no task is launched twice.
  */
 export class Kernel {
   private readonly state: KernelState;
