@@ -20,6 +20,12 @@ function settingsOf({ props }: Layout): Record<string, string> {
     mon_osd_min_in_ratio: "0.5",
     // The others serve a dead OSD's data only when its lease has ended: after 3 s, and not after 16.
     osd_pool_default_read_lease_ratio: "0.15",
+    // An OSD that is 97 % full drops even the writes that delete data. Clients go on writing until
+    // they hear that it is full, so it looks every second, and says so ten points before Ceph would.
+    osd_heartbeat_interval: "1",
+    mon_osd_nearfull_ratio: "0.75",
+    mon_osd_backfillfull_ratio: "0.8",
+    mon_osd_full_ratio: "0.85",
     auth_allow_insecure_global_id_reclaim: "false",
     mon_cluster_log_to_file: "false",
     mon_cluster_log_to_stderr: "false",

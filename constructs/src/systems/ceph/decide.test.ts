@@ -55,7 +55,7 @@ describe("Ceph's coordinator", () => {
     const full = { ...observed, cluster: { ...observed.cluster!, usedBytes: 3500 } };
     expect(decide(full, without("a"))).toEqual({
       orders: [],
-      obstacles: [expect.stringContaining("more than 80 % full")],
+      obstacles: [expect.stringContaining("more than 70 % full")],
     });
   });
 

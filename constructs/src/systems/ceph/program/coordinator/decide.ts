@@ -2,8 +2,8 @@
 import type { Cluster, Decision, Disk, Observed, Order, Osd, Wanted } from "./facts.ts";
 
 const copies = 3;
-/** Ceph warns at 85 % of a disk, and fills its disks unevenly. */
-const fullestShare = 0.8;
+/** Ceph warns at 75 % of a disk (see daemons.ts), and fills its disks unevenly. */
+const fullestShare = 0.7;
 
 const nothing: Decision = { orders: [], obstacles: [] };
 const doing = (...orders: Order[]): Decision => ({ orders, obstacles: [] });
