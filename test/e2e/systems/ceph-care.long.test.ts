@@ -75,10 +75,6 @@ async function expectRoom(): Promise<void> {
   await eventually("no problem", async () => (await problems()).length === 0 || undefined);
 }
 
-async function usedShare(): Promise<number> {
-  return (await ceph<{ stats: { total_used_raw_ratio: number } }>("df")).stats.total_used_raw_ratio;
-}
-
 async function osdsByUuid(): Promise<string[]> {
   return (await ceph<{ osds: { uuid: string }[] }>("osd dump")).osds.map(({ uuid }) => uuid);
 }
@@ -214,7 +210,8 @@ it(
     expect(await fill("first")).toBe("");
     expect(await fill("second")).toContain("No space left");
     expect(await problem("Ceph is full")).toMatchObject({ severity: "error" });
-    expect(await usedShare()).toBeLessThan(0.97);
+    const { stats } = await ceph<{ stats: { total_used_raw_ratio: number } }>("df");
+    expect(stats.total_used_raw_ratio).toBeLessThan(0.97);
     await deploy({ fillers: ["second"] });
     await expectRoom();
   }),
@@ -224,7 +221,8 @@ it(
   "frees room by the manual's steps when its disks are so full that they drop all writes",
   watched(async () => {
     // Lower limits have the same effect as fuller disks, which could run out of room altogether.
-    const limit = ((await usedShare()) - 0.05).toFixed(2);
+    // The volume `second` has filled them from about 65 to 85 %, so it alone passes this limit.
+    const limit = 0.2;
     for (const kind of ["nearfull", "backfillfull", "full"])
       await inTask("store", `ceph osd set-${kind}-ratio ${limit}`);
     await inTask("store", `ceph config set osd osd_failsafe_full_ratio ${limit}`);
