@@ -101,11 +101,11 @@ describe("Ceph", () => {
     expect(digests).toEqual([
       "store 5320b7ecbdbd",
       "store-client f6ddba1e4fc9",
-      "store-coordinator d834d8787f84",
-      "store-mon 44cc64350636",
-      "store-mgr f964c1129bf6",
-      "store-osd c037448579d1",
-      "store-mds 50aaffd1a54b",
+      "store-coordinator 1a4f4a0871bd",
+      "store-mon e5d3bd228f2f",
+      "store-mgr 02fe0daeea11",
+      "store-osd 838ce5374af1",
+      "store-mds 23888a009299",
       "store-s3 8f73e26bdfc5",
     ]);
   });
