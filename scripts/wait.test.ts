@@ -20,6 +20,17 @@ describe("waiting", () => {
     );
   });
 
+  it("does not blame an error that has passed", async () => {
+    const now = jest.spyOn(performance, "now").mockReturnValue(0);
+    const look = jest.fn(() => {
+      now.mockReturnValue(1000);
+      return Promise.resolve(undefined);
+    });
+    look.mockRejectedValueOnce(new Error("refused"));
+    const waiting = waitFor({ what: "it", deadlineMs: 1000, everyMs: 1 }, look);
+    await expect(waiting.finally(() => now.mockRestore())).rejects.toThrow(/in vain$/);
+  });
+
   it("ends at once when aborted, with the reason", async () => {
     const controller = new AbortController();
     const waiting = waitFor({ what: "it", deadlineMs: 60_000, signal: controller.signal }, () =>

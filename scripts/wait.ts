@@ -27,9 +27,9 @@ export async function waitFor<T>(
   look: () => Promise<T | undefined>,
 ): Promise<T> {
   const end = performance.now() + options.deadlineMs;
-  let last = "";
   for (;;) {
     options.signal?.throwIfAborted();
+    let last = "";
     try {
       const found = await look();
       if (found !== undefined) return found;
