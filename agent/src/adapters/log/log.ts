@@ -1,5 +1,6 @@
 import { pino } from "pino";
 import type { Log, LogFields, RootLog } from "../../ports/log";
+import { LineWriter } from "./line-writer";
 import { LogTail } from "./log-tail";
 import { withoutSecrets } from "./redaction";
 
@@ -13,18 +14,17 @@ export interface LogOptions {
   readonly destination?: number | { write(line: string): void };
 }
 
-/** The most bytes that wait for a full disk; later lines are lost. */
-const unwrittenBytes = 1024 * 1024;
-
 /**
- * Writes one JSON line for each event: `level`, `time` (ISO 8601), `name`, the fields, `msg`. The
- * line is written before the call returns, so that it survives a crash. Fields whose name suggests
- * a secret are never written.
+ * Writes one JSON line for each event: `level`, `time` (ISO 8601), `name`, the fields, `msg`. Fields
+ * whose name suggests a secret are never written.
  */
 export function createLog(options: LogOptions): RootLog {
-  const { destination = 1 } = options;
+  // Not a plain 1: the first use of `process.stdout` makes a pipe or socket non-blocking.
+  const { destination = process.stdout.fd } = options;
   const tail = new LogTail();
-  const out = typeof destination === "number" ? openLines(destination) : destination;
+  const tellGap = (lines: number): void =>
+    logger.error({ lines }, "lines are missing here: the log's disk was full, or its reader hung");
+  const out = typeof destination === "number" ? new LineWriter(destination, tellGap) : destination;
   const logger = pino(
     {
       level: options.level,
@@ -46,12 +46,6 @@ export function createLog(options: LogOptions): RootLog {
     },
     read: (offset, length) => tail.read(offset, length),
   };
-}
-
-/** An agent must not end because its log cannot be written. */
-function openLines(dest: number): ReturnType<typeof pino.destination> {
-  const lines = pino.destination({ dest, sync: true, maxLength: unwrittenBytes });
-  return lines.on("error", () => undefined);
 }
 
 function wrap(logger: pino.Logger, always: LogFields): Log {
