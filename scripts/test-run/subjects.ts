@@ -97,6 +97,7 @@ export const subjects: readonly Subject[] = [
     tests: "compose-shop compose-programs",
   },
   { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
+  { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
   { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial" },
   {
     sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],
