@@ -90,6 +90,16 @@ describe("a check", () => {
     await expectSteadyMaster();
   });
 
+  test("passes by its status, and closes an answer that hangs (kubernetes#122948)", async () => {
+    const answer = "printf 'HTTP/1.1 200 OK\\r\\n\\r\\n'; cat >/dev/null; echo closed >>/closed";
+    const task = await serve("half", `: >/closed; exec nc -ll -p 80 -e sh -c "${answer}"`, {
+      ports: [{ name: "http", containerPort: 80 }],
+      health: { kind: "http", port: "http", intervalMs: 100, maxFailures: 1 },
+    });
+    await until("30 closed checks", () => inTask(task, "cat", "/closed").split("\n").length > 30);
+    expect(await client.tasks("half")).toMatchObject([{ id: task.id, healthy: true }]);
+  });
+
   test("fails if it prints without end, and its task is replaced (kubernetes#70890)", async () => {
     const first = await serve("chatty", "exec sleep 3600", {
       health: { kind: "command", command: ["yes"], timeoutMs: 5000, graceMs: 0 },
@@ -98,7 +108,7 @@ describe("a check", () => {
     await expectSteadyMaster();
   });
 
-  test("is not started again while it hangs (consul#3457)", async () => {
+  test("is not started again while it hangs (mantl#776)", async () => {
     const command = ["sh", "-c", "echo began >/proc/1/fd/1; exec sleep 3600"];
     const first = await serve("hangs", "exec sleep 3600", {
       health: { kind: "command", command, intervalMs: 100, graceMs: 0, maxFailures: 20 },
@@ -149,7 +159,7 @@ async function reachesEnd(output: AsyncIterable<Uint8Array>): Promise<boolean> {
 }
 
 describe("agents that all restart at once", () => {
-  test("keep their tasks, and can stop them (nomad#9705, #2016)", async () => {
+  test("keep their tasks, and can stop them (nomad#23937, #9722)", async () => {
     await serve("stays", "exec sleep 3600", { instances: 3, constraints: [] });
     await until("three containers", () => cluster.containers().length === 3);
     const before = cluster.containers();
