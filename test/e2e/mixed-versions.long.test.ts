@@ -85,7 +85,8 @@ describe.each(["0.1.0", "0.2.0"] as const)("release %s and today's version", (re
       test("keeps every container, with masters of both versions in turn", async () => {
         await replaceAgent("n1", agentBundle);
         for (let round = 0; round < failovers / 2; round++) {
-          const next = names[round % 3] ?? "";
+          // n1 comes last: a voter cannot vote right after its start, and a release asks it only once.
+          const next = names[(round + 1) % 3] ?? "";
           if ((await cluster.master()).name !== next)
             await cluster.withClient((client) => client.transfer(next));
           await settled();

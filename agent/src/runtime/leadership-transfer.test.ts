@@ -1,11 +1,12 @@
 import { VirtualClock } from "../../test/fakes/virtual-clock";
 import { LeadershipTransfer } from "./leadership-transfer";
 
-function begun(): { clock: VirtualClock; transfer: LeadershipTransfer; outcome: Promise<unknown> } {
+function begun() {
   const clock = new VirtualClock();
   const transfer = new LeadershipTransfer(clock);
-  const outcome = transfer.begin("n2", () => undefined).catch((error: unknown) => error);
-  return { clock, transfer, outcome };
+  const ask = jest.fn();
+  const outcome = transfer.begin("n2", ask).catch((error: unknown) => error);
+  return { clock, transfer, ask, outcome };
 }
 
 describe("a transfer of leadership", () => {
@@ -21,13 +22,27 @@ describe("a transfer of leadership", () => {
     expect(await outcome).toMatchObject({ message: "n3 was elected in term 8, not n2" });
   });
 
-  it("says that the master stays if the other was no candidate", async () => {
-    const { transfer, outcome } = begun();
+  it("says that the master stays if the other was no candidate in two tries", async () => {
+    const { clock, transfer, ask, outcome } = begun();
+    transfer.resumed();
+    clock.advance(1000);
     transfer.resumed();
     expect(await outcome).toMatchObject({
       fault: "conflict",
-      message: "n2 did not stand for election in time: this agent stays the master",
+      message:
+        "n2 did not stand for election in time: this agent stays the master. Check the load, disk and log of n2, or choose another voter",
     });
+    clock.advance(1000);
+    expect(ask).toHaveBeenCalledTimes(2);
+  });
+
+  it("makes no second try after it has ended", async () => {
+    const { clock, transfer, ask, outcome } = begun();
+    transfer.resumed();
+    transfer.memberChanged("n2", "dead");
+    await outcome;
+    clock.advance(1000);
+    expect(ask).toHaveBeenCalledTimes(1);
   });
 
   it.each(["left", "dead"] as const)("ends at once if the other is %s", async (status) => {
@@ -54,7 +69,7 @@ describe("a transfer of leadership", () => {
     await expect(transfer.begin("n3", () => undefined)).rejects.toMatchObject({
       message: "leadership is already being transferred to n2",
     });
-    transfer.resumed();
+    transfer.memberChanged("n2", "left");
     await outcome;
     const next = transfer.begin("n3", () => undefined);
     transfer.masterElected({ name: "n3", term: 9 });

@@ -4,6 +4,11 @@ import { ControlError } from "../ports/control";
 
 /** Longer than an election takes: without a new master by then the transfer has failed. */
 const timeoutMs = 5000;
+/**
+ * The pause before a second try. A voter cannot vote right after its start (see `vote-file.ts`), and
+ * must hear a heartbeat again after the first try.
+ */
+const retryAfterMs = 300;
 
 export interface ElectedMaster {
   readonly term: number;
@@ -13,6 +18,9 @@ export interface ElectedMaster {
 interface Pending {
   readonly to: string;
   readonly timer: Timer;
+  readonly transfer: () => void;
+  /** Set once the first try has failed. */
+  retry?: Timer;
   readonly settle: (outcome: ElectedMaster | Error) => void;
 }
 
@@ -33,13 +41,14 @@ export class LeadershipTransfer {
     return new Promise((resolve, reject) => {
       const settle = (outcome: ElectedMaster | Error): void => {
         this.pending?.timer.cancel();
+        this.pending?.retry?.cancel();
         this.pending = undefined;
         if (outcome instanceof Error) reject(outcome);
         else resolve(outcome);
       };
       const late = `no master was elected within ${timeoutMs / 1000} s after the transfer to ${to} began`;
       const timer = this.clock.after(timeoutMs, () => settle(refusal(late)));
-      this.pending = { to, timer, settle };
+      this.pending = { to, timer, transfer, settle };
       transfer();
     });
   }
@@ -61,11 +70,17 @@ export class LeadershipTransfer {
 
   /** This agent is the acting master again. */
   resumed(): void {
-    const to = this.pending?.to ?? "";
-    this.pending?.settle(
-      refusal(`${to} did not stand for election in time: this agent stays the master`),
-    );
+    const { pending } = this;
+    if (!pending) return;
+    if (pending.retry) pending.settle(noCandidate(pending.to));
+    else pending.retry = this.clock.after(retryAfterMs, pending.transfer);
   }
+}
+
+function noCandidate(name: string): ControlError {
+  return refusal(
+    `${name} did not stand for election in time: this agent stays the master. Check the load, disk and log of ${name}, or choose another voter`,
+  );
 }
 
 function refusal(message: string): ControlError {

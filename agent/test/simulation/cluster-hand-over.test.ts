@@ -1,8 +1,15 @@
 import { eachCluster } from "./cluster-seeds";
 import { convergedWithin, served, stepsSince, tasksOf, within } from "./cluster-stories";
+import type { ClusterWorld } from "./cluster-world";
 
 // These runs take many seconds, more on a busy machine.
 jest.setTimeout(120_000);
+
+async function restart(world: ClusterWorld, name: string): Promise<void> {
+  world.killAgent(name);
+  world.startAgent(name);
+  await within(world, 8000, "it is attached", () => !!world.control(name)?.agent.agent().attached);
+}
 
 describe("the office of the master", () => {
   it("goes within half a second to whom it is told, and nothing is touched", async () => {
@@ -20,6 +27,20 @@ describe("the office of the master", () => {
     });
   });
 
+  it.each([
+    ["has just restarted, and may not vote yet", restart],
+    ["stalls for a moment", (world: ClusterWorld, name: string) => world.stall(name, 600)],
+  ])("goes to a voter that %s", async (_, hinder) => {
+    await eachCluster(10, { nodes: 4 }, async (world) => {
+      const old = await served(world);
+      const to = world.random.pick(world.voters.filter((name) => name !== old));
+      await hinder(world, to);
+      const handed = world.settled(world.masterControl().transfer(to));
+      await expect(handed).resolves.toMatchObject({ name: to });
+      await convergedWithin(world, 15_000);
+    });
+  });
+
   it("stays where the one it is handed to stands still, and that is said", async () => {
     await eachCluster(5, { nodes: 4 }, async (world) => {
       const old = await served(world);
@@ -27,7 +48,7 @@ describe("the office of the master", () => {
       world.stall(to, 3000);
       await expect(world.settled(world.masterControl().transfer(to))).rejects.toMatchObject({
         fault: "conflict",
-        message: `${to} did not stand for election in time: this agent stays the master`,
+        message: expect.stringContaining(`${to} did not stand for election in time`) as string,
       });
       expect(world.master()).toBe(old);
       await convergedWithin(world, 15_000);
