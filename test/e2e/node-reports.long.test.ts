@@ -16,7 +16,8 @@ let client: ApiClient;
 /** Each case burdens the master's node, because a stall costs most there. */
 let master: { readonly name: string; readonly term: number };
 
-const until = <T>(what: string, look: () => T | false | Promise<T | false>) =>
+type Seen<T> = T | false | undefined;
+const until = <T>(what: string, look: () => Seen<T> | Promise<Seen<T>>) =>
   waitFor({ what, deadlineMs: 150_000, everyMs: 200 }, async () => {
     const found = await look();
     return found === false ? undefined : found;
@@ -142,7 +143,7 @@ describe.each([
   test("keeps its last line as a job, and the master stays", async () => {
     const job = `${name}-job`;
     await client.putJob(onMaster(job, `${flood}; echo; echo THE END`));
-    const { id } = await client.startRun(job, {});
+    const { id } = await client.startRun(job, { key: "first" });
     await until("the run's end", async () => (await client.runs(job))[0]?.state === "succeeded");
     expect(await reachesEnd(await client.runOutput(job, id, {}))).toBe(true);
     await expectSteadyMaster();
@@ -172,7 +173,7 @@ describe("agents that all restart at once", () => {
 
   test("do not repeat a run that ended before, or meanwhile (nomad#5883)", async () => {
     await client.putJob(onMaster("once", "echo began; until [ -e /go ]; do sleep 0.1; done"));
-    await client.startRun("once", {});
+    await client.startRun("once", { key: "first" });
     const [id = ""] = (await until("its container", () => cluster.containers()[0])).split(" ");
     const succeeded = () =>
       until("its end", async () => (await client.runs("once"))[0]?.state === "succeeded");

@@ -11,6 +11,11 @@ async function restart(world: ClusterWorld, name: string): Promise<void> {
   await within(world, 8000, "it is attached", () => !!world.control(name)?.agent.agent().attached);
 }
 
+function stall(world: ClusterWorld, name: string): Promise<void> {
+  world.stall(name, 600);
+  return world.advance(10);
+}
+
 describe("the office of the master", () => {
   it("goes within half a second to whom it is told, and nothing is touched", async () => {
     await eachCluster(10, { nodes: 4 }, async (world) => {
@@ -29,7 +34,7 @@ describe("the office of the master", () => {
 
   it.each([
     ["has just restarted, and may not vote yet", restart],
-    ["stalls for a moment", (world: ClusterWorld, name: string) => world.stall(name, 600)],
+    ["stalls for a moment", stall],
   ])("goes to a voter that %s", async (_, hinder) => {
     await eachCluster(10, { nodes: 4 }, async (world) => {
       const old = await served(world);
