@@ -53,7 +53,7 @@ describe("the office of the master", () => {
       world.stall(to, 3000);
       await expect(world.settled(world.masterControl().transfer(to))).rejects.toMatchObject({
         fault: "conflict",
-        message: expect.stringContaining(`${to} did not stand for election in time`) as string,
+        message: `${to} did not stand for election in time: this agent stays the master. Check the load, disk and log of ${to}, or choose another voter`,
       });
       expect(world.master()).toBe(old);
       await convergedWithin(world, 15_000);
