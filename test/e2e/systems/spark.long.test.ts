@@ -30,7 +30,8 @@ const images = { spark: "", zookeeper: "", haproxy: "" };
 
 /** The program's present settings. Each test changes a part of them. */
 const wanted = {
-  spark: { workers: 1, webPassword } as SparkProps,
+  // A test delays the master's connection to the worker, which must not end that worker.
+  spark: { workers: 1, webPassword, conf: { "spark.worker.timeout": "240" } } as SparkProps,
   hasZooKeeper: false,
 };
 
@@ -91,6 +92,20 @@ async function hostsOf(service: string): Promise<string[]> {
   return lab.hosts.filter((one) => addresses.includes(one.address)).map(({ name }) => name);
 }
 
+/** During `work`, new connections to the worker wait. The worker's own connections get through. */
+async function whileWorkerAcceptsNothing(work: () => Promise<unknown>): Promise<void> {
+  const [worker] = await runningTasks("spark-worker");
+  const host = lab.host(worker?.node ?? "");
+  const port = worker?.ports.find(({ name }) => name === "rpc")?.hostPort;
+  const rule = `INPUT -p tcp --syn --dport ${port} -j DROP`;
+  await host.shell(`iptables -w 5 -I ${rule}`);
+  try {
+    await work();
+  } finally {
+    await host.shell(`iptables -w 5 -D ${rule}`);
+  }
+}
+
 async function expectEmptyPlan(): Promise<void> {
   expectDone(await place.project.plan());
 }
@@ -124,7 +139,7 @@ describe("without ZooKeeper", () => {
     let running: Promise<CommandResult>;
 
     beforeAll(async () => {
-      gates.reset("squaring");
+      gates.reset("squaring", "between");
       running = runJob("squares", "--env", "EXIT_CODE=7", "--", gates.url);
       await gates.reached("squaring");
     });
@@ -205,15 +220,29 @@ describe("without ZooKeeper", () => {
       ]);
     });
 
-    it("keeps the application when the master restarts, and passes on its exit code", async () => {
-      const [before] = await runningTasks("spark");
-      await place.covey("restart", "spark");
-      await eventually("the new master to know the application", async () => {
-        const [master] = await runningTasks("spark");
-        const isNew = master?.healthy && master.id !== before?.id;
-        return (isNew && (await masterPage()).activeapps.length === 1) || undefined;
+    it("keeps the executor of a worker that registers before a new master has asked it", async () => {
+      await whileWorkerAcceptsNothing(async () => {
+        const [former] = await runningTasks("spark");
+        await place.covey("restart", "spark");
+        const { id } = await eventually("the next master", async () =>
+          (await runningTasks("spark")).find((task) => task.id !== former?.id),
+        );
+        await eventually("the worker's registration", async () => {
+          const recovery = (await place.covey("logs", id)).split("elected leader")[1] ?? "";
+          return /Registering worker|ignoring its registration/.test(recovery) || undefined;
+        });
       });
+      await eventually(
+        "the new master to know the application",
+        async () => (await masterPage()).activeapps.length === 1 || undefined,
+      );
       gates.open("squaring");
+      await gates.reached("between");
+      expect(gates.arrivals("squaring")).toHaveLength(mapTasks);
+    });
+
+    it("passes on the application's exit code", async () => {
+      gates.open("between");
       expectSums(await running, 7);
     });
   });
@@ -222,7 +251,7 @@ describe("without ZooKeeper", () => {
 describe("with ZooKeeper", () => {
   it("grows to three masters and two workers", async () => {
     wanted.hasZooKeeper = true;
-    await deploy({ workers: 2 });
+    await deploy({ workers: 2, conf: {} });
     await aliveWorkers(2);
     expect(await hostsOf("spark")).toHaveLength(3);
     expect(await hostsOf("spark--leader")).toHaveLength(1);

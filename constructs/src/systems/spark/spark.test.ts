@@ -129,6 +129,7 @@ describe("Spark", () => {
         "load.sh",
         "may-stop.sh",
         "Recovery.java",
+        "EarlyRegistrations.java",
         "supervise",
       ),
     );

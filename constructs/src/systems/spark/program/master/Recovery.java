@@ -32,6 +32,7 @@ public class Recovery extends StandaloneRecoveryModeFactory {
   }
 
   public LeaderElectionAgent createLeaderElectionAgent(LeaderElectable master) {
+    EarlyRegistrations.ignoreIn((Master) master);
     new WorkerWatch((Master) master).start();
     if (!conf.contains(ZOOKEEPER_URL)) return ofSpark.createLeaderElectionAgent(master);
     try {
