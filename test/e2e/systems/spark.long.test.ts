@@ -241,9 +241,16 @@ describe("without ZooKeeper", () => {
       expect(gates.arrivals("squaring")).toHaveLength(mapTasks);
     });
 
-    it("passes on the application's exit code", async () => {
+    it("hands the data of the only worker to its successor, and passes on the exit code", async () => {
+      const before = gates.arrivals("squaring").length;
+      const [former] = await aliveWorkers(1);
+      await place.covey("restart", "spark-worker");
+      await eventually("the former worker's end", async () =>
+        (await masterPage()).workers.find(({ id, state }) => id === former?.id && state === "DEAD"),
+      );
       gates.open("between");
       expectSums(await running, 7);
+      expect(gates.arrivals("squaring")).toHaveLength(before);
     });
   });
 });
