@@ -75,6 +75,14 @@ async function expectRoom(): Promise<void> {
   await eventually("no problem", async () => (await problems()).length === 0 || undefined);
 }
 
+/** Writes 1280 MiB into the service's volume, or as much as fits. Returns the error, if any. */
+function fill(service: string): Promise<string> {
+  return inTask(
+    service,
+    `for n in $(busybox seq 160); do busybox timeout 30 busybox dd if=/dev/zero of=/data/$n bs=1M count=8 conv=fsync status=none 2>&1 || break; done`,
+  );
+}
+
 async function osdsByUuid(): Promise<string[]> {
   return (await ceph<{ osds: { uuid: string }[] }>("osd dump")).osds.map(({ uuid }) => uuid);
 }
@@ -199,13 +207,8 @@ it(
 );
 
 it(
-  "loses no synced line when its disks fill up, and frees room when data is deleted",
+  "loses no synced line when its disks fill up, and frees room when a volume is deleted",
   watched(async () => {
-    const fill = (name: string) =>
-      inTask(
-        name,
-        `for n in $(busybox seq 160); do busybox timeout 30 busybox dd if=/dev/zero of=/data/$n bs=1M count=8 conv=fsync status=none 2>&1 || break; done`,
-      );
     await deploy({ fillers: ["first", "second"] });
     expect(await fill("first")).toBe("");
     expect(await fill("second")).toContain("No space left");
@@ -231,6 +234,39 @@ it(
     await problem("slow metadata IOs");
     await deploy({ settings: { ...wanted.settings, osd_failsafe_full_ratio: "0.99" } });
     await expectRoom();
+  }),
+);
+
+it(
+  "frees room when a task deletes files from full disks",
+  watched(async () => {
+    for (const [kind, usual] of Object.entries({ full: 0.85, backfillfull: 0.8, nearfull: 0.75 }))
+      await inTask("store", `ceph osd set-${kind}-ratio ${usual}`);
+    await deploy({ fillers: ["third", "fourth"] });
+    expect(await fill("third")).toBe("");
+    expect(await fill("fourth")).toContain("No space left");
+    await problem("Ceph is full");
+    expect(await inTask("third", "busybox timeout 120 busybox rm /data/* 2>&1")).toBe("");
+    await expectRoom();
+  }),
+);
+
+it(
+  "spreads the data of full disks to a new one by the manual's steps",
+  watched(async () => {
+    expect(await fill("third")).toContain("No space left");
+    await problem("Ceph is full");
+    await deploy({ disks: { ...wanted.disks, h5: [await newDisk()] } });
+    await problem("run 'ceph osd set-full-ratio 0.95'");
+    await inTask("store", "ceph osd set-full-ratio 0.95");
+    await whole(4, wanted.monitors);
+    await inTask("store", "ceph osd set-full-ratio 0.85");
+    // The disks fill unevenly, so the warning at 75 % may stay.
+    await eventually("no error", async () =>
+      (await problems()).some(({ severity }) => severity === "error") ? undefined : true,
+    );
+    await ledger.next("site");
+    await expectOneWriterAndAllLines({ wasFull: true });
   }),
 );
 

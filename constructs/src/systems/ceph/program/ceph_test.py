@@ -82,5 +82,13 @@ class Health(unittest.TestCase):
         self.assertIn("full, and takes no writes; 90%", said[0])
         self.assertTrue(is_error)
 
+    def test_full_disks_that_stop_the_copying_get_their_way_out(self):
+        full, stuck = (
+            " ".join(health.space(status("OSD_FULL", *more, bytes_used=7, bytes_total=10), [])[0])
+            for more in ([], ["PG_RECOVERY_FULL"])
+        )
+        self.assertNotIn("set-full-ratio", full)
+        self.assertIn("set-full-ratio", stuck)
+
     def test_no_warning_of_ceph_is_dropped(self):
         self.assertEqual(health.other(status("SLOW_OPS"), [])[0], ["SLOW_OPS: 'ceph health detail' says more"])

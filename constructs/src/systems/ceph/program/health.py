@@ -64,9 +64,12 @@ def space(status, _tree):
     is_full = bool(checks & {"OSD_FULL", "POOL_FULL"})
     state = "full, and takes no writes" if is_full else "nearly full"
     share = groups["bytes_used"] / max(1, groups["bytes_total"])
-    return [
-        f"Ceph is {state}; {share:.0%} of all disks are used, and the fullest counts: add disks, or delete data"
-    ], is_full
+    said = [f"Ceph is {state}; {share:.0%} of all disks are used, and the fullest counts: add disks, or delete data"]
+    if "PG_RECOVERY_FULL" in checks:
+        said.append(
+            "a full disk copies nothing to others: if those have room, run 'ceph osd set-full-ratio 0.95', and set it back afterwards"
+        )
+    return said, is_full
 
 
 def other(status, _tree):
