@@ -79,8 +79,12 @@ async function expectRoom(): Promise<void> {
 function fill(service: string): Promise<string> {
   return inTask(
     service,
-    `for n in $(busybox seq 160); do busybox timeout 30 busybox dd if=/dev/zero of=/data/$n bs=1M count=8 conv=fsync status=none 2>&1 || break; done`,
+    `for n in $(busybox seq 160); do busybox timeout 30 busybox dd if=/dev/zero of=/data/$n bs=1M count=8 conv=fsync status=none 2>&1 || { echo "file $n failed"; break; }; done`,
   );
+}
+
+async function usedShare(): Promise<number> {
+  return (await ceph<{ stats: { total_used_raw_ratio: number } }>("df")).stats.total_used_raw_ratio;
 }
 
 async function osdsByUuid(): Promise<string[]> {
@@ -213,8 +217,7 @@ it(
     expect(await fill("first")).toBe("");
     expect(await fill("second")).toContain("No space left");
     expect(await problem("Ceph is full")).toMatchObject({ severity: "error" });
-    const { stats } = await ceph<{ stats: { total_used_raw_ratio: number } }>("df");
-    expect(stats.total_used_raw_ratio).toBeLessThan(0.97);
+    expect(await usedShare()).toBeLessThan(0.97);
     await deploy({ fillers: ["second"] });
     await expectRoom();
   }),
@@ -248,13 +251,16 @@ it(
     await problem("Ceph is full");
     expect(await inTask("third", "busybox timeout 120 busybox rm /data/* 2>&1")).toBe("");
     await expectRoom();
+    // Ceph frees the room of deleted files in the background. `fourth` takes about a quarter.
+    await eventually("all of the room", async () => (await usedShare()) < 0.35 || undefined);
   }),
 );
 
 it(
   "spreads the data of full disks to a new one by the manual's steps",
   watched(async () => {
-    expect(await fill("third")).toContain("No space left");
+    // A write to full disks fails or waits.
+    expect(await fill("third")).toContain("failed");
     await problem("Ceph is full");
     await deploy({ disks: { ...wanted.disks, h5: [await newDisk()] } });
     await problem("run 'ceph osd set-full-ratio 0.95'");
