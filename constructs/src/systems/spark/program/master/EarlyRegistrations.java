@@ -11,7 +11,8 @@ import org.apache.spark.deploy.master.*;
 import org.apache.spark.rpc.ThreadSafeRpcEndpoint;
 import scala.runtime.*;
 
-class EarlyRegistrations extends AbstractPartialFunction implements InvocationHandler {
+class EarlyRegistrations extends AbstractPartialFunction<Object, Object>
+    implements InvocationHandler {
   private final Master master;
 
   private EarlyRegistrations(Master master) {
