@@ -99,7 +99,7 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 5320b7ecbdbd",
+      "store 709c0ea6bf2f",
       "store-client f6ddba1e4fc9",
       "store-coordinator 1a4f4a0871bd",
       "store-mon e5d3bd228f2f",
