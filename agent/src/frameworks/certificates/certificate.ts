@@ -198,6 +198,8 @@ export class Certificate {
     const mayAsk =
       !problem || (problem.isDoubtful && mayDoubt(this.stored, this.checkFailures, this.now()));
     if (!mayAsk) return checkAgainMs(this.checkFailures);
+    // The next order waits for its own instances.
+    this.waitedForInstancesMs = 0;
     await this.parts.orders.run(() => this.order(wish, account, problem));
     return 0;
   }

@@ -78,6 +78,22 @@ describe("a certificate", () => {
     expect(authority.orders).toHaveLength(1);
   });
 
+  it("waits for unready instances before each order, also if the last wait ran out", async () => {
+    led.clear();
+    await bench.deploy({ ...web, health });
+    reportFirstInstance(false);
+    await bench.pass(20_000);
+    led.add(shop);
+    await bench.pass(2 * minuteMs);
+    expect(authority.orders).toHaveLength(1);
+    reportFirstInstance(false);
+    await bench.cluster.settled(bench.services.renewCertificate("web"));
+    await bench.pass(20_000);
+    expect(authority.orders).toHaveLength(1);
+    await bench.pass(minuteMs);
+    expect(authority.orders).toHaveLength(2);
+  });
+
   it("outlives its service and the master", async () => {
     await deploy(web);
     await bench.cluster.settled(bench.services.deleteService("web"));
