@@ -26,6 +26,9 @@ export class TerraformProject {
   /** Variables in addition to those of all projects. */
   readonly environment: Record<string, string> = {};
 
+  /** Below the limit of the test, so that a command that hangs fails with Terraform's output. */
+  deadlineMs = 240_000;
+
   /** @param within a command that runs Terraform, for example in another network namespace */
   constructor(private readonly within: readonly string[] = []) {}
 
@@ -69,7 +72,7 @@ export class TerraformProject {
     const result = await attempt(program, words, {
       cwd: this.dir,
       env: this.#environment(),
-      deadlineMs: 600_000,
+      deadlineMs: this.deadlineMs,
     });
     return { code: result.code, text: plain(result.stdout + result.stderr) };
   }

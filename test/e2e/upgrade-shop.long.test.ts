@@ -16,6 +16,8 @@ describe.each([
   const shop = new ReleasedShop();
   const { place } = shop;
   const { lab, project } = place;
+  // The upgrade sends a new Node.js to one voter after the other.
+  project.deadlineMs = 600_000;
   const forms = Object.keys(hostOfForm);
   const password = "secret";
   let postgres: string;
