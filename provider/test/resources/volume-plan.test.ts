@@ -1,3 +1,4 @@
+import { UNKNOWN } from "../../src/plugin";
 import { aService } from "./a-service";
 import { Driver, type Model, type Outcome } from "./driver";
 import type { FakeCluster } from "./fake-cluster";
@@ -68,6 +69,41 @@ it("says in the plan that the default image of restic changes", async () => {
   expect(await said("covey_volume", volume("data", { backup }), prior)).toMatch(
     /^warning: .*restic:0\.18\.1, in place of restic\/restic:0\.18\.0/,
   );
+});
+
+describe.each(["covey_volume", "covey_backup"])("a changed backup password of %s", (type) => {
+  const repository = "rest:https://me:login-secret@backups.example.org/data";
+  const configOf = (backup: Model): Model =>
+    type === "covey_volume"
+      ? volume("data", { backup })
+      : { ...backup, cluster: service["cluster"], join_key: "key" };
+
+  async function planFrom(before: Model, after: Model): Promise<string> {
+    const old = { repository, password: "old-secret" };
+    const { planned } = await new Driver(type).plan(configOf({ ...old, ...before }));
+    const made = type === "covey_volume" ? { id: "id", uid: "uid", nodes: [] } : { id: "id" };
+    const state = { ...(planned as Model), ...made };
+    const prior = { state, prior: { state }, error: "", warnings: [] };
+    return said(type, configOf({ ...old, ...after }), prior);
+  }
+
+  it.each([
+    ["alone", { password: "new-secret" }],
+    ["with the login", { password: "new-secret", repository: repository.replace("me:", "you:") }],
+    ["to a value that is not known yet", { password: UNKNOWN }],
+  ])("is warned of, with restic's commands and no secret: %s", async (_, after) => {
+    const text = await planFrom({}, after);
+    expect(text).toMatch(/^warning: The backup password of .*key add.*key remove ID/);
+    expect(text).not.toContain("secret");
+  });
+
+  it.each([
+    ["the repository changes too", {}, { password: "new-secret", repository: "/backups" }],
+    ["the state was imported", { password: "" }, {}],
+    ["only another setting changes", {}, { keep: 3 }],
+  ])("is not warned of if %s", async (_, before, after) => {
+    expect(await planFrom(before, after)).toBe("");
+  });
 });
 
 it("says in the plan when the data of a destroyed volume is deleted", async () => {

@@ -29,7 +29,7 @@ export const failures: Readonly<Record<number, (name: string) => string>> = {
   76: (name) =>
     `the backups hold different data, so 'latest' is ambiguous: name one that 'covey volumes backups ${name}' lists`,
   77: () =>
-    "the password does not open the repository: use the former one, or add the new one with 'restic key add'",
+    "the password does not open the repository, and a changed 'password' does not change the repository's key: deploy the old one again, or add the new one with 'restic -r REPOSITORY key add'",
 };
 
 export class BackupRuns implements JobOwner {

@@ -17,6 +17,7 @@ import type { ProviderData } from "../provider-data";
 import { digestOf } from "../service/provision-input";
 import { constraintValues } from "../service/rules";
 import { serviceSchema } from "../service/schema";
+import { warnOfNewPassword } from "./password";
 
 const defined = attributesOf(fields);
 
@@ -88,7 +89,8 @@ export const backupResource = withProviderData<ProviderData>().resource({
   delete: (context, state) => operations.delete(context, named(state)),
   import: (context) => operations.import(context, name).then((found) => found && unnamed(found)),
 
-  modifyPlan({ diagnostics }, { planned }) {
+  modifyPlan({ diagnostics }, { planned, prior }) {
+    warnOfNewPassword({ diagnostics }, "the cluster", planned, prior);
     const said = { ...planned, id: "", cluster: "", join_key: "" };
     for (const { path, message } of allKnown(said) ? backupProblems(inputOf(fields, said)) : [])
       diagnostics.error(

@@ -1,6 +1,7 @@
 import { volumeInputFields, volumeProblems } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { DeferrableContext, PlanRequest } from "../../plugin";
+import { warnOfNewPassword } from "../backup/password";
 import { isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
@@ -20,6 +21,7 @@ export function planVolume(
   noteDeclared(context, planned, prior);
   if (prior && prior.name !== name && planned.renamed_from !== prior.name)
     warnOfDeletion(context, prior);
+  if (prior) warnOfNewPassword(context, `volume '${prior.name}'`, planned.backup, prior.backup);
   const same = prior?.name === name ? prior : undefined;
   const said = { ...planned, id: "", cluster: "", uid: "", nodes: [] };
   if (allKnown(said)) check(context, said, same);
