@@ -226,6 +226,7 @@ module.exports = {
     "certified-host.ts": { may: [], node: true },
     "image.ts": { may: ["*"], node: true },
     "project-files.ts": { may: [], node: true },
+    "local-state.ts": { may: ["engine.ts"], node: true },
     members: { may: ["*"], node: true },
     // A system imports only what users can: the kit, and the engine's package.
     systems: { may: ["kit.ts", "engine.ts"], node: true },
@@ -236,6 +237,7 @@ module.exports = {
         "bring-provider.ts",
         "certified-host.ts",
         "project-files.ts",
+        "local-state.ts",
         "image.ts",
         "members",
         "systems",

@@ -115,6 +115,12 @@ export interface ClusterProps {
    * @default 1
    */
   readonly secretsVersion?: number;
+  /**
+   * The construct's path at the last deploy, from the stack down, such as `"shop"` or `"site/shop"`.
+   * Set it if you move the cluster in your program and the state is not a local file.
+   * @default a local state tells the former path
+   */
+  readonly movedFrom?: string;
 }
 
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
@@ -131,7 +137,7 @@ export class Cluster extends DeployTarget {
 
   /** @throws Error if the number of voters is not 1, 3, 5 or 7 */
   constructor(scope: Construct, id: string, props: ClusterProps) {
-    super(scope, id, props.name ?? id);
+    super(scope, id, props.name ?? id, props.movedFrom);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
     this.firewall = firewallOf(this.name, props.firewall);

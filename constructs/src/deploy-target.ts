@@ -7,6 +7,7 @@ import { Job } from "./job";
 import type { JobProps } from "./job";
 import { LoadBalancer } from "./load-balancer";
 import type { LoadBalancerProps } from "./load-balancer";
+import { followMoves } from "./moves";
 import { checkedName } from "./names";
 import { declareProvider } from "./provider";
 import { Service } from "./service";
@@ -23,10 +24,11 @@ export abstract class DeployTarget extends Construct {
   private readonly allJobs: Job[] = [];
   private readonly allLoadBalancers: LoadBalancer[] = [];
 
-  protected constructor(scope: Construct, id: string, name: string) {
+  protected constructor(scope: Construct, id: string, name: string, movedFrom?: string) {
     super(scope, id);
     this.name = checkedName("cluster", name);
     declareProvider(this);
+    followMoves(this, { name: this.name, movedFrom });
   }
 
   /** The attribute `cluster` of each resource. */

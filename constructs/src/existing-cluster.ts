@@ -4,6 +4,12 @@ import type { Construct } from "./engine";
 export interface ExistingClusterProps {
   /** The cluster's name. @default the construct's id */
   readonly name?: string;
+  /**
+   * The construct's path at the last deploy, from the stack down, such as `"shop"` or `"site/shop"`.
+   * Set it if you move the cluster in your program and the state is not a local file.
+   * @default a local state tells the former path
+   */
+  readonly movedFrom?: string;
 }
 
 /**
@@ -12,7 +18,7 @@ export interface ExistingClusterProps {
  */
 export class ExistingCluster extends DeployTarget {
   constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
-    super(scope, id, props.name ?? id);
+    super(scope, id, props.name ?? id, props.movedFrom);
   }
 
   protected get reference(): string {

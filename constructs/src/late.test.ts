@@ -191,7 +191,7 @@ describe("whatever Terraform knows only later", () => {
       key: "",
     };
     // Systems ask at synth whether the cluster has a firewall or a trusted network.
-    const sample: Required<Omit<ClusterProps, "trustedNetwork">> = {
+    const sample: Required<Omit<ClusterProps, "trustedNetwork" | "movedFrom">> = {
       backup: { repository: "/backups", password: "p", keep: 3 },
       name: "prod",
       voters: 1,

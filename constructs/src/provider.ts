@@ -2,13 +2,14 @@ import { Aspects, TerraformProvider, TerraformStack } from "./engine";
 import type { IConstruct } from "./engine";
 import { bringProvider } from "./bring-provider";
 import { CoveyProvider } from "./generated/provider";
+import { declareMoves } from "./moves";
 
 const prepared = new WeakSet<TerraformStack>();
 
 /**
  * Declares Covey's provider when the stack of `scope` is synthesised, unless the program declares
- * one itself, and puts the provider where
- * Terraform finds it.
+ * one itself, and puts the provider where Terraform finds it. It also declares the moves of
+ * resources whose constructs have a new path.
  * @throws Error if the stack belongs to another engine than Covey's constructs
  */
 export function declareProvider(scope: IConstruct): void {
@@ -18,7 +19,9 @@ export function declareProvider(scope: IConstruct): void {
   prepared.add(stack);
   Aspects.of(stack).add({
     visit: (node) => {
-      if (node === stack && !isDeclared(stack)) new CoveyProvider(stack, "covey");
+      if (node !== stack) return;
+      if (!isDeclared(stack)) new CoveyProvider(stack, "covey");
+      declareMoves(stack);
     },
   });
   bringProvider(stack);

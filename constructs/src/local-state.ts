@@ -1,0 +1,73 @@
+/** Reads which resources a stack's local state has, while the stack is synthesized. */
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { TerraformBackend, type TerraformStack } from "./engine";
+
+export interface StoredResource {
+  readonly address: string;
+  /** `CLUSTER/NAME`, or the name of a cluster. */
+  readonly id: string;
+}
+
+interface LocalBackend {
+  readonly path?: string;
+  readonly workspace_dir?: string;
+}
+
+interface State {
+  readonly resources?: readonly {
+    readonly module?: string;
+    readonly mode: string;
+    readonly type: string;
+    readonly name: string;
+    readonly instances: readonly {
+      readonly index_key?: unknown;
+      readonly attributes?: { readonly id?: string | null };
+    }[];
+  }[];
+}
+
+/** Covey's resources. Empty if there is no state, or only Terraform can read it. */
+export function storedResources(stack: TerraformStack): readonly StoredResource[] {
+  const file = stateFileOf(stack);
+  return (file === undefined ? [] : resourcesIn(file)).flatMap(
+    ({ module, mode, type, name, instances: [first] }) => {
+      const id = first?.attributes?.id;
+      const isPlain = module === undefined && mode === "managed" && first?.index_key === undefined;
+      return isPlain && type.startsWith("covey_") && id ? { address: `${type}.${name}`, id } : [];
+    },
+  );
+}
+
+function stateFileOf(stack: TerraformStack): string | undefined {
+  const backend = stack.node.findAll().find((one) => TerraformBackend.isBackend(one));
+  const { terraform } = (backend?.toTerraform() ?? {}) as {
+    readonly terraform?: { readonly backend?: { readonly local?: LocalBackend } };
+  };
+  const local = terraform?.backend?.local;
+  if (!local) return undefined;
+  const { outdir = "cdktf.out" } = stack.node.root as { readonly outdir?: string };
+  const folder = join(outdir, "stacks", stack.node.id);
+  const workspace = process.env["TF_WORKSPACE"] ?? textOf(join(folder, ".terraform/environment"));
+  const { path = "terraform.tfstate", workspace_dir: others = "terraform.tfstate.d" } = local;
+  return ["", "default"].includes(workspace)
+    ? resolve(folder, path)
+    : resolve(folder, others, workspace, "terraform.tfstate");
+}
+
+function resourcesIn(file: string): NonNullable<State["resources"]> {
+  try {
+    return (JSON.parse(textOf(file)) as State).resources ?? [];
+  } catch {
+    // Terraform reports a damaged state itself.
+    return [];
+  }
+}
+
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, "utf8").trim();
+  } catch {
+    return "";
+  }
+}
