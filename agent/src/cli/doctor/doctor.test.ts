@@ -1,4 +1,5 @@
 import { CommandLine } from "../../../test/benches/command-line";
+import { sampleNode } from "../../../test/samples/views";
 import type { CheckResult } from "../../model/node/self-test";
 import { processTerminal } from "../terminal";
 import { checkTools } from "./own-machine";
@@ -48,6 +49,12 @@ test("a node that could not run its test does not pass", async () => {
   checks = [{ check: "start", status: "skipped", message: "no space left on device" }];
   const { code, out } = await line.run("doctor");
   expect([code, out]).toEqual([4, expect.stringMatching(/start +warning +no space left/)]);
+});
+
+test("a full disk fails, and the message names inodes too", async () => {
+  line.fake.nodeViews = [{ ...sampleNode("n1"), fullDiskPercent: 100 }];
+  const { code, out } = await line.run("doctor");
+  expect([code, out]).toEqual([3, expect.stringMatching(/n1 +disk +error .*100 % full.*inodes/)]);
 });
 
 test("without a cluster it checks this machine", async () => {

@@ -9,6 +9,7 @@ import {
   type StatusView,
   UnreachableError,
 } from "../../contract/index";
+import { fullDiskVerdict } from "../../model/node/disk-use";
 import { type CheckResult, isFailure } from "../../model/node/self-test";
 import { Semaphore } from "../../model/semaphore";
 import {
@@ -118,7 +119,8 @@ async function checkCluster(reach: Reach, node: string | undefined): Promise<Fin
     const turns = new Semaphore(nodesAtOnce);
     const ofNodes = choose(members, known, node).map(async (member) => {
       const checks = await turns.run(() => checkNode(member, reach));
-      return checks.map((one) => ({ node: member.name, ...one }));
+      const disk = checkDisk(known.find(({ name }) => name === member.name));
+      return [...checks, ...disk].map((one) => ({ node: member.name, ...one }));
     });
     return [
       { check: "api", status: "ok", message },
@@ -150,6 +152,13 @@ function choose(
   throw new UsageError(
     `there is no node '${node}': the cluster has ${all.map(({ name }) => name).join(", ")}`,
   );
+}
+
+/** Only the master knows what the node has measured, and only if the disk is nearly full. */
+function checkDisk(node: NodeView | undefined): CheckResult[] {
+  if (node?.fullDiskPercent === undefined) return [];
+  const { severity, message } = fullDiskVerdict(node.fullDiskPercent);
+  return [{ check: "disk", status: severity, message }];
 }
 
 function checkMaster({ master, voters }: StatusView): Finding {

@@ -1,5 +1,5 @@
 import type { NodeView, StandingProblem } from "../../contract/index";
-import { fullDisk } from "../../model/node/disk-use";
+import { fullDiskVerdict } from "../../model/node/disk-use";
 
 /** A node that was drained, has left or was declared gone is as its operator wants it. */
 export function nodeProblems(node: NodeView): StandingProblem[] {
@@ -36,7 +36,5 @@ function selfTestProblems({ name, failedChecks = [] }: NodeView): StandingProble
 
 function diskProblems({ name, fullDiskPercent: percent }: NodeView): StandingProblem[] {
   if (percent === undefined) return [];
-  const severity = percent >= fullDisk.errorPercent ? "error" : "warning";
-  const message = `the disk of its agent or of Docker is ${percent} % full: delete files there, or enlarge it`;
-  return [{ kind: "node", name, cause: "disk-full", severity, message }];
+  return [{ kind: "node", name, cause: "disk-full", ...fullDiskVerdict(percent) }];
 }

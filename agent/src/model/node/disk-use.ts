@@ -1,12 +1,29 @@
 /** Both lie above the 85 % at which a node removes old images and logs by default. */
 export const fullDisk = { warningPercent: 90, errorPercent: 98 } as const;
 
-/** The `Use%` of `df`, from the answer of statfs. */
+/** The higher one of `Use%` in `df` and `IUse%` in `df -i`, from the answer of statfs. */
 export function usedPercent({
   blocks,
   bfree,
   bavail,
-}: Readonly<Record<"blocks" | "bfree" | "bavail", number>>): number {
-  const used = blocks - bfree;
-  return Math.ceil((100 * used) / Math.max(1, used + bavail));
+  files,
+  ffree,
+}: Readonly<Record<"blocks" | "bfree" | "bavail" | "files" | "ffree", number>>): number {
+  // btrfs has no fixed number of inodes, and reports 0.
+  return Math.max(percentOf(blocks - bfree, bavail), percentOf(files - ffree, ffree));
+}
+
+function percentOf(used: number, free: number): number {
+  return Math.ceil((100 * used) / Math.max(1, used + free));
+}
+
+/** What the list of problems and `covey doctor` say about a node's `fullDiskPercent`. */
+export function fullDiskVerdict(percent: number): {
+  readonly severity: "warning" | "error";
+  readonly message: string;
+} {
+  return {
+    severity: percent >= fullDisk.errorPercent ? "error" : "warning",
+    message: `the disk of its agent or of Docker is ${percent} % full, in bytes ('df -h') or in inodes ('df -i'): delete files there, or enlarge it`,
+  };
 }

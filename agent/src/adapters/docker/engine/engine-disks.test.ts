@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ArtifactFiles } from "../artifacts/artifact-files";
 import { connectEngine } from "./engine-calls";
-import { measureDisk } from "./engine-disks";
+import { engineDisks, measureDisk } from "./engine-disks";
 import type { Measure } from "./engine-disks";
 import { EngineStock } from "./engine-stock";
 
@@ -82,6 +82,19 @@ describe("where the engine keeps its things", () => {
   ])("%s", async (_what, status, percents, expected) => {
     driverStatus = status;
     expect(await look(percents)).toEqual(expected);
+  });
+
+  test("counts as full if the disk with more free bytes lacks inodes", async () => {
+    const { fullest } = await engineDisks(
+      { DockerRootDir: "/data/docker", DriverStatus: containerds },
+      (directory) =>
+        Promise.resolve(
+          directory === "/data/docker"
+            ? { usedBytes: 50, totalBytes: 100, usedPercent: 50, device: 1 }
+            : { usedBytes: 2, totalBytes: 100, usedPercent: 100, device: 2 },
+        ),
+    );
+    expect(fullest).toMatchObject({ usedBytes: 50, usedPercent: 100 });
   });
 
   test("is measured as df does", async () => {

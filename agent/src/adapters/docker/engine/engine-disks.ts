@@ -23,16 +23,14 @@ export type Measure = (directory: string) => Promise<MeasuredDisk | undefined>;
 
 export const measureDisk: Measure = async (directory) => {
   try {
-    const [{ blocks, bsize, bfree, bavail }, { dev }] = await Promise.all([
-      statfs(directory),
-      stat(directory),
-    ]);
+    const [found, { dev }] = await Promise.all([statfs(directory), stat(directory)]);
+    const { blocks, bsize, bavail } = found;
     const totalBytes = blocks * bsize;
     // Like df, this counts the space reserved for root as used.
     return {
       totalBytes,
       usedBytes: totalBytes - bavail * bsize,
-      usedPercent: usedPercent({ blocks, bfree, bavail }),
+      usedPercent: usedPercent(found),
       device: dev,
     };
   } catch {
@@ -41,7 +39,7 @@ export const measureDisk: Measure = async (directory) => {
 };
 
 export interface EngineDisks {
-  /** The fullest disk that the engine writes to. */
+  /** The disk with the fewest free bytes for its size, with the highest `usedPercent` of all. */
   readonly fullest: MeasuredDisk | undefined;
   /** The disk that holds the images. */
   readonly images: MeasuredDisk | undefined;
@@ -57,7 +55,10 @@ export async function engineDisks(info: EngineInfo, measure: Measure): Promise<E
   const own = await measure(info.DockerRootDir);
   const isContainerds = (info.DriverStatus ?? []).some(([, value]) => value === snapshotter);
   const images = isContainerds ? ((await measure(containerdRoot)) ?? own) : own;
-  return { fullest: shareOf(images) > shareOf(own) ? images : own, images };
+  const fullest = shareOf(images) > shareOf(own) ? images : own;
+  // The other disk may lack inodes.
+  const percent = Math.max(own?.usedPercent ?? 0, images?.usedPercent ?? 0);
+  return { fullest: fullest && { ...fullest, usedPercent: percent }, images };
 }
 
 const snapshotter = "io.containerd.snapshotter.v1";
