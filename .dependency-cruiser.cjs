@@ -9,6 +9,7 @@ const isSource = (name) => /\.tsx?$/.test(name);
 const packageFolders = {
   "@covey/agent/client": "agent/(src|dist)/client/",
   "@covey/agent/contract": "agent/(src|dist)/contract/",
+  "@covey/agent/files": "agent/(src|dist)/files/",
   "@covey/agent/x509": "agent/(src|dist)/x509/",
 };
 

@@ -17,6 +17,17 @@ const collectedTimeout = {
   message: "Node.js can collect this timeout before it fires: use timeLimit of agent/src/contract.",
 };
 
+const ownDurableWrite = [
+  "ImportDeclaration[source.value=/^(node:)?fs/] > ImportSpecifier[imported.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
+  "CallExpression[callee.object.name=/^(fs|promises)$/][callee.property.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
+  "CallExpression[callee.property.name=/^(data)?sync$/][arguments.length=0]",
+  "Property[key.name=flush][value.value=true]",
+].map((selector) => ({
+  selector,
+  message:
+    "Use replaceFile or moveIntoPlace of agent/src/files, which sync the file and its folder.",
+}));
+
 export default defineConfig(
   globalIgnores([
     "**/node_modules/",
@@ -72,6 +83,11 @@ export default defineConfig(
         { object: "Math", property: "random", message: portInstead("random") },
       ],
     },
+  },
+  {
+    files: ["agent/src/**/*.ts", "provider/src/**/*.ts"],
+    ignores: ["**/*.test.ts", "agent/src/files/**"],
+    rules: { "no-restricted-syntax": ["error", collectedTimeout, ...ownDurableWrite] },
   },
   {
     files: ["console/**/*.ts", "console/**/*.tsx"],

@@ -13,7 +13,7 @@ const common = {
   },
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
   moduleNameMapper: {
-    "^@covey/agent/(client|contract|x509)$": "<rootDir>/agent/src/$1/index.ts",
+    "^@covey/agent/(client|contract|files|x509)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
     "^@covey/constructs$": "<rootDir>/constructs/src/index.ts",
     // TypeScript wants this ending in an import().

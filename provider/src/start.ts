@@ -4,10 +4,10 @@
  * three times. Node.js 20 has no `module.enableCompileCache`.
  */
 import { createHash, randomBytes } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
-import { writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { constants, Script } from "node:vm";
+import { replaceFileSync } from "@covey/agent/files";
 
 type Program = (...world: readonly unknown[]) => void;
 
@@ -67,8 +67,7 @@ function keep(path: string, data: Buffer): void {
     const ageOf = new Map(others.map((one) => [one, statSync(one).mtimeMs]));
     others.sort((a, b) => (ageOf.get(b) ?? 0) - (ageOf.get(a) ?? 0));
     for (const one of others.slice(othersKept)) rmSync(one, { force: true });
-    writeFileSync(beside, data, { mode: 0o600 });
-    renameSync(beside, path);
+    replaceFileSync(path, data, { draft: beside });
   } catch {
     // Nobody reads an incomplete file, because its name differs. It is removed with the old ones.
   }

@@ -12,7 +12,6 @@ import {
   readdir,
   readFile,
   realpath,
-  rename,
   rm,
   rmdir,
   symlink,
@@ -21,6 +20,7 @@ import {
 import { createServer } from "node:net";
 import { homedir, networkInterfaces } from "node:os";
 import { dirname, join } from "node:path";
+import { moveIntoPlace } from "@covey/agent/files";
 import { temporaryPrefix } from "./connection";
 import { fileDigest } from "./digest";
 import type {
@@ -54,7 +54,7 @@ export class LocalConnection implements Connection {
   async writeFile(path: string, content: string | Buffer, mode: number): Promise<void> {
     await step(`write ${path}`, () =>
       replacing(path, async (fresh) => {
-        await writeFile(fresh, content, { mode, flag: "wx", flush: true });
+        await writeFile(fresh, content, { mode, flag: "wx" });
       }),
     );
   }
@@ -255,7 +255,7 @@ async function replacing(path: string, write: (fresh: string) => Promise<void>):
   const fresh = join(dirname(path), `${temporaryPrefix}${randomBytes(6).toString("hex")}`);
   try {
     await write(fresh);
-    await rename(fresh, path);
+    await moveIntoPlace(fresh, path);
   } catch (error) {
     await rm(fresh, { force: true });
     throw error;

@@ -1,12 +1,12 @@
 import { createHash, type Hash } from "node:crypto";
-import { appendFile, mkdir, readFile, rename, rm } from "node:fs/promises";
+import { appendFile, mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { moveIntoPlace } from "../../files/index";
 import { backupLimits } from "../../model/backup/backup";
 import { sizeText } from "../../model/image/blob";
 import { Semaphore } from "../../model/semaphore";
 import type { UploadedPiece } from "../../ports/backups";
 import { ControlError } from "../../ports/control";
-import { sync } from "../disk/blob-shelf";
 import { demandRoom } from "./kept-files";
 
 /** Takes the files of a restore, one at a time. Only the last backup of a store stays. */
@@ -62,9 +62,11 @@ export class Incoming {
     const hex = open.hash.digest("hex");
     if (`sha256:${hex}` !== digest)
       throw new Error(`${digest} is damaged, because its data has another digest`);
-    await sync(draft);
     await mkdir(this.images, { recursive: true, mode: 0o700 });
-    await rename(draft, kind === "store" ? join(this.root, "uploaded") : join(this.images, hex));
+    await moveIntoPlace(
+      draft,
+      kind === "store" ? join(this.root, "uploaded") : join(this.images, hex),
+    );
     if (kind === "store") this.stored = digest;
     return open.offset;
   }

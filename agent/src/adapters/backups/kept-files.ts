@@ -1,10 +1,11 @@
-import { mkdir, readdir, readFile, rename, rm, stat, statfs, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { replaceFile } from "../../files/index";
 import { backupIdPattern, backupLimits } from "../../model/backup/backup";
 import { type BlobPart, sizeText } from "../../model/image/blob";
 import { Semaphore } from "../../model/semaphore";
 import type { BackupHolder, KeptFile } from "../../ports/backups";
-import { readPart, sync } from "../disk/blob-shelf";
+import { readPart } from "../disk/blob-shelf";
 import { unlessMissing } from "../disk/shelf";
 import { verify } from "./format";
 
@@ -58,14 +59,10 @@ export class KeptFiles implements BackupHolder {
     const draft = join(this.root, "draft");
     return this.turn.run(async () => {
       await demandRoom(this.root, file.length);
-      try {
-        await writeFile(draft, file, { mode: 0o600, flush: true });
-        verify(await readFile(draft));
-        await rename(draft, this.pathOf(id));
-        await sync(this.root);
-      } finally {
-        await rm(draft, { force: true });
-      }
+      await replaceFile(this.pathOf(id), file, {
+        draft,
+        check: () => readFile(draft).then(verify),
+      });
       await this.prune(id);
     });
   }

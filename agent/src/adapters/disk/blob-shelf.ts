@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
-import { appendFile, mkdir, open, readdir, rename, rm, stat, statfs } from "node:fs/promises";
+import { appendFile, mkdir, open, readdir, rm, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { moveIntoPlace, syncFolder } from "../../files/index";
 import type { BlobPart } from "../../model/image/blob";
 import { digestPattern } from "../../model/image/reference";
 import type { BlobDraft, BlobShelf, ShelvedBlob } from "../../ports/images";
@@ -23,7 +24,7 @@ export function openBlobShelf(root: string): BlobShelf {
     read: async (digest, offset, length) => readPart(fileOf(digest), offset, length),
     draft: async () => {
       await cleared;
-      if (await mkdir(drafts, { recursive: true, mode: 0o700 })) await sync(dirname(root));
+      if (await mkdir(drafts, { recursive: true, mode: 0o700 })) await syncFolder(dirname(root));
       return draftAt(join(drafts, randomUUID()), fileOf);
     },
     remove: async (digest) => rm(fileOf(digest), { force: true }),
@@ -67,21 +68,7 @@ export async function readPart(
 function draftAt(path: string, fileOf: (digest: string) => string): BlobDraft {
   return {
     append: (data) => appendFile(path, data, { mode: 0o600 }),
-    keep: async (digest) => {
-      const file = fileOf(digest);
-      await sync(path);
-      await rename(path, file);
-      await sync(dirname(file));
-    },
+    keep: async (digest) => moveIntoPlace(path, fileOf(digest)),
     discard: () => rm(path, { force: true }).catch(() => undefined),
   };
-}
-
-export async function sync(path: string): Promise<void> {
-  const handle = await open(path);
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
 }

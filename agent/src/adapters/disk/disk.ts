@@ -1,18 +1,8 @@
 import { createHash } from "node:crypto";
-import {
-  chmodSync,
-  closeSync,
-  createReadStream,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import { open, rename, rm, statfs, writeFile } from "node:fs/promises";
+import { chmodSync, createReadStream, mkdirSync, readFileSync } from "node:fs";
+import { statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { replaceFile, replaceFileSync } from "../../files/index";
 import { usedPercent } from "../../model/node/disk-use";
 import type { Disk } from "../../ports/disk";
 import { jsonInPieces } from "./json-pieces";
@@ -22,8 +12,7 @@ const checksumMark = "sha256:";
 /**
  * Small JSON files in a private folder of the node (0700, files 0600): the value NAME is kept in
  * `DIR/NAME.json`.
- * Each write goes to a second file, which is then renamed over the first; both steps are fsynced,
- * so that after a crash at any moment the old or the new value is there, complete. The value is
+ * After a crash at any moment the old or the new value is there, complete. The value is
  * read back and carries a checksum, because disks can damage what they keep. Only one process may
  * use a folder.
  */
@@ -43,7 +32,7 @@ export function openDisk(dir: string): Disk {
     writeBehind: writerBehind(dir),
     usedPercent: () => statfs(dir).then(usedPercent),
     read: (name) => readValue(pathOf(dir, name)),
-    write: (name, value) => writeValue(dir, pathOf(dir, name), value),
+    write: (name, value) => writeValue(pathOf(dir, name), value),
   };
 }
 
@@ -80,25 +69,15 @@ function damaged(path: string, text: string, fault: string): Error {
   );
 }
 
-function writeValue(dir: string, path: string, value: unknown): void {
+function writeValue(path: string, value: unknown): void {
   const json = JSON.stringify(value) as string | undefined;
   if (json === undefined)
     throw new Error(`cannot write ${path}: the value cannot be written as JSON`);
   const text = `${json}\n${checksumMark}${checksum(json)}\n`;
-  const beside = `${path}.new`;
   try {
-    const file = openSync(beside, "w", 0o600);
-    try {
-      writeFileSync(file, text);
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
-    renameSync(beside, path);
-    syncFolder(dir);
+    replaceFileSync(path, text);
     if (readFileSync(path, "utf8") !== text) throw new Error("it reads back differently");
   } catch (cause) {
-    rmSync(beside, { force: true });
     throw notWritten(path, cause);
   }
 }
@@ -112,7 +91,7 @@ function writerBehind(dir: string): Disk["writeBehind"] {
     const begin = (): Promise<void> => {
       const last = waiting.get(path) ?? value;
       waiting.delete(path);
-      return writeValueAside(dir, path, last);
+      return writeValueAside(path, last);
     };
     if (!waiting.has(path))
       writes.set(path, (writes.get(path) ?? Promise.resolve()).then(begin, begin));
@@ -122,8 +101,7 @@ function writerBehind(dir: string): Disk["writeBehind"] {
 }
 
 /** The steps of `writeValue`, on the threads of Node.js and a piece at a time. */
-async function writeValueAside(dir: string, path: string, value: object): Promise<void> {
-  const beside = `${path}.new`;
+async function writeValueAside(path: string, value: object): Promise<void> {
   const [written, read] = [createHash("sha256"), createHash("sha256")];
   function* pieces(): Generator<string> {
     for (const piece of jsonInPieces(value)) {
@@ -135,14 +113,10 @@ async function writeValueAside(dir: string, path: string, value: object): Promis
     yield last;
   }
   try {
-    await writeFile(beside, pieces(), { mode: 0o600, flush: true });
-    await rename(beside, path);
-    const folder = await open(dir, "r");
-    await folder.sync().finally(() => folder.close());
+    await replaceFile(path, pieces());
     for await (const chunk of createReadStream(path)) read.update(chunk as Buffer);
     if (!read.digest().equals(written.digest())) throw new Error("it reads back differently");
   } catch (cause) {
-    await rm(beside, { force: true }).catch(() => undefined);
     throw notWritten(path, cause);
   }
 }
@@ -169,16 +143,6 @@ function checksum(json: string): string {
 /** Linux creates a new id at each boot. */
 function bootId(): string {
   return readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
-}
-
-/** Makes the rename itself durable. */
-function syncFolder(dir: string): void {
-  const folder = openSync(dir, "r");
-  try {
-    fsyncSync(folder);
-  } finally {
-    closeSync(folder);
-  }
 }
 
 function isMissing(error: unknown): boolean {

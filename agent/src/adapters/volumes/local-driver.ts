@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
-import { mkdir, open, readdir, readFile, rename, rmdir, stat } from "node:fs/promises";
+import { mkdir, readdir, readFile, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
+import { moveIntoPlace, replaceFile, syncFolder } from "../../files/index";
 import { readStored } from "../../model/definition/read";
 import { Semaphore } from "../../model/semaphore";
 import { type LocalCopy, localFields, type MakeOrder } from "../../model/volume/order";
@@ -59,11 +60,8 @@ export class LocalDriver implements VolumeDriver {
 
   async save(copy: LocalCopy): Promise<void> {
     const folder = this.folderOf(copy.id);
-    const next = join(folder, `${recordFile}.new`);
     if (copy.storage !== undefined) await mkdir(folder, { recursive: true, mode: 0o700 });
-    await synced(next, JSON.stringify(copy));
-    await rename(next, join(folder, recordFile));
-    await synced(folder);
+    await replaceFile(join(folder, recordFile), JSON.stringify(copy));
   }
 
   async canAdopt(name: string): Promise<boolean> {
@@ -76,13 +74,13 @@ export class LocalDriver implements VolumeDriver {
     // Remains of an interrupted attempt.
     await this.clear(folder);
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    await synced(this.options.root);
+    await syncFolder(this.options.root);
     if (adopted !== undefined) return "directory";
     const form = await chooseForm(wanted, folder);
     await forms[form].make(folder, sizeMiB);
     const data = await forms[form].mount(folder);
     if (owner !== undefined) await giveTo(owner, data);
-    await synced(data);
+    await syncFolder(data);
     return form;
   }
 
@@ -132,8 +130,8 @@ export class LocalDriver implements VolumeDriver {
     await needRoom(this.options.root, await countMiB(data));
     try {
       await copyStill(data, unfinished, still);
-      await rename(unfinished, target);
-      await flush(target);
+      await flush(unfinished);
+      await moveIntoPlace(unfinished, target);
     } finally {
       await removeTree(unfinished);
     }
@@ -223,17 +221,6 @@ async function chooseForm(wanted: MakeOrder["form"], folder: string): Promise<Vo
   throw new Error(
     `the form '${wanted}' is not possible there (${lack ?? ""}): choose another form or node`,
   );
-}
-
-/** Writes the text, if there is one, and waits until the file or folder is on the disk. */
-async function synced(path: string, text?: string): Promise<void> {
-  const file = await open(path, text === undefined ? "r" : "w", 0o600);
-  try {
-    if (text !== undefined) await file.writeFile(text);
-    await file.sync();
-  } finally {
-    await file.close();
-  }
 }
 
 function unlessMissing(error: unknown): undefined {

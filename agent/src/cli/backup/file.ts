@@ -11,12 +11,11 @@ import {
   mkdir,
   mkdtemp,
   open,
-  rename,
   stat,
-  writeFile,
 } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { replaceFile } from "../../files/index";
 import { backupLimits, backupParts } from "../../model/backup/backup";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
@@ -44,11 +43,10 @@ export async function writeSealed(
   pieces: AsyncIterable<Piece> | Iterable<Piece>,
 ): Promise<void> {
   const draft = `${path}.${randomBytes(4).toString("hex")}.part`;
-  await removing(draft, async () => {
-    await writeFile(draft, sealed(password, pieces), { mode: 0o600, flag: "wx", flush: true });
-    await readSealed(draft, password, () => Promise.resolve());
-    await rename(draft, path);
-  });
+  const check = () => readSealed(draft, password, () => Promise.resolve());
+  await removing(draft, () =>
+    replaceFile(path, sealed(password, pieces), { draft, flag: "wx", check }),
+  );
 }
 
 /** Gives `use` the backup as a folder. `path` is such a folder, a sealed file, or a voter's file. */

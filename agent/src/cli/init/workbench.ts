@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { lookup } from "node:dns/promises";
-import { existsSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { isatty } from "node:tty";
+import { moveIntoPlaceSync } from "../../files/index";
 import { runSsh, type SshOptions, type SshResult } from "./addresses/run-ssh";
 
 /** The parts of the machine that `covey init` needs beyond a terminal. */
@@ -61,7 +62,7 @@ function write(files: Readonly<Record<string, string>>): void {
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(draft, text, { mode: existsSync(path) ? statSync(path).mode : 0o666 });
     }
-    for (const { path, draft } of drafts) renameSync(draft, path);
+    for (const { path, draft } of drafts) moveIntoPlaceSync(draft, path);
   } finally {
     for (const { draft } of drafts) rmSync(draft, { force: true });
   }

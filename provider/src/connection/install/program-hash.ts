@@ -1,6 +1,7 @@
-import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
+import { mkdir, readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
+import { replaceFile } from "@covey/agent/files";
 import { digestOf, fileDigest } from "../digest";
 
 /**
@@ -57,9 +58,7 @@ async function readKnown(file: string): Promise<Known | undefined> {
 async function remember(folder: string, file: string, known: Known): Promise<void> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    const fresh = `${file}.${process.pid}`;
-    await writeFile(fresh, JSON.stringify(known), { mode: 0o600 });
-    await rename(fresh, file);
+    await replaceFile(file, JSON.stringify(known), { draft: `${file}.${process.pid}` });
   } catch {
     return;
   }

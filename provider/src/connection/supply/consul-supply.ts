@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
-import { chmod, mkdir, rename } from "node:fs/promises";
+import { chmod, mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
+import { moveIntoPlace } from "@covey/agent/files";
 import type { Operation, Platform } from "../connection";
 import { reasonOf } from "../install-error";
 import { debianArchive, debianPackage } from "./debian-package";
@@ -79,7 +80,7 @@ export class ConsulSupply {
 async function keep({ program }: Fetched, target: string): Promise<void> {
   await mkdir(dirname(target), { recursive: true, mode: 0o700 });
   await chmod(program, 0o755);
-  await rename(program, target);
+  await moveIntoPlace(program, target);
 }
 
 function newsOf(

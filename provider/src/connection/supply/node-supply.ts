@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { chmod, mkdir, readFile, rename } from "node:fs/promises";
+import { chmod, mkdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { moveIntoPlace } from "@covey/agent/files";
 import type { Operation } from "../connection";
 import { fileDigest } from "../digest";
 import { cacheHome } from "../install/program-hash";
@@ -64,7 +65,7 @@ export class NodeSupply {
   async #fetch(operation: Operation): Promise<void> {
     if ((await fileDigest(this.program).catch(() => undefined)) === this.pin.hash) return;
     await inScratch(this.cache, async (scratch) => {
-      await rename((await this.unpack(scratch, operation)).program, this.program);
+      await moveIntoPlace((await this.unpack(scratch, operation)).program, this.program);
     });
   }
 
@@ -88,7 +89,7 @@ export class NodeSupply {
       throw new Error(
         `${wanted} from npm's registry has the checksum ${found}, but Covey expects ${integrity}. Check the registry that 'npm config get registry' prints`,
       );
-    await rename(file, this.#archive);
+    await moveIntoPlace(file, this.#archive);
   }
 
   async #run(

@@ -16,7 +16,7 @@ const longestComment = 0xffff;
 export async function unpackEntry(archive: string, name: string, to: string): Promise<void> {
   const { start, bytes, isStored } = await findEntry(archive, name);
   const packed = createReadStream(archive, { start, end: start + bytes - 1 });
-  const program = createWriteStream(to, { flags: "wx", mode: 0o755, flush: true });
+  const program = createWriteStream(to, { flags: "wx", mode: 0o755 });
   await (isStored
     ? pipeline(packed, program)
     : pipeline(packed, createInflateRaw({ chunkSize: 256 * 1024 }), program));

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { appendFileSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { moveIntoPlaceSync, replaceFileSync } from "@covey/agent/files";
 import { joinKeyIn, recoveryFileName, recoveryText } from "@covey/agent/contract";
 import { reasonOf } from "../../connection";
 import type { OperationContext } from "../../plugin";
@@ -35,7 +36,7 @@ export class RecoveryFiles {
     if (kept === joinKey) return;
     const isUpdate = isSameOrigin(kept, joinKey);
     try {
-      if (!isUpdate && existsSync(file)) renameSync(file, `${file}.${Date.now()}.old`);
+      if (!isUpdate && existsSync(file)) moveIntoPlaceSync(file, `${file}.${Date.now()}.old`);
       write(file, joinKey);
       context.diagnostics.warn(
         isUpdate ? "The recovery file has changed" : "Keep a copy of the recovery file",
@@ -95,8 +96,7 @@ function write(file: string, joinKey: string): void {
   const draft = `${file}.new`;
   rmSync(draft, { force: true });
   const text = recoveryText(decodeJoinKey(joinKey).cluster, joinKey);
-  writeFileSync(draft, text, { mode: 0o600, flag: "wx", flush: true });
-  renameSync(draft, file);
+  replaceFileSync(file, text, { draft, flag: "wx" });
 }
 
 /** Uses the clone's own list, because a changed .gitignore could change an image in mid-deploy. */

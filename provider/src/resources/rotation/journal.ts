@@ -1,6 +1,7 @@
-import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm } from "node:fs/promises";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
+import { replaceFile } from "@covey/agent/files";
 import { assertKeyPair, reasonOf } from "../../connection";
 import { PluginError } from "../../plugin";
 import { decodeSecrets, type Secrets } from "../keys/join-key";
@@ -40,11 +41,9 @@ export class Journal {
   }
 
   async write(secrets: Secrets): Promise<void> {
-    const beside = `${this.path}.new`;
     try {
       await mkdir(dirname(this.path), { recursive: true, mode: 0o700 });
-      await writeFile(beside, JSON.stringify(secrets), { mode: 0o600, flush: true });
-      await rename(beside, this.path);
+      await replaceFile(this.path, JSON.stringify(secrets));
     } catch (error) {
       throw new PluginError(
         "The new secrets cannot be saved",

@@ -1,5 +1,6 @@
-import { renameSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
+import { moveIntoPlaceSync } from "../../../files/index";
 import type { Log } from "../../../ports/log";
 import { createConsulCall } from "../http";
 import type { ProcessSettings } from "./process-config";
@@ -63,7 +64,7 @@ export async function putDamagedLogAside(
     );
   const aside = `${raft}.damaged`;
   rmSync(aside, { recursive: true, force: true });
-  renameSync(raft, aside);
+  moveIntoPlaceSync(raft, aside);
   options.log.warn("Consul's damaged raft log was put aside; the other servers have its data", {
     reason: lastWords,
     aside,

@@ -1,4 +1,5 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
+import { replaceFileSync } from "../../../files/index";
 import { findProcess } from "./os-process";
 import { processFiles } from "./process-config";
 
@@ -16,7 +17,7 @@ export function forgetHealthOfEarlierRuns(dataDir: string, run = machineRun()): 
   // The checks are then critical until somebody reports otherwise (Consul's agent.go, loadChecks).
   if (last !== undefined) rmSync(files.health, { recursive: true, force: true });
   try {
-    writeFileSync(files.machineRun, run, { mode: 0o600 });
+    replaceFileSync(files.machineRun, run);
   } catch {
     // The disk is full. The next start forgets once more, which costs at most a moment's health.
   }

@@ -1,4 +1,5 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
+import { replaceFileSync } from "../../../files/index";
 import type { ProcessSettings } from "./process-config";
 import { processFiles, uuidFrom } from "./process-config";
 
@@ -14,8 +15,8 @@ export function keepNodeId(settings: Pick<ProcessSettings, "dataDir" | "cluster"
   const kept = readId(files.keptNodeId);
   const id = held ?? kept ?? uuidFrom(`covey node:${settings.cluster}/${settings.node}`);
   mkdirSync(files.data, { recursive: true, mode: 0o700 });
-  if (held !== id) writeFileSync(files.nodeId, id, { mode: 0o600, flush: true });
-  if (kept !== id) writeFileSync(files.keptNodeId, id, { mode: 0o600, flush: true });
+  if (held !== id) replaceFileSync(files.nodeId, id);
+  if (kept !== id) replaceFileSync(files.keptNodeId, id);
 }
 
 /** undefined if the ID is missing or damaged; Consul would not start with a damaged one. */

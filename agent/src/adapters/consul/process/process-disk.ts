@@ -1,15 +1,7 @@
 import { createHash } from "node:crypto";
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { chmodSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { replaceFileSync } from "../../../files/index";
 import { panicIn } from "./damaged-log";
 import { forgetHealthOfEarlierRuns } from "./machine-run";
 import { keepNodeId } from "./node-id";
@@ -65,7 +57,7 @@ export function openProcessDisk(
       // An unchanged file is not written again, so a full disk does not keep the agent from a
       // running Consul.
       for (const [path, content] of contents)
-        if (readText(path) !== content) replaceFile(path, content);
+        if (readText(path) !== content) replaceFileSync(path, content);
       const digest = createHash("sha256");
       for (const content of [whileItRuns(config), tls.ca, tls.cert, tls.key])
         digest.update(content).update("\0");
@@ -84,7 +76,8 @@ export function openProcessDisk(
       const logs = readdirSync(files.logs).filter((name) => name.endsWith(".log"));
       for (const name of logs.sort().slice(0, -keptLogs)) rmSync(join(files.logs, name));
     },
-    remember: (running, digest) => replaceFile(files.pid, JSON.stringify({ ...running, digest })),
+    remember: (running, digest) =>
+      replaceFileSync(files.pid, JSON.stringify({ ...running, digest })),
     findRunning: () => {
       const kept = readPidFile(files.pid);
       if (kept && isRunning(kept) && runsWithConfig(kept.pid, files.config))
@@ -118,18 +111,12 @@ function renewTokens(folder: string, token: string): void {
     const text = readText(path);
     if (!hasEntryToken(text)) continue;
     const renewed = text.replace(entryToken, `"Token":"${token}"`);
-    if (renewed !== text) replaceFile(path, renewed);
+    if (renewed !== text) replaceFileSync(path, renewed);
   }
 }
 
 export function hasEntryToken(text: string): boolean {
   return /"(Service)?ID":"covey-/.test(text) && entryToken.test(text);
-}
-
-/** A reader sees the old file or the new one, complete, also after a power cut. */
-export function replaceFile(path: string, content: string): void {
-  writeFileSync(`${path}.new`, content, { mode: 0o600, flush: true });
-  renameSync(`${path}.new`, path);
 }
 
 function readPidFile(path: string): (OsProcess & { readonly digest: string }) | undefined {

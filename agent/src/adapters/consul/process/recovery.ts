@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { replaceFileSync } from "../../../files/index";
 import { majorityOf } from "../../../model/mesh/electorate";
 import type { ConsulCall } from "../http";
 import { createConsulCall, parseAnswer } from "../http";
 import type { ProcessSettings } from "./process-config";
 import { processFiles } from "./process-config";
-import { replaceFile } from "./process-disk";
 import { raftLogIn } from "./raft-log";
 
 /**
@@ -54,7 +54,7 @@ export async function takeOverAlone(options: RecoveryOptions, call: ConsulCall):
   const { data } = processFiles(dataDir);
   const id = readFileSync(join(data, "node-id"), "utf8").trim();
   const peers = [{ id, address: `${address}:${raftPort}`, non_voter: false }];
-  replaceFile(join(data, "raft", "peers.json"), JSON.stringify(peers));
+  replaceFileSync(join(data, "raft", "peers.json"), JSON.stringify(peers));
   return { said: "Consul had no leader: its server here continues alone", restart: true };
 }
 

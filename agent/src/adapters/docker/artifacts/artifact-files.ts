@@ -1,11 +1,12 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { chmod, lstat, mkdir, readdir, rename, rm } from "node:fs/promises";
+import { chmod, lstat, mkdir, readdir, rm } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
+import { moveIntoPlace } from "../../../files/index";
 import { Semaphore } from "../../../model/semaphore";
 import { type Artifact, artifactId, artifactName } from "../../../model/task/provision";
 import type { TaskSpec } from "../../../model/task/task";
@@ -146,7 +147,7 @@ export class ArtifactFiles {
       else await chmod(draft, Number.parseInt(artifact.mode, 8));
       // The file is synced before it gets its name: after a power cut it is whole or absent.
       await run("sync", ["--file-system", draft], { signal });
-      await rename(artifact.extract ? unpacked : draft, path);
+      await moveIntoPlace(artifact.extract ? unpacked : draft, path);
     } catch (cause) {
       throw this.failure(artifact, signal.aborted ? signal.reason : cause);
     } finally {

@@ -1,5 +1,6 @@
-import { chmod, chown, mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { moveIntoPlace } from "../../../files/index";
 
 export interface Entry {
   readonly name: string;
@@ -83,11 +84,12 @@ export class TaskDirectories {
     try {
       for (const { name, content, mode } of entries) {
         // A container that is first started after a power cut must not find empty files.
+        // eslint-disable-next-line no-restricted-syntax -- The whole folder is the draft.
         await writeFile(join(draft, name), content, { flush: true });
         await chmod(join(draft, name), mode);
       }
       await chmod(draft, 0o500);
-      await rename(draft, directory);
+      await moveIntoPlace(draft, directory);
     } catch (error) {
       await rm(draft, { recursive: true, force: true });
       if (!isThere(error)) throw error;

@@ -12,4 +12,7 @@ bytes=$(wc -c < "$3") && bytes=$((bytes))
 [ "$bytes" -eq "$4" ] || { echo "only $bytes of $4 bytes arrived" >&2; exit 1; }
 chmod "$2" "$3" || exit 1
 sync "$3" 2> /dev/null || sync
-mv -f "$3" "$1" && trap - EXIT
+mv -f "$3" "$1" || exit 1
+trap - EXIT
+# The new name is durable only when its folder is.
+sync "${3%/*}/" 2> /dev/null || sync
