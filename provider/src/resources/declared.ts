@@ -64,7 +64,7 @@ export async function refuseTakingOver<View>(
   if (found === undefined) return;
   throw new PluginError(
     `${noun} '${name}' exists already`,
-    `${noun} '${name}' already exists in cluster '${access.cluster}' but is not in this Terraform state. Import it with 'COVEY_ACCESS_KEY=... terraform import ADDRESS ${name}', where ADDRESS is this resource's address; or remove it with ${undo(name)}. If the state was lost, run 'covey recover-state'.`,
+    `${noun} '${name}' already exists in cluster '${access.cluster}' but is not in this Terraform state. Import it with 'COVEY_ACCESS_KEY=... terraform import ADDRESS ${name}', where ADDRESS is this resource's address; or remove it with ${undo(name)}. If the state was lost, or 'covey restore' brought it back, run 'covey recover-state'.`,
     ["name"],
   );
 }

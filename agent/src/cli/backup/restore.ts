@@ -20,6 +20,8 @@ export interface RestoreOptions {
   readonly dryRun?: boolean | undefined;
   readonly resumeJobs?: boolean | undefined;
   readonly startEmpty?: readonly string[] | undefined;
+  /** `covey rebuild` recovers Terraform's state itself. */
+  readonly isRebuild?: true;
 }
 
 type Around = Pick<World, "terminal" | "screen">;
@@ -77,7 +79,7 @@ class Restoring {
   async run(backup: string, folder?: string): Promise<void> {
     const { client } = this;
     const { terminal } = this.world;
-    const { resumeJobs = false, startEmpty = [], dryRun, yes } = this.options;
+    const { resumeJobs = false, startEmpty = [], dryRun, yes, isRebuild } = this.options;
     const wish = { backup, resumeJobs, startEmpty: [...startEmpty] };
     const plan = await this.ask((call) => client.planRestore(wish, call));
     const pathOf = (digest: string): string => join(folder ?? "", imagePart(digest));
@@ -98,6 +100,7 @@ class Restoring {
     terminal.out(
       "The backup is restored. 'covey status' shows what does not run yet, and 'covey backups' has the state before.\n",
     );
+    if (!isRebuild) terminal.out(showUnmanaged(plan));
     if (paused.length > 0)
       terminal.out("When the data is as it should be, run 'covey restore --resume-jobs'.\n");
   }
@@ -145,6 +148,14 @@ class Restoring {
       tell: (reason) => this.world.terminal.error(`covey: waiting for the cluster: ${reason}\n`),
     });
   }
+}
+
+/** A restore does not touch Terraform's state, so a deploy would refuse to create these again. */
+function showUnmanaged({ changes }: RestorePlanView): string {
+  const added = changes.filter(({ action }) => action === "add");
+  if (added.length === 0) return "";
+  const names = added.map(({ kind, name }) => cell(`${kind} ${name}`)).join(", ");
+  return `Terraform's state may lack what the restore has added: ${names}. If a deploy had removed them, put them back into your program and run 'covey recover-state' before you deploy. Until then no deploy changes or removes them.\n`;
 }
 
 function showPlan({ atMs, changes, warnings }: RestorePlanView, lacksImage: boolean): string {

@@ -27,7 +27,6 @@ import {
 import { type Change, type Resource, Terraform } from "./terraform";
 
 export interface RecoveryOptions extends ProjectOptions, RestoreOptions {
-  readonly isRebuild?: true;
   /** The id of a backup in the program's repository. */
   readonly backup?: string;
 }

@@ -38,7 +38,7 @@ test("a recovery adds all of Covey's missing resources and does nothing else, or
     "delete",
     "delete and create",
   );
-  const types = fc.constantFrom("covey_cluster", "covey_node", "hcloud_server");
+  const types = fc.constantFrom("covey_cluster", "covey_node", "covey_service", "hcloud_server");
   const property = fc.property(
     fc.array(fc.tuple(actions, types, fc.boolean()), { maxLength: 5 }),
     (rows) => {
@@ -60,6 +60,16 @@ test("another provider's resource is left out, and named if Covey's depend on it
   const [server, node] = [change("create", "hcloud_server"), change("create", "covey_node")];
   expect(applied([server, node])).toEqual([node]);
   expect(() => applied([server, node], [server])).toThrow("create hcloud_server.a");
+});
+
+test("a restored service is added while its load balancer differs, unless it depends on a change", () => {
+  const [service, balancer] = [
+    change("create", "covey_service"),
+    change("update", "covey_load_balancer"),
+  ];
+  expect(applied([service, balancer])).toEqual([service]);
+  expect(() => applied([service, balancer], [balancer])).toThrow("update covey_load_balancer.a");
+  expect(() => applied([change("create", "covey_node"), balancer])).toThrow("a state exists");
 });
 
 test("a provider that plans new keys is not applied", () => {

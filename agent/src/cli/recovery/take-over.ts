@@ -22,24 +22,31 @@ export function takeOver(
   isWanted: (resource: Resource) => boolean,
 ): readonly string[] {
   const all = terraform.plan(recovery).filter(changes);
-  const altered = all.filter((one) => isOfCovey(one) && !isNew(one));
-  if (altered.length > 0)
-    throw new UsageError(
-      `a state exists, and the program differs from it, which only a deploy may change. ${moveAside}. It differs in:\n${listed(altered)}`,
-    );
-  const wanted = all.filter(isWanted);
+  const wanted = all.filter((one) => isWanted(one) && isNew(one));
+  // A program that gets restored things back often changes others too, such as its load balancer.
+  const addsWork = wanted.length > 0 && !wanted.some((one) => isCluster(one) || isNode(one));
+  if (!addsWork) refuseAltered(all);
   if (wanted.length === 0) return [];
   if (wanted.some((one) => isCluster(one) && one.values["ca_certificate"] === undefined))
     throw new UsageError(
       "the provider would make a new cluster: it must be of version 0.3.0 or newer, and Terraform must run on this machine",
     );
   const planned = wanted.length < all.length ? terraform.plan(recovery, wanted) : all;
+  refuseAltered(planned.filter(changes));
   const needed = planned.filter((one) => changes(one) && !isWanted(one));
   if (needed.length > 0)
     throw new UsageError(
       `Covey's resources depend on others that it cannot recover. Use 'terraform import' for those that exist and 'terraform apply -target' for the rest, and repeat this command:\n${listed(needed)}`,
     );
   return terraform.apply(recovery);
+}
+
+function refuseAltered(plan: readonly Change[]): void {
+  const altered = plan.filter((one) => isOfCovey(one) && !isNew(one));
+  if (altered.length > 0)
+    throw new UsageError(
+      `a state exists, and the program differs from it, which only a deploy may change. Deploy, and repeat this command if that says that something exists already. ${moveAside}. It differs in:\n${listed(altered)}`,
+    );
 }
 
 /**
