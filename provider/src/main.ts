@@ -29,8 +29,9 @@ import {
   useOwnKey,
   recovering,
   RecoveryFiles,
+  Replacements,
   SshRoutes,
-  StoredHosts,
+  StoredState,
   throughEngine,
   VoterTurns,
 } from "./resources";
@@ -44,18 +45,15 @@ const voterTurns = new VoterTurns();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
-let storedHosts: StoredHosts | undefined;
+let state: StoredState | undefined;
+const storedState = (): StoredState =>
+  (state ??= new StoredState(findState(process.cwd(), setting), setting("TERRAFORM_BINARY_NAME")));
+const replacements = new Replacements((type, id) => storedState().addressOf(type, id));
 const routes = new SshRoutes({
   connections: machines.connections,
   env: process.env,
   recovery,
-  stored: (cluster, mayPull) => {
-    storedHosts ??= new StoredHosts(
-      findState(process.cwd(), setting),
-      setting("TERRAFORM_BINARY_NAME"),
-    );
-    return storedHosts.of(cluster, mayPull);
-  },
+  stored: (cluster, mayPull) => storedState().hostsOf(cluster, mayPull),
 });
 
 export const provider = withProviderData<ProviderData>().provider({
@@ -103,7 +101,7 @@ export const provider = withProviderData<ProviderData>().provider({
     notifyResource,
     frameworkResource,
   ].map((resource) => {
-    const served = recovery ? recovering(resource, recovery) : resource;
+    const served = recovery ? recovering(resource, recovery) : replacements.watching(resource);
     return resource === nodeResource ? routes.watching(served) : served;
   }),
 });

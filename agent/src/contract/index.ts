@@ -45,7 +45,7 @@ export { containerSchema } from "./container";
 export { containerParts, saysNothing } from "../model/definition/field";
 export type { Field, Fields, InputOf, Pattern } from "../model/definition/field";
 export { balancerStatus, plannedWaitMs } from "../model/rollout";
-export { certificateSecrets, serviceInputFields } from "../model/service";
+export { certificateSecrets, endsAtOnce, serviceInputFields } from "../model/service";
 export { askedFields, checkFields } from "../model/task/health";
 export { templateFields } from "../model/task/task";
 export { containerPatterns, stopSignals, ulimitNames } from "../model/task/container";

@@ -171,6 +171,8 @@ export const serviceFields = {
     since: "0.3.0",
     withoutIt: "the node's agent decides whether a new instance gets `HOST`",
   }),
+  /** A deploy has removed the service. It runs until nothing leads to it. */
+  retired: flag({ inPlace: true, internal: true, optional: true, unless: false, since: "0.4.0" }),
   /** Marathon's API made the service. A definition from elsewhere takes it over. */
   marathon: object({
     inPlace: true,
@@ -328,6 +330,15 @@ export type ServiceSpec = StoredOf<typeof serviceFields>;
 export type ServicePort = ServiceSpec["ports"][number];
 export type Constraint = ServiceSpec["constraints"][number];
 export type CertificateTerms = NonNullable<ServiceSpec["certificate"]>;
+
+/** Whether the service has something that a successor with another name could not share with it. */
+export function endsAtOnce(service: {
+  readonly volumes?: readonly unknown[] | null | undefined;
+  readonly exclusive?: boolean | null | undefined;
+  readonly consulToken?: boolean | null | undefined;
+}): boolean {
+  return [service.volumes?.length, service.exclusive, service.consulToken].some(Boolean);
+}
 
 /** The fields as the API takes them, where they differ from the stored ones. */
 export const serviceInputFields = {

@@ -23,6 +23,7 @@ export { serviceResource } from "./service/service";
 export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { SshRoutes } from "./ssh-routes";
-export { StoredHosts } from "./recovery/stored-hosts";
+export { StoredState } from "./recovery/stored-state";
+export { Replacements } from "./replacements/replacements";
 export { reachAgentsBy } from "./way-to-agents";
 export { useOwnKey } from "./cluster-client";

@@ -19,6 +19,7 @@ import {
   volumeResource,
   backupResource,
   Contacts,
+  Replacements,
   VoterTurns,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
@@ -104,6 +105,7 @@ export class Driver {
     over: Partial<ProviderData> = {},
     /** Gets each line of Terraform's log. */
     told: (line: string) => void = () => undefined,
+    replacements?: Replacements,
   ) {
     this.data = providerData(over);
     this.#terraform = new InProcessTerraform(
@@ -124,7 +126,7 @@ export class Driver {
           serviceResource,
           volumeResource,
           backupResource,
-        ],
+        ].map((resource) => replacements?.watching(resource) ?? resource),
       }),
       { log: logTo(told) },
     );
@@ -195,6 +197,11 @@ export class Driver {
       warnings: result.diagnostics.filter(({ severity }) => severity === "warning"),
     };
   }
+}
+
+/** A provider for one whole plan, which pairs what it destroys with what it creates. */
+export function watching(addressOf: ConstructorParameters<typeof Replacements>[0]): Driver {
+  return new Driver("", {}, undefined, new Replacements(addressOf));
 }
 
 function logTo(told: (line: string) => void): PluginLog {

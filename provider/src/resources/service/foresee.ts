@@ -13,6 +13,8 @@ import { serviceInput } from "./service-input";
 /** How long a plan waits for an agent that accepts a connection and then does not answer. */
 const withinMs = 1500;
 
+const withoutPlace = new WeakMap<ProviderData, Set<string>>();
+
 /** The attributes that decide where instances find a place. */
 const footprint = [
   "name",
@@ -51,10 +53,20 @@ export async function warnWhereNoPlace(
     if (!(error instanceof ApiError)) contacts.lost(access);
   });
   if (!view || view.placed >= view.wanted) return;
+  const names = withoutPlace.get(context.providerData) ?? new Set();
+  withoutPlace.set(context.providerData, names.add(view.service));
   context.diagnostics.warn(
     `Service '${view.service}' does not fit into cluster '${access.cluster}' as it is now`,
     `${sentence(view.summary)} Nodes that this apply adds, and what it removes, are not counted in.`,
   );
+}
+
+/** Whether this plan has warned that the service does not fit. */
+export function lacksPlace(
+  { providerData }: DeferrableContext<ProviderData>,
+  { name }: ServicePlan,
+): boolean {
+  return typeof name === "string" && withoutPlace.get(providerData)?.has(name) === true;
 }
 
 function ask(

@@ -1,6 +1,7 @@
 /** Checks of a plan in which one volume takes the place of another. */
 import { isUnknown } from "../../plugin";
 import type { DeferrableContext } from "../../plugin";
+import { isSameCluster } from "../cluster-client";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import type { ServiceModel, ServicePlan } from "../service/schema";
@@ -55,10 +56,11 @@ export function noteDestroyed(context: Context, state: VolumeModel): void {
 
 function checkPairs(context: Context, one: string): void {
   const { declared, destroyed } = plansOf(context);
-  for (const [name, { takes }] of declared) {
+  for (const [name, { plan, takes }] of declared) {
     if (takes === undefined || takes === name || ![name, takes].includes(one)) continue;
     const title = `Volume '${name}' cannot take over '${takes}' yet`;
-    if (declared.has(takes))
+    const namesake = declared.get(takes);
+    if (namesake && mayHaveDataFor(plan, namesake))
       context.diagnostics.error(
         title,
         `The program still declares '${takes}', whose tasks would get an empty volume. Remove it, or remove renamed_from. A later deploy may use the name again.`,
@@ -72,23 +74,37 @@ function checkPairs(context: Context, one: string): void {
   }
 }
 
+/** The keys of new clusters are not known, so they cannot be told apart. But they have no data. */
+function mayHaveDataFor({ cluster }: VolumePlan, { plan, isNew }: Planned): boolean {
+  if (isUnknown(cluster) || isUnknown(plan.cluster)) return !isNew;
+  return isSameCluster(cluster, plan.cluster);
+}
+
 /** Warns if the service gets a volume without data where it had another one. */
-export function warnOfEmptyVolume(
+export function warnOfEmptyVolume(context: Context, plan: ServicePlan, prior?: ServiceModel): void {
+  for (const warning of emptyVolumeWarnings(context, plan, prior))
+    context.diagnostics.warn(...warning);
+}
+
+/** @param prior the same service, or the one whose place it takes */
+export function emptyVolumeWarnings(
   context: Context,
   { name, volumes }: ServicePlan,
   prior: ServiceModel | undefined,
-): void {
-  if (isUnknown(name) || !allKnown(volumes)) return;
+): (readonly [summary: string, detail: string])[] {
+  if (isUnknown(name) || !allKnown(volumes)) return [];
   const kept = (volumes ?? []).map(({ volume }) => volume);
   const lost = (prior?.volumes ?? []).filter(({ volume }) => !kept.includes(volume));
-  for (const { volume, target } of volumes ?? []) {
+  return (volumes ?? []).flatMap(({ volume, target }) => {
     const former = lost.find((one) => one.target === target)?.volume;
-    if (former !== undefined && startsEmpty(plansOf(context).declared.get(volume)))
-      context.diagnostics.warn(
+    if (former === undefined || !startsEmpty(plansOf(context).declared.get(volume))) return [];
+    return [
+      [
         `Service '${name}' gets an empty volume at ${target}`,
-        `It has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
-      );
-  }
+        `Service '${prior?.name}' has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
+      ],
+    ];
+  });
 }
 
 function startsEmpty(planned: Planned | undefined): boolean {

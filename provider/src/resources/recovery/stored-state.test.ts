@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { StoredHosts } from "./stored-hosts";
+import { StoredState } from "./stored-state";
 
 const wanted = { cluster: "prod", ca: "our\nauthority" };
 let folder: string;
@@ -23,25 +23,25 @@ function stateWith(host: string, ca = wanted.ca): string {
 }
 
 test("a local state is read again if Terraform was just writing it", async () => {
-  const stored = new StoredHosts({ folder, file: write("terraform.tfstate", '{"reso') }, undefined);
-  expect(await stored.of(wanted, true)).toEqual([]);
+  const stored = new StoredState({ folder, file: write("terraform.tfstate", '{"reso') }, undefined);
+  expect(await stored.hostsOf(wanted, true)).toEqual([]);
   write("terraform.tfstate", stateWith("own"));
-  expect(await stored.of(wanted, true)).toMatchObject([{ host: "own" }]);
+  expect(await stored.hostsOf(wanted, true)).toMatchObject([{ host: "own" }]);
 });
 
 test("a cluster of another stack is found by its authority", async () => {
   write("terraform.a.tfstate", stateWith("namesake", "other"));
   write("terraform.b.tfstate", stateWith("ours"));
-  const stored = new StoredHosts({ folder, file: write("terraform.c.tfstate", "{}") }, undefined);
-  expect(await stored.of(wanted, true)).toMatchObject([{ host: "ours" }]);
+  const stored = new StoredState({ folder, file: write("terraform.c.tfstate", "{}") }, undefined);
+  expect(await stored.hostsOf(wanted, true)).toMatchObject([{ host: "ours" }]);
 });
 
 test("a remote state is pulled once, and only if it is needed", async () => {
   write("terraform.json", stateWith("remote"));
   const program = write("terraform", '#!/bin/sh\necho "$@" >> "$0.calls"; cat "$0.json"\n');
-  const stored = new StoredHosts({ folder, file: undefined }, program);
-  expect(await stored.of(wanted, false)).toEqual([]);
-  const found = await Promise.all([stored.of(wanted, true), stored.of(wanted, true)]);
+  const stored = new StoredState({ folder, file: undefined }, program);
+  expect(await stored.hostsOf(wanted, false)).toEqual([]);
+  const found = await Promise.all([stored.hostsOf(wanted, true), stored.hostsOf(wanted, true)]);
   expect(found.flat()).toMatchObject([{ host: "remote" }, { host: "remote" }]);
   expect(readFileSync(`${program}.calls`, "utf8")).toBe("state pull\n");
 });

@@ -10,11 +10,17 @@ import { type StatePlace, textOf } from "./state-files";
 const pullMs = 30_000;
 const stateBytesMax = 256 * 1024 * 1024;
 
-/**
- * Reads a cluster's SSH hosts from Terraform's state, as the command line does. An apply that
- * changes only a service shows the provider no node.
- */
-export class StoredHosts {
+interface State {
+  readonly resources?: readonly {
+    readonly module?: string;
+    readonly type: string;
+    readonly name: string;
+    readonly instances: readonly { readonly attributes?: { readonly id?: unknown } }[];
+  }[];
+}
+
+/** Reads from Terraform's state what Terraform does not tell a provider. */
+export class StoredState {
   readonly #found = new Map<string, readonly SshHost[]>();
   #pulled: Promise<object | undefined> | undefined;
 
@@ -24,7 +30,8 @@ export class StoredHosts {
     private readonly program: string | undefined,
   ) {}
 
-  async of({ cluster, ca }: WantedCluster, mayPull: boolean): Promise<readonly SshHost[]> {
+  /** A cluster's SSH hosts. An apply that changes only a service shows the provider no node. */
+  async hostsOf({ cluster, ca }: WantedCluster, mayPull: boolean): Promise<readonly SshHost[]> {
     const known = this.#found.get(ca);
     if (known) return known;
     const state = await this.#own(mayPull);
@@ -32,6 +39,15 @@ export class StoredHosts {
     const hosts = own.length > 0 ? own : hostsInState(await this.#neighbour(ca), cluster);
     if (state) this.#found.set(ca, hosts);
     return hosts;
+  }
+
+  /** The address of the resource with this `id`. undefined: the state cannot be read. */
+  async addressOf(type: string, id: unknown): Promise<string | undefined> {
+    const { resources = [] } = ((await this.#own(true)) ?? {}) as State;
+    const found = resources.find(
+      (one) => one.type === type && one.instances.some(({ attributes }) => attributes?.id === id),
+    );
+    return found && [found.module ?? [], type, found.name].flat().join(".");
   }
 
   async #own(mayPull: boolean): Promise<object | undefined> {

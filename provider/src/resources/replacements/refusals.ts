@@ -1,0 +1,73 @@
+/** Terraform runs a destroy and an unrelated create side by side, so these pairs would collide. */
+import { PluginError } from "../../plugin";
+import { isOfOtherCluster } from "../node/refuse-move";
+import type { NodeModel } from "../node/schema/schema";
+import { isInSameCluster, type Planned } from "./planned";
+
+export type AddressOf = (type: string, id: unknown) => Promise<string | undefined>;
+
+export function refusalOf(
+  former: Planned,
+  next: Planned,
+  addressOf: AddressOf,
+): Promise<PluginError> | undefined {
+  if (isSameThing(former, next)) return destroysAndCreates(former, next, addressOf);
+  return isSameMachine(former, next) ? Promise.resolve(reinstalls(former, next)) : undefined;
+}
+
+/** A load balancer is a service of its cluster, so the two share their names. */
+const kindOf = ({ type }: Planned): string => type.replace("load_balancer", "service");
+
+function isSameThing(former: Planned, next: Planned): boolean {
+  if (former.name !== next.name || kindOf(former) !== kindOf(next)) return false;
+  if (former.type === "covey_cluster") return true;
+  if (former.type !== "covey_node") return isInSameCluster(former, next);
+  const { cluster } = next.model;
+  return typeof cluster === "string" && !isOfOtherCluster(cluster, former.model as NodeModel);
+}
+
+async function destroysAndCreates(
+  former: Planned,
+  next: Planned,
+  addressOf: AddressOf,
+): Promise<PluginError> {
+  const summary = `This plan would destroy and create ${former.title}`;
+  if (former.type !== next.type || former.isRenamed)
+    return new PluginError(
+      summary,
+      `Another resource takes its name as ${next.title}, and Terraform may create that one first. Free the name in one deploy, and use it in the next.`,
+    );
+  const address = (await addressOf(former.type, former.model["id"])) ?? "FORMER_ADDRESS";
+  const path = clusterPathIn(address, former);
+  const line =
+    path === undefined
+      ? `call this on its construct:\n\n  .resource.moveFromId("${address}")`
+      : `give the cluster the ids that led from the stack to it at the last deploy:\n\n  movedFrom: "${path}",`;
+  return new PluginError(
+    summary,
+    `It has another address than in the state, as after a move of its construct. Nothing was changed. To keep it, ${line}\n\nIn HCL, add a 'moved' block with from = ${address}. To replace it on purpose, destroy it first.`,
+  );
+}
+
+/** The constructs' addresses are the path's ids, joined by `_`, and a hash. */
+function clusterPathIn(address: string, { type, name = "" }: Planned): string | undefined {
+  const path = /^\w+\.(.+)_resource_[0-9A-F]{8}$/.exec(address)?.[1]?.split("_") ?? [];
+  if (type !== "covey_cluster" && path.pop()?.endsWith(name) !== true) return undefined;
+  return path.length > 0 ? path.join("/") : undefined;
+}
+
+function isSameMachine(former: Planned, next: Planned): boolean {
+  if (former.type !== "covey_node" || next.type !== "covey_node" || former.isRenamed) return false;
+  const [old, made] = [former.model as NodeModel, next.model as NodeModel];
+  const isSameHost = old.ssh?.host === made.ssh?.host && old.docker?.host === made.docker?.host;
+  return old.status === "alive" && old.address === made.address && isSameHost;
+}
+
+function reinstalls(former: Planned, next: Planned): PluginError {
+  const { id, address } = former.model as NodeModel;
+  const [cluster] = (id ?? "").split("/");
+  return new PluginError(
+    `This plan would destroy and create a node at ${address}`,
+    `It removes ${former.title} of cluster '${cluster}' and installs ${next.title} there at the same time. Nothing was changed. Keep the former names: a cluster's name is its construct's id, unless it has name: "${cluster}". Or remove the node in one deploy, and add the new one in the next.`,
+  );
+}
