@@ -154,7 +154,7 @@ test("a wait tells what the service waits for, and so does the error at its dead
     why: () => Promise.resolve({ summary, refusals: [], failures: [] }),
   });
   const tell = (said: string): void => void told.push(said);
-  await expect(awaitService(client, starting, deadline, tell)).rejects.toMatchObject({
+  await expect(awaitService(client, starting, deadline, { tell })).rejects.toMatchObject({
     detail: expect.stringContaining(`Last seen: ${summary}`) as string,
   });
   expect(told).toEqual([summary]);

@@ -19,6 +19,8 @@ const failuresMax = 3;
  * nodes may still be joining.
  */
 const unplaceableMs = 15_000;
+/** Other instances may be ending, so retired services are stopped only after this time. */
+const makeRoomMs = 6000;
 /**
  * Without a check an instance is healthy as soon as it runs, even if it ends a moment later because
  * its program finds no configuration. So it must run for this long.
@@ -30,6 +32,12 @@ const refusalsShown = 20;
 /** The longest wait for the log that an error quotes. */
 const logWithinMs = 5000;
 
+interface Helps {
+  readonly tell?: (waitsFor: string) => void;
+  /** Resolves to whether it has freed room for the service. */
+  readonly makeRoom?: () => Promise<boolean>;
+}
+
 /**
  * Waits until all instances of this version run and are healthy, or until a person must act
  * (`leftToDo`). Throws PluginError with the reason if they cannot run.
@@ -38,14 +46,14 @@ export async function awaitService(
   client: CoveyClient,
   put: ServiceView,
   deadline: Deadline,
-  tell?: (waitsFor: string) => void,
+  { tell, makeRoom }: Helps = {},
 ): Promise<ServiceView> {
-  const since = new StageClock();
+  const since = new StageClock(makeRoom);
   const progress = new Progress(client, put.spec.name, tell);
   let view = put;
   for (;;) {
     const stage = stageOf(view);
-    const forMs = since.at(stage);
+    const forMs = await since.at(stage);
     if (stage === "running" && (view === put || isSteady(view, forMs))) return view;
     if (stage === "promotion" || (stage === "certificate" && forMs >= certificateMs)) return view;
     const hopeless = whyHopeless(view, stage, forMs);
@@ -104,15 +112,22 @@ function whyHopeless(view: ServiceView, stage: Stage, forMs: number): string | u
     : undefined;
 }
 
-/** How long a service has been in its stage without a break. */
+/** How long a service has been in its stage without a break. Room that is made for it is one. */
 class StageClock {
   #stage: Stage | undefined;
   #sinceMs = 0;
+  #triedMs = 0;
 
-  at(stage: Stage): number {
+  constructor(private readonly makeRoom: Helps["makeRoom"]) {}
+
+  async at(stage: Stage): Promise<number> {
     const nowMs = performance.now();
-    if (stage !== this.#stage) this.#sinceMs = nowMs;
+    if (stage !== this.#stage) this.#sinceMs = this.#triedMs = nowMs;
     this.#stage = stage;
+    if (stage === "unplaceable" && nowMs - this.#triedMs >= makeRoomMs) {
+      this.#triedMs = nowMs;
+      if (await this.makeRoom?.()) this.#sinceMs = nowMs;
+    }
     return nowMs - this.#sinceMs;
   }
 }

@@ -57,7 +57,7 @@ export function settleService(
     const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.scale?.wish ?? put.spec.instances);
     const tell = progressOf({ log }, `service '${name}' waits:`);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
-      awaitService(client, put, deadline.extendedBy(waitMs), tell),
+      awaitService(client, put, deadline.extendedBy(waitMs), { tell }),
     );
     const warning = leftToDo(view);
     if (warning) diagnostics.warn(...warning);
