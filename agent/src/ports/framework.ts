@@ -175,8 +175,8 @@ export interface FrameworkHost {
   readonly pool?: {
     /** Whether room is held for the want, or could be made. */
     isRoomComing(want: RoomWant): boolean;
-    /** As `supply`, with the resources of all tasks that would yield. */
-    firmSupply(): Supply;
+    /** As `supply`, with the resources of all tasks that would give way to the workload. */
+    declaredSupply(workload: string): Supply;
   };
   /** The version of each agent, by node; absent: it cannot be known here. */
   agents?(): ReadonlyMap<string, string>;

@@ -130,7 +130,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   }
 
   readonly pool: PoolMember = {
-    wants: (hasYielding) => this.scheduler.roomWants(hasYielding, instantOf(this.host.clock)),
+    wants: (mayPreempt) => this.scheduler.roomWants(mayPreempt, instantOf(this.host.clock)),
   };
 
   disowns({ labels }: TaskSpec): boolean {

@@ -1,4 +1,4 @@
-import type { RoomWant } from "../../model/sharing/room-want";
+import type { RoomWant, Tier } from "../../model/sharing/room-want";
 import type { Instant } from "../../ports/framework";
 import { rankerOf, resourcesOf } from "../kit/room-want";
 import { seekingParts } from "./advance";
@@ -8,8 +8,8 @@ import type { Run } from "./run";
 import type { JobsState } from "./state";
 
 /** As `PoolMember.wants`. */
-export function roomWants(state: JobsState, hasYielding: boolean, at: Instant): RoomWant[] {
-  const asking = hasYielding ? state.seeking : state.yielding;
+export function roomWants(state: JobsState, mayPreempt: readonly Tier[], at: Instant): RoomWant[] {
+  const asking = mayPreempt.includes("declared") ? state.seeking : state.yielding;
   return longestWaiting(state, asking).flatMap((job) =>
     job.record.open.flatMap((run) =>
       job.unplaced || specOf(job, run)?.yields ? wantsOf(state, job, run, at) : [],
@@ -30,7 +30,7 @@ function wantsOf(state: JobsState, job: JobState, run: Run, at: Instant): RoomWa
       part: differ ? `${run.id}.${part.key}` : run.id,
       need: resourcesOf(placing.spec, state.nodes.facts),
       count: differ ? 1 : parts.length,
-      yields: placing.spec.yields === true,
+      tier: placing.spec.yields ? "yielding" : "declared",
       ranker: (planned) => rankerOf(state.nodes, planned, placing.termsFor),
     } satisfies RoomWant;
   });

@@ -25,7 +25,7 @@ import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
 import { Outbox } from "./outbox";
 import { roomWants } from "./room-wants";
-import type { RoomWant } from "../../model/sharing/room-want";
+import type { RoomWant, Tier } from "../../model/sharing/room-want";
 import { beginFollowing } from "./rounds";
 import { type Run, viewRun } from "./run";
 import { JobsState } from "./state";
@@ -159,8 +159,8 @@ export class JobsScheduler {
   }
 
   /** As `PoolMember.wants`. */
-  roomWants(hasYielding: boolean, at: Instant): RoomWant[] {
-    return roomWants(this.state, hasYielding, at);
+  roomWants(mayPreempt: readonly Tier[], at: Instant): RoomWant[] {
+    return roomWants(this.state, mayPreempt, at);
   }
 
   /** Whether some record differs from the store and is not being written. */

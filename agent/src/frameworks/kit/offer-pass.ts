@@ -6,7 +6,8 @@ import {
   joinPortions,
   subtractPortions,
 } from "../../model/sharing/portion";
-import { addResources } from "../../model/sharing/resources";
+import { addResources, subtractResources } from "../../model/sharing/resources";
+import type { KeptRoom } from "../../model/sharing/room-want";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { TaskSpec } from "../../model/task/task";
 import { taskResources } from "../../model/task/task";
@@ -38,6 +39,7 @@ export class OfferPass {
   readonly rooms: readonly OfferedRoom[];
   /** Offers of nodes that leave for good. */
   readonly leaving: readonly Offer[];
+  private byNode: ReadonlyMap<string, OfferedRoom> | undefined;
 
   constructor(
     offers: readonly Offer[],
@@ -48,6 +50,30 @@ export class OfferPass {
     const staying = offers.filter(({ unavailability }) => !isForGood(unavailability));
     for (const { node } of staying) nodes.offered(node);
     this.rooms = roomsOf(staying, nodes, random);
+    const keeping = new Map(staying.filter(({ kept }) => kept).map((one) => [one.node, one]));
+    const ofOthers = [...keeping.values()].flatMap(({ kept = [] }) => kept);
+    this.withhold(ofOthers.filter(({ tier }) => tier === "declared"));
+  }
+
+  /** Leaves these kept rooms out of what is free, until the returned function is called. */
+  withhold(kept: readonly KeptRoom[]): () => void {
+    const undos = kept.flatMap(({ workload, node, amounts, stopping }) => {
+      this.byNode ??= new Map(this.rooms.map((room) => [room.node, room]));
+      const room = this.byNode.get(node);
+      if (!room || stopping) return [];
+      const { free, keptFor } = room;
+      const taken = {
+        ...amounts,
+        cpus: Math.min(amounts.cpus, free.cpus),
+        memMiB: Math.min(amounts.memMiB, free.memMiB),
+        gpus: Math.min(amounts.gpus, free.gpus),
+      };
+      [room.free, room.keptFor] = [subtractResources(free, taken), workload];
+      return () => ([room.free, room.keptFor] = [addResources(room.free, taken), keptFor]);
+    });
+    return () => {
+      for (const undo of undos.toReversed()) undo();
+    };
   }
 
   /**

@@ -38,6 +38,8 @@ export interface Room extends Candidate, Rank {
   nextPort: number;
   /** The tasks that were put here and are not launched yet. */
   readonly tasks?: readonly TaskSpec[];
+  /** A service whose kept room is missing from `free`. */
+  keptFor?: string | undefined;
 }
 
 type Left = { -readonly [Kind in keyof Resources]: Resources[Kind] };
@@ -202,7 +204,7 @@ export class Placing<R extends Room> {
       return refused({
         node,
         rule: "resources",
-        message: shortage,
+        message: shortage + keptWords(room),
         lacks: lackedAmount(free, this.amounts),
         needed: this.needed,
         // A copy, because the room changes in place.
@@ -219,6 +221,10 @@ export class Placing<R extends Room> {
     if (choice.kind === "refused") return refused({ node, rule: "port", message: choice.message });
     return { kind: "fits", ports: choice.ports, nextPort: choice.nextPort };
   }
+}
+
+function keptWords({ keptFor }: Room): string {
+  return keptFor === undefined ? "" : `, beside the room that is kept for '${keptFor}'`;
 }
 
 function refused(why: Refusal): Verdict {

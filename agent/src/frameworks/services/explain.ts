@@ -80,7 +80,7 @@ export function viewService(input: ViewInput): ServiceView {
   };
 }
 
-/** undefined: a service that has its `min` also has room for the firm instances that its load needs. */
+/** undefined: a service that has its `min` also has room for the extra instances that its load needs. */
 function shortSentence(input: ViewInput, phase: ServicePhase): string | undefined {
   return phase === "running" && lacksRoom(input.service)
     ? explainNoPlace(input).problem
@@ -318,7 +318,8 @@ function summaryOfCount(input: ViewInput, view: ServiceView, wanted: number): st
 
 function missingWords({ service, counts }: ViewInput, { scale }: ServiceView): string {
   if (scale?.short !== undefined) return `and ${scale.short}`;
-  if (service.awaitsRoom) return "and yielding tasks are making room for the others";
+  if (service.awaitsRoom)
+    return "and tasks that yield or are above a min are stopping to make room for the others";
   const isWaiting = service.spec.yields === true && counts.good === counts.goodReady;
   return isWaiting ? "the others wait for idle room" : "the others are starting";
 }

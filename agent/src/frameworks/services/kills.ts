@@ -182,6 +182,7 @@ export function kill(
   reason: string,
   at: Instant,
 ): SchedulerCall {
+  state.keptRooms.noteKill(instance);
   state.alter(instance, (one) => {
     one.killAskedMs = at.nowMs;
   });

@@ -1,4 +1,6 @@
+import { leastOf } from "../../model/scale";
 import type { Offer } from "../../model/sharing/offer";
+import { isKeptFrom, type Tier } from "../../model/sharing/room-want";
 import type { Refusal, SchedulerCall } from "../../model/sharing/scheduler";
 import { taskResources, type TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
@@ -29,30 +31,77 @@ export function useOffers(
       { pass, wanted: Math.min(1, state.launchable(holder, at)), isHeld: true },
       at,
     );
-  for (const service of heldFor === undefined ? seekers(state, at) : []) {
-    for (const { node } of pass.leaving) service.refusals.set(node, leavingRefusal(node));
-    const target = rebalancer.targetOf(service.spec.name);
-    if (target === undefined) {
-      launchService(
-        state,
-        service,
-        { pass, wanted: state.firmLaunchable(service, at), isHeld: false },
-        at,
-      );
-      continue;
-    }
-    const rooms = pass.rooms.filter(({ node }) => node === target);
-    if (rooms.length === 0 || state.launchable(service, at) === 0) continue;
-    const placing = new Placing(state.placingTerms(service, rooms, at));
-    rebalancer.noteOffer(launcherOf(state, service, pass, at)(placing) === undefined);
-  }
+  if (heldFor === undefined) launchByTier(state, pass, rebalancer, at);
   return pass.calls();
 }
 
-/** Services that may want to launch instances, by name. */
+/** All declared instances come before any above a `min`, and none takes room that is kept for another. */
+function launchByTier(
+  state: SchedulerState,
+  pass: OfferPass,
+  rebalancer: Rebalancer,
+  at: Instant,
+): void {
+  let kept = state.keptRooms.all(at.nowMs);
+  const besideKept = ({ spec: { name } }: ServiceState, tier: Tier, launch: () => void): void => {
+    const ofOthers = kept.filter(({ workload }) => workload !== name);
+    const release = pass.withhold(ofOthers.filter((one) => isKeptFrom(one, tier)));
+    launch();
+    release();
+    kept = [...ofOthers, ...state.keptRooms.of(name, at.nowMs)];
+  };
+  const growing: ServiceState[] = [];
+  for (const service of seekers(state, at)) {
+    const { name, scale, yields } = service.spec;
+    for (const { node } of pass.leaving) service.refusals.set(node, leavingRefusal(node));
+    const target = rebalancer.targetOf(name);
+    const wanted = state.declaredLaunchable(service, at);
+    const grows = scale !== undefined && !yields;
+    besideKept(service, "declared", () => {
+      if (target !== undefined) launchMoved(state, service, { pass, target, rebalancer }, at);
+      else if (wanted > 0 || !grows)
+        launchService(state, service, { pass, wanted, isHeld: false }, at);
+    });
+    const after = state.services.get(name) ?? service;
+    if (grows && target === undefined && state.declaredLaunchable(after, at) === 0)
+      growing.push(after);
+  }
+  for (const service of fewestExtrasFirst(state, growing)) {
+    const wanted = state.launchable(service, at);
+    besideKept(service, "extra", () =>
+      launchService(state, service, { pass, wanted, isHeld: false }, at),
+    );
+  }
+  // The pass remembers what is left, and an update must not count on kept room.
+  pass.withhold(kept);
+}
+
+/** Services that may want to launch instances. Volumes tie an instance to a node, so it chooses first. */
 function seekers(state: SchedulerState, at: Instant): ServiceState[] {
   const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs)]);
-  return [...names].sort().flatMap((name) => state.services.get(name) ?? []);
+  const isFree = ({ spec }: ServiceState): number => Number(spec.volumes === undefined);
+  return [...names]
+    .sort()
+    .flatMap((name) => state.services.get(name) ?? [])
+    .sort((a, b) => isFree(a) - isFree(b));
+}
+
+function fewestExtrasFirst(state: SchedulerState, growing: ServiceState[]): ServiceState[] {
+  const extras = ({ spec }: ServiceState): number => state.counts(spec.name).alive - leastOf(spec);
+  return growing.sort((a, b) => extras(a) - extras(b));
+}
+
+/** Launches the successor of an instance that moves to an emptier node. */
+function launchMoved(
+  state: SchedulerState,
+  service: ServiceState,
+  { pass, target, rebalancer }: { pass: OfferPass; target: string; rebalancer: Rebalancer },
+  at: Instant,
+): void {
+  const rooms = pass.rooms.filter(({ node }) => node === target);
+  if (rooms.length === 0 || state.launchable(service, at) === 0) return;
+  const placing = new Placing(state.placingTerms(service, rooms, at));
+  rebalancer.noteOffer(launcherOf(state, service, pass, at)(placing) === undefined);
 }
 
 /** Launches the next instance. undefined: it is launched; else why no node takes it. */
@@ -77,7 +126,9 @@ function launcherOf(
     const spec = pass.launch(room, whole);
     placing.fill(taskResources(spec));
     room.nextPort = nextPort;
-    state.add(launched(spec, room.node, at.nowMs));
+    const instance = launched(spec, room.node, at.nowMs);
+    state.add(instance);
+    state.keptRooms.noteLaunch(instance);
     return undefined;
   };
 }

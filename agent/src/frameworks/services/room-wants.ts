@@ -1,4 +1,4 @@
-import type { RoomWant } from "../../model/sharing/room-want";
+import type { Extras, RoomWant } from "../../model/sharing/room-want";
 import type { Instant } from "../../ports/framework";
 import type { Room } from "../kit/placement";
 import { rankerOf, resourcesOf } from "../kit/room-want";
@@ -6,17 +6,25 @@ import { memberTerms } from "./launch";
 import type { SchedulerState } from "./scheduler-state";
 import type { ServiceState } from "./service-state";
 
-/** The room that the service needs from the pool: for firm instances without a place, or else for yielding ones. */
+/** The services that run more instances than their `min`. A definition that cannot be read may want them all. */
+export function extrasOf(state: SchedulerState): Extras[] {
+  return [...state.scaling].flatMap((workload) => {
+    const { spec, unread } = state.services.get(workload) ?? {};
+    const { alive, instances } = state.counts(workload);
+    const floor = spec?.scale?.min ?? Infinity;
+    return alive > floor && !unread ? { workload, floor, tasks: () => instances.values() } : [];
+  });
+}
+
+/** The room that the service needs from the pool: for its declared instances, or else for those above `min`. */
 export function wantsOf(state: SchedulerState, service: ServiceState, at: Instant): RoomWant[] {
   const { spec, unplaced } = service;
-  const firm = state.firmLaunchable(service, at);
-  const count = firm > 0 ? firm : state.launchable(service, at);
-  if (count === 0 || (firm > 0 && !unplaced)) return [];
-  const want = {
-    workload: spec.name,
-    need: resourcesOf(spec, state.nodes.facts),
-    yields: firm === 0,
-  };
+  const declared = state.declaredLaunchable(service, at);
+  const count = declared > 0 ? declared : state.launchable(service, at);
+  const aboveMin = spec.yields ? "yielding" : "extra";
+  const tier = declared > 0 ? "declared" : aboveMin;
+  if (count === 0 || (tier !== "yielding" && !unplaced)) return [];
+  const want = { workload: spec.name, need: resourcesOf(spec, state.nodes.facts), tier } as const;
   const members = state.membersPlan(service, at.nowMs)?.launch;
   if (members)
     return [...members].map(([member, need]) => ({

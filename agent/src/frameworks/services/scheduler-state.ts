@@ -1,4 +1,3 @@
-import { leastOf } from "../../model/scale";
 import type { Random } from "../../ports/random";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec } from "../../model/task/task";
@@ -13,6 +12,7 @@ import { noFacts, selfTestPenalty, type NodeFacts } from "../kit/node-facts";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
 import type { Volumes } from "../kit/volume-places";
+import { KeptRooms } from "./kept-rooms";
 import { stillValid, type Stops } from "./leaving";
 import { type MembersPlan, planMembers } from "./members";
 import { crowdNear } from "./near";
@@ -47,6 +47,7 @@ export type StepOf = (spec: ServiceSpec, version: string, at: Instant) => StepSt
 export class SchedulerState {
   readonly services = new Map<string, ServiceState>();
   readonly nodes: KnownNodes;
+  readonly keptRooms: KeptRooms;
   readonly agenda = new Agenda();
   /** Services that want to launch instances. */
   readonly seeking = new Set<string>();
@@ -73,6 +74,7 @@ export class SchedulerState {
     facts: NodeFacts = noFacts,
   ) {
     this.nodes = new KnownNodes(facts, (node, change) => this.recount(node, change));
+    this.keptRooms = new KeptRooms(this.services, (name) => this.counts(name), this.nodes);
   }
 
   instance(task: TaskSpec): Instance | undefined {
@@ -93,8 +95,9 @@ export class SchedulerState {
     this.agenda.touch(service);
   }
 
-  remove(instance: Instance): void {
+  remove(instance: Instance, { nowMs }: Instant): void {
     const { service, node } = instance;
+    this.keptRooms.noteEnd(instance, nowMs);
     this.counts(service).remove(instance);
     // The resources that the instance frees may be enough for the next one.
     if (this.everywhere.has(service) && this.services.get(service)?.refusals.delete(node))
@@ -230,13 +233,11 @@ export class SchedulerState {
     return this.everywherePlan(service, at.nowMs)?.launchOn.size ?? this.plan(service, at).launch;
   }
 
-  /** How many of those are firm, and so take ordinary offers. The others wait for idle room. */
-  firmLaunchable(service: ServiceState, at: Instant): number {
-    const { spec } = service;
+  /** How many of those are declared: all, or those that bring a service that scales to its `min`. */
+  declaredLaunchable(service: ServiceState, at: Instant): number {
+    const { name, scale } = service.spec;
     const all = this.launchable(service, at);
-    return spec.yields
-      ? Math.min(all, Math.max(0, leastOf(spec) - this.counts(spec.name).good))
-      : all;
+    return scale ? Math.min(all, Math.max(0, scale.min - this.counts(name).good)) : all;
   }
 
   /** Whether the job or the services that come before this version have yet to succeed. */
@@ -326,11 +327,13 @@ export class SchedulerState {
       service.progress = { ready, waits, atMs: nowMs };
   }
 
-  /** Notes how many instances the service seeks a place for. */
+  /** Notes how many instances the service seeks an offer for. Those that yield wait for idle room. */
   seek(name: string, at: Instant): void {
     const service = this.services.get(name);
     if (!service) return;
-    const sought = this.firmLaunchable(service, at);
+    const sought = service.spec.yields
+      ? this.declaredLaunchable(service, at)
+      : this.launchable(service, at);
     if (sought > 0) {
       this.seeking.add(name);
       if (sought !== service.sought) this.change(name, { sought });

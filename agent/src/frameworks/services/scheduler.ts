@@ -26,9 +26,9 @@ import { changeSpec, isWhole, newService, recordFailure, type ServiceState } fro
 import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
 import { isReached, type Rollout, rolloutOf } from "./rollout";
-import { wantsOf } from "./room-wants";
+import { extrasOf, wantsOf } from "./room-wants";
 import type { Reading } from "./scale/scaler";
-import type { RoomWant } from "../../model/sharing/room-want";
+import type { Extras, KeptRoom, RoomWant, Tier } from "../../model/sharing/room-want";
 import { judge, type Verdict } from "./verdict";
 import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
 import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./version";
@@ -59,6 +59,7 @@ export interface VersionsKnown {
 export interface RoomsKnown {
   readonly facts?: NodeFacts | undefined;
   readonly supply: () => Supply;
+  readonly declaredSupply?: (service: string) => Supply | undefined;
   readonly isVouchedFor?: IsVouchedFor | undefined;
   readonly isRoomComing: (want: RoomWant) => boolean;
 }
@@ -184,15 +185,27 @@ export class ServicesScheduler {
   }
 
   /** As `PoolMember.wants`. An instance that only moves to an emptier node takes room from nobody. */
-  roomWants(hasYielding: boolean, at: Instant): RoomWant[] {
+  roomWants(mayPreempt: readonly Tier[], at: Instant): RoomWant[] {
     const { state } = this;
-    const names = hasYielding ? new Set([...state.seeking, ...state.yielding]) : state.yielding;
+    const names =
+      mayPreempt.length > 0 ? new Set([...state.seeking, ...state.yielding]) : state.yielding;
     return [...names].flatMap((name) => {
       const service = state.services.get(name);
       return service && this.rebalancer.targetOf(name) === undefined
-        ? wantsOf(state, service, at)
+        ? wantsOf(state, service, at).filter(
+            ({ tier }) => tier === "yielding" || mayPreempt.includes(tier),
+          )
         : [];
     });
+  }
+
+  /** As `PoolMember.extras`. */
+  extras(): Extras[] {
+    return this.wanted === "certain" ? extrasOf(this.state) : [];
+  }
+
+  keptRooms(nowMs: number): KeptRoom[] {
+    return this.state.keptRooms.all(nowMs);
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
@@ -408,7 +421,7 @@ export class ServicesScheduler {
     const calls: SchedulerCall[] = uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
     if (known && status.reason === "taken-back") noteTakenBack(state, known, at);
     if (isTerminal(status.state)) {
-      if (known) state.remove(known);
+      if (known) state.remove(known, at);
       const service = known && state.services.get(known.service);
       if (service && isFailure(known, status))
         state.change(known.service, recordFailure(service, known, status, at.nowMs));
@@ -439,6 +452,7 @@ export class ServicesScheduler {
     for (const name of state.agenda.take(at.nowMs)) {
       const before = state.services.get(name)?.sought ?? 0;
       this.decideOn(name, at, calls);
+      state.keptRooms.trim(name, at.nowMs);
       this.noteReached(name);
       seeksMore ||= (state.services.get(name)?.sought ?? 0) > before;
       state.schedule(name, at, this.judge(name, at));
@@ -512,12 +526,22 @@ export class ServicesScheduler {
     state.forgive(service, at);
     state.takeStep(name, at);
     const isHeld = state.isFrozen(service) || state.awaitsStep(state.services.get(name) ?? service);
-    const stays = this.rooms && whyStays(state, service, this.rooms.supply);
+    const stays = this.whyStays(service);
     if (stays !== service.stays) state.change(name, { stays });
     const mayStop = mayKill && !isHeld && stays === undefined;
     if (mayStop) calls.push(...killSurplus(state, this.withRoomComing(service, at), at));
     state.noteStops(service, mayStop, at);
     state.seek(name, at);
+  }
+
+  private whyStays(service: ServiceState): string | undefined {
+    const { state, rooms } = this;
+    if (!rooms) return undefined;
+    return whyStays(
+      state,
+      service,
+      () => rooms.declaredSupply?.(service.spec.name) ?? rooms.supply(),
+    );
   }
 
   private withKept(name: string): ServiceState | undefined {

@@ -112,6 +112,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         facts: world.facts,
         isVouchedFor: world.askSelfTest && this.vouchers(world.askSelfTest).isVouchedFor,
         supply: () => host.supply(),
+        declaredSupply: (name) => host.pool?.declaredSupply(name),
         isRoomComing: (want) => host.pool?.isRoomComing(want) ?? false,
       },
     );
@@ -152,7 +153,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   readonly pool: PoolMember = {
-    wants: (hasYielding) => this.scheduler.roomWants(hasYielding, instantOf(this.host.clock)),
+    wants: (mayPreempt) => this.scheduler.roomWants(mayPreempt, instantOf(this.host.clock)),
+    extras: () => this.scheduler.extras(),
+    keptRooms: () => this.scheduler.keptRooms(this.host.clock.nowMs()),
     isIdle: (name, taskId) => this.scheduler.instance(name, taskId)?.isIdle === true,
   };
 
@@ -497,7 +500,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.refuseUnread();
     const stored = this.host.desired().services[spec.name];
     const equipped = this.world.certificates?.equipNow(spec) ?? spec;
-    const supply = this.host.pool?.firmSupply() ?? this.host.supply();
+    const supply = this.host.pool?.declaredSupply(spec.name) ?? this.host.supply();
     return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), supply);
   }
 

@@ -18,9 +18,8 @@ import { loseOverdue } from "./nodes";
 import { answerInverseOffers, setMaintenance } from "./maintenance";
 import * as nodes from "./nodes";
 import * as offers from "./offers";
-import { firmSupply, isRoomComing, sharePool } from "./pool/pool";
-import type { Hold } from "./pool/holds";
-import type { PoolMembers } from "./pool/survey";
+import { declaredSupply, isRoomComing, sharePool } from "./pool/pool";
+import type { Hold, PoolMembers } from "./pool/holds";
 import type { RoomWant } from "../../model/sharing/room-want";
 import * as recovery from "./recovery";
 import { reconcile, reconcileOperations } from "./reconciliation";
@@ -63,7 +62,8 @@ export class Kernel {
   offer(at: Instant, members: PoolMembers = noMembers): KernelEffect[] {
     const { state } = this;
     state.at = at;
-    if (offers.canOffer(state)) sharePool(state, members, () => offers.makeOffers(state));
+    state.pool.members = members;
+    if (offers.canOffer(state)) sharePool(state, () => offers.makeOffers(state));
     return state.takeEffects();
   }
 
@@ -73,10 +73,10 @@ export class Kernel {
     return isRoomComing(this.state, { ...want, framework });
   }
 
-  /** As `supply`, with the resources of all tasks that would yield. */
-  firmSupply(framework: string, at: Instant): Supply {
+  /** As `supply`, with the resources of all tasks that would give way to the workload. */
+  declaredSupply(framework: string, workload: string, at: Instant): Supply {
     this.state.at = at;
-    return firmSupply(this.state, framework);
+    return declaredSupply(this.state, { framework, workload });
   }
 
   /** When the next `tick` is due, on the monotonic clock. */

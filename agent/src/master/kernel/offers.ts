@@ -217,12 +217,21 @@ export function makeOffer(
     attributes: node?.info?.attributes ?? {},
     unavailability: node?.unavailability,
     heldFor,
+    kept: heldFor === undefined ? keptByOthers(state, grant) : undefined,
   };
   const held = { offer, untilMs: state.at.nowMs + offerTimeoutMs };
   state.offers.set(offer.id, held);
   node?.offers.set(offer.id, held);
   state.frameworks.get(framework)?.offers.add(offer.id);
   return offer;
+}
+
+function keptByOthers(
+  { pool, frameworks }: KernelState,
+  { framework, node }: Pick<Grant, "framework" | "node">,
+): Offer["kept"] {
+  if (!frameworks.get(framework)?.builtIn) return undefined;
+  return pool.kept.get(node)?.filter((one) => one.framework !== framework);
 }
 
 function forgetOffer(state: KernelState, { id, framework, node }: Offer): void {

@@ -41,7 +41,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     supply: () => kernel.supply(name, term.now()),
     pool: {
       isRoomComing: (want) => kernel.isRoomComing(name, want, term.now()),
-      firmSupply: () => kernel.firmSupply(name, term.now()),
+      declaredSupply: (workload) => kernel.declaredSupply(name, workload, term.now()),
     },
     recovering: () => kernel.recovering,
     desired: () => writer.desired,

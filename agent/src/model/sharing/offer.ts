@@ -1,6 +1,7 @@
 import type { Unavailability } from "../node/maintenance";
 import type { Portion } from "./portion";
 import type { Resources } from "./resources";
+import type { KeptRoom } from "./room-want";
 
 /**
  * Resources of one node, held for one framework in one of its roles until it answers or the offer
@@ -22,4 +23,6 @@ export interface Offer {
   readonly unavailability?: Unavailability | undefined;
   /** The kernel has held this room for one task of this service or job (see `RoomWant`). */
   readonly heldFor?: string | undefined;
+  /** For a built-in framework: the room on this node that other frameworks keep. */
+  readonly kept?: readonly KeptRoom[] | undefined;
 }

@@ -28,15 +28,16 @@ export function choose(
   survey: Survey,
   want: Want,
 ): Choice | "too-large" | undefined {
-  const { framework, need, yields } = want;
+  const { framework, need, tier } = want;
   const key = tenantKey(want);
   const tenant = survey.tenant(key);
-  const shareAfter = yields ? tenant.idleShare + state.allocator.shareOf(need) : undefined;
-  const taker = { need, tenant, shareAfter };
+  const shareAfter = tenant.idleShare + state.allocator.shareOf(need);
+  const taker = { need, tenant, tier, shareAfter };
   const planned = waitingHolds(state).flatMap((one) => (tenantKey(one) === key ? one.node : []));
   const choices: Choice[] = [];
   let rankOf: ReturnType<Want["ranker"]> | undefined;
-  for (const [node, free] of survey.roomsFor(framework, !yields)) {
+  for (const [node, room] of survey.roomsFor(framework, tier !== "yielding")) {
+    const free = survey.besideKept(node, room, want);
     const victims = victimsFor(taker, free, survey.takeableOn(node, framework));
     if (!victims) continue;
     rankOf ??= want.ranker(planned);
@@ -53,7 +54,13 @@ export function choose(
 function better(a: Choice, b: Choice): number {
   const busy = ({ victims }: Choice): number => victims.filter(({ isIdle }) => !isIdle).length;
   const [[ofA], [ofB]] = [a.victims, b.victims];
-  const simple = a.victims.length - b.victims.length || busy(a) - busy(b) || a.rank - b.rank;
+  const extra = ({ victims }: Choice): number =>
+    victims.filter(({ tier }) => tier === "extra").length;
+  const simple =
+    extra(a) - extra(b) ||
+    a.victims.length - b.victims.length ||
+    busy(a) - busy(b) ||
+    a.rank - b.rank;
   return simple || (ofA && ofB ? firstToYield(ofA, ofB) : 0);
 }
 
@@ -61,11 +68,14 @@ function better(a: Choice, b: Choice): number {
 function meetsQuotas(
   state: KernelState,
   survey: Survey,
-  { framework, need, yields }: Want,
+  { framework, need, tier }: Want,
   victims: readonly Takeable[],
 ): boolean {
   if (state.roles.size === 0) return true;
-  const returned = [...survey.returned(!yields), ...victims.map(({ task }) => asOffered(task))];
+  const returned = [
+    ...survey.returned(tier !== "yielding"),
+    ...victims.map(({ task }) => asOffered(task)),
+  ];
   const room = state.allocator.quotaRoom(
     { framework, role: framework },
     returned,

@@ -1,4 +1,9 @@
 import type { Resources } from "../../../model/sharing/resources";
+import type { PoolMember, Tier } from "../../../model/sharing/room-want";
+import type { Kept } from "./kept";
+
+/** By framework. */
+export type PoolMembers = ReadonlyMap<string, PoolMember>;
 
 /** Room on a node for one task. Nobody else is offered the node until the hold ends. */
 export interface Hold {
@@ -7,7 +12,8 @@ export interface Hold {
   readonly part: string;
   readonly node: string;
   readonly need: Resources;
-  /** The dominant share of a yielding task; 0 for a firm one. */
+  readonly tier: Tier;
+  /** The dominant share of a yielding task; 0 for any other. */
   readonly share: number;
   /** If the room is not free by then, another node is tried. Monotonic. */
   readonly untilMs: number;
@@ -25,6 +31,9 @@ export function tenantKey({ framework, workload }: Pick<Hold, "framework" | "wor
 
 /** The kernel's memory of the pool. A new master begins without holds, and finds the dying tasks. */
 export class PoolState<Task> {
+  members: PoolMembers = new Map();
+  /** By node: the room that members keep, as of the last round of offers. */
+  kept: ReadonlyMap<string, readonly Kept[]> = new Map();
   /** Tasks that yield, and since when this master has known them. */
   readonly yielding = new Map<Task, number>();
   /** The oldest first. */

@@ -1,12 +1,12 @@
-/** Takes yielding tasks back for guarantees and for wants, and holds room for the wants. */
-import { takenBackGraceMs } from "../../../model/sharing/room-want";
+/** Preempts tasks for guarantees and for wants, and holds room for the wants. */
+import { takenBackGraceMs, type Tier } from "../../../model/sharing/room-want";
 import { workloadOf } from "../../../model/task/task-labels";
 import { rescindOffersOf } from "../offers";
 import type { KernelState, KernelTask } from "../state";
 import { sendKill } from "../tasks";
 import { asTaken, choose, type Choice, waitingHolds, type Want } from "./choose";
-import { tenantKey } from "./holds";
-import { asOffered, isExternal, type Survey } from "./survey";
+import { type Hold, tenantKey } from "./holds";
+import { asOffered, graceMsOf, isExternal, type Survey } from "./survey";
 import { firstToYield, type Takeable } from "./victims";
 
 /** A hold waits this long beyond the grace, for an engine that is slow to stop a container. */
@@ -14,12 +14,17 @@ const patienceMs = 30_000;
 /** One plan must not keep the master from its other work. */
 const stepsMost = 200;
 
-/** The wants are all firm, or all yield. Returns whether it has stopped early, with more to do. */
-export function plan(state: KernelState, survey: Survey, wants: readonly Want[]): boolean {
+/** The wants are all of this tier. Returns whether it has stopped early, with more to do. */
+export function plan(
+  state: KernelState,
+  survey: Survey,
+  tier: Tier,
+  wants: readonly Want[],
+): boolean {
   if (state.storeRead && state.roles.size > 0) restoreGuarantees(state, survey);
   const hasMore = holdAll(state, survey, wants);
   // A quota may need a victim whose room nobody uses.
-  if (state.roles.size === 0) survey.spareNeedless();
+  if (state.roles.size === 0) survey.spareNeedless(tier);
   for (const [{ task }, taker] of survey.victims) takeBack(state, task, taker);
   return hasMore;
 }
@@ -27,14 +32,17 @@ export function plan(state: KernelState, survey: Survey, wants: readonly Want[])
 function holdAll(state: KernelState, survey: Survey, wants: readonly Want[]): boolean {
   const lacking = new Map(wants.map((want) => [want, want.count - holdsFor(state, want).length]));
   const tooLarge = new Set<string>();
+  // What is too large for others may fit into a workload's own kept room.
+  const keepers = new Set([...state.pool.kept.values()].flat().map(tenantKey));
+  const keepsRoom = (want: Want): boolean => keepers.has(tenantKey(want));
   const open = wants.filter((want) => (lacking.get(want) ?? 0) > 0);
-  // Firm wants take turns. Among yielding ones, the one with the smallest share is next.
+  // Wants take turns. Among yielding ones, the one with the smallest share is next.
   const turns = new Map<Want, number>();
   const turnOf = (want: Want): number =>
-    want.yields ? survey.tenant(tenantKey(want)).idleShare : (turns.get(want) ?? 0);
+    want.tier === "yielding" ? survey.tenant(tenantKey(want)).idleShare : (turns.get(want) ?? 0);
   for (let step = 0; step < stepsMost; step++) {
     open.sort((a, b) => turnOf(a) - turnOf(b));
-    const next = nextChoice(open, tooLarge, (want) => choose(state, survey, want));
+    const next = nextChoice(open, tooLarge, keepsRoom, (want) => choose(state, survey, want));
     if (!next) return false;
     const [want, choice] = next;
     hold(state, survey, want, choice);
@@ -48,10 +56,11 @@ function holdAll(state: KernelState, survey: Survey, wants: readonly Want[]): bo
 function nextChoice(
   open: Want[],
   tooLarge: Set<string>,
+  keepsRoom: (want: Want) => boolean,
   chooseFor: (want: Want) => ReturnType<typeof choose>,
 ): [Want, Choice] | undefined {
   for (const [index, want] of open.entries()) {
-    const shape = JSON.stringify([want.framework, want.yields, want.need]);
+    const shape = JSON.stringify([want.framework, want.need, keepsRoom(want) && want.workload]);
     const choice = tooLarge.has(shape) ? undefined : chooseFor(want);
     if (choice === "too-large") tooLarge.add(shape);
     else if (choice) {
@@ -72,15 +81,21 @@ export function holdsFor(
 }
 
 function hold(state: KernelState, survey: Survey, want: Want, { node, victims }: Choice): void {
-  const { framework, workload, part, need, yields } = want;
+  const { framework, workload, part, need, tier } = want;
+  const yields = tier === "yielding";
   for (const one of victims) survey.noteVictim(one, `'${workload}'`);
   const share = yields ? state.allocator.shareOf(need) : 0;
-  const untilMs = state.at.nowMs + takenBackGraceMs + patienceMs;
-  const held = { framework, workload, part, node, need, share, untilMs };
+  const untilMs = state.at.nowMs + survey.longestGraceMsOn(node) + patienceMs;
+  const held = { framework, workload, part, node, need, tier, share, untilMs };
   state.pool.holds.add(held);
   state.allocator.setHeld(node, true);
   if (!yields) rescindOffersOf(state, node, (offer) => isExternal(state, offer));
   survey.noteHold(held);
+}
+
+/** Whether the hold's room may be far off, because an extra instance has a long grace. */
+export function waitsLong({ at }: KernelState, { untilMs }: Hold): boolean {
+  return untilMs - at.nowMs > takenBackGraceMs + patienceMs;
 }
 
 /** The allocator keeps the freed room for the guarantees by itself, so they need no hold. */
@@ -92,7 +107,8 @@ function restoreGuarantees(state: KernelState, survey: Survey): void {
     );
   let lack = lackWithout();
   if (lack === 0) return;
-  for (const one of [...survey.takeable.values()].flat().sort(firstToYield)) {
+  const yielding = [...survey.takeable.values()].flat().filter(({ tier }) => tier === "yielding");
+  for (const one of yielding.sort(firstToYield)) {
     const less = one.tenant.canSpare(one) ? lackWithout(one) : lack;
     if (less < lack) survey.noteVictim(one, "the guarantee of a role");
     lack = Math.min(lack, less);
@@ -104,7 +120,7 @@ function restoreGuarantees(state: KernelState, survey: Survey): void {
 function takeBack(state: KernelState, task: KernelTask, taker: string): void {
   const { spec, node } = task;
   const reason = "taken-back";
-  sendKill(state, task, { reason, graceMs: Math.min(spec.killGraceMs, takenBackGraceMs) });
+  sendKill(state, task, { reason, graceMs: graceMsOf(state, task) });
   const status = state.ownStatus(
     { id: spec.id, node },
     "TASK_KILLING",

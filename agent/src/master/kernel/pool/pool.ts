@@ -1,17 +1,19 @@
 /**
- * The pool's part of a round of offers. Firm tasks get room from yielding ones, and yielding workloads
- * share what the ordinary offers leave (docs/pool.md).
+ * The pool's part of a round of offers. Tasks get room from those of later tiers, and yielding
+ * workloads share what the ordinary offers leave (docs/pool.md).
  */
 import type { Supply } from "../../../contract/index";
 import { choosePortions } from "../../../model/sharing/portion";
-import { coversResources, sumResources } from "../../../model/sharing/resources";
+import { coversResources, subtractResources, sumResources } from "../../../model/sharing/resources";
+import { compareTiers, type Tier } from "../../../model/sharing/room-want";
 import { makeOffer } from "../offers";
 import type { KernelState } from "../state";
 import { freeSupply, unfitReason } from "../supply";
 import { choose, waitingHolds, type Want } from "./choose";
 import { type Hold, tenantKey } from "./holds";
-import { holdsFor, plan } from "./plan";
-import { asOffered, type PoolMembers, Survey } from "./survey";
+import { isOwn, keptByNode, keptFrom } from "./kept";
+import { holdsFor, plan, waitsLong } from "./plan";
+import { asOffered, Survey } from "./survey";
 
 /** A plan looks at all nodes, so a burst of events waits for one. */
 const planEveryMs = 250;
@@ -19,28 +21,37 @@ const planEveryMs = 250;
 const planAgainMs = 5000;
 
 /**
- * Firm tasks are planned before the ordinary offers, which would hide free room from them. Yielding
- * ones are planned afterwards, so that they get only what every framework has left.
+ * Declared and extra tasks are planned before the ordinary offers, which would hide free room from
+ * them. Yielding ones are planned afterwards, so that they get only what every framework has left.
  */
-export function sharePool(state: KernelState, members: PoolMembers, makeOffers: () => void): void {
+export function sharePool(state: KernelState, makeOffers: () => void): void {
   const { pool } = state;
-  const isShared = pool.yielding.size + pool.holds.size > 0;
-  const wants = [...members].flatMap(([framework, member]) =>
-    member.wants(isShared).map((want) => ({ ...want, framework })),
+  const mayPreempt = preemptingTiers(state);
+  const wants = [...pool.members].flatMap(([framework, member]) =>
+    member.wants(mayPreempt).map((want) => ({ ...want, framework })),
   );
+  pool.kept = keptByNode(pool.members);
   if (pool.holds.size > 0) endHolds(state, wants);
-  const guards = isShared && state.roles.size > 0;
+  const guards = pool.yielding.size + pool.holds.size > 0 && state.roles.size > 0;
   const isDue = isPlanDue(state, wants, guards);
-  const planFor = (yields: boolean): void => {
-    const some = wants.filter((want) => want.yields === yields);
-    if (some.length === 0 && (yields || !guards)) return;
-    if (plan(state, new Survey(state, members), some))
+  const planFor = (tier: Tier): void => {
+    const some = wants.filter((want) => want.tier === tier);
+    if (!isDue || (some.length === 0 && (tier !== "declared" || !guards))) return;
+    if (plan(state, new Survey(state), tier, some))
       [pool.planned, pool.dueMs] = [undefined, pool.plannedMs + planEveryMs];
   };
-  if (isDue) planFor(false);
+  planFor("declared");
+  planFor("extra");
   makeOffers();
-  if (isDue) planFor(true);
+  planFor("yielding");
   if (pool.holds.size > 0) offerFreeRooms(state);
+}
+
+/** Most clusters have nothing to preempt, and need no plan. */
+function preemptingTiers({ pool }: KernelState): Tier[] {
+  if (pool.yielding.size + pool.holds.size > 0) return ["declared", "extra"];
+  const hasExtras = [...pool.members.values()].some((member) => member.extras?.().length);
+  return hasExtras ? ["declared"] : [];
 }
 
 /** Also notes when the next plan is due. `guards`: guarantees may need room, even without any want. */
@@ -54,7 +65,7 @@ function isPlanDue(
     return false;
   }
   const asked = wants
-    .map(({ workload, part, count, yields }) => [workload, part, count, yields])
+    .map(({ workload, part, count, tier }) => [workload, part, count, tier])
     .join();
   pool.dueMs = pool.plannedMs + (asked === pool.planned ? planAgainMs : planEveryMs);
   if (nowMs < pool.dueMs) return false;
@@ -64,22 +75,26 @@ function isPlanDue(
 
 /** Whether room is held for the want, or the next plan could make some. */
 export function isRoomComing(state: KernelState, want: Want): boolean {
-  if (!want.yields && state.pool.yielding.size + state.pool.holds.size === 0) return false;
+  if (want.tier !== "yielding" && !preemptingTiers(state).includes(want.tier)) return false;
   if ([...state.pool.holds].some((one) => tenantKey(one) === tenantKey(want))) return true;
-  return typeof choose(state, new Survey(state, new Map()), want) === "object";
+  return typeof choose(state, new Survey(state), want) === "object";
 }
 
-/** The supply of a firm task, for which all tasks above their floors would yield. */
-export function firmSupply(state: KernelState, framework: string): Supply {
-  const survey = new Survey(state, new Map());
+/** The supply of a declared task, to which all tasks of others above their floors would give way. */
+export function declaredSupply(
+  state: KernelState,
+  taker: Pick<Want, "framework" | "workload">,
+): Supply {
+  const survey = new Survey(state);
+  const own = survey.tenant(tenantKey(taker));
   const spare = [...survey.takeable.values()].flat().filter((one) => {
-    const isSpare = one.tenant.canSpare(one);
+    const isSpare = one.tenant !== own && one.tenant.canSpare(one);
     if (isSpare) one.tenant.count(one, -1);
     return isSpare;
   });
   return freeSupply(
     state,
-    state.frameworks.get(framework),
+    state.frameworks.get(taker.framework),
     undefined,
     spare.map(({ task }) => asOffered(task)),
   );
@@ -94,6 +109,7 @@ function endHolds(state: KernelState, wants: readonly Want[]): void {
       .flatMap((want) =>
         holdsFor(state, want)
           .filter(({ need }) => coversResources(need, want.need))
+          .filter(({ tier }) => compareTiers(want.tier, tier) <= 0)
           .slice(0, want.count),
       ),
   );
@@ -115,21 +131,24 @@ function stands(state: KernelState, hold: Hold, isWanted: boolean): boolean {
   return isWanted && isFit && state.at.nowMs < hold.untilMs;
 }
 
-/** A node has one such offer at a time, because each has all its free ports. Firm tasks come first. */
+/** A node has one such offer at a time, because each has all its free ports. Earlier tiers come first. */
 function offerFreeRooms(state: KernelState): void {
   const { allocator, pool } = state;
   const busy = new Set(
     [...pool.holds].flatMap(({ node, offerId }) => (offerId === undefined ? [] : node)),
   );
-  for (const hold of waitingHolds(state).sort((a, b) => Math.sign(a.share) - Math.sign(b.share))) {
+  const awaited = new Set<string>();
+  for (const hold of waitingHolds(state).sort((a, b) => compareTiers(a.tier, b.tier))) {
     const { framework, workload, node, need } = hold;
-    if (busy.has(node)) continue;
+    const kept = (pool.kept.get(node) ?? []).filter(({ stopping }) => !stopping);
+    // A later hold must not use up what is free while an earlier one waits for more.
+    if (busy.has(node) || (awaited.has(node) && !kept.some((one) => isOwn(one, hold)))) continue;
     const holder = { framework, role: framework, node };
     const usable = allocator.freeFor(holder).filter(({ volume }) => !volume);
     const free = sumResources(usable);
-    // A later hold must not use up what is free while an earlier one waits for more.
+    if (!waitsLong(state, hold)) awaited.add(node);
+    if (!coversResources(subtractResources(free, keptFrom(kept, hold)), need)) continue;
     busy.add(node);
-    if (!coversResources(free, need)) continue;
     const portions = choosePortions(usable, {
       ...free,
       cpus: need.cpus,

@@ -7,40 +7,46 @@ import {
 } from "../../../model/sharing/resources";
 import { mayUse } from "../../../model/sharing/role";
 import { reservedRole } from "../../../model/sharing/portion";
-import { type PoolMember, takenBackGraceMs } from "../../../model/sharing/room-want";
+import { takenBackGraceMs, type Tier } from "../../../model/sharing/room-want";
 import { taskPortions, taskResources } from "../../../model/task/task";
 import { taskLabels, workloadOf } from "../../../model/task/task-labels";
 import type { KernelState, KernelTask } from "../state";
 import { isHeld } from "../task-registry";
 import { type Hold, tenantKey } from "./holds";
+import { type Claimant, isOwn, type Kept, keptByNode, keptFrom } from "./kept";
 import { type Takeable, Tenant } from "./victims";
 
-export type PoolMembers = ReadonlyMap<string, PoolMember>;
-
-/** The pool as one plan sees it: who yields, and what will be free when the dying tasks have ended. */
+/** The pool as one plan sees it: who gives way, and what will be free when the dying tasks have ended. */
 export class Survey {
   /** By node. */
   readonly takeable = new Map<string, Takeable[]>();
-  /** Tasks that end within the grace of a taking back, on the nodes that the pool concerns. */
+  /** Tasks that are preempted or end as soon as those, on the nodes that the pool concerns. */
   readonly dying: KernelTask[] = [];
   /** The tasks that this plan takes back, each with the words for its taker. */
   readonly victims = new Map<Takeable, string>();
   private readonly tenants = new Map<string, Tenant>();
   /** By role and class, then by node. */
   private readonly rooms = new Map<string, Map<string, Resources>>();
+  /** By node: the kept room that no hold stands for. */
+  private readonly kept: Map<string, Kept[]>;
 
-  constructor(
-    private readonly state: KernelState,
-    members: PoolMembers,
-  ) {
-    const { yielding, holds } = state.pool;
+  constructor(private readonly state: KernelState) {
+    const { yielding, holds, members } = state.pool;
     const nodes = new Set([...holds].map(({ node }) => node));
     for (const [task, sinceMs] of yielding) {
       nodes.add(task.node);
-      if (!task.unreachable && !isDying(task)) this.enter(task, sinceMs, members);
+      const floor = Number(task.spec.labels[taskLabels.yields]);
+      this.enter(task, { tier: "yielding", floor, sinceMs });
+    }
+    for (const { floor, taskId, knownSinceMs } of extraTasks(state)) {
+      const task = state.tasks.get(taskId);
+      if (!task || !isHeld(task) || yielding.has(task)) continue;
+      nodes.add(task.node);
+      this.enter(task, { tier: "extra", floor, sinceMs: knownSinceMs });
     }
     for (const node of nodes) this.dying.push(...state.tasksOn(node).filter(endsSoon));
-    for (const hold of holds) this.tenant(tenantKey(hold)).heldShare += hold.share;
+    this.kept = keptByNode(members);
+    for (const hold of holds) this.noteHold(hold);
   }
 
   tenant(key: string): Tenant {
@@ -49,7 +55,7 @@ export class Survey {
     return tenant;
   }
 
-  /** Resources that count as free. A firm task also overrides the open offers of external frameworks. */
+  /** Resources that count as free. A task that does not yield also overrides the open offers of external frameworks. */
   returned(isFirm: boolean): Offered[] {
     const offers = [...this.state.offers.values()].map(({ offer }) => offer);
     const open = isFirm ? offers.filter((offer) => isExternal(this.state, offer)) : [];
@@ -72,7 +78,21 @@ export class Survey {
     return rooms;
   }
 
-  /** The yielding tasks of a node whose resources the framework could use. */
+  /** What is left of a node's room in `roomsFor` beside the room that is kept for others. */
+  besideKept(node: string, room: Resources, claimant: Claimant): Resources {
+    const counted = this.kept
+      .get(node)
+      ?.filter(({ stopping }) => !stopping || this.dying.some(({ spec }) => spec.id === stopping));
+    return counted ? subtractResources(room, keptFrom(counted, claimant)) : room;
+  }
+
+  /** The longest time that a dying task of the node may take. */
+  longestGraceMsOn(node: string): number {
+    const there = this.dying.filter((task) => task.node === node);
+    return Math.max(takenBackGraceMs, ...there.map((task) => graceMsOf(this.state, task)));
+  }
+
+  /** The tasks of a node whose resources the framework could use. */
   takeableOn(node: string, framework: string): readonly Takeable[] {
     return (this.takeable.get(node) ?? []).filter(
       ({ task: { spec } }) =>
@@ -93,10 +113,12 @@ export class Survey {
   }
 
   /** A later victim may have freed so much that an earlier one can stay. */
-  spareNeedless(): void {
+  spareNeedless(tier: Tier): void {
     for (const victim of [...this.victims.keys()].reverse()) {
       const { task, resources } = victim;
-      const slack = this.roomsFor(task.spec.framework, false).get(task.node);
+      const { framework } = task.spec;
+      const room = this.roomsFor(framework, false).get(task.node);
+      const slack = room && this.besideKept(task.node, room, { framework, workload: "", tier });
       if (!slack || !coversResources(slack, resources)) continue;
       this.victims.delete(victim);
       this.dying.splice(this.dying.indexOf(task), 1);
@@ -106,30 +128,53 @@ export class Survey {
 
   noteHold(hold: Hold): void {
     this.tenant(tenantKey(hold)).heldShare += hold.share;
+    const kept = this.kept.get(hold.node) ?? [];
+    const own = kept.findIndex((one) => isOwn(one, hold));
+    if (own !== -1) kept.splice(own, 1);
     for (const rooms of this.rooms.values()) {
       const room = rooms.get(hold.node);
       if (room) rooms.set(hold.node, subtractResources(room, hold.need));
     }
   }
 
-  private enter(task: KernelTask, sinceMs: number, members: PoolMembers): void {
+  private enter(
+    task: KernelTask,
+    { tier, floor, sinceMs }: { tier: Takeable["tier"]; floor: number; sinceMs: number },
+  ): void {
+    if (task.unreachable || isDying(task)) return;
     const { spec, status, node } = task;
     const { id, framework, labels } = spec;
     const workload = workloadOf(labels);
     const tenant = this.tenant(tenantKey({ framework, workload }));
-    tenant.floor = Math.max(tenant.floor, Number(labels[taskLabels.yields]));
+    tenant.floor = Math.max(tenant.floor, floor);
     const resources = taskResources(spec);
     const isChecked = spec.health !== undefined || spec.readiness !== undefined;
     const one = {
-      ...{ task, tenant, resources, version: labels[taskLabels.version] ?? "" },
+      ...{ task, tenant, tier, resources, version: labels[taskLabels.version] ?? "" },
       isReady: status.state === "TASK_RUNNING" && (status.healthy ?? !isChecked),
-      isIdle: members.get(framework)?.isIdle?.(workload, id) ?? false,
+      isIdle: this.state.pool.members.get(framework)?.isIdle?.(workload, id) ?? false,
       ageMs: this.state.at.nowMs - sinceMs,
       share: this.state.allocator.shareOf(resources),
     };
     tenant.count(one, 1);
     this.takeable.set(node, [...(this.takeable.get(node) ?? []), one]);
   }
+}
+
+function* extraTasks({
+  pool,
+}: KernelState): Iterable<{ floor: number; taskId: string; knownSinceMs: number }> {
+  for (const member of pool.members.values())
+    for (const extras of member.extras?.() ?? [])
+      for (const { taskId, knownSinceMs } of extras.tasks())
+        yield { floor: extras.floor, taskId, knownSinceMs };
+}
+
+/** The time from TERM to KILL. Only a task that has agreed to yield gets less than its own. */
+export function graceMsOf({ pool }: KernelState, task: KernelTask): number {
+  const { kill, spec } = task;
+  const most = pool.yielding.has(task) ? takenBackGraceMs : Infinity;
+  return kill?.graceMs ?? Math.min(spec.killGraceMs, most);
 }
 
 /** Built-in frameworks answer an offer within moments, and may have used it already. */
@@ -151,5 +196,6 @@ function isDying({ kill, status }: KernelTask): boolean {
 function endsSoon(task: KernelTask): boolean {
   const { kill, status, spec } = task;
   if (!isHeld(task) || !isDying(task)) return false;
-  return status.reason === "taken-back" || (kill?.graceMs ?? spec.killGraceMs) <= takenBackGraceMs;
+  const isPreempted = [status.reason, kill?.reason].includes("taken-back");
+  return isPreempted || (kill?.graceMs ?? spec.killGraceMs) <= takenBackGraceMs;
 }

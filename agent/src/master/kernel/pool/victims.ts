@@ -1,4 +1,4 @@
-/** Which yielding tasks may be taken back, and the fewest of them that make room for a task. */
+/** Which tasks may be preempted, and the fewest of them that make room for a task. */
 import type { Resources } from "../../../model/sharing/resources";
 import {
   addResources,
@@ -6,17 +6,18 @@ import {
   holdsPort,
   sumResources,
 } from "../../../model/sharing/resources";
+import { compareTiers, type Tier } from "../../../model/sharing/room-want";
 import type { KernelTask } from "../state";
 
 /** A yielding workload takes only tasks that have run for this long, so that work gets done. */
 const fairAfterMs = 60_000;
 
-/** The tasks of one yielding service or job that run on reachable nodes, and that nobody kills. */
+/** The tasks of one yielding or scaling workload that run on reachable nodes, and that nobody kills. */
 export class Tenant {
   readonly tasks = new Set<Takeable>();
   /** The dominant share of the room that is held for it. */
   heldShare = 0;
-  /** The number of tasks that are firm. */
+  /** The number of tasks that are declared. */
   floor = 0;
   private ready = 0;
   private share = 0;
@@ -30,7 +31,7 @@ export class Tenant {
     this.byVersion.set(task.version, (this.byVersion.get(task.version) ?? 0) + by);
   }
 
-  /** Its part of the idle room. The firm tasks are no part of that. */
+  /** Its part of the idle room. The declared tasks are no part of that. */
   get idleShare(): number {
     const { size } = this.tasks;
     return this.heldShare + (size > this.floor ? (this.share * (size - this.floor)) / size : 0);
@@ -45,6 +46,7 @@ export class Tenant {
 export interface Takeable {
   readonly task: KernelTask;
   readonly tenant: Tenant;
+  readonly tier: Exclude<Tier, "declared">;
   readonly version: string;
   readonly isReady: boolean;
   readonly isIdle: boolean;
@@ -57,30 +59,35 @@ export interface Takeable {
 /** Allows for rounding errors in sums of shares. */
 const tiny = 1e-9;
 
-/** Idle tasks go first, then those of the tenant that has most, then the youngest. */
+/** Yielding tasks go first, then idle ones, then those of the tenant that has most, then the youngest. */
 export function firstToYield(a: Takeable, b: Takeable): number {
   const richer = b.tenant.idleShare - a.tenant.idleShare;
   return (
-    Number(b.isIdle) - Number(a.isIdle) || (Math.abs(richer) > tiny ? richer : a.ageMs - b.ageMs)
+    compareTiers(b.tier, a.tier) ||
+    Number(b.isIdle) - Number(a.isIdle) ||
+    (Math.abs(richer) > tiny ? richer : a.ageMs - b.ageMs)
   );
 }
 
 export interface Taker {
   readonly need: Resources;
   readonly tenant: Tenant | undefined;
-  /** A yielding taker's share with the new task. undefined: it is firm. */
-  readonly shareAfter: number | undefined;
+  readonly tier: Tier;
+  /** A yielding taker's share with the new task. */
+  readonly shareAfter: number;
 }
 
-function mayTake({ tenant, shareAfter }: Omit<Taker, "need">, one: Takeable): boolean {
+function mayTake({ tenant, tier, shareAfter }: Omit<Taker, "need">, one: Takeable): boolean {
   if (one.tenant === tenant || !one.tenant.canSpare(one)) return false;
-  if (shareAfter === undefined) return true;
+  if (compareTiers(tier, one.tier) < 0) return true;
+  if (one.tier !== "yielding") return false;
   return one.ageMs >= fairAfterMs && shareAfter <= one.tenant.idleShare - one.share + tiny;
 }
 
 /**
  * The tasks that must end so that the taker fits into `free`. Each step takes the task that frees most
- * of what still lacks, and none stays in the list that could be spared. undefined: they are too few.
+ * of what still lacks, an extra one only if no yielding one helps. None stays in the list that could
+ * be spared. undefined: they are too few.
  */
 export function victimsFor(
   taker: Taker,
@@ -92,7 +99,9 @@ export function victimsFor(
   const chosen: Takeable[] = [];
   let have = free;
   while (!coversResources(have, need)) {
-    const gains = left.map((one) => (mayTake(taker, one) ? gainOf(need, have, one.resources) : 0));
+    const all = left.map((one) => (mayTake(taker, one) ? gainOf(need, have, one.resources) : 0));
+    const tier = left[all.findIndex((gain) => gain > 0)]?.tier;
+    const gains = all.map((gain, index) => (left[index]?.tier === tier ? gain : 0));
     const most = Math.max(0, ...gains);
     const [next] = most > 0 ? left.splice(gains.indexOf(most), 1) : [];
     if (!next) break;
