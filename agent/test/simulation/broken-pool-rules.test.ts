@@ -1,4 +1,5 @@
 /** Each test puts one fault into the master, and expects the pool's simulation to notice it. */
+import { KeptRooms } from "../../src/frameworks/services/kept-rooms";
 import { Scaler } from "../../src/frameworks/services/scale/scaler";
 import { ServicesScheduler } from "../../src/frameworks/services/scheduler";
 import { Allocator } from "../../src/master/allocation/index";
@@ -116,6 +117,16 @@ const faults: [rule: number, fault: string, put: () => unknown][] = [
     9,
     "an apply that resets the wish",
     () => afterScaler("setScale", (scaler) => (scaler.wish = 2)),
+  ],
+  [
+    10,
+    "instances above min that never give way",
+    () => jest.spyOn(ServicesScheduler.prototype, "extras").mockReturnValue([]),
+  ],
+  [
+    11,
+    "freed room that goes to whoever asks",
+    () => jest.spyOn(KeptRooms.prototype, "of").mockReturnValue([]),
   ],
 ];
 

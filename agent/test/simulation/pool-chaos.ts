@@ -2,9 +2,10 @@
 import type { ServiceSpec } from "../../src/model/service";
 import { takenBackGraceMs } from "../../src/model/sharing/room-want";
 import type { SeededRandom } from "../fakes/seeded-random";
+import { serviceSpec } from "../samples/specs";
 import { applyFault, mend, planFaults } from "./chaos-faults";
 import type { ChaosOutcome } from "./chaos-run";
-import { downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
+import { db, downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
 import { PoolRules } from "./pool-rules";
 
 const faultsPerRound = 12;
@@ -17,8 +18,17 @@ const heardMs = 12_000;
 const notOnLast = { attribute: "node", operator: "UNLIKE", value: "n4" } as const;
 const once = { attribute: "node", operator: "UNIQUE", value: undefined } as const;
 const shop = scaled("shop", { min: 2, max: 6, on: sources.requests }, { constraints: [notOnLast] });
+const web = serviceSpec("web", { cpus: 1, memMiB: 200 });
+const declared = [db, web];
+/** They want more than fits. One name comes before all declared ones, and one after them. */
+const greedy = ["api", "zip"].map((name) =>
+  scaled(name, { min: 0, max: 14, on: sources.http(name) }, { killGraceMs: 12_000 }),
+);
+/** The longest grace, the back-off after three crashes, and the election of a master. */
+const declaredWithinMs = 40_000;
 const services: readonly ServiceSpec[] = [
   shop,
+  ...greedy,
   scaled(
     "crunch",
     { min: 3, max: 14, on: sources.http("crunch") },
@@ -31,6 +41,9 @@ const services: readonly ServiceSpec[] = [
   ),
 ];
 const floors = new Map([
+  ["shop", 2],
+  ["api", 0],
+  ["zip", 0],
   ["crunch", 3],
   ["mail", 0],
   ["etl", 0],
@@ -50,6 +63,7 @@ export async function runPoolChaos(
     for (let round = 0; round < rounds; round++) {
       await run.troubles(`${seed}/${round}`);
       await run.calm();
+      await run.fullNodes();
     }
   } catch (error) {
     broken = `${String(error)}\n${world.invariants.story()}\nreplay: npm run simulate -- --pool --seed ${seed}`;
@@ -80,7 +94,7 @@ class Run {
   async deploy(): Promise<void> {
     const { cluster } = this;
     await cluster.start();
-    cluster.stubborn.add("crunch").add("etl");
+    cluster.stubborn.add("crunch").add("etl").add("api");
     cluster.runsMs.set("etl", 150_000).set("urgent", 20_000);
     const job = { image: "job:1", killGraceMs: 20_000 };
     await cluster.putJob({
@@ -96,6 +110,27 @@ class Run {
     for (const spec of services) {
       cluster.setLoad(spec.name, 10);
       await cluster.world.put(spec);
+    }
+    await cluster.storage.declare("data");
+    await this.declare(1);
+    cluster.setLoad(this.random.pick(greedy).name, 200);
+  }
+
+  private async declare(instances: 0 | 1): Promise<void> {
+    const { world } = this.cluster;
+    this.rules.single.clear();
+    for (const spec of declared) {
+      // After faults, the first attempts may find no master or no store.
+      const put = (): Promise<boolean> =>
+        world.put({ ...spec, instances }).then(
+          () => true,
+          () => false,
+        );
+      for (let left = 30; !(await put()); left--) {
+        if (left === 0) throw new Error(`the cluster does not store ${spec.name}`);
+        await this.pass(5000);
+      }
+      if (instances === 1) this.rules.single.add(spec.name);
     }
   }
 
@@ -124,6 +159,8 @@ class Run {
     const start = (job: string) => () => cluster.jobs.startRun(job, { args: [], env: {} });
     const wishes: (() => unknown)[] = [
       ...[load, load, load, load, start("etl"), start("urgent")],
+      () => cluster.crash(random.pick(declared).name),
+      () => cluster.world.services().putService(this.updated(random.pick(declared))),
       () =>
         this.setNonsense(
           spec.name,
@@ -139,6 +176,10 @@ class Run {
     return await random.pick(wishes)();
   }
 
+  private updated(spec: ServiceSpec): ServiceSpec {
+    return { ...spec, image: `${spec.name}:${this.random.next()}` };
+  }
+
   private setNonsense(service: string, answer: string | undefined): void {
     const { nonsense, world } = this.cluster;
     if (answer === undefined) for (const map of [nonsense, this.silentSinceMs]) map.delete(service);
@@ -150,6 +191,9 @@ class Run {
 
   async calm(): Promise<void> {
     const { cluster, random } = this;
+    // Rule 5 needs their room.
+    await this.declare(0);
+    for (const { name } of greedy) cluster.setLoad(name, 0);
     cluster.setLoad("shop", 15);
     cluster.setLoad("crunch", 200);
     await this.settle();
@@ -164,6 +208,55 @@ class Run {
       throw new Error(`rule 8: without a fault, these failed: ${failed.join()}`);
     await this.checkApply();
     await this.checkFailover();
+  }
+
+  /** Rule 10: extra instances fill all nodes, and what is declared gets its room all the same. */
+  async fullNodes(): Promise<void> {
+    const { cluster, random } = this;
+    const { world } = cluster;
+    const { name } = random.pick(greedy);
+    cluster.setLoad(name, 200);
+    await this.pass(downAfterMs);
+    if (cluster.view(name).scale?.short === undefined || cluster.running("crunch").length > 3)
+      throw new Error(`rule 10: ${name} has not filled the nodes`);
+    await this.declare(1);
+    await this.checkDeclared("as a new service");
+    for (const spec of declared) await world.put(this.updated(spec));
+    await this.checkDeclared("after an update");
+    await world.settled(cluster.jobs.startRun("urgent", { args: [], env: {} }));
+    const runs = (): boolean => cluster.running("urgent").length > 0;
+    await world.waitFor("rule 10: a due job", runs, declaredWithinMs);
+    await this.pass(random.between(15_000, 40_000));
+    for (let left = 3; left > 0; left--) {
+      cluster.crash(random.pick(declared).name);
+      if (left === 1) this.restartMaster();
+      await this.checkDeclared("after a crash");
+    }
+    const [lost, ofDb] = [web, db].map((spec) => cluster.running(spec.name)[0]?.node ?? "");
+    if (lost === undefined || lost === ofDb) return;
+    world.powerOff(lost);
+    await this.checkDeclared("after the death of its node", 3 * declaredWithinMs);
+    mend(world);
+    await this.pass(10_000);
+  }
+
+  private async checkDeclared(when: string, withinMs = declaredWithinMs): Promise<void> {
+    const { cluster } = this;
+    const runs = ({ name }: ServiceSpec): boolean =>
+      cluster.running(name).length === 1 && cluster.view(name).updated === 1;
+    await cluster.world.waitFor(
+      `rule 10: an instance ${when}`,
+      () => declared.every(runs),
+      withinMs,
+    );
+    await this.pass(1000);
+  }
+
+  private restartMaster(): void {
+    const { world } = this.cluster;
+    const master = world.master() ?? "";
+    world.killAgent(master);
+    world.startAgent(master);
   }
 
   /** Rule 6, first part. */
@@ -240,11 +333,9 @@ class Run {
   /** Rule 7, for a new master. */
   private async checkFailover(): Promise<void> {
     const { cluster } = this;
-    const { world } = cluster;
-    const [master = "", sinceMs] = [world.master(), world.clock.nowMs()];
+    const sinceMs = cluster.world.clock.nowMs();
     cluster.setLoad("shop", 0);
-    world.killAgent(master);
-    world.startAgent(master);
+    this.restartMaster();
     await this.pass(downAfterMs - 5000);
     const stop = this.stepsSince(sinceMs).find((step) => step.includes("stop shop"));
     if (stop !== undefined) throw new Error(`rule 7: after a change of master: ${stop}`);

@@ -11,8 +11,8 @@ import { serviceSpec } from "../samples/specs";
 import type { MoreParts } from "./cluster-agent";
 import type { Machine } from "./cluster-machine";
 import type { Life } from "./cluster-process";
-import { type ClusterOptions, ClusterWorld } from "./cluster-world";
-import { slowTiming } from "./volume-cluster";
+import type { ClusterOptions, ClusterWorld } from "./cluster-world";
+import { mounting, VolumeCluster } from "./volume-cluster";
 
 export const downAfterMs = 60_000;
 
@@ -44,7 +44,11 @@ export function scaled(
   return serviceSpec(name, { cpus: 1, memMiB: 200, scale: { ...scale, downAfterMs }, ...more });
 }
 
+/** One instance, which the volume `data` ties to its node. */
+export const db = mounting("db", ["data"], { cpus: 1, memMiB: 200 });
+
 export class PoolCluster {
+  readonly storage: VolumeCluster;
   readonly world: ClusterWorld;
   /** By service: what its source answers in the place of a figure. `silence`: nothing at all. */
   readonly nonsense = new Map<string, string>();
@@ -57,8 +61,13 @@ export class PoolCluster {
   private readonly loads = new Map<string, { load: number; total: number; sinceMs: number }>();
 
   constructor(seed: number | string, more: Partial<ClusterOptions> = {}) {
-    this.world = new ClusterWorld({ seed, nodes: 4, timing: slowTiming, ...more });
-    this.world.equip = (name, life) => this.equip(name, life);
+    this.storage = new VolumeCluster(seed, 4, more);
+    this.world = this.storage.world;
+    const { equip } = this.world;
+    this.world.equip = (name, life, clock) => ({
+      ...equip?.(name, life, clock),
+      ...this.equip(name, life),
+    });
     for (const machine of this.world.machines.values()) this.inhabit(machine);
   }
 
@@ -106,6 +115,12 @@ export class PoolCluster {
       .filter(({ up }) => up)
       .flatMap((machine) => machine.running().map(({ spec }) => ({ spec, node: machine.name })))
       .filter(({ spec }) => workloadOf(spec.labels) === workload);
+  }
+
+  /** Ends the workload's containers, as if their program had failed. */
+  crash(workload: string): void {
+    for (const { node, spec } of this.running(workload))
+      this.world.machine(node).engine.exit(spec.id, { exitCode: 1 });
   }
 
   private totalOf(service: string): number {

@@ -2,7 +2,7 @@
 import { serviceProblems } from "../../src/frameworks/services/problems";
 import type { ServiceSpec } from "../../src/model/service";
 import { serviceSpec } from "../samples/specs";
-import { downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
+import { db, downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
 
 jest.setTimeout(120_000);
 
@@ -159,6 +159,74 @@ describe("a firm task", () => {
     await world.put(firm("logs", { everywhere: true }));
     await reaches("logs", 4, 10_000);
     expect(count("crunch")).toBe(12);
+  });
+});
+
+describe.each(["api", "zip"])("the instances of '%s' above its min", (name) => {
+  const database = { ...db, cpus: 0.9 };
+  const greedy = (more: Partial<ServiceSpec> = {}) =>
+    scaled(name, { min: 2, max: 30, on: sources.http(name) }, { cpus: 0.9, ...more });
+  const takenBack = () => cluster.view(name).scale?.takenBack;
+
+  async function crowd(instances: number, more?: Partial<ServiceSpec>): Promise<void> {
+    cluster.setLoad(name, 300);
+    await world.put(greedy(more));
+    await reaches(name, instances);
+  }
+
+  async function startDb(): Promise<void> {
+    await cluster.storage.declare("data");
+    await world.put(database);
+    await reaches("db", 1);
+  }
+
+  it("leave an instance its room through an update and a back-off, as do waiting services and jobs", async () => {
+    await startDb();
+    await crowd(15);
+    await world.put({ ...database, image: "db:2" });
+    await world.waitFor("the update", () => cluster.view("db").updated === 1, 20_000);
+    expect(takenBack()).toBe(0);
+    await world.put(firm(`${name}-all`, { cpus: 0.9, instances: 20 }));
+    await cluster.putJob({ name: "late", image: "job:1", cpus: 0.9, memMiB: 200 });
+    await reaches(`${name}-all`, 13);
+    await world.advance(20_000);
+    await world.settled(cluster.jobs.startRun("late", { args: [], env: {} }));
+    for (let crashes = 0; crashes < 5; crashes++) {
+      cluster.crash("db");
+      await reaches("db", 1, 15_000);
+    }
+    cluster.crash("db");
+    await world.advance(10_000);
+    expect(JSON.stringify(world.services().why(`${name}-all`).refusals)).toContain("kept for 'db'");
+    await reaches("db", 1, 15_000);
+    expect([count(name), count("late")]).toEqual([2, 0]);
+  });
+
+  it("give way to a new service with their whole grace, and return afterwards", async () => {
+    cluster.stubborn.add(name);
+    await crowd(16, { killGraceMs: 90_000 });
+    expect(world.services().dryRun(firm("web", { cpus: 0.9, instances: 20 })).placed).toBe(14);
+    await world.put(firm("web", { cpus: 0.9 }));
+    await world.advance(5000);
+    expect(world.services().why("web").summary).toContain("stopping to make room");
+    expect(await reaches("web", 1, 90_000)).toBeGreaterThan(80_000);
+    expect([takenBack(), world.services().why(name).failures]).toEqual([1, []]);
+    await world.settled(world.services().deleteService("web"));
+    await reaches(name, 16, 10_000);
+  });
+
+  it("give way only after all that yields, and never to another service's extra instances", async () => {
+    await fill();
+    cluster.setLoad(name, 120);
+    await world.put(greedy());
+    await reaches(name, 12, 20_000);
+    await world.put(firm("web", { cpus: 0.9, instances: 3 }));
+    await reaches("web", 3, 10_000);
+    expect([count("crunch"), takenBack()]).toEqual([1, 0]);
+    cluster.setLoad("shop", 300);
+    await world.put(scaled("shop", { min: 2, max: 30, on: sources.requests }, { cpus: 0.9 }));
+    await world.advance(120_000);
+    expect(["crunch", "shop", name].map(count)).toEqual([0, 2, 11]);
   });
 });
 
