@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { list, text } from "../model/definition/field";
+import { list, map, text } from "../model/definition/field";
 import { readStored } from "../model/definition/read";
 import type { JobSpec } from "../model/job";
 import { jobFields, jobInputFields } from "../model/job";
@@ -71,8 +71,8 @@ export function toJobSpec(job: Parsed, digestOf: DigestOf): JobSpec {
 export const runRequestSchema = schemaOf({
   /** Appended to the job's command. */
   args: list({ of: text({ max: 4096 }), max: 256, default: [] }),
-  /** Added to the job's environment. */
-  env: jobFields.env,
+  /** Added to the job's environment. The limit of a value counts characters, as in release 0.2.0. */
+  env: map({ ...jobFields.env, of: text({ max: 32_768, pattern: jobFields.env.of.pattern }) }),
   /** Makes the request idempotent: the same key always names the same run. */
   key: text({
     optional: true,

@@ -2,6 +2,7 @@ import { JobsBench } from "../../../test/benches/jobs-bench";
 import { jobsFramework } from "../../frameworks/jobs/jobs";
 import type { ChronosDoor } from "../../ports/control/chronos-door";
 import { createChronosApi } from "./chronos-api";
+import { jobNameOf } from "./names";
 
 const docker = { type: "DOCKER", image: "etl:4" };
 const leader = "10.0.0.1:7440";
@@ -254,12 +255,32 @@ describe("two names that are one in Covey", () => {
     ["1", "job-1"],
   ];
 
-  it.each(pairs)("%s is not replaced, run, stopped or deleted as %s", async (first, second) => {
+  const inCovey = pairs.filter(([first = "", second]) => jobNameOf(first) === second);
+
+  it.each(pairs)("%s is not replaced by %s", async (first, second) => {
     await post(first);
     const before = await ask("GET jobs");
     await expect(post(second, { command: "other" })).rejects.toThrow(
       `in Covey, as '${first}' is: choose another`,
     );
+    expect(await ask("GET jobs")).toEqual(before);
+  });
+
+  it.each(inCovey)("%s is also found by its name in Covey, %s", async (first, second) => {
+    await post(first);
+    expect(await job(second)).toMatchObject({ name: first });
+    await follow("child", second);
+    await post(first);
+    for (const request of ["PUT job", "GET job/stat", "DELETE task/kill", "DELETE job"])
+      await ask(`${request}/${second}`);
+    expect(await ask("GET jobs")).toMatchObject([{ name: "child" }]);
+  });
+
+  const others = pairs.filter((pair) => !inCovey.includes(pair));
+
+  it.each(others)("%s is not run, stopped or deleted as %s", async (first, second) => {
+    await post(first);
+    const before = await ask("GET jobs");
     for (const request of ["GET job", "PUT job", "DELETE job", "DELETE task/kill", "GET job/stat"])
       await expect(ask(`${request}/${second}`)).rejects.toMatchObject({ fault: "not-found" });
     await expect(follow("child", second)).rejects.toThrow(`parents: '${second}' is`);

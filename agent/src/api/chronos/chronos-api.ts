@@ -95,10 +95,10 @@ function shown({ jobs, options }: Asked, views: readonly JobView[]): object[] {
   return views.map((view) => fromJob(view, (name) => names.get(name), options.wallMs()));
 }
 
-/** Throws ControlError `not-found` for a job that clients of Chronos know by another name. */
+/** Takes the posted name, or the job's name in Covey. Throws ControlError `not-found` for any other. */
 function find(jobs: JobsCommands, name: string): JobView {
   const view = jobs.job(jobNameOf(name));
-  if (chronosName(view.spec) === name) return view;
+  if ([chronosName(view.spec), view.spec.name].includes(name)) return view;
   throw new ControlError("not-found", `there is no job '${name}': GET jobs lists those there are`);
 }
 

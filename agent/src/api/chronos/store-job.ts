@@ -59,7 +59,9 @@ function refuseMixUp(job: ChronosJob, all: readonly JobView[]): void {
     taken.set(own, name);
   };
   claim("name", job.name, "choose another");
-  for (const parent of job.parents ?? []) claim("parents", parent, "write the parent's exact name");
+  for (const parent of job.parents ?? [])
+    if (!all.some(({ spec }) => spec.name === parent))
+      claim("parents", parent, "write the parent's exact name");
 }
 
 function isOtherOfChronos({ spec }: JobView, { name }: ChronosJob): boolean {

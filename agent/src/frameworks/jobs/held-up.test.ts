@@ -135,11 +135,19 @@ describe("a request for a run is refused", () => {
     await expect(start(env)).rejects.toThrow("bytes of arguments and variables");
   });
 
+  it("but not for a value that has more bytes than characters", async () => {
+    const { env } = runRequestSchema.parse({ env: { A: "ü".repeat(20_000) } });
+    await start(env);
+    await bench.pass(100);
+    const tasks = [...bench.agents.values()].flatMap((agent) => [...agent.tasks.values()]);
+    expect(tasks.map(({ spec }) => spec.env["A"])).toContain(env["A"]);
+  });
+
   it.each([
     [Object.fromEntries(Array.from({ length: 257 }, (_, n) => [`V${n}`, ""])), "256 entries"],
-    [{ A: "ü".repeat(20_000) }, "32768 bytes"],
+    [{ A: "x".repeat(32_769) }, "32768 characters"],
     [{ A: "\0" }, "without NUL"],
-  ])("with variables that a job could not have (%#)", (env, rule) => {
+  ])("with variables beyond the limits (%#)", (env, rule) => {
     expect(runRequestSchema.safeParse({ env }).error?.message).toContain(rule);
   });
 });
