@@ -109,6 +109,69 @@ describe("a run by hand in the middle", () => {
   });
 });
 
+describe("runs by hand of two branches", () => {
+  /** How many containers the job that follows both has had. */
+  const sinkRuns = async (): Promise<number> =>
+    (await bench.runs("sink")).filter((one) => !one.endsWith("skipped")).length;
+
+  async function byHand(...jobs: string[]): Promise<void> {
+    for (const job of jobs) await start(job);
+    for (const job of jobs) await end(job);
+  }
+
+  beforeEach(async () => {
+    await bench.put({ name: "root", image: "etl" });
+    await bench.put({ name: "left", image: "etl", after: ["root"] });
+    await bench.put({ name: "right", image: "etl", after: ["root"] });
+    await bench.put({ name: "sink", image: "etl", after: ["left", "right"] });
+    await start("root");
+    await reportsUntilQuiet();
+  });
+
+  it.each([
+    { steps: [["left"], ["right"]] },
+    { steps: [["left"], ["left"], ["right"]] },
+    { steps: [["left", "right"]] },
+  ])("start their follower once, after both: $steps", async ({ steps }) => {
+    for (const jobs of [...steps, ...steps]) {
+      expect(runningJobs()).toEqual([]);
+      await bench.changeMaster();
+      await byHand(...jobs);
+      if (jobs === steps.at(-1)) await end("sink");
+    }
+    expect([runningJobs(), await sinkRuns()]).toEqual([[], 3]);
+  });
+
+  it("say which branch is missing", async () => {
+    await byHand("left");
+    expect(bench.jobs.job("sink").last?.message).toContain("when you run 'right' too");
+  });
+
+  it("start it once if both end while it is busy", async () => {
+    await start("sink");
+    await byHand("left", "right");
+    await reportsUntilQuiet();
+    await byHand("left");
+    expect([runningJobs(), await sinkRuns()]).toEqual([[], 3]);
+  });
+
+  it("do not count across a whole round", async () => {
+    await byHand("left");
+    await start("root");
+    await reportsUntilQuiet();
+    await byHand("right");
+    expect([runningJobs(), await sinkRuns()]).toEqual([[], 2]);
+  });
+
+  it("make up for the branch that failed in a round", async () => {
+    await byHand("root");
+    await end("left");
+    await end("right", "TASK_FAILED");
+    await byHand("right");
+    expect(runningJobs()).toEqual(["sink"]);
+  });
+});
+
 describe("a round with a failed step", () => {
   beforeEach(async () => {
     await backfill("2025-12-30T00:00:00Z");

@@ -2,7 +2,7 @@
 import { type JobSpec, jobLimits } from "../../model/job";
 import type { Instant } from "../../ports/framework";
 import { begin, blankRun, decidedOf, leaveOut, partsFor } from "./begin";
-import type { JobState, Rounds, WaitingRound } from "./job-state";
+import type { JobState, Rounds, Success, WaitingRound } from "./job-state";
 import type { Round, Run } from "./run";
 import type { JobsState } from "./state";
 import { roundOf, successesAfter } from "./successes";
@@ -30,12 +30,7 @@ function followRoots(state: JobsState, job: JobState, spec: JobSpec, at: Instant
   const { after = [] } = spec;
   const marks = after.flatMap((parent) => {
     const success = state.jobs.get(parent)?.storedSuccess;
-    const isNews =
-      success &&
-      (record.followed[parent] === undefined
-        ? success.atMs >= decidedOf(record, spec)
-        : record.followed[parent] !== success.mark);
-    return isNews ? [[parent, success.mark] as const] : [];
+    return success && isNews(job, spec, parent, success) ? [[parent, success.mark] as const] : [];
   });
   if (marks.length < after.length) return;
   record.followed = Object.fromEntries(marks);
@@ -43,12 +38,19 @@ function followRoots(state: JobsState, job: JobState, spec: JobSpec, at: Instant
   begin(state, job, { ...run, parts: partsFor(state, spec) }, { at, queues: true });
 }
 
+/** Whether no run of the job has followed this success of its parent. */
+function isNews({ record }: JobState, spec: JobSpec, parent: string, success: Success): boolean {
+  const followed = record.followed[parent];
+  return followed === undefined
+    ? success.atMs >= decidedOf(record, spec)
+    : followed !== success.mark;
+}
+
 function followRounds(state: JobsState, job: JobState, spec: JobSpec, at: Instant): void {
   const rounds = roundsOf(job);
   for (const parent of spec.after ?? []) hear(state, job, { spec, rounds, parent });
   const take = (one: WaitingRound): Run => {
     rounds.waiting = rounds.waiting.filter((other) => other !== one);
-    noteFollowed(state, job, rounds);
     const { round } = one;
     return { ...blankRun("after", round.nominalMs, state.random.hex(4)), round, dueMs: at.wallMs };
   };
@@ -56,10 +58,13 @@ function followRounds(state: JobsState, job: JobState, spec: JobSpec, at: Instan
   for (const one of complete) {
     // As with a schedule, the rounds of a pause are not made up for. The last one still counts.
     const isPassed = job.record.paused && one !== complete.at(-1);
-    const message = isPassed ? "the job was paused" : unmetParent(state, spec, one);
+    const message = isPassed ? "the job was paused" : unmetParent(state, job, spec, one);
     if (message !== undefined) leaveOut(state, job, { ...take(one), message }, at);
-    else if (hasRoom(job))
-      begin(state, job, { ...take(one), parts: partsFor(state, spec) }, { at, queues: true });
+    else if (hasRoom(job)) {
+      const run = { ...take(one), parts: partsFor(state, spec) };
+      noteFollowed(state, job, rounds, one);
+      begin(state, job, run, { at, queues: true });
+    }
   }
   for (const one of rounds.waiting.slice(0, -roundsKept)) {
     const [parent] = awaited(state, job, one);
@@ -79,11 +84,20 @@ function roundsOf({ record }: JobState): Rounds {
   return record.rounds;
 }
 
-/** Keeps `followed` true for a master of 0.2.0, and for the day when the parents' roots differ. */
-function noteFollowed(state: JobsState, { spec, record }: JobState, rounds: Rounds): void {
+/**
+ * Notes which successes the run for this round uses up: for later runs by hand, for a master of 0.2.0,
+ * and for the day when the parents' roots differ.
+ */
+function noteFollowed(
+  state: JobsState,
+  { spec, record }: JobState,
+  rounds: Rounds,
+  { round }: WaitingRound,
+): void {
   for (const parent of spec?.after ?? []) {
     const last = state.jobs.get(parent)?.storedSuccess;
-    if (last && !findRound(rounds, roundOf(parent, last))) record.followed[parent] = last.mark;
+    if (last && (isBeside(state, round, parent) || !findRound(rounds, roundOf(parent, last))))
+      record.followed[parent] = last.mark;
   }
   rounds.followed = JSON.stringify(record.followed);
 }
@@ -117,20 +131,37 @@ export function awaited(state: JobsState, job: JobState, { round, done }: Waitin
   return after.filter((one) => !done.includes(one) && state.lineage.reaches(round.job, one));
 }
 
+/** Whether the parent is neither above nor below the job that began the round. */
+function isBeside({ lineage }: JobsState, round: Round, parent: string): boolean {
+  return !lineage.reaches(round.job, parent) && !lineage.reaches(parent, round.job);
+}
+
 /**
- * A run by hand in the middle does not reach the parents above or beside it. Their last results
- * count. A newer success belongs to another round, whose other steps may be running now.
+ * A run by hand in the middle does not reach the parents above or beside it. Their last results count:
+ * of one above, the success on which that run has built, and of one beside, a success that the job has
+ * not followed yet. So runs by hand of two branches lead to one run, with both results.
  */
 function unmetParent(
   state: JobsState,
-  { after = [] }: JobSpec,
+  job: JobState,
+  spec: JobSpec,
   { round, done }: WaitingRound,
 ): string | undefined {
-  const unmet = after.find((parent) => {
-    const { success, failures = 0 } = state.jobs.get(parent)?.record ?? {};
-    return !done.includes(parent) && (!success || failures > 0 || success.atMs > round.nominalMs);
-  });
-  return unmet === undefined
-    ? undefined
-    : `run ${round.run} of job '${round.job}' does not lead to job '${unmet}', which has no success from before it as its last result`;
+  for (const parent of (spec.after ?? []).filter((one) => !done.includes(one))) {
+    const lack = `run ${round.run} of job '${round.job}' does not lead to job '${parent}', which`;
+    const { record, storedSuccess } = state.jobs.get(parent) ?? {};
+    const { success, failures = 0 } = record ?? {};
+    if (!success || failures > 0 || isOvertaken(state, round, parent, success))
+      return `${lack} has no success from before it as its last result`;
+    const isFresh = storedSuccess !== undefined && isNews(job, spec, parent, storedSuccess);
+    if (!isFresh && isBeside(state, round, parent))
+      return `${lack} has not succeeded since the last run of this job: this job follows when you run '${parent}' too`;
+  }
+  return undefined;
+}
+
+/** Whether the success belongs to a later round that repeats this round's first job, perhaps right now. */
+function isOvertaken(state: JobsState, round: Round, parent: string, success: Success): boolean {
+  const { job } = roundOf(parent, success);
+  return success.atMs > round.nominalMs && state.lineage.reaches(job, round.job);
 }
