@@ -130,15 +130,25 @@ describeWith("Docker", dockerProbe, "the scripts of backups", () => {
       bench = new ResticBench(images.current);
     });
 
-    it("refuse an empty volume after a full backup, and never prune for an empty one", async () => {
+    const here = { ...again, KEEP: "1", COVEY_SOURCE_MEMBER: "0", COVEY_SOURCE_NODE: "n1" };
+
+    it("save a volume that has become empty, and never prune for an empty one", async () => {
       await backUpAsReleased({ file: "1" }, images.current);
-      await fails(backUp(undefined, again), 72);
-      await succeeds(backUp("22", again));
-      await fails(backUp(undefined, again), 72);
-      await succeeds(backUp(undefined, { ...again, KEEP: "1", COVEY_FORCE: "1" }));
-      await succeeds(backUp(undefined, { ...again, KEEP: "1" }));
+      await succeeds(backUp(undefined, here));
+      await succeeds(backUp("22", here));
+      expect(await succeeds(backUp(undefined, here))).toContain("has become empty");
+      await succeeds(backUp(undefined, here));
       expect(await listed()).toEqual(["unknown 1", "own 2", "own 0"]);
       expect(await restored()).toBe("22");
+    });
+
+    it("refuse an empty copy on another node, or of another member", async () => {
+      await succeeds(backUp("22", { ...here, COVEY_HAD_BACKUP: "" }));
+      const elsewhere = { ...here, COVEY_SOURCE_NODE: "n2" };
+      await fails(backUp(undefined, elsewhere), 72);
+      await fails(backUp(undefined, { ...here, COVEY_SOURCE_MEMBER: "1" }), 72);
+      await succeeds(backUp(undefined, { ...elsewhere, COVEY_FORCE: "1" }));
+      expect(await listed()).toEqual(["own 2", "own 0"]);
     });
 
     it.each([

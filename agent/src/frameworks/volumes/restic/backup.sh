@@ -4,7 +4,7 @@
 # KEEP: how many backups with files stay.
 # COVEY_HAD_BACKUP: a run has succeeded with this repository.
 # COVEY_RESTORED: the data came from a backup.
-# COVEY_FORCE: the operator accepts a new repository and an empty volume.
+# COVEY_FORCE: the operator accepts a new repository and an empty copy.
 # COVEY_SOURCE_MEMBER, COVEY_SOURCE_NODE: where the files come from.
 : "${COVEY_HAD_BACKUP:=}" "${COVEY_RESTORED:=}" "${COVEY_FORCE:=}"
 force="'${COVEY_FORCE_COMMAND:-covey volumes backup $VOLUME --force}'"
@@ -55,7 +55,7 @@ others=$(awk -v data="$COVEY_DATA" '$4 != data' /tmp/backups | grep -c . || true
 # After an upgrade, the previous backup is one without an identity.
 if [ -s /tmp/own ] || [ -z "$COVEY_HAD_BACKUP" ]; then cat /tmp/own; else backups_of -; fi |
   sed -n 1p | with_sizes >/tmp/previous
-read -r _ _ _ _ last_number last_files _ _ _ anew </tmp/previous || anew=$others
+read -r _ _ _ _ last_number last_files _ last_member last_node anew </tmp/previous || anew=$others
 if [ "${last_number:--}" = - ]; then last_number=0; fi
 # Data that began empty beside other backups is marked, so that no restore takes it for their sequel.
 case $anew in
@@ -66,8 +66,15 @@ esac
 size=$(find /data ! -type d ! -type s -exec stat -c '%A %s' {} + |
   awk '/^-/ { bytes += $2 } END { printf "%.0f %.0f\n", NR, bytes }')
 files=${size% *}
-if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ] && [ -z "$COVEY_FORCE" ]; then
-  fail 72 "The volume is empty, but its last backup has $last_files files. Restore it, or accept this with $force."
+if [ "$files" = 0 ] && [ "${last_files:-0}" != 0 ]; then
+  # A program may empty its volume, as a spool does. Another copy may never have got the files.
+  # Covey 0.2.0 noted no source.
+  case $last_member/$last_node in
+    -/- | "${COVEY_SOURCE_MEMBER:-0}/${COVEY_SOURCE_NODE:--}") ;;
+    *) [ -n "$COVEY_FORCE" ] ||
+      fail 72 "The volume is empty here, but its last backup has $last_files files from member $last_member on node $last_node. Restore it, or accept this with $force." ;;
+  esac
+  echo "The volume has become empty. Its backups with files are kept, and the newest has $last_files."
 fi
 
 # A master of Covey 0.2.0 gives no identity. Such a run forgets nothing.
