@@ -4,21 +4,14 @@ const whole: ts.TypeFormatFlags =
   ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
 /**
- * The type of each export of a declaration file, and of each public member. The keys are `Name`,
+ * The type of each export of one of the program's files, and of each public member. The keys are `Name`,
  * `new Name`, `Name.static`, `Name#member` and `Name#optional?`.
  */
-export function exportedTypes(file: string): Record<string, string> {
-  const program = ts.createProgram([file], {
-    strict: true,
-    module: ts.ModuleKind.Node16,
-    lib: ["lib.es2023.d.ts"],
-    types: [],
-    stableTypeOrdering: true,
-  });
+export function exportedTypes(program: ts.Program, file: string): Record<string, string> {
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(file);
   const module = source && checker.getSymbolAtLocation(source);
-  if (!module) throw new Error(`${file} is missing or exports nothing: run npm run build`);
+  if (!module) throw new Error(`${file} is missing or exports nothing`);
   return Object.fromEntries(
     checker.getExportsOfModule(module).flatMap((one) => entriesOf(checker, one)),
   );

@@ -17,6 +17,7 @@ import { coveyDir, providerSource, repository } from "./paths";
 /** The commit of each release. Tests of upgrades begin with these versions. */
 const commits = { "0.1.0": "ca81a86", "0.2.0": "b845ba5", "0.3.0": "c290d52c" } as const;
 export type ReleasedVersion = keyof typeof commits;
+export const releasedVersions = Object.keys(commits) as readonly ReleasedVersion[];
 export const lastRelease: ReleasedVersion = "0.3.0";
 
 const releases = join(coveyDir, "releases");
@@ -52,9 +53,16 @@ export async function releasedConstructs(version: ReleasedVersion): Promise<type
   )) as typeof Constructs;
 }
 
-/** The file that declares the release's exports. */
-export async function releasedDeclarations(version: ReleasedVersion): Promise<string> {
-  return join(await built(version), "constructs/dist/index.d.ts");
+/** Writes these paths of the release's tree, or all of it, into the folder. */
+export async function unpackRelease(
+  version: ReleasedVersion,
+  folder: string,
+  paths: readonly string[] = [],
+): Promise<void> {
+  mkdirSync(folder, { recursive: true });
+  const archive = join(folder, "source.tar");
+  await run("git", ["-C", repository, "archive", "--output", archive, commits[version], ...paths]);
+  await run("tar", ["-xf", archive], { cwd: folder });
 }
 
 function providerIn(mirror: string, version: string): string {
@@ -88,9 +96,7 @@ async function built(version: ReleasedVersion): Promise<string> {
   mkdirSync(releases, { recursive: true });
   const tree = mkdtempSync(join(releases, `${version}-source-`));
   try {
-    const archive = join(tree, "source.tar");
-    await run("git", ["-C", repository, "archive", "--output", archive, commits[version]]);
-    await run("tar", ["-xf", archive], { cwd: tree });
+    await unpackRelease(version, tree);
     linkPackages(tree);
     const building = { cwd: tree, deadlineMs: buildDeadlineMs };
     await run(process.execPath, ["--import", "tsx", "scripts/build.ts"], building);
