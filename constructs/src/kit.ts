@@ -17,7 +17,7 @@ export type { JobProps } from "./job";
 export { checked, isLate, product } from "./late";
 export { literal } from "./literal";
 export { nameForClients } from "./members/ground";
-export type { Ground } from "./members/ground";
+export type { BasicGround, Ground } from "./members/ground";
 export type { MemberProps } from "./members/member-props";
 export { MemberSet } from "./members/member-set";
 export type { MemberCount, MemberDefinition } from "./members/member-set";

@@ -310,6 +310,7 @@ describe("whatever Terraform knows only later", () => {
       beforeUpdate: "migrate",
       rollback: false,
       revision: "r",
+      formerImages: ["web:0"],
       rebalance: false,
       mayStop: { command: ["may"], timeoutMs: 1000 },
       beforeStop: { command: ["before"], timeoutMs: 1000 },

@@ -50,6 +50,12 @@ export interface StopCommand {
 }
 
 export interface ServiceProps extends WorkloadProps {
+  /**
+   * For a system's default `image`: its earlier defaults. A service that runs one of them keeps it, so
+   * that its data stays on its version. With `volumes`, the plan says how to upgrade.
+   * @default none
+   */
+  readonly formerImages?: readonly string[];
   /** How many instances run. @default 1 */
   readonly instances?: number;
   /**
@@ -194,6 +200,8 @@ export class Service extends Workload implements Linkable {
   readonly rollback: boolean;
   readonly revision: string | undefined;
   readonly resource: ServiceResource;
+  /** `image`, or the one of `formerImages` that it keeps. For parts that must have the same version. */
+  readonly runningImage: string;
   readonly #hasPorts: boolean;
 
   constructor(scope: Construct, id: string, config: ServiceProps & InCluster) {
@@ -215,11 +223,12 @@ export class Service extends Workload implements Linkable {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
       ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
-      ...given(config, "sharedPorts", "publicSharedPorts"),
+      ...given(config, "sharedPorts", "publicSharedPorts", "formerImages"),
       ...this.ofSystems(config),
       ...this.optional(),
     };
     this.resource = new ServiceResource(this, "resource", readable(this.title, service));
+    this.runningImage = config.formerImages ? this.resource.image : this.image;
     if (typeof job === "object") dependOn(this.resource, job);
     for (const one of config.dependsOn ?? []) dependOn(this.resource, one);
   }

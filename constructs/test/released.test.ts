@@ -39,6 +39,17 @@ function differences(before: object, after: object): string[] {
 const addressesOf = (resources: Readonly<Record<string, object>>): string[] =>
   Object.entries(resources).flatMap(([type, all]) => Object.keys(all).map((id) => `${type}.${id}`));
 
+type Services = Readonly<
+  Record<string, { image: string; former_images?: string[]; volumes?: unknown }>
+>;
+
+/** The images on which the service stays. */
+function imagesOf(services: Services, id: string): string[] {
+  const { image = "", former_images: former = [] } = services[id] ?? {};
+  const [, followed] = /^\$\{covey_service\.(.+)\.image\}$/.exec(image) ?? [];
+  return followed === undefined ? [image, ...former] : imagesOf(services, followed);
+}
+
 /** A plan logs in to new machines. The programs' addresses may belong to somebody's real ones. */
 function withoutMachines(key: string, value: unknown): unknown {
   const isServer = ["ssh", "jump"].includes(key) && "host" in (value as object);
@@ -75,6 +86,15 @@ describe.each([
     expect(patterns.filter((one) => !found.some((path) => one.test(path)))).toEqual([]);
   });
 
+  it("keeps the images of its data: add a changed default to formerImages in default-images.ts", () => {
+    const services = (all: object): Services => (all as { covey_service: Services }).covey_service;
+    const today = services(resource);
+    const moved = Object.entries(services(released.resource))
+      .filter(([id, { image, volumes }]) => volumes && !imagesOf(today, id).includes(image))
+      .map(([id, { image }]) => `${id} leaves ${image}`);
+    expect(moved).toEqual([]);
+  });
+
   it("is planned by today's provider", async () => {
     // The plan reads the program that nodes run, and the folder of an image.
     const app = join(folder, "app");
@@ -90,4 +110,24 @@ describe.each([
     const count = addressesOf(released.resource).length;
     expect(plan).toContain(`Plan: ${count} to add, 0 to change, 0 to destroy.`);
   }, 240_000);
+});
+
+it("the systems of 0.2.0 stand on a Ground as that release knew it", () => {
+  const cluster = new covey.Cluster(new TerraformStack(Testing.app(), "stack"), "shop", {
+    voters: 1,
+  });
+  const ground = {
+    addVolume: cluster.addVolume.bind(cluster),
+    addService: cluster.addService.bind(cluster),
+    addJob: cluster.addJob.bind(cluster),
+    secretFor: cluster.secretFor.bind(cluster),
+  };
+  const zookeeper = new covey.ZooKeeper(ground, "zk", {});
+  const services = [
+    zookeeper.service,
+    new covey.Postgres(ground, "db", {}).service,
+    new covey.RabbitMQ(ground, "bus", {}).service,
+    new covey.Spark(ground, "spark", { zookeeper }).masters,
+  ];
+  expect(services.map(({ name }) => name)).toEqual(["zk", "db", "bus", "spark"]);
 });

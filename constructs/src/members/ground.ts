@@ -16,6 +16,9 @@ export interface Ground {
   requireFirewall(title: string): void;
 }
 
+/** The part of `Ground` with which release 0.2.0 began. It is enough for a `MemberSet`. */
+export type BasicGround = Omit<Ground, "nodes" | "requireFirewall">;
+
 /**
  * The service's name as a reference, for the variables of its clients. Terraform then deploys a
  * client when the service is ready, and destroys it first.

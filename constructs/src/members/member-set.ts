@@ -6,7 +6,7 @@ import { checked, holdsAny } from "../late";
 import type { Service, ServiceProps } from "../service";
 import type { Size } from "../size";
 import type { DataVolume, DataVolumeProps } from "../volume";
-import { type Ground, nameForClients } from "./ground";
+import { type BasicGround, nameForClients } from "./ground";
 import { type MemberProps, volumeProps } from "./member-props";
 
 const programPath = "/program";
@@ -70,7 +70,12 @@ export class MemberSet {
   readonly #hasNames: boolean;
 
   /** @throws RangeError if the system does not work with this number of members */
-  constructor(cluster: Ground, name: string, props: MemberProps, definition: MemberDefinition) {
+  constructor(
+    cluster: BasicGround,
+    name: string,
+    props: MemberProps,
+    definition: MemberDefinition,
+  ) {
     const { kind, title = kind, members, volume, after = [] } = definition;
     this.title = `${title} '${name}'`;
     this.members = checkedMembers(this.title, props.members ?? members.default, members);
@@ -122,10 +127,11 @@ export class MemberSet {
   #serviceProps(props: MemberProps, definition: MemberDefinition): ServiceProps {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
-    const { passwords: _passwords, after: _after, ...service } = more;
+    const { passwords: _passwords, after: _after, formerImages, ...service } = more;
     return {
       killGraceMs: 60_000,
       ...service,
+      ...(formerImages && props.image === undefined && { formerImages }),
       ...given(props, "image", "cpus", "memory", "constraints", "registryAuth"),
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
@@ -154,7 +160,7 @@ function hostName(service: string, member: number | string | undefined): string 
 }
 
 function passwordsOf(
-  cluster: Ground,
+  cluster: BasicGround,
   purpose: string,
   passwords: MemberDefinition["passwords"] = {},
 ): Record<string, string> {

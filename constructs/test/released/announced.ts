@@ -11,18 +11,19 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
   ],
   "0.2.0": [
     /^covey_node\.shop_node-4_.*\.depends_on$/,
-    // RabbitMQ: the programs and their values, the settings, the order of updates, and the default image.
+    // The default images of RabbitMQ and PostgreSQL. Existing systems keep theirs.
+    /^covey_service\.shop_service-(bus(-coordinator)?|db)_\w+\.(image|former_images)$/,
+    // RabbitMQ: the programs and their values, the settings, and the order of updates.
     /^covey_service\.shop_service-(own-)?bus(-coordinator)?_\w+\.(command|files|container\.tmpfs)$/,
     /^covey_service\.shop_service-(own-)?bus(-coordinator)?_\w+\.env\.(PROGRAM|MEMBERS_MOST|READY_FILE|TICK_SECONDS)$/,
     /^covey_service\.shop_service-(own-)?bus_\w+\.(container\.entrypoint|env\.RABBITMQ_\w+_FILE|secrets\.rabbitmq\.conf)$/,
     /^covey_service\.shop_service-(own-)?bus_\w+\.(may_stop|update|timeouts\.update)\b/,
-    /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
     // PostgreSQL: the members' program and its checks, the defaults, and the check before a backup.
     /^covey_service\.shop_service-(own-)?db_\w+\.(container\.(entrypoint|init|tmpfs)|files)$/,
     /^covey_service\.shop_service-(own-)?db_\w+\.(may_stop|before_stop|last|update)\b/,
     /^covey_service\.shop_service-(own-)?db_\w+\.(env\.(STRICT|MEMBERS)|ports|dns_names|readiness\.\w+)$/,
     /^covey_service\.shop_service-(own-)?db_\w+\.timeouts/,
-    /^covey_service\.shop_service-db_\w+\.(image|cpus|container\.cpu_hard_limit)$/,
+    /^covey_service\.shop_service-db_\w+\.(cpus|container\.cpu_hard_limit)$/,
     /^covey_volume\.shop_volume-own-db_\w+\.backup\.check$/,
     // ZooKeeper and Spark: the programs and their values, and the order of updates.
     /^covey_\w+\.shop_\w+-((own-)?(zk(-resize)?|spark(-worker)?)|report)_\w+\.(files|container\.(entrypoint|tmpfs))$/,
@@ -33,6 +34,40 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // Spark: the settings for its recovery, and the ports of drivers and executors.
     /^covey_\w+\.shop_\w+-((own-)?spark|report)_\w+\.env\.SPARK_SETTINGS$/,
     /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
+  ],
+  "0.3.0": [/^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/],
+};
+
+const reads = (prop: string, ...types: string[]): string[] =>
+  types.map((type) => `reads ${type}#${prop}`);
+
+/**
+ * The uses of a release's types that cannot compile, because a later release promises the opposite.
+ * docs/upgrade.md explains each.
+ */
+export const conflicts: Readonly<Record<ReleasedVersion, readonly string[]>> = {
+  "0.1.0": [
+    // Release 0.2.0 takes a late value for each flag.
+    ...reads("readOnlyRoot", "ContainerOptions"),
+    ...reads("cpuHardLimit", "ContainerOptions"),
+    ...reads("init", "ContainerOptions"),
+    ...reads("readOnly", "Volume"),
+    ...reads("agent", "SshOptions", "SshHostOptions", "SshWayOptions", "SshJump"),
+    ...reads("sudo", "SshHostOptions", "SshWayOptions"),
+    ...reads("sticky", "HttpListener"),
+    ...reads("check", "LoadBalancerProps"),
+    ...reads("extract", "Artifact"),
+    ...reads("exclusive", "ServiceProps"),
+    // Release 0.3.0 takes an `Image`.
+    ...reads("image", "ServiceProps", "LoadBalancerProps"),
+  ],
+  "0.2.0": [
+    // Release 0.3.0 takes an `Image` and a `Range`, and lets systems use two more members of `Ground`.
+    ...reads("image", "WorkloadProps", "ServiceProps", "JobProps", "LoadBalancerProps"),
+    ...reads("image", "PostgresProps", "RabbitMQProps", "ZooKeeperProps"),
+    ...reads("image", "SparkProps", "SparkApplication"),
+    ...reads("workers", "SparkProps"),
+    "implements Ground",
   ],
   "0.3.0": [],
 };

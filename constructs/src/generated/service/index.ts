@@ -69,6 +69,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly files?: ServiceFiles[] | cdktf.IResolvable;
   /**
+  * Earlier defaults of `image`. A service that has one of them keeps it, and only a new service gets `image`. Leave it out to upgrade.
+  */
+  readonly formerImages?: string[];
+  /**
   * Whole GPUs for one instance, which it does not share.
   */
   readonly gpus?: number;
@@ -6424,6 +6428,7 @@ export class Service extends cdktf.TerraformResource {
     this._everywhere = config.everywhere;
     this._exclusive = config.exclusive;
     this._files.internalValue = config.files;
+    this._formerImages = config.formerImages;
     this._gpus = config.gpus;
     this._health.internalValue = config.health;
     this._image = config.image;
@@ -6705,6 +6710,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get filesInput() {
     return this._files.internalValue;
+  }
+
+  // former_images - computed: false, optional: true, required: false
+  private _formerImages?: string[];
+  public get formerImages() {
+    return this.getListAttribute('former_images');
+  }
+  public set formerImages(value: string[]) {
+    this._formerImages = value;
+  }
+  public resetFormerImages() {
+    this._formerImages = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get formerImagesInput() {
+    return this._formerImages;
   }
 
   // gpus - computed: true, optional: true, required: false
@@ -7297,6 +7318,7 @@ export class Service extends cdktf.TerraformResource {
       everywhere: cdktf.booleanToTerraform(this._everywhere),
       exclusive: cdktf.booleanToTerraform(this._exclusive),
       files: cdktf.listMapper(serviceFilesToTerraform, false)(this._files.internalValue),
+      former_images: cdktf.listMapper(cdktf.stringToTerraform, false)(this._formerImages),
       gpus: cdktf.numberToTerraform(this._gpus),
       health: serviceHealthToTerraform(this._health.internalValue),
       image: cdktf.stringToTerraform(this._image),
@@ -7426,6 +7448,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "list",
         storageClassType: "ServiceFilesList",
+      },
+      former_images: {
+        value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._formerImages),
+        isBlock: false,
+        type: "list",
+        storageClassType: "stringList",
       },
       gpus: {
         value: cdktf.numberToHclTerraform(this._gpus),

@@ -1,5 +1,6 @@
 import { checked, dependOn, isLate, nameForClients, Size } from "../../kit";
 import type { Constraint, Ground, Service, VolumeStorage } from "../../kit";
+import { defaultImages } from "../default-images";
 import { Installation, type Login, programFile, said } from "./installation";
 import type { ExternalCephProps } from "./props";
 
@@ -81,7 +82,9 @@ export class CephStorage implements VolumeStorage {
       refusal("key must be what 'ceph auth get-key' prints"),
     );
     const login = { user: user.replace(/^client\./, ""), key };
-    const ceph = new Installation(name, props, { monitors, fileSystem });
+    // These clients have no data, so they keep no former image.
+    const image = props.image ?? defaultImages.ceph.image;
+    const ceph = new Installation(name, { ...props, image }, { monitors, fileSystem });
     return new CephStorage(cluster, ceph, { ofVolumes: login, ofPeople: login });
   }
 }

@@ -32,6 +32,7 @@ export class Ceph extends CephStorage {
     this.#layout = layout;
     this.coordinators = addCoordinators(cluster, layout);
     this.monitors = addMonitors(cluster, layout, this.coordinators);
+    layout.ceph.follow(this.monitors.service);
     this.managers = addServers(cluster, layout, "mgr", [this.monitors]);
     // Each node's OSDs change after those of the one before.
     this.osds = layout.osdSets.reduce<MemberSet[]>(

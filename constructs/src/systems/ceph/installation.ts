@@ -1,10 +1,9 @@
 /** The parts that all containers of one Ceph share. */
 import { join } from "node:path";
 import { checked, File, given, Health, isLate, Size } from "../../kit";
-import type { CommandHealthOptions, ServiceProps } from "../../kit";
+import type { CommandHealthOptions, Service, ServiceProps } from "../../kit";
+import { chosenImage, type ChosenImage, defaultImages } from "../default-images";
 import type { CephClientProps } from "./props";
-
-const officialImage = "quay.io/ceph/ceph:v19.2.3";
 
 /** Covey writes these itself. */
 const reserved = /^(mon_host|fsid|keyring|public_addr|crush_location|auth_\w+_required)$/;
@@ -30,7 +29,7 @@ interface Access {
 }
 
 type Container = Required<Pick<ServiceProps, "image" | "env" | "secrets" | "files" | "container">> &
-  Pick<ServiceProps, "registryAuth">;
+  Pick<ServiceProps, "formerImages" | "registryAuth">;
 
 export function programFile(name: string, mode?: string): File {
   return File.program(join(__dirname, "program", name), mode === undefined ? {} : { mode });
@@ -49,6 +48,7 @@ export const scratch = { "/run/ceph": Size.mebibytes(16), "/tmp": Size.mebibytes
 
 export class Installation {
   readonly title: string;
+  #image: ChosenImage;
 
   constructor(
     readonly name: string,
@@ -56,7 +56,13 @@ export class Installation {
     readonly access: Access,
   ) {
     this.title = `Ceph '${name}'`;
+    this.#image = chosenImage(props.image, defaultImages.ceph);
     checkSettings(this.title, props.settings);
+  }
+
+  /** Gives later containers the image that this service runs, also those that a later deploy adds. */
+  follow(founder: Service): void {
+    this.#image = { image: this.props.image ?? founder.runningImage };
   }
 
   /** `files`: the program's, of which the first is started. `settings`: defaults of this daemon. */
@@ -64,7 +70,7 @@ export class Installation {
     const { props, access } = this;
     const all = [...files, "common.py", "said.sh"];
     return {
-      image: props.image ?? officialImage,
+      ...this.#image,
       ...given(props, "registryAuth"),
       files: Object.fromEntries(all.map((one) => [`/program/${one}`, programFile(one)])),
       secrets: { "ceph-key": login.key },

@@ -4,10 +4,7 @@ import { checked, File, Size } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import { confDir, type Settings, siteFiles } from "./site-files";
 
-/** It has Java 8 and bash 4.2, and runs as `superUser`. */
-export const officialImage = "apache/hadoop:3.4.2";
-
-/** HDFS takes the user of its NameNode for the super user. */
+/** The default image runs as this user. HDFS takes the user of its NameNode for the super user. */
 export const superUser = "hadoop";
 
 /** Java, Jetty and Hadoop's scripts keep small files there. */

@@ -4,12 +4,13 @@ import { given, Health, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
   DataVolumeProps,
-  Ground,
+  BasicGround,
   Image,
   MemberDefinition,
   MemberProps,
   Service,
 } from "../../kit";
+import { defaultImages } from "../default-images";
 import { ignoredParameters } from "./parameters";
 
 const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
@@ -49,7 +50,7 @@ export class Postgres {
   readonly link: string;
   readonly #set: MemberSet;
 
-  constructor(cluster: Ground, name: string, props: PostgresProps) {
+  constructor(cluster: BasicGround, name: string, props: PostgresProps) {
     this.port = props.port ?? 5432;
     this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
     this.volume = this.#set.volume;
@@ -95,7 +96,7 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
     kind: "postgres",
     title: "PostgreSQL",
     members,
-    image: "ghcr.io/zalando/spilo-18:4.1-p2",
+    ...defaultImages.postgres,
     cpus: 0.25,
     memory: Size.gibibytes(1),
     dataAt: "/data",

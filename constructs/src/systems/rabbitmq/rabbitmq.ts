@@ -2,13 +2,14 @@ import { join } from "node:path";
 import { dependOn, File, given, Health, isLate, Load, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
-  Ground,
+  BasicGround,
   Image,
   MemberDefinition,
   MemberProps,
   Service,
   ServiceProps,
 } from "../../kit";
+import { chosenImage, defaultImages } from "../default-images";
 import { rabbitmqConf, tickSeconds } from "./settings";
 import type { Settings } from "./settings";
 
@@ -81,7 +82,7 @@ export class RabbitMQ {
   readonly #brokers: MemberSet;
 
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
-  constructor(cluster: Ground, name: string, props: RabbitMQProps) {
+  constructor(cluster: BasicGround, name: string, props: RabbitMQProps) {
     this.port = props.port ?? 5672;
     this.metricsPassword = props.metricsPassword ?? cluster.secretFor(`rabbitmq/${name}/metrics`);
     const erlang = erlangOf(cluster, name, props);
@@ -176,13 +177,13 @@ export class RabbitMQ {
 /** The settings by which brokers and coordinator find and trust each other. */
 interface Erlang {
   readonly epmdPort: number;
-  readonly common: Pick<ServiceProps, "image" | "container" | "env" | "secrets">;
+  readonly common: Pick<ServiceProps, "image" | "formerImages" | "container" | "env" | "secrets">;
 }
 
-function erlangOf(cluster: Ground, name: string, props: RabbitMQProps): Erlang {
-  const { image = "rabbitmq:4.3.5-management", epmdPort = 4369 } = props;
+function erlangOf(cluster: BasicGround, name: string, props: RabbitMQProps): Erlang {
+  const { epmdPort = 4369 } = props;
   const common = {
-    image,
+    ...chosenImage(props.image, defaultImages.rabbitmq),
     container: { user },
     env: {
       BROKERS: name,

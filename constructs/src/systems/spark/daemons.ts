@@ -14,7 +14,7 @@ import {
   MemberSet,
   Size,
 } from "../../kit";
-import type { Ground, Service, ServiceProps } from "../../kit";
+import type { BasicGround, Service, ServiceProps } from "../../kit";
 import { superUser } from "../hadoop/installation";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Installation } from "./installation";
@@ -68,7 +68,7 @@ function inZooKeeper(name: string, zookeeper: ZooKeeper): Recovery {
  * Masters are the members of a volume even with ZooKeeper, where they keep nothing in it: members
  * lie on different nodes, keep their usual ports, and are updated one after the other.
  */
-export function addMasters(cluster: Ground, spark: Installation): Service {
+export function addMasters(cluster: BasicGround, spark: Installation): Service {
   const { name, props, title } = spark;
   const { zookeeper, masterMemory = Size.mebibytes(768), replaceAfter = "1m" } = props;
   const heapMib = heapMibOf("master", masterMemory, `${title}: masterMemory`);
@@ -129,7 +129,7 @@ function numberOfMasters({ title, props }: Installation): number {
   );
 }
 
-export function addWorkers(cluster: Ground, spark: Installation, masters: Service): Service {
+export function addWorkers(cluster: BasicGround, spark: Installation, masters: Service): Service {
   const { name, props, offer } = spark;
   const { decommissionWithin = Duration.minutes(1) } = props;
   const files = ["worker.sh", "worker-health.sh", "executor/bin/java", ...applicationFiles];
@@ -191,7 +191,7 @@ function numberOfWorkers({ name, title, props }: Installation): Partial<ServiceP
 }
 
 /** It keeps nothing but what it reads from the folder `eventLogs`, so it may start on any node. */
-export function addHistory(cluster: Ground, spark: Installation, eventLogs: string): Service {
+export function addHistory(cluster: BasicGround, spark: Installation, eventLogs: string): Service {
   const { name, props, title } = spark;
   const { historyMemory: memory = Size.gibibytes(1) } = props;
   const heapMib = heapMibOf("history server", memory, `${title}: historyMemory`);

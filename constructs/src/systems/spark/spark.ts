@@ -1,5 +1,5 @@
 import { nameForClients } from "../../kit";
-import type { Ground, JobProps, Service } from "../../kit";
+import type { BasicGround, JobProps, Service } from "../../kit";
 import { driverJob, lostDrivers } from "./application";
 import type { SparkApplication } from "./application";
 import { addHistory, addMasters, addWorkers } from "./daemons";
@@ -23,7 +23,7 @@ export class Spark {
   readonly webPassword: string;
   readonly #installation: Installation;
 
-  constructor(cluster: Ground, name: string, props: SparkProps) {
+  constructor(cluster: BasicGround, name: string, props: SparkProps) {
     this.#installation = new Installation(cluster, name, props);
     this.masters = addMasters(cluster, this.#installation);
     this.workers = addWorkers(cluster, this.#installation, this.masters);

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { File, given, Size } from "../../kit";
-import type { ServiceProps } from "../../kit";
+import type { Service, ServiceProps } from "../../kit";
+import { chosenImage, type ChosenImage, defaultImages } from "../default-images";
 import type { StormProps } from "./props";
 import { checkedConf, defaultSettings, jsonOf } from "./settings";
 import { slotsOf } from "./slots";
 import type { Slots } from "./slots";
 
-const officialImage = "storm:2.8.9";
 const programFolder = join(__dirname, "program");
 /** It is in memory, and writable even with a read-only root. */
 const confFolder = "/dev/shm/storm";
@@ -14,7 +14,7 @@ const confFolder = "/dev/shm/storm";
 /** Every container has these files of `programFolder`, so that `topologies` works in it. */
 const commonFiles = ["wire.py", "nimbus.py", "state.py", "report.py", "java.py", "cluster.xml"];
 
-type Container = Pick<ServiceProps, "image" | "registryAuth"> &
+type Container = Pick<ServiceProps, "image" | "formerImages" | "registryAuth"> &
   Required<Pick<ServiceProps, "env" | "files" | "container">>;
 
 /** The settings that all containers of one Storm have in common. */
@@ -25,6 +25,7 @@ export class Installation {
   readonly supervisorMemory: Size;
   readonly slots: Slots;
   readonly #settings: string;
+  #image: ChosenImage;
 
   constructor(
     readonly name: string,
@@ -38,6 +39,7 @@ export class Installation {
       );
     const { memory = Size.gibibytes(2), workerMemory = Size.mebibytes(768), port = 6627 } = props;
     this.port = port;
+    this.#image = chosenImage(props.image, defaultImages.storm);
     this.supervisorMemory = memory;
     this.slots = slotsOf(this.title, memory, workerMemory);
     this.#settings = jsonOf({
@@ -48,6 +50,11 @@ export class Installation {
     });
   }
 
+  /** Gives later containers the image that this service runs, also those that a later deploy adds. */
+  follow(founder: Service): void {
+    this.#image = { image: this.props.image ?? founder.runningImage };
+  }
+
   /** The props of a container that starts with the first of these files of `programFolder`. */
   container(main: string, more: readonly string[] = [], tmp = Size.mebibytes(32)): Container {
     const { readOnlyRoot = false } = this.props;
@@ -56,7 +63,7 @@ export class Installation {
       File.program(join(programFolder, file)),
     ]);
     return {
-      image: this.props.image ?? officialImage,
+      ...this.#image,
       ...given(this.props, "registryAuth"),
       env: {
         STORM_NAME: this.name,

@@ -39,6 +39,7 @@ export class Storm {
     this.#cluster = cluster;
     this.#installation = storm;
     ({ service: this.nimbuses, volume: this.volume } = addNimbuses(cluster, storm));
+    storm.follow(this.nimbuses);
     this.nimbuses.node.addValidation({
       validate: () => tooFewNodes(storm, this.nimbuses.instances, cluster.nodes.length),
     });

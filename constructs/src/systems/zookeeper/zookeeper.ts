@@ -14,17 +14,17 @@ import {
 import type {
   CommandHealthOptions,
   DataVolume,
-  Ground,
+  BasicGround,
   Image,
   Job,
   MemberProps,
   Service,
 } from "../../kit";
+import { defaultImages } from "../default-images";
 import { clientLogin, clientUser, escapedPassword, memberUser, serverLogin } from "./logins";
 import type { Passwords } from "./logins";
 import { settingsText } from "./settings";
 
-const officialImage = "zookeeper:3.9.5-jre-17";
 const loginFile = "zookeeper-jaas.conf";
 const loginOption = `-Djava.security.auth.login.config=/run/secrets/${loginFile}`;
 /** Half is the server's heap. The rest must hold Java itself, and `zkCli.sh` while a member joins. */
@@ -80,14 +80,14 @@ export class ZooKeeper {
    */
   readonly javaOptions = `${loginOption} -Dzookeeper.fips-mode=false`;
 
-  readonly #cluster: Ground;
+  readonly #cluster: BasicGround;
   readonly #name: string;
   readonly #props: ZooKeeperProps;
   readonly #members: number;
   readonly #passwords: Passwords;
 
   /** @throws Error if `members`, `memory`, `password` or `settings` cannot work */
-  constructor(cluster: Ground, name: string, props: ZooKeeperProps) {
+  constructor(cluster: BasicGround, name: string, props: ZooKeeperProps) {
     const title = titleOf(name);
     this.#cluster = cluster;
     this.#name = name;
@@ -138,7 +138,8 @@ export class ZooKeeper {
 
   #addResizeJob(): Job {
     return this.#cluster.addJob(`${this.#name}-resize`, {
-      image: this.#props.image ?? officialImage,
+      // It is only a client, and is deployed before the members.
+      image: this.#props.image ?? defaultImages.zookeeper.image,
       ...given(this.#props, "registryAuth"),
       cpus: 0.5,
       memory: Size.mebibytes(192),
@@ -170,7 +171,7 @@ export class ZooKeeper {
       kind: "zookeeper",
       title: "ZooKeeper",
       members: memberCount,
-      image: officialImage,
+      ...defaultImages.zookeeper,
       cpus: 1,
       memory,
       dataAt: "/data",

@@ -1,5 +1,5 @@
 import { provisionInputFields, serviceInputFields } from "@covey/agent/contract";
-import { attributes, requiresReplace } from "../../plugin";
+import { attributes, requiresReplace, types } from "../../plugin";
 import type { Model, PlanModel } from "../../plugin";
 import { attributesOf, withMore } from "../defined/attributes";
 import { serviceTimeouts } from "../timeouts";
@@ -13,7 +13,7 @@ import {
   secretsAndFilesFit,
 } from "./rules";
 
-const { number, string } = attributes;
+const { list, number, string } = attributes;
 
 /** Attributes with the same form as in the API. The others have their own form here. */
 const { name, health, readiness, provision, ...same } = serviceInputFields;
@@ -40,6 +40,11 @@ export const serviceSchema = {
     ...provided,
     ports: withMore(defined.ports, { validators: [distinctNames] }),
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
+    former_images: list(types.string, {
+      optional: true,
+      description:
+        "Earlier defaults of `image`. A service that has one of them keeps it, and only a new service gets `image`. Leave it out to upgrade.",
+    }),
     health: healthAttribute,
     readiness: readinessAttribute,
     timeouts: serviceTimeouts,

@@ -7,6 +7,8 @@ import { warnOfDatabase } from "../volume/plan";
 import { warnOfEmptyVolume } from "../volume/renames";
 import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
+import { warnOfIgnoredParameters } from "./ignored-parameters";
+import { warnOfEarlierData, withKeptImage } from "./kept-image";
 import { deadlineOf, readService, service, settleService } from "./operations";
 import { serviceSchema } from "./schema";
 import type { ServiceModel, ServicePlan } from "./schema";
@@ -57,12 +59,15 @@ export const serviceResource = withProviderData<ProviderData>().resource({
 
 async function planService(
   context: DeferrableContext<ProviderData>,
-  { planned, prior }: PlanRequest<typeof serviceSchema>,
+  { planned: proposed, prior }: PlanRequest<typeof serviceSchema>,
 ): Promise<ServicePlan> {
+  const planned = withKeptImage(context, proposed, prior);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
   warnOfDatabase(context, planned);
   warnOfEmptyVolume(context, planned, prior);
+  warnOfIgnoredParameters(context, planned, prior);
+  await warnOfEarlierData(context, planned, prior);
   await warnWhereNoPlace(context, planned, prior);
   return { ...planned, id, effect: plannedEffect(planned, prior) };
 }

@@ -1,7 +1,8 @@
 import { dependOn, nameForClients } from "../../../kit";
 import type { File, Ground, Image, MemberSet } from "../../../kit";
+import { defaultImages } from "../../default-images";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
-import { confFiles, officialImage } from "../installation";
+import { confFiles } from "../installation";
 import { confDir } from "../site-files";
 import { Layout } from "./layout";
 import { addDataNodes, addJournalNodes, addNameNodes, type Racks, racksOf } from "./members";
@@ -13,6 +14,7 @@ export class Hdfs {
   readonly name: string;
   /** `hdfs://NAME`. It works for clients that have `clientFiles()` or `clientSettings`. */
   readonly uri: string;
+  /** For clients that must have the same version. */
   readonly image: string | Image;
   /** undefined in the small form. */
   readonly zookeeper: ZooKeeper | undefined;
@@ -37,12 +39,13 @@ export class Hdfs {
     cluster.requireFirewall(layout.title);
     this.name = name;
     this.uri = `hdfs://${name}`;
-    this.image = props.image ?? officialImage;
     this.zookeeper = props.zookeeper;
     this.clientSettings = clientSettings(layout);
     this.racks = racksOf(layout);
     this.journalNodes = layout.hasFailover ? addJournalNodes(cluster, layout) : undefined;
     this.nameNodes = addNameNodes(cluster, layout);
+    const kept = props.nameNodes?.image ? undefined : this.nameNodes.service.runningImage;
+    this.image = props.image ?? kept ?? defaultImages.hadoop.image;
     if (this.journalNodes) dependOn(this.nameNodes.service.resource, this.journalNodes.service);
     this.dataNodes = addDataNodes(cluster, layout, this.nameNodes);
     this.webPage = `${this.nameNodes.service.name}--active`;

@@ -2,14 +2,8 @@
 import { join } from "node:path";
 import { dependOn, File, given, Health, MemberSet, product, Size } from "../../../kit";
 import type { CommandHealthOptions, Ground, MemberDefinition, MemberProps } from "../../../kit";
-import {
-  checkedMemory,
-  daemonEnv,
-  daemonFiles,
-  officialImage,
-  scratch,
-  zooKeeperOptions,
-} from "../installation";
+import { defaultImages } from "../../default-images";
+import { checkedMemory, daemonEnv, daemonFiles, scratch, zooKeeperOptions } from "../installation";
 import { confDir, type Settings } from "../site-files";
 import type { Kind, Layout } from "./layout";
 import { commonProps } from "./props";
@@ -155,7 +149,7 @@ function addMembers(cluster: Ground, layout: Layout, kind: Kind, parts: Definiti
   return new MemberSet(cluster, layout.nameOf(kind), props, {
     kind: "hdfs",
     title: "HDFS",
-    image: officialImage,
+    ...defaultImages.hadoop,
     dataAt: "/data",
     program: join(program, kind),
     start: ["bash", "/program/start.sh"],

@@ -1,0 +1,78 @@
+/**
+ * A changed default image does not move existing data to another version of its system. Terraform lets
+ * a provider plan an attribute's prior value in place of the configured one, which needs no record.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { isUnknown } from "../../plugin";
+import type { DeferrableContext } from "../../plugin";
+import { accessOf, withCluster } from "../cluster-client";
+import { allKnown } from "../known";
+import type { ProviderData } from "../provider-data";
+import { plansOf } from "../volume/renames";
+import type { ServiceModel, ServicePlan } from "./schema";
+
+type Context = DeferrableContext<ProviderData>;
+
+/** How long a plan waits for an agent that accepts a connection and then does not answer. */
+const withinMs = 1500;
+const manual = "see 'Default images' in docs/upgrade.md";
+
+/** The plan with the present image, if that is one of `former_images`. */
+export function withKeptImage(
+  { diagnostics }: Context,
+  planned: ServicePlan,
+  prior: ServiceModel | undefined,
+): ServicePlan {
+  const { image, former_images: former } = planned;
+  if (!prior || former === null || image === prior.image) return planned;
+  if (isUnknown(image) || !allKnown(former)) {
+    diagnostics.error(
+      `The image of service '${prior.name}' cannot be planned`,
+      "With former_images, the plan decides which image runs, but image or former_images is known only later. Write both out.",
+    );
+    return planned;
+  }
+  if (!former.includes(prior.image)) return planned;
+  // The other parts of a system would repeat the warning of those with its data.
+  if (prior.volumes?.length)
+    diagnostics.warn(
+      `Service '${prior.name}' stays on ${prior.image}`,
+      `The default for new data is ${image}, and data may be unable to return from there. To upgrade, back the data up and give its system image: "${image}"; ${manual}. To stay without this warning, give it image: "${prior.image}".`,
+    );
+  const kept = { ...planned, image: prior.image };
+  // The framework has made these unknown, because it saw another image.
+  const { id, version, healthy, effect } = prior;
+  const settled = { ...kept, id, version, healthy, effect };
+  return isDeepStrictEqual(settled, { ...prior }) ? settled : kept;
+}
+
+/** Warns if a new service with `former_images` gets data, whose version the state does not tell. */
+export async function warnOfEarlierData(
+  context: Context,
+  { name, cluster, image, former_images: former, volumes }: ServicePlan,
+  prior: ServiceModel | undefined,
+): Promise<void> {
+  const known = { name, image, former, volumes };
+  if (prior || !allKnown(known) || !known.former?.length) return;
+  for (const { volume } of known.volumes ?? []) {
+    const { plan } = plansOf(context).declared.get(volume) ?? {};
+    const isFilled = Boolean(plan?.renamed_from ?? plan?.restore_from ?? plan?.adopt);
+    if (isFilled || (!isUnknown(cluster) && (await hasData(context, cluster, volume))))
+      context.diagnostics.warn(
+        `Service '${known.name}' starts ${known.image} on existing data`,
+        `The data of volume '${volume}' may come from an earlier default: ${known.former.join(" or ")}. Give its system the image that wrote the data; ${manual}.`,
+      );
+  }
+}
+
+/** A destroy leaves the data in the cluster. false also if the cluster does not tell. */
+async function hasData(context: Context, cluster: string, volume: string): Promise<boolean> {
+  const access = accessOf(cluster);
+  const agent = await context.providerData.contacts.with(access);
+  if (agent === undefined) return false;
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(withinMs)]);
+  const view = await withCluster({ ...access, endpoints: [agent, ...access.endpoints] }, (client) =>
+    client.findVolume(volume, { signal }),
+  ).catch(() => undefined);
+  return view?.members.some(({ node, storage }) => (storage ?? node) !== undefined) ?? false;
+}
