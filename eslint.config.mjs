@@ -28,6 +28,17 @@ const ownDurableWrite = [
     "Use replaceFile or moveIntoPlace of agent/src/files, which sync the file and its folder.",
 }));
 
+const ownRecordReader = [
+  "CallExpression[callee.object.name=JSON][callee.property.name=parse]",
+  "CallExpression[callee.property.name=read][callee.object.property.name=records][callee.object.object.property.name=host]",
+  "CallExpression[callee.property.name=read][callee.object.property.name=records][callee.object.object.name=host]",
+  "CallExpression[callee.property.name=read][callee.object.name=records][arguments.length=1]",
+].map((selector) => ({
+  selector,
+  message:
+    "Read records with RecordReader of frameworks/kit/record-reader.ts, which reports a damaged one.",
+}));
+
 export default defineConfig(
   globalIgnores([
     "**/node_modules/",
@@ -88,6 +99,18 @@ export default defineConfig(
     files: ["agent/src/**/*.ts", "provider/src/**/*.ts"],
     ignores: ["**/*.test.ts", "agent/src/files/**"],
     rules: { "no-restricted-syntax": ["error", collectedTimeout, ...ownDurableWrite] },
+  },
+  {
+    files: ["agent/src/frameworks/**/*.ts"],
+    ignores: [
+      "**/*.test.ts",
+      "agent/src/frameworks/kit/record-reader.ts",
+      // These parse no records: an image's configuration, a task's answer, and a stored service.
+      "agent/src/frameworks/{images/manifests,services/scale/figures,services/unread}.ts",
+    ],
+    rules: {
+      "no-restricted-syntax": ["error", collectedTimeout, ...ownDurableWrite, ...ownRecordReader],
+    },
   },
   {
     files: ["console/**/*.ts", "console/**/*.tsx"],

@@ -179,7 +179,7 @@ test("a store that refuses records is named as the reason, and stops nothing els
   const next = await succeed(bench, master);
   expect(() => next.control.activity()).toThrow("the token may not read the records");
   expect(next.control.liveTasks()).toHaveLength(1);
-  expect(next.control.auditProblems()).toMatchObject([{ cause: "audit-forbidden" }]);
+  expect(next.control.storeProblems()).toMatchObject([{ cause: "audit-forbidden" }]);
   const kept: string[] = [];
   const keep = ({ outcome }: AuditReport) => Promise.resolve(void kept.push(outcome));
   await bench.settled(guardedMaster(next.control, wholeAccess(), keep).drain("n3", 1000));

@@ -172,7 +172,7 @@ export class Master {
         return audit.activity();
       },
       audit: async (query) => this.acted().audit.search(query),
-      auditProblems: () => this.acted().audit.problems(),
+      storeProblems: () => this.acted().storeProblems(),
       record: async (report) => this.acted().audit.record(report),
     };
   }

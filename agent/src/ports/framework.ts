@@ -143,6 +143,7 @@ export interface Framework<Commands extends object = object> {
  */
 export interface Records {
   /**
+   * Only `frameworks/kit/record-reader.ts` calls this.
    * The records whose names begin so, as `runs/nightly/`. Waits for the store like `settled`. Throws
    * ControlError `store-unavailable`.
    */
@@ -193,6 +194,8 @@ export interface FrameworkHost {
   run(work: (at: Instant) => SchedulerCall[]): void;
   /** Tells the activity log what the framework did by itself. Absent: there is no log. */
   note?(deed: Deed): void;
+  /** Adds a source of standing problems about stored values. Absent: there is no list of problems. */
+  report?(problems: () => readonly StandingProblem[]): void;
   /** As `Notifier.post`. */
   notify(url: string, body: unknown): Promise<void>;
   /** As `Notifier.read`. */

@@ -273,7 +273,7 @@ class FakeWatch extends FakeSharing {
     return search(index, () => Promise.resolve(this.noted.toReversed()), query);
   }
 
-  auditProblems(): StandingProblem[] {
+  storeProblems(): StandingProblem[] {
     return [];
   }
 

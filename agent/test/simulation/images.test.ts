@@ -272,10 +272,27 @@ describe("the sweep", () => {
     await expect(cluster.tidied(2 * hourMs + minuteMs)).rejects.toThrow("stays without need");
     expect(rules.holders(old)).toHaveLength(3);
     expect(rules.kept()).toContain(old);
-    expect(causes()).toEqual(["unreadable"]);
+    expect(world.masterControl().storeProblems()).toMatchObject([
+      { kind: "image", name: "other", cause: "unreadable" },
+    ]);
     world.store.records.delete("images/versions/other/0");
     await cluster.tidied();
   });
+
+  it.each(["services/good/gone", "services/history/gone/1", "jobs/state/report"])(
+    "rests while %s cannot be read, which may name the image",
+    async (key) => {
+      const [old] = await deployed();
+      const job = toJobSpec(jobSchema.parse({ name: "report", image: "report:1" }), () => "");
+      await cluster.settled(world.masterControl().commandsOf(jobsFramework).putJob(job));
+      await cluster.put("app", ["base", "two"]);
+      world.store.records.set(key, "{}");
+      await newMaster();
+      cluster.age();
+      await cluster.pass(hourMs + minuteMs);
+      expect(rules.kept()).toContain(old);
+    },
+  );
 
   it("takes the layers of an upload that was never finished", async () => {
     await start();

@@ -94,6 +94,33 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
     },
   );
 
+  it("reads every record, and ignores the fields of a newer version", async () => {
+    const newer = new MasterBench("h1", "h2", "h3");
+    newer.store.state = bench.store.state;
+    for (const [name, text] of Object.entries(records))
+      newer.store.records.set(
+        name,
+        text.replace(
+          /\{"(id|key|version|directory|decidedMs|digest|name)":/g,
+          '{"later":"field","$1":',
+        ),
+      );
+    const next = newer.master("h1");
+    next.start(200);
+    await newer.clock.advanceSettled(500);
+    for (const [one, { control }] of [
+      [bench, master],
+      [newer, next],
+    ] as const) {
+      const jobs = control.commandsOf(jobsFramework);
+      for (const name of Object.keys(answers.versions))
+        expect(await one.settled(servicesOf(control).serviceHistory(name))).not.toEqual([]);
+      for (const { spec } of answers.jobs) await one.settled(jobs.runs(spec.name));
+      expect(JSON.stringify(jobs.jobs())).not.toContain("cannot read");
+      expect(control.storeProblems()).toEqual([]);
+    }
+  });
+
   it("has the certificate and the account", async () => {
     const read = (folder: string) => {
       const found = [...bench.store.records].flatMap(([name, text]) =>
@@ -104,9 +131,10 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
       return Promise.resolve(new Map(found));
     };
     const write = () => Promise.reject(new Error("only reads"));
-    const { accounts, certificates } = await new CertificateRecords({
-      records: { read, write },
-    }).read();
+    const { accounts, certificates } = await new CertificateRecords(
+      { records: { read, write }, clock: bench.clock, run: () => undefined },
+      bench.authority,
+    ).read();
     const before = Object.entries(records).filter(([name]) => name.includes("/certificate/"));
     expect([...certificates.values()]).toEqual(before.map(([, text]): unknown => JSON.parse(text)));
     expect([accounts.length, certificates.size]).toEqual([1, 1]);

@@ -251,7 +251,7 @@ function guardedWatch(master: MasterControl, access: Access): WatchControl {
       access.demand("read", everyRole, "read the audit log");
       return master.audit(query);
     },
-    auditProblems: () => master.auditProblems().filter(({ role }) => maySee(access, role)),
+    storeProblems: () => master.storeProblems().filter(({ role }) => maySee(access, role)),
     record: () =>
       Promise.reject(
         new ControlError(

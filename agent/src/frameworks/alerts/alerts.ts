@@ -24,7 +24,9 @@ export class AlertsFramework implements Framework<AlertsCommands> {
   constructor(
     private readonly host: FrameworkHost,
     private readonly world: AlertsWorld,
-  ) {}
+  ) {
+    this.stored.reportUnread(host);
+  }
 
   desired(state: DesiredState, authoritative: boolean): SchedulerCall[] {
     const { settings, told } = this.stored.in(state);

@@ -14,6 +14,7 @@ import {
 import { readStored } from "../../model/definition/read";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import { notifyFields } from "../../model/notify";
+import type { FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
 import type { Alert } from "./ledger";
 import { oneLine } from "./message";
@@ -65,6 +66,10 @@ export class StoredAlerts {
   private readonly items = new StoredCollection<object>("alerts", (value, name) =>
     name === "notify" ? readStored(settingsFields, value) : readStored(toldFields, value),
   );
+
+  reportUnread(host: FrameworkHost): void {
+    this.items.reportUnread(host, "alerts may be missing or repeated");
+  }
 
   /** The name of an item determines its type. */
   in(state: DesiredState): { settings: Settings | undefined; told: Told | undefined } {

@@ -5,10 +5,12 @@ import { digestedText, jobSchema, type JobView, toJobSpec } from "../../contract
 import {
   backupJob,
   backupParts,
+  backupsRole,
   backupVariable,
   clusterBackupFields,
   itemOf,
   putItem,
+  statusFields,
 } from "../../model/backup/backup";
 import { readStored } from "../../model/definition/read";
 import type { JobSpec } from "../../model/job";
@@ -16,6 +18,7 @@ import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { JobsCommands } from "../jobs/commands";
 import type { AttemptPlan, JobOwner } from "../kit/job-owner";
+import { StoredCollection } from "../kit/stored-items";
 import {
   hasBackedUp,
   repositoryOf,
@@ -43,10 +46,17 @@ interface Others {
 }
 
 export class Repository implements JobOwner {
+  private readonly items = new StoredCollection(backupsRole, (value, name) => {
+    if (name === "status") readStored(statusFields, value);
+    return name === "repository" ? readStored(clusterBackupFields, value) : undefined;
+  });
+
   constructor(
     private readonly host: FrameworkHost,
     private readonly others: Others,
-  ) {}
+  ) {
+    this.items.reportUnread(host, "the next backup or deploy stores it anew");
+  }
 
   /** A change starts a run at once, because the repository may lack the present join key. */
   async put(asked: ParsedClusterBackup, digest: (text: string) => string): Promise<void> {
@@ -76,11 +86,11 @@ export class Repository implements JobOwner {
   }
 
   view(): RepositoryView | undefined {
-    const item = itemOf(this.host.desired(), "repository");
-    const job = item === undefined ? undefined : this.job();
+    const spec = this.items.in(this.host.desired()).items.get("repository");
+    const job = spec && this.job();
     return (
       job && {
-        spec: readStored(clusterBackupFields, item),
+        spec,
         digests: Object.fromEntries(
           job.spec.provision?.secrets?.map(({ name, digest }) => [name, digest]) ?? [],
         ),

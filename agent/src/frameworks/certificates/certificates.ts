@@ -1,7 +1,7 @@
 import type { CertificateView } from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
 import { Semaphore } from "../../model/semaphore";
-import type { CertificateTerms, ServiceSpec } from "../../model/service";
+import type { ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
@@ -11,7 +11,15 @@ import { broughtProblems } from "./brought";
 import { Certificate, type CertificateParts, type Instances } from "./certificate";
 import { Deliveries } from "./deliveries";
 import { certificateMetrics, type CertificatesCommands } from "./metrics";
-import { type Equipment, equipmentOf, equipmentText, withoutOwn, withOwn } from "./own-secrets";
+import {
+  type Equipment,
+  equipmentOf,
+  equipmentText,
+  secretIn,
+  secretOf,
+  withoutOwn,
+  withOwn,
+} from "./own-secrets";
 import { CertificateRecords, type StoredCertificate } from "./records";
 import { certificateKey, directoryOf, wishesOf } from "./wishes";
 
@@ -57,6 +65,8 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   /** By `certificateKey`. */
   private readonly certificates = new Map<string, Certificate>();
   private wanted: readonly ServiceSpec[] = [];
+  /** A certificate's record could not be read in this term. */
+  private lacksCertificate = false;
   private loading: Promise<void> | undefined;
 
   constructor(
@@ -64,7 +74,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     private readonly world: Pick<CertificateParts, "authority" | "resolver">,
     private readonly services: () => Services,
   ) {
-    this.records = new CertificateRecords(host);
+    this.records = new CertificateRecords(host, world.authority);
     this.accounts = new Accounts(host, world.authority, this.records);
     this.deliveries = new Deliveries(host, (name) => {
       // If it fails, it is asked again.
@@ -87,7 +97,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
 
   /** As `equip`, with what is known by now: for plans, which store nothing. */
   equipNow(spec: ServiceSpec): ServiceSpec {
-    const equipment = spec.certificate && this.equipmentFor(spec.certificate);
+    const equipment = this.equipmentFor(spec);
     return equipment ? withOwn(spec, equipment) : spec;
   }
 
@@ -121,7 +131,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     if (!certificate) return undefined;
     const { domains } = certificate;
     const found = this.certificates.get(certificateKey(directoryOf(certificate), domains));
-    const needs = found?.issued && this.equipmentFor(certificate);
+    const needs = found?.issued && this.equipmentFor(spec);
     return {
       domains,
       delivered: needs !== undefined && equipmentText(needs) === equipmentOf(spec),
@@ -163,18 +173,21 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     const services = new Set(this.wanted.map(({ name }) => name));
     this.deliveries.forget((service) => services.has(service));
     for (const spec of this.wanted) {
-      const needs = spec.certificate && this.equipmentFor(spec.certificate);
+      const needs = this.equipmentFor(spec);
       if (needs) this.deliveries.compare(spec.name, equipmentOf(spec), equipmentText(needs));
     }
   }
 
-  private equipmentFor(terms: CertificateTerms): Equipment | undefined {
+  private equipmentFor({ name, certificate: terms }: ServiceSpec): Equipment | undefined {
+    if (!terms) return undefined;
     const directory = directoryOf(terms);
     const account = this.accounts.known(directory);
     if (!account) return undefined;
     const own = this.certificates.get(certificateKey(directory, terms.domains));
     const { issued } = own?.issued ? own : (this.nearest(terms.domains) ?? {});
-    return { thumbprint: account.thumbprint, issued };
+    // The service may have the last readable copy, and must not lose HTTPS.
+    const kept = this.lacksCertificate ? secretIn(this.host.desired().services[name]) : undefined;
+    return { thumbprint: account.thumbprint, issued: issued ? secretOf(issued) : kept };
   }
 
   /**
@@ -196,7 +209,8 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   }
 
   private async read(): Promise<void> {
-    const { accounts, certificates } = await this.records.read();
+    const { accounts, certificates, lacksCertificate } = await this.records.read();
+    this.lacksCertificate = lacksCertificate;
     this.accounts.take(accounts);
     for (const [id, stored] of certificates) this.add(id, stored);
   }

@@ -12,19 +12,30 @@ interface Equipped {
 export interface Equipment {
   readonly thumbprint: string;
   /** undefined: none has been issued. */
-  readonly issued:
-    { readonly chain: string; readonly key: string; readonly fingerprint: string } | undefined;
+  readonly issued: Pick<SecretFile, "value" | "digest"> | undefined;
+}
+
+/** The secret for a certificate that was issued. */
+export function secretOf(issued: {
+  readonly chain: string;
+  readonly key: string;
+  readonly fingerprint: string;
+}): Equipment["issued"] {
+  const { chain, key, fingerprint } = issued;
+  return { value: `${chain.trimEnd()}\n${key.trimEnd()}\n`, digest: fingerprint };
+}
+
+/** The certificate that the cluster has given to a stored service. */
+export function secretIn(spec: ServiceSpec | undefined): Equipment["issued"] {
+  const secrets = spec?.certificate && spec.provision?.secrets;
+  return secrets?.find(({ name }) => name === names.certificate);
 }
 
 /** Whatever the definition has under the names of these secrets is replaced. */
 export function withOwn(spec: ServiceSpec, { thumbprint, issued }: Equipment): ServiceSpec {
   const bare = withoutOwn(spec);
   const own: SecretFile[] = [{ name: names.thumbprint, value: thumbprint, digest: thumbprint }];
-  if (issued) {
-    const { chain, key, fingerprint } = issued;
-    const value = `${chain.trimEnd()}\n${key.trimEnd()}\n`;
-    own.push({ name: names.certificate, value, digest: fingerprint });
-  }
+  if (issued) own.push({ name: names.certificate, ...issued });
   const secrets = [...(bare.provision?.secrets ?? []), ...own];
   secrets.sort((a, b) => (a.name < b.name ? -1 : 1));
   return { ...bare, provision: { ...bare.provision, secrets } };
@@ -49,7 +60,7 @@ export function equipmentOf({ provision }: Equipped): string {
 }
 
 export function equipmentText({ thumbprint, issued }: Equipment): string {
-  return textOf(thumbprint, issued?.fingerprint ?? "");
+  return textOf(thumbprint, issued?.digest ?? "");
 }
 
 function textOf(thumbprint: string, fingerprint: string): string {

@@ -1,14 +1,7 @@
-import {
-  type Fields,
-  flag,
-  list,
-  object,
-  type StoredOf,
-  text,
-  whole,
-} from "../../model/definition/field";
+import { flag, list, object, type StoredOf, text, whole } from "../../model/definition/field";
 import { readStored } from "../../model/definition/read";
-import type { FrameworkHost } from "../../ports/framework";
+import type { Authority } from "../../ports/authority";
+import { type RecordHost, type RecordKind, RecordReader } from "../kit/record-reader";
 
 const calendarTime = { min: 0, max: Number.MAX_SAFE_INTEGER } as const;
 const domains = list({ of: text({}), max: 100 });
@@ -53,56 +46,70 @@ const certificateFields = {
 export type StoredAccount = StoredOf<typeof accountFields>;
 export type StoredCertificate = StoredOf<typeof certificateFields>;
 
-const folders = { accounts: "account/", certificates: "certificate/" } as const;
+export const accountRecords: RecordKind<StoredAccount> = {
+  framework: "services",
+  folder: "account/",
+  read: (value) => readStored(accountFields, value),
+  effect: "the cluster uses a new account at that authority",
+};
 
-/** The records of accounts and certificates, by an id without meaning. */
+export const certificateRecords: RecordKind<StoredCertificate> = {
+  framework: "services",
+  folder: "certificate/",
+  read: (value) => readStored(certificateFields, value),
+  effect: "its services keep the certificate that they have until a new one is issued",
+};
+
+/**
+ * The records of accounts and certificates, by an id without meaning. The successor of a record that
+ * cannot be read gets another id, so no key is overwritten.
+ */
 export class CertificateRecords {
-  constructor(private readonly host: Pick<FrameworkHost, "records">) {}
+  private readonly accounts: RecordReader<StoredAccount>;
+  private readonly certificates: RecordReader<StoredCertificate>;
+
+  constructor(
+    private readonly host: RecordHost,
+    authority: Pick<Authority, "thumbprint">,
+  ) {
+    const read = (value: unknown): StoredAccount => {
+      const account = accountRecords.read(value);
+      try {
+        authority.thumbprint(account.key);
+      } catch {
+        throw new Error("key is not a private key");
+      }
+      return account;
+    };
+    this.accounts = new RecordReader(host, { ...accountRecords, read });
+    this.certificates = new RecordReader(host, certificateRecords);
+  }
 
   /** Throws ControlError `store-unavailable`. */
   async read(): Promise<{
     readonly accounts: readonly StoredAccount[];
     readonly certificates: ReadonlyMap<string, StoredCertificate>;
+    readonly lacksCertificate: boolean;
   }> {
-    const { records } = this.host;
-    const accounts = await records.read(folders.accounts);
-    const certificates = await records.read(folders.certificates);
+    const accounts = await this.accounts.read();
+    const { found, unread } = await this.certificates.read();
     return {
-      accounts: [...readable(accountFields, accounts).values()],
-      certificates: new Map(
-        [...readable(certificateFields, certificates)].map(([name, found]) => [
-          name.slice(folders.certificates.length),
-          found,
-        ]),
-      ),
+      accounts: [...accounts.found.values()],
+      certificates: found,
+      lacksCertificate: unread.size > 0,
     };
   }
 
   putAccount(id: string, account: StoredAccount): Promise<void> {
-    return this.write(folders.accounts + id, account);
+    return this.write(accountRecords.folder + id, account);
   }
 
   /** undefined deletes the record. */
   putCertificate(id: string, certificate: StoredCertificate | undefined): Promise<void> {
-    return this.write(folders.certificates + id, certificate);
+    return this.write(certificateRecords.folder + id, certificate);
   }
 
   private write(name: string, value: object | undefined): Promise<void> {
     return this.host.records.write(new Map([[name, value && JSON.stringify(value)]]));
   }
-}
-
-/** A damaged record counts as missing: the others must not wait for somebody to mend it. */
-function readable<F extends Fields>(
-  fields: F,
-  records: ReadonlyMap<string, string>,
-): Map<string, StoredOf<F>> {
-  const found = new Map<string, StoredOf<F>>();
-  for (const [name, text] of records)
-    try {
-      found.set(name, readStored(fields, JSON.parse(text)));
-    } catch {
-      continue;
-    }
-  return found;
 }

@@ -57,7 +57,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     private readonly world: ImagesWorld,
     users: () => readonly ImageUsers[],
   ) {
-    const records = (this.records = new ImageRecords(host.records));
+    const records = (this.records = new ImageRecords(host));
     const copies = (this.copies = new Copies(host, world.orderBlobs, world.uploads.node));
     const marks = (this.marks = new Marks(host, records, users));
     this.views = new ImageViews({ host, records, copies, marks });
@@ -178,10 +178,10 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     const round = (this.inRound = { isAskedAgain: false as boolean });
     // While the store is away, the nodes still get the blobs that are known.
     await this.readOrMark().catch(() => undefined);
-    const { isUsed, isCurrent, unread, versions } = this.records;
+    const { isUsed, isCurrent, hasUnread, versions } = this.records;
     const blobs = [...versions.values()].flatMap((version) => version.blobs);
     const distinct = new Map(blobs.map(({ digest, bytes }) => [digest, { digest, bytes }]));
-    const maySweep = isCurrent && unread.length === 0;
+    const maySweep = isCurrent && !hasUnread;
     const hasMore = isUsed && (await this.copies.round([...distinct.values()], maySweep));
     this.views.noteShortage();
     this.inRound = undefined;

@@ -44,7 +44,7 @@ export class Marks {
     const before = this.current();
     const earlier = await this.earlier();
     await records.removeVersions(() => {
-      const hasUnread = Object.keys(host.desired().unread ?? {}).length + records.unread.length > 0;
+      const hasUnread = Object.keys(host.desired().unread ?? {}).length > 0 || records.hasUnread;
       if (host.recovering() || host.unread() || hasUnread || !records.isCurrent) return [];
       const marked = new Set([...before, ...earlier, ...this.current()].map(({ image }) => image));
       return [...records.versions.values()].filter(

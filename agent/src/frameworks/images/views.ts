@@ -65,7 +65,7 @@ export class ImageViews {
   }
 
   problems(): StandingProblem[] {
-    const { host, records, copies } = this.sources;
+    const { host, copies } = this.sources;
     const longAgoMs = host.clock.nowMs() - shortForMs;
     const ofVersions = this.needed().flatMap((view) => {
       if (view.isLost) return lost(view);
@@ -74,7 +74,7 @@ export class ImageViews {
     });
     // An image has one problem of each cause, however many of its versions have it.
     const byKey = new Map(ofVersions.map((one) => [`${one.name} ${one.cause}`, one]));
-    return [...byKey.values(), ...records.unread.slice(0, 1).map(unreadable)];
+    return [...byKey.values()];
   }
 
   private needed(): ImageView[] {
@@ -101,10 +101,4 @@ function short({ name, reference, copies = [] }: ImageView, troubles: string[]):
     troubles.length > 0 ? troubles.slice(0, 4).join("; ") : "see the logs of the voters' agents";
   const message = `only ${copies.join(" and ") || "parts on several nodes"} keep ${shortName(reference)}, and no other node takes a copy: ${why}`;
   return { kind: "image", name, cause: "few-copies", severity: "warning", message, brief };
-}
-
-function unreadable(key: string): StandingProblem {
-  const message = `the master's agent cannot read the record 'images/${key}', so no image is removed: upgrade that agent, or delete the record in Consul`;
-  const name = key.split("/")[1] ?? key;
-  return { kind: "image", name, cause: "unreadable", severity: "warning", message };
 }

@@ -76,6 +76,12 @@ interface StoredStep {
   end?: StepEnd;
 }
 
+interface Damage {
+  readonly why: string;
+  /** The job's tasks that run, by id. Their runs are not known. */
+  readonly tasks: Set<string>;
+}
+
 /** A job as the scheduler knows it. */
 export interface JobState {
   readonly name: string;
@@ -83,8 +89,8 @@ export interface JobState {
   spec: JobSpec | undefined;
   /** Why its stored definition cannot be read. Its runs go on, and none begins. */
   unread: string | undefined;
-  /** Why its record cannot be read. Nothing begins. */
-  readonly damaged?: string;
+  /** Its record cannot be read. Nothing begins, nothing is killed, and the record is not written. */
+  damaged?: Damage | undefined;
   readonly record: JobRecord;
   /** `record.success` as the store has it. Followers go by this one. */
   storedSuccess: JobRecord["success"];

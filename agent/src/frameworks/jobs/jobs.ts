@@ -25,6 +25,16 @@ import type { JobsWorld } from "./state";
 import type { Step, StepState } from "../kit/step";
 import { StoredCollection } from "../kit/stored-items";
 import { storedVolumes } from "../kit/volume-places";
+import {
+  parseRecords,
+  RecordReader,
+  readTexts,
+  repairSentence,
+  unreadSentence,
+} from "../kit/record-reader";
+import type { DamagedRecord } from "./damaged";
+import type { JobRecord } from "./job-state";
+import { runRecords, stateRecords } from "./records";
 import { type JobsCommands, routes, rules } from "./commands";
 import { Ledger } from "./ledger";
 import { jobMetrics } from "./metrics";
@@ -56,6 +66,8 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   private readonly volumes = storedVolumes();
   private readonly scheduler: JobsScheduler;
   private readonly ledger: Ledger;
+  private readonly states: RecordReader<JobRecord>;
+  private readonly ended: RecordReader<Run>;
   private readonly notices: NoticeSender<JobNotice>;
   /** Why the records could not be read. */
   private unread: ControlError | undefined;
@@ -71,6 +83,9 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       () => host.refusals(),
       { owner, facts },
     );
+    this.states = new RecordReader(host, stateRecords, () => void this.load());
+    this.ended = new RecordReader(host, runRecords);
+    this.stored.reportUnread(host, "no run of that job begins");
     this.ledger = new Ledger(host, this.scheduler);
     this.notices = new NoticeSender(host, this.scheduler.outbox, () => this.ledger.flush());
     this.commands = {
@@ -148,7 +163,8 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   /** Jobs have no rollback. But their images are known only when all jobs and runs are read. */
   earlierImages(): Promise<ImageUse[]> {
     const [unread] = this.stored.in(this.host.desired()).unread.keys();
-    if (unread === undefined && this.scheduler.isReady) return Promise.resolve([]);
+    const { isReady, hasDamaged } = this.scheduler;
+    if (unread === undefined && isReady && !hasDamaged) return Promise.resolve([]);
     const why =
       unread === undefined ? "the runs are not read yet" : `job '${unread}' cannot be read`;
     return Promise.reject(
@@ -173,8 +189,12 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
 
   private async load(): Promise<void> {
     try {
-      const found = await this.host.records.read("state/");
-      const records = new Map([...found].map(([key, text]) => [key.slice("state/".length), text]));
+      const { found, unread } = await this.states.read();
+      const records = new Map<string, JobRecord | DamagedRecord>(found);
+      for (const [job, why] of unread) {
+        const runs = await readTexts(this.host, `${runRecords.folder}${job}/`);
+        records.set(job, { why, numbers: [...runs.keys()].map(Number).filter(Number.isInteger) });
+      }
       this.host.run((at) => this.passOn(this.scheduler.load(records, at)));
     } catch (error) {
       if (error instanceof ControlError && error.fault === "deposed") return;
@@ -249,15 +269,23 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
     return [...open, ...ended.map((one) => viewRun(job, one))];
   }
 
-  /** Newest first. */
-  private async endedRuns(job: string): Promise<Run[]> {
+  /** Newest first. `whole`: the caller could repeat a run that is missing, so that is refused. */
+  private async endedRuns(job: string, need?: "whole"): Promise<Run[]> {
     // Taken before the read, which may miss a write that ends while it is under way.
     const unwritten = this.scheduler.unwrittenEndings(job);
-    const found = await this.host.records.read(`runs/${job}/`);
-    return [...new Map([...found, ...unwritten]).values()]
-      .filter((text) => text !== undefined)
-      .map((text) => JSON.parse(text) as Run)
-      .sort((a, b) => (b.number ?? 0) - (a.number ?? 0));
+    const { found, unread } = await this.ended.read(`${job}/`);
+    const [first] = unread.keys();
+    if (need && first !== undefined)
+      throw new ControlError(
+        "conflict",
+        `${unreadSentence(runRecords, unread)}, and this request could repeat that run. ${repairSentence(runRecords, first)}`,
+      );
+    const runs = new Map([...found].map(([name, run]) => [runRecords.folder + name, run]));
+    for (const [key] of unwritten) runs.delete(key);
+    const texts = unwritten.flatMap(([key, text]) => (text ? [[key, text] as const] : []));
+    return [...runs.values(), ...parseRecords(runRecords, texts).found.values()].sort(
+      (a, b) => (b.number ?? 0) - (a.number ?? 0),
+    );
   }
 
   private async run(job: string, id: string): Promise<RunView> {
@@ -270,7 +298,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   }
 
   private async start(job: string, request: RunRequest): Promise<RunView> {
-    const ended = request.key === undefined ? [] : await this.endedRuns(job);
+    const ended = request.key === undefined ? [] : await this.endedRuns(job, "whole");
     return this.change(job, (at) => this.scheduler.start(job, request, ended, at));
   }
 
@@ -291,7 +319,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
   private async backfill(job: string, { from, to }: BackfillRange): Promise<BackfillView> {
     this.refuseEarly();
     const done = new Set(
-      (await this.endedRuns(job))
+      (await this.endedRuns(job, "whole"))
         .filter(({ state, cause }) => state === "succeeded" && cause !== "request")
         .map(({ nominalMs }) => nominalMs),
     );

@@ -12,6 +12,13 @@ import type { Volumes } from "../kit/volume-places";
 import { noRoomFor } from "./admission";
 import { advanceRuns, seekingParts } from "./advance";
 import { beginDueRuns, beginWanted, isOverdue } from "./begin";
+import {
+  type DamagedRecord,
+  damagedJob,
+  dropDamaged,
+  refuseDamaged,
+  resumeDamaged,
+} from "./damaged";
 import { forget, stopRun } from "./end";
 import {
   type JobRecord,
@@ -24,6 +31,7 @@ import {
 import { useOffers } from "./launch";
 import { figuresOf, type JobFigures } from "./metrics";
 import { Outbox } from "./outbox";
+import { runRecords, stateRecords } from "./records";
 import { roomWants } from "./room-wants";
 import type { RoomWant, Tier } from "../../model/sharing/room-want";
 import { beginFollowing } from "./rounds";
@@ -89,16 +97,21 @@ export class JobsScheduler {
     return held.map(({ spec }) => spec);
   }
 
+  /** Some job's record cannot be read, so its open runs are not known. */
+  get hasDamaged(): boolean {
+    return [...this.state.jobs.values()].some(({ damaged }) => damaged);
+  }
+
   get isReady(): boolean {
     return this.isLoaded && this.isCertain;
   }
 
-  /** The records `state/JOB` as the store has them, by job. */
-  load(records: ReadonlyMap<string, string>, at: Instant): SchedulerCall[] {
-    for (const [name, text] of records) {
+  /** The records `state/JOB` as the store has them, by job. Later calls bring repaired records. */
+  load(records: ReadonlyMap<string, JobRecord | DamagedRecord>, at: Instant): SchedulerCall[] {
+    for (const [name, read] of records) {
       const known = this.state.jobs.get(name);
-      const read = readRecord(text);
-      const job = { ...newJob(name, read.record), ...read };
+      if (this.isLoaded && (!known?.damaged || !("open" in read))) continue;
+      const job = !("open" in read) ? damagedJob(name, read) : newJob(name, read);
       this.state.jobs.set(name, { ...job, spec: known?.spec, unread: known?.unread });
       if (job.record.notices.length > 0) this.state.telling.add(name);
       this.state.agenda.touch(name);
@@ -175,7 +188,7 @@ export class JobsScheduler {
       if (busy.has(name)) continue;
       unwritten.delete(name);
       const job = jobs.get(name);
-      if (!job) continue;
+      if (!job || job.damaged) continue;
       if (job.endings.size > endingsAtOnce) unwritten.add(name);
       return { job: name, revision: job.revision, changes: changesOf(job) };
     }
@@ -290,7 +303,7 @@ export class JobsScheduler {
 
   /** `ended`: runs as they are stored. One of them may be what the request has begun before. */
   start(name: string, request: RunRequest, ended: readonly Run[], at: Instant): RunView {
-    const job = this.wanted(name);
+    const job = this.changeable(name);
     const { spec, record } = job;
     const { key } = request;
     const known = [...record.open, ...(record.last ? [record.last] : []), ...ended];
@@ -313,7 +326,7 @@ export class JobsScheduler {
 
   /** `ended`: the run as it is stored. */
   retry(name: string, ended: Run): RunView {
-    const job = this.wanted(name);
+    const job = this.changeable(name);
     if (job.record.open.some(({ id }) => id === ended.id))
       throw new ControlError("conflict", `run '${ended.id}' is being tried again already`);
     if (ended.state === "succeeded" || ended.state === "skipped" || ended.parts.length === 0)
@@ -342,7 +355,8 @@ export class JobsScheduler {
   }
 
   pause(name: string, paused: boolean, at: Instant): void {
-    const job = this.wanted(name);
+    if (!paused && this.wanted(name).damaged) resumeDamaged(this.state, this.wanted(name), at);
+    const job = this.changeable(name);
     const { record } = job;
     if ((record.paused ?? false) === paused) return;
     if (paused) {
@@ -363,7 +377,7 @@ export class JobsScheduler {
    * run that has not ended.
    */
   backfill(name: string, range: BackfillTimes, at: Instant): string[] {
-    const job = this.wanted(name);
+    const job = this.changeable(name);
     const { schedule, timeZone, sinceMs } = job.spec ?? {};
     if (!job.spec || schedule === undefined)
       throw new ControlError("invalid", noScheduleSentence(name, job.spec));
@@ -397,6 +411,8 @@ export class JobsScheduler {
     const job = this.state.jobs.get(name);
     if (!job?.spec)
       return { state: "failed", run: undefined, message: `there is no job '${name}'` };
+    // Only the record knows whether the step has run.
+    if (job.damaged) return { state: "running" };
     const { record, spec } = job;
     let step = record.steps[of];
     if (step?.version !== version) {
@@ -458,6 +474,7 @@ export class JobsScheduler {
   private look(job: JobState, at: Instant, calls: SchedulerCall[]): boolean {
     const { state } = this;
     const { name, record } = job;
+    if (job.damaged && isOver(job)) calls.push(...dropDamaged(state, job));
     if (!job.spec && job.unread === undefined)
       for (const run of record.open) stopRun(state, job, run, "the job was deleted");
     const waits = this.waitsForAgents(job);
@@ -533,6 +550,13 @@ export class JobsScheduler {
     state.agenda.touch(job.name);
   }
 
+  /** Throws ControlError if the job's record cannot be read. */
+  private changeable(name: string): JobState {
+    const job = this.wanted(name);
+    refuseDamaged(job);
+    return job;
+  }
+
   private wanted(name: string): JobState {
     const job = this.state.jobs.get(name);
     if (job && (job.spec ?? job.unread) !== undefined) return job;
@@ -550,28 +574,22 @@ function isGone(job: JobState): boolean {
   return isOver(job) && job.record.first >= job.record.next;
 }
 
-function readRecord(text: string): Pick<JobState, "record"> | Pick<JobState, "record" | "damaged"> {
-  try {
-    return { record: { ...newRecord(), ...(JSON.parse(text) as JobRecord) } };
-  } catch (error) {
-    return { record: newRecord(), damaged: error instanceof Error ? error.message : String(error) };
-  }
-}
-
 function changesOf(job: JobState): Map<string, string | undefined> {
   const { name, record } = job;
   return new Map([
-    [`state/${name}`, isGone(job) ? undefined : JSON.stringify(record)],
+    [stateRecords.folder + name, isGone(job) ? undefined : JSON.stringify(record)],
     ...endingsOf(job).slice(0, endingsAtOnce),
   ]);
 }
 
 function endingsOf({ name, endings }: JobState): RecordChange[] {
-  return [...endings].map(([number, text]) => [`runs/${name}/${number}`, text]);
+  return [...endings].map(([number, text]) => [`${runRecords.folder}${name}/${number}`, text]);
 }
 
 function numberIn(key: string): number | undefined {
-  return key.startsWith("runs/") ? Number(key.slice(key.lastIndexOf("/") + 1)) : undefined;
+  return key.startsWith(runRecords.folder)
+    ? Number(key.slice(key.lastIndexOf("/") + 1))
+    : undefined;
 }
 
 function noScheduleSentence(name: string, spec: JobSpec | undefined): string {

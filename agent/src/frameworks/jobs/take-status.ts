@@ -30,6 +30,13 @@ export function takeStatus(
 ): SchedulerCall[] {
   const { taskId, uuid } = status;
   const acknowledged: SchedulerCall[] = uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
+  const { damaged } = state.jobs.get(taskNames(taskId).job) ?? {};
+  if (damaged) {
+    const runs = !isTerminal(status.state);
+    damaged.tasks[runs ? "add" : "delete"](taskId);
+    // A repaired record needs the end, so the agent must keep reporting it.
+    return runs ? acknowledged : [];
+  }
   const found = find(state, taskId) ?? adopt(state, status, spec);
   if (!found) return [...acknowledge(state, status, acknowledged), ...endStray(state, status)];
   const { job, run, attempt } = found;

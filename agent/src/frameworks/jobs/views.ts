@@ -6,6 +6,7 @@ import type { Instant } from "../../ports/framework";
 import { nextTimes } from "../../calendar/schedule";
 import { formatTime } from "../../calendar/time";
 import { earlierRun } from "./begin";
+import { damagedSentence } from "./damaged";
 import { describeEnd } from "./end";
 import type { JobState } from "./job-state";
 import { undeliveredOf, undeliveredSentence } from "./outbox";
@@ -72,7 +73,7 @@ function storedProblem(
   state: JobsState,
   { name, spec, unread, damaged }: JobState,
 ): string | undefined {
-  if (damaged !== undefined) return damagedSentence(name, damaged);
+  if (damaged !== undefined) return damagedSentence(name, damaged.why);
   if (unread !== undefined) return `its stored definition cannot be read: ${unread}`;
   const missing = spec?.after?.find((parent) => !state.jobs.get(parent)?.spec);
   return missing === undefined ? undefined : `it follows job '${missing}', which does not exist`;
@@ -177,10 +178,6 @@ function idleSentence(state: JobsState, job: JobState, at: Instant): string {
 function awaySentence(run: Run): string {
   const nodes = nodesOf(run).join(", ");
   return `nobody knows whether run ${run.id} still runs on ${nodes}, which is lost: it goes on when the node is back, or when you declare it gone (covey forget ${nodes})`;
-}
-
-function damagedSentence(name: string, why: string): string {
-  return `what is stored of its runs is damaged (${why}), so none begins: delete job '${name}' and create it anew`;
 }
 
 function nodesOf(run: Run): string[] {

@@ -1,5 +1,6 @@
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import { places } from "../../model/stored/places";
+import type { FrameworkHost } from "../../ports/framework";
 
 /** A framework's items in the store, as this version reads them. */
 export interface StoredItems<Item> {
@@ -34,6 +35,22 @@ export class StoredCollection<Item> {
     const found = last && isSame(last.found, read) ? last.found : read;
     this.last = { of: state, found };
     return found;
+  }
+
+  /** Makes items that cannot be read a standing problem. `effect` completes "..., so ...". */
+  reportUnread(host: Pick<FrameworkHost, "desired" | "report">, effect: string): void {
+    host.report?.(() => {
+      const { unread } = this.in(host.desired());
+      const [first] = unread;
+      if (!first) return [];
+      const [name, why] = first;
+      const key = `covey/CLUSTER/${places.item(`${this.framework}/${name}`)}`;
+      const more = unread.size > 1 ? ` and ${unread.size - 1} more` : "";
+      const brief = `the master cannot read '${name}'${more} of the stored ${this.framework}`;
+      const message = `${brief} (${why}), so ${effect}. If a newer Covey wrote it, upgrade the agents. Otherwise repair '${key}' in Consul`;
+      const about = { kind: "store", name: `items/${this.framework}` } as const;
+      return [{ ...about, cause: "unreadable", severity: "error", message, brief }];
+    });
   }
 
   private readAll({ items: all = {}, unread: unreadable = {} }: DesiredState): StoredItems<Item> {

@@ -4,7 +4,9 @@ import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { ImageBuild } from "../../model/task/task";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import { type RecordHost, RecordReader, readTexts } from "../kit/record-reader";
 import type { Evidence } from "./explain";
+import { goodRecords, type Kept, type Rollback, rollbackRecords } from "./records";
 import type { ServiceVerdict } from "./scheduler";
 import type { SpecWriter } from "./spec-writer";
 import { asWritten, sameSpec, specVersion } from "./version";
@@ -14,12 +16,6 @@ const writeAgainMs = 2000;
 /** The cluster cannot see that a program was reverted, because Terraform then has nothing to do. */
 const rollbackShownMs = 3_600_000;
 
-/** A good version as it is stored. */
-interface Kept {
-  readonly version: string;
-  readonly spec: ServiceSpec;
-}
-
 /** A change back to the last good version. */
 interface TakenBack {
   readonly bad: ServiceSpec;
@@ -27,11 +23,11 @@ interface TakenBack {
   readonly why: string;
 }
 
-/** The part of a good version that stays in memory. The rest stays in the store, because definitions may be large. */
+/** A good version in memory. */
 interface Known {
   readonly version: string;
-  /** As it was stored. undefined: `spec` is known to be the same. */
-  readonly text?: string;
+  /** As it was read from the store. undefined: `spec` is known to be the same. */
+  readonly stored?: Kept;
   readonly spec?: ServiceSpec;
 }
 
@@ -43,7 +39,7 @@ interface Owner {
   tookBack(change: TakenBack): void;
 }
 
-type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "desired">;
+type Host = RecordHost & Pick<FrameworkHost, "desired">;
 
 /**
  * Remembers the last good version of each service, and brings it back when a newer one turns out to
@@ -51,8 +47,10 @@ type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "desired">;
  * records outlive the master, so what one begins is finished by the next.
  */
 export class GoodVersions {
+  readonly records: RecordReader<Kept>;
+  private readonly rollbacks: RecordReader<Rollback>;
   private readonly good = new Map<string, Known>();
-  private readonly back = new Map<string, RolledBack & { readonly to: string }>();
+  private readonly back = new Map<string, Rollback>();
   /** The promoted version of each service that has been tried out. */
   private readonly promoted = new Map<string, string>();
   /** The `markOf` the definition whose rollout a user has abandoned, by service. */
@@ -68,6 +66,9 @@ export class GoodVersions {
     private readonly host: Host,
     private readonly owner: Owner,
   ) {
+    const loadAgain = (): void => void this.load();
+    this.records = new RecordReader(host, goodRecords, loadAgain);
+    this.rollbacks = new RecordReader(host, rollbackRecords, loadAgain);
     void this.load();
   }
 
@@ -93,7 +94,7 @@ export class GoodVersions {
 
   /** A deploy has followed the rollback. Throws ControlError. */
   async endRollback(name: string): Promise<void> {
-    if (!this.back.has(name)) return;
+    if (!this.back.has(name) && !this.rollbacks.unread.has(name)) return;
     await this.host.records.write(new Map([[`back/${name}`, undefined]]));
     this.back.delete(name);
   }
@@ -117,8 +118,8 @@ export class GoodVersions {
 
   /** Whether the rollout of this definition has ended, in this term or in an earlier one. */
   isOver(spec: ServiceSpec): boolean {
-    const { text, spec: known } = this.good.get(spec.name) ?? {};
-    const good = known ?? (text === undefined ? undefined : (JSON.parse(text) as Kept).spec);
+    const { stored, spec: known } = this.good.get(spec.name) ?? {};
+    const good = known ?? stored?.spec;
     const mark = markOf(spec);
     return this.abandoned.get(spec.name) === mark || (good !== undefined && markOf(good) === mark);
   }
@@ -147,28 +148,29 @@ export class GoodVersions {
     const known = [this.good, this.back, this.promoted, this.abandoned].map((one) =>
       one.delete(name),
     );
-    if (!known.includes(true)) return;
+    const isUnread = this.records.unread.has(name) || this.rollbacks.unread.has(name);
+    if (!known.includes(true) && !isUnread) return;
     const keys = ["good", "back", "promoted", "abandoned"].map((kind) => `${kind}/${name}`);
     void this.write(name, new Map(keys.map((key) => [key, undefined])));
   }
 
+  /** Reads the records at the start of a term, and again when one was repaired. */
   private async load(): Promise<void> {
     try {
       const [good, back, promoted, abandoned] = await Promise.all([
-        this.host.records.read("good/"),
-        this.host.records.read("back/"),
-        this.host.records.read("promoted/"),
-        this.host.records.read("abandoned/"),
+        this.records.read(),
+        this.rollbacks.read(),
+        readTexts(this.host, "promoted/"),
+        readTexts(this.host, "abandoned/"),
       ]);
-      for (const [key, text] of good) {
-        const { version } = JSON.parse(text) as Kept;
-        this.good.set(key.slice("good/".length), { version, text });
+      // What this term knows already may be newer than what was read.
+      for (const [name, stored] of good.found)
+        if (!this.good.has(name)) this.good.set(name, { version: stored.version, stored });
+      for (const [name, one] of back.found) if (!this.back.has(name)) this.back.set(name, one);
+      if (!this.isLoaded) {
+        for (const [name, version] of promoted) this.promoted.set(name, version);
+        for (const [name, mark] of abandoned) this.abandoned.set(name, mark);
       }
-      for (const [key, text] of back)
-        this.back.set(key.slice("back/".length), JSON.parse(text) as RolledBack & { to: string });
-      for (const [key, version] of promoted)
-        this.promoted.set(key.slice("promoted/".length), version);
-      for (const [key, mark] of abandoned) this.abandoned.set(key.slice("abandoned/".length), mark);
       this.isLoaded = true;
       this.owner.judgeAgain();
     } catch (error) {
@@ -197,7 +199,7 @@ export class GoodVersions {
     const { name } = kept.spec;
     const text = JSON.stringify(kept);
     const isStored =
-      this.good.get(name)?.text === text ||
+      JSON.stringify(this.good.get(name)?.stored) === text ||
       (await this.write(name, new Map([[`good/${name}`, text]])));
     if (isStored) this.good.set(name, kept);
   }
@@ -228,9 +230,7 @@ export class GoodVersions {
   private async readGood(name: string): Promise<Kept | undefined> {
     this.under.add(name);
     try {
-      const key = `good/${name}`;
-      const text = (await this.host.records.read(key)).get(key);
-      return text === undefined ? undefined : (JSON.parse(text) as Kept);
+      return (await this.records.read(name)).found.get(name);
     } catch {
       this.later();
       return undefined;

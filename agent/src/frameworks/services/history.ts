@@ -2,9 +2,10 @@ import type { ServiceVersionView } from "../../contract/index";
 import { needsNewContainers } from "../../model/definition/field";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
-import type { ImageBuild } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
-import { type FrameworkHost, recordLimits } from "../../ports/framework";
+import { recordLimits } from "../../ports/framework";
+import { type RecordHost, RecordReader, readTexts } from "../kit/record-reader";
+import { type Entry, historyRecords } from "./records";
 import { asWritten, specVersion } from "./version";
 
 const entriesKept = 10;
@@ -12,18 +13,6 @@ const entriesKept = 10;
 const gatherMs = 50;
 /** Old entries are removed after so many new ones of a service. */
 const pruneEvery = 5;
-
-type Host = Pick<FrameworkHost, "records" | "clock">;
-
-/** One change of a service, as it is stored under `history/SERVICE/TIME`. */
-interface Entry extends Omit<ServiceVersionView, "state" | "replacing"> {
-  /** Whole, so that it can come back. */
-  readonly spec: ServiceSpec;
-  /** The version that this change took back. */
-  readonly tookBack?: string | undefined;
-  /** The image of the version before this change. Its own entry was written before it had one. */
-  readonly replaced?: { readonly version: string; readonly build: ImageBuild } | undefined;
-}
 
 export interface Change {
   readonly before: ServiceSpec | undefined;
@@ -38,13 +27,16 @@ export interface Change {
  * soon after the change, so the last one may be missing if the master dies at that moment.
  */
 export class History {
+  readonly records: RecordReader<Entry>;
   private unwritten = new Map<string, string | undefined>();
   private written = Promise.resolve();
   private timer: Timer | undefined;
   private readonly noted = new Map<string, number>();
   private lastMs = 0;
 
-  constructor(private readonly host: Host) {}
+  constructor(private readonly host: RecordHost) {
+    this.records = new RecordReader(host, historyRecords);
+  }
 
   note(change: Change): void {
     const { name } = change.after;
@@ -60,9 +52,11 @@ export class History {
   /** Newest first. `isGood`: the version is the last that is known to work. */
   async views(name: string, isGood: (version: string) => boolean): Promise<ServiceVersionView[]> {
     const entries = await this.entries(name);
-    const bad = new Set(entries.map(({ tookBack }) => tookBack));
-    return entries.map(
-      ({ spec: _spec, tookBack: _tookBack, replaced: _replaced, ...entry }, index) => ({
+    const bad = new Set(entries.map((one) => one?.tookBack));
+    return entries.flatMap((one, index): ServiceVersionView | [] => {
+      if (!one) return [];
+      const { spec: _spec, tookBack: _tookBack, replaced: _replaced, ...entry } = one;
+      return {
         ...entry,
         replacing: entry.changed.filter((path) =>
           needsNewContainers(serviceFields, path.split(".")),
@@ -75,14 +69,14 @@ export class History {
               : isGood(entry.version)
                 ? "good"
                 : "replaced",
-      }),
-    );
+      };
+    });
   }
 
   /** The newest definition with this version. undefined: it is not kept. */
   async specOf(name: string, version: string): Promise<ServiceSpec | undefined> {
     const entries = await this.entries(name);
-    const index = entries.findIndex((one) => one.version === version);
+    const index = entries.findIndex((one) => one?.version === version);
     const found = entries[index];
     const next = entries[index - 1]?.replaced;
     const imageBuild = next?.version === version ? next.build : found?.spec.imageBuild;
@@ -91,7 +85,8 @@ export class History {
 
   /** Newest first. The provision is left out, because it holds secrets. */
   async definitions(name: string): Promise<Omit<ServiceSpec, "provision">[]> {
-    return (await this.entries(name)).map(({ spec: { provision: _provision, ...open } }) => open);
+    const entries = (await this.entries(name)).filter((one) => one !== undefined);
+    return entries.map(({ spec: { provision: _provision, ...open } }) => open);
   }
 
   async isEmpty(name: string): Promise<boolean> {
@@ -106,18 +101,17 @@ export class History {
     void this.prune(name, 0).catch(() => undefined);
   }
 
-  private async entries(name: string): Promise<Entry[]> {
+  /** Newest first. An entry that cannot be read keeps its place, as undefined. */
+  private async entries(name: string): Promise<(Entry | undefined)[]> {
     await this.write();
-    const found = await this.host.records.read(prefixOf(name));
-    return [...found]
-      .sort(([a], [b]) => (a < b ? 1 : -1))
-      .slice(0, entriesKept)
-      .map(([, text]) => JSON.parse(text) as Entry);
+    const { found, unread } = await this.records.read(`${name}/`);
+    const names = [...found.keys(), ...unread.keys()].sort().reverse();
+    return names.slice(0, entriesKept).map((one) => found.get(one));
   }
 
   private async prune(name: string, keep: number): Promise<void> {
-    const keys = [...(await this.host.records.read(prefixOf(name))).keys()].sort().reverse();
-    const old = keys.slice(keep, keep + recordLimits.changes);
+    const keys = [...(await readTexts(this.host, prefixOf(name))).keys()].sort().reverse();
+    const old = keys.slice(keep, keep + recordLimits.changes).map((key) => prefixOf(name) + key);
     if (old.length > 0) await this.host.records.write(new Map(old.map((key) => [key, undefined])));
   }
 
@@ -179,7 +173,7 @@ function* batches(
   if (batch.size > 0) yield batch;
 }
 
-const prefixOf = (name: string): string => `history/${name}/`;
+const prefixOf = (name: string): string => `${historyRecords.folder}${name}/`;
 /** Texts sort as their times do. */
 const keyOf = (name: string, atMs: number): string =>
   `${prefixOf(name)}${String(atMs).padStart(15, "0")}`;

@@ -1,6 +1,7 @@
 import { isOlder } from "../../model/node/version-order";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import { readTexts } from "../kit/record-reader";
 import type { History } from "./history";
 import type { SpecWriter } from "./spec-writer";
 
@@ -51,7 +52,7 @@ export class HostVariable {
 
   private async mark(): Promise<void> {
     const { host } = this;
-    if ((await host.records.read(doneKey)).size > 0) return;
+    if ((await readTexts(host, doneKey)).size > 0) return;
     for (const { name, network, keepsHost } of Object.values(host.desired().services))
       if (network === "bridge" && !keepsHost && (await this.history.isEmpty(name)))
         await this.specs.add(name, (stored) => ({ ...stored, keepsHost: true }));

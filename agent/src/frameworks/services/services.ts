@@ -245,7 +245,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   earlierImages(): Promise<ImageUse[]> {
-    return earlierImages(this.host.records);
+    return earlierImages(this.versions.records, this.history.records);
   }
 
   /** The nodes with a ready instance of the service. */

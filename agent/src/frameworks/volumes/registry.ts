@@ -56,7 +56,9 @@ export class Registry {
     readonly host: FrameworkHost,
     readonly master: MasterAccess,
     readonly world: VolumesWorld,
-  ) {}
+  ) {
+    this.stored.reportUnread(host, "that volume keeps its data and cannot be changed");
+  }
 
   get volumes(): Volumes {
     return this.stored.in(this.host.desired()).items;

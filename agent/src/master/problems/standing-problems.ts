@@ -9,7 +9,7 @@ import { certificateProblems } from "./certificate-problems";
 import { nodeProblems } from "./node-problems";
 
 interface Sources {
-  readonly master: Pick<MasterControl, "nodes" | "commandsOf" | "auditProblems">;
+  readonly master: Pick<MasterControl, "nodes" | "commandsOf" | "storeProblems">;
   readonly frameworks: readonly BuiltInFramework[];
   /** Why Consul does not answer. undefined: it does. */
   readonly consul: string | undefined;
@@ -45,7 +45,7 @@ export function standingProblems({ master, frameworks, consul }: Sources): Stand
   });
   const nodes = master.nodes();
   const ofNodes = [...nodes.flatMap(nodeProblems), ...certificateProblems(nodes)];
-  const ofStore = storeFault === undefined ? master.auditProblems() : [storeProblem(storeFault)];
+  const ofStore = storeFault === undefined ? master.storeProblems() : [storeProblem(storeFault)];
   return [...ofStore, ...ofNodes, ...ofFrameworks].sort(byUrgency);
 }
 

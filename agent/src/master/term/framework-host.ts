@@ -1,3 +1,4 @@
+import type { StandingProblem } from "../../contract/index";
 import { agentsOf, type Member } from "../../model/mesh/member";
 import { isTerminal } from "../../model/task/task";
 import type { Deed } from "../../ports/control/watch";
@@ -16,6 +17,7 @@ interface Term {
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
   readonly reservations: ReservationRequests;
+  readonly reporters: (() => readonly StandingProblem[])[];
   now(): Instant;
   note(deed: Deed): void;
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void;
@@ -51,6 +53,8 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     records: writer.records(name),
     run: (work) => term.run(name, work),
     note: (deed) => term.note({ ...deed, role: name }),
+    report: (problems) =>
+      void term.reporters.push(() => problems().map((one) => ({ ...one, role: name }))),
     notify: (url, body) => world.notifier.post(url, body),
     readUrl: (url, headers) => world.notifier.read(url, headers),
     addressOf: (node) => agentsOf(world.members()).find((one) => one.name === node)?.mesh.address,

@@ -1,3 +1,4 @@
+import { problemKey, type StandingProblem } from "../../contract/standing-problem";
 import { isRestoring } from "../../model/backup/backup";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
@@ -73,6 +74,8 @@ export class Term {
   readonly begun: Instant;
   readonly links = new AgentLinks();
   readonly audit: AuditLog;
+  /** As `FrameworkHost.report`. */
+  readonly reporters: (() => readonly StandingProblem[])[] = [];
   private readonly memberNews: MemberNews;
   private readonly kills: KillRequests;
   private readonly sweeper: CatalogSweeper;
@@ -176,6 +179,12 @@ export class Term {
   /** As `WatchControl.revision`. */
   get revision(): number {
     return this.loop.processed + this.audit.revision;
+  }
+
+  storeProblems(): StandingProblem[] {
+    const all = [...this.audit.problems(), ...this.reporters.flatMap((report) => report())];
+    // Two kinds of record may be about the same thing.
+    return [...new Map(all.map((one) => [problemKey(one), one])).values()];
   }
 
   /** Notes in the audit log what happened without anybody asking for it. */

@@ -55,7 +55,7 @@ export function below(texts: Texts, folder: string): [key: string, text: string]
 }
 
 /** undefined: the text is missing or damaged. */
-export function parsed(text: string | undefined): unknown {
+function parsed(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? "") as unknown;
   } catch {
@@ -81,7 +81,7 @@ export function blobsOf({ records }: Contents): SavedBlob[] {
     const { name = "", digest: own, blobs = [] } = (parsed(text) ?? {}) as Version;
     const named = parsed(records.get(`images/names/${name}`)) as Version | undefined;
     const isCurrent = named?.digest === own;
-    for (const { digest, bytes } of blobs)
+    for (const { digest, bytes } of Array.isArray(blobs) ? (blobs as readonly Blob[]) : [])
       if (isCurrent || !found.has(digest)) found.set(digest, { digest, bytes, isCurrent });
   }
   return [...found.values()];

@@ -1,9 +1,10 @@
-import { parsed } from "../../../model/backup/contents";
 import { readStored } from "../../../model/definition/read";
 import { jobFields, type JobSpec, jobsRole } from "../../../model/job";
 import { ownerVariable } from "../../../model/volume/volume";
 import { hasSameTimes, type JobRecord, newRecord } from "../../jobs/job-state";
+import { stateRecords } from "../../jobs/records";
 import { isOpen, type Run } from "../../jobs/run";
+import { parseRecords } from "../../kit/record-reader";
 import { StoredCollection } from "../../kit/stored-items";
 import { differing } from "../../services/history";
 import { isOwn } from "../repository";
@@ -59,10 +60,7 @@ function add(draft: Draft, spec: JobSpec): void {
   const { saved, wallMs, resumeJobs } = draft.facts;
   const { name, schedule, after, sinceMs } = spec;
   const key = `jobs/state/${name}`;
-  const { rounds: _rounds, ...old } = {
-    ...newRecord(),
-    ...(parsed(saved.records.get(key)) as Partial<JobRecord> | undefined),
-  };
+  const { rounds: _rounds, ...old } = recordIn(saved.records.get(key));
   const startsItself = (schedule ?? after?.[0]) !== undefined && !old.paused;
   const pauses = startsItself && !resumeJobs;
   const record: JobRecord = {
@@ -82,6 +80,11 @@ function add(draft: Draft, spec: JobSpec): void {
   draft.list("add", "job", name, effects.join("; "));
   draft.changes.push(stored().put(name, spec));
   draft.records.push([key, JSON.stringify(record)]);
+}
+
+/** A record that is missing or cannot be read begins anew. That repeats no run, because the job goes on from now. */
+function recordIn(text = ""): JobRecord {
+  return parseRecords(stateRecords, [["", text]]).found.get("") ?? newRecord();
 }
 
 /** Its parts wait for no container, so the scheduler ends the run at once. */

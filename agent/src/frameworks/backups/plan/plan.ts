@@ -1,10 +1,12 @@
 /** Compares a backup with the live store. docs/cluster-backup.md states the rules. */
-import { below, parsed } from "../../../model/backup/contents";
+import { below } from "../../../model/backup/contents";
 import type { DesiredChange } from "../../../model/desired-state";
 import { jobsRole } from "../../../model/job";
 import type { Principal } from "../../../model/principal";
 import { places } from "../../../model/stored/places";
 import { volumesRole } from "../../../model/volume/volume";
+import { accountRecords, certificateRecords } from "../../certificates/records";
+import { parseRecords } from "../../kit/record-reader";
 import { storedVolumes } from "../../kit/volume-places";
 import { differing } from "../../services/history";
 import type { Returning } from "../../volumes/returning";
@@ -136,15 +138,18 @@ function returningTokens(
 
 /** Their keys have no meaning. A live certificate for the same domains is newer, and so is a live account. */
 function planCertificates(draft: Draft): void {
-  const subjectOf = (text: string): string => {
-    const { directory, domains } = (parsed(text) ?? {}) as Record<string, unknown>;
-    return JSON.stringify([directory, domains]);
-  };
-  for (const folder of ["services/certificate/", "services/account/"]) {
-    const present = new Set(
-      below(draft.facts.live.records, folder).map(([, text]) => subjectOf(text)),
+  for (const kind of [certificateRecords, accountRecords]) {
+    const read = (value: unknown): string => {
+      const stored = kind.read(value);
+      return JSON.stringify([stored.directory, "domains" in stored && stored.domains]);
+    };
+    const subjectsOf = ({ records }: Side): ReadonlyMap<string, string> =>
+      parseRecords({ read }, below(records, `${kind.framework}/${kind.folder}`)).found;
+    const present = new Set(subjectsOf(draft.facts.live).values());
+    const lacking = new Set(
+      [...subjectsOf(draft.facts.saved)].flatMap(([key, one]) => (present.has(one) ? [] : key)),
     );
-    draft.addRecords((key, text) => key.startsWith(folder) && !present.has(subjectOf(text)));
+    draft.addRecords((key) => lacking.has(key));
   }
 }
 
