@@ -19,7 +19,7 @@ const inside = (script: string) => covey("exec", "web", "sh", "-c", script);
 afterAll(() => attempt("docker", ["volume", "rm", named]));
 
 describe("a service with a volume", () => {
-  it("adopts the Docker volume of a running service, and the next plan is empty", async () => {
+  it("adopts the Docker volume of a running service, keeps a former default image, and the next plan is empty", async () => {
     const container = { volumes: [{ source: named, target: "/data" }] };
     setResources("volumes", { covey_service: { web: { ...web, container } } });
     expectDone(await project.apply());
@@ -38,15 +38,21 @@ describe("a service with a volume", () => {
     const command = ["sh", "-c", "! cat /data/complaint 2>/dev/null"];
     const check = { kind: "command", command, timeout_ms: 10_000, min_failures: 1 };
     const problems = [{ name: "complaint", check }];
-    const read = { name: "read", cluster, image: web["image"], command: ["cat", "/data/note"] };
+    // The new default does not exist, so the apply would fail if the service took it.
+    const kept = { ...web, image: "covey-demo:next-default", former_images: [web["image"]] };
+    const image = "${covey_service.web.image}";
+    const read = { name: "read", cluster, image, command: ["cat", "/data/note"] };
     setResources("volumes", {
       covey_volume: { data },
-      covey_service: { web: { ...web, volumes: mounts, dns_names, problems, consul_token: true } },
+      covey_service: { web: { ...kept, volumes: mounts, dns_names, problems, consul_token: true } },
       covey_job: { read: { ...read, volumes: [{ ...mounts[0], snapshot: true }] } },
     });
     expectDone(await project.apply());
     expect(await inside("cat /data/note; echo $COVEY_MEMBER")).toBe("from before\n0\n");
-    expectDone(await project.plan());
+    expect(project.attributes("covey_job", "read")).toMatchObject({ image: web["image"] });
+    const plan = await project.plan();
+    expectDone(plan);
+    expect(plan.text).toContain("Service 'web' stays on");
   });
 
   it("has a name for each member, and one that follows a check", async () => {
