@@ -22,7 +22,7 @@ export const failures: Readonly<Record<number, (name: string) => string>> = {
   71: (name) =>
     `the repository with the earlier backups is gone or does not open: bring it back, or begin a new one with 'covey volumes backup ${name} --force'`,
   72: (name) =>
-    `the volume is empty, but its last backup has files: restore it, or accept this with 'covey volumes backup ${name} --force'`,
+    `the volume is empty, but its last backup has files from another node or member: restore it, or accept this with 'covey volumes backup ${name} --force'`,
   73: () => "another process holds a lock on the repository",
   74: (name) => `there is no such backup: 'covey volumes backups ${name}' lists them`,
   75: (name) => `the backup is empty: 'covey volumes backups ${name}' lists the others`,
