@@ -17,8 +17,18 @@ export function planIgnoreFile(
   more: readonly string[] = [],
 ): Step {
   const wanted = [...patternsFor(around, app, program), ...(app.folder === "." ? more : [])];
-  const special = `${app.folder}/Dockerfile.dockerignore`;
-  const file = (around.has(special) ? special : `${app.folder}/.dockerignore`).replace(/^\.\//, "");
+  const own = `${app.folder}/Dockerfile.dockerignore`;
+  // Covey and BuildKit prefer that file. The user's own build with the legacy builder never reads it.
+  const steps = [...(around.has(own) ? [own] : []), `${app.folder}/.dockerignore`].map((file) =>
+    planLines(around, file.replace(/^\.\//, ""), wanted),
+  );
+  return {
+    files: Object.fromEntries(steps.flatMap(({ files }) => Object.entries(files))),
+    lines: steps.flatMap(({ lines }) => lines),
+  };
+}
+
+function planLines(around: Surroundings, file: string, wanted: readonly string[]): Step {
   const text = wanted.length === 0 ? undefined : around.read(file);
   const present = patternsIn(text ?? "");
   const missing = wanted.filter((pattern) => !present.includes(plain(pattern)));
@@ -42,8 +52,8 @@ function patternsFor(
   app: Pick<OwnApp, "folder">,
   program: string,
 ): string[] {
-  // The slash keeps a name that starts with # or ! from being a comment or an exception.
-  if (app.folder === "..") return [`/${basename(folder).replaceAll(/[[\]*?\\]/g, "\\$&")}`];
+  // The slash keeps a name that starts with # from being a comment. It would not disarm a !.
+  if (app.folder === "..") return [`/${basename(folder).replaceAll(/^!|[[\]*?\\]/g, "\\$&")}`];
   if (app.folder !== ".") return [];
   return [...ofProject, ...(program === "" ? [] : [program]), "node_modules"];
 }

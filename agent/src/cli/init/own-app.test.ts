@@ -98,10 +98,10 @@ describe("a project inside the build's folder", () => {
     expect(patterns(".dockerignore")).toEqual(["*.tfstate*", "!terraform.*", ...all]);
   });
 
-  test("writes to the Dockerfile's own ignore file, which Docker prefers", async () => {
+  test("writes to the Dockerfile's own ignore file too, which only BuildKit reads", async () => {
     folder.put("Dockerfile.dockerignore", "");
     await folder.init();
-    expect([patterns("Dockerfile.dockerignore"), patterns(".dockerignore")]).toEqual([all, []]);
+    expect([patterns("Dockerfile.dockerignore"), patterns(".dockerignore")]).toEqual([all, all]);
   });
 
   test("leaves a file alone that is not UTF-8", async () => {
