@@ -208,7 +208,7 @@ module.exports = {
     },
     resources: {
       may: ["plugin", "client", "connection", "@covey/agent/contract", "@covey/agent/files"],
-      npm: ["@balena/dockerignore", "tar-stream"],
+      npm: ["tar-stream"],
       node: true,
     },
     "main.ts": { may: ["*"], node: true },

@@ -21,7 +21,15 @@ afterAll(() => {
 function build(BUILDER: string, CODE: string): Promise<string> {
   jest.replaceProperty(process, "env", { PATH, STORE, BUILDER, CODE });
   const deadline = deadlineIn(30_000, new AbortController().signal);
-  const terms = { image, platform: "linux/amd64", isFresh: false, deadline, tell: jest.fn() };
+  const snapshot = { folder: ".", dockerfile: "Dockerfile", hash: "" };
+  const terms = {
+    image,
+    snapshot,
+    platform: "linux/amd64",
+    isFresh: false,
+    deadline,
+    tell: jest.fn(),
+  };
   return buildAndSave(terms, text).catch((error: unknown) => (error as PluginError).detail);
 }
 

@@ -11,7 +11,7 @@ import { PluginError } from "../../plugin";
 import type { Deadline } from "../waiting";
 import { describeDuration } from "../waiting";
 import type { ImageModel } from "./schema";
-import { dockerfileOf } from "./source-hash";
+import type { Snapshot } from "./snapshot";
 
 const linesShown = 25;
 /** The first line of a step, by BuildKit or by the legacy builder. */
@@ -19,6 +19,7 @@ const step = /^#\d+ (\[(?:\S+ )?\s*\d+\/\d+\] .*)|^(Step \d+\/\d+ : .*)/;
 
 export interface Build {
   readonly image: ImageModel;
+  readonly snapshot: Snapshot;
   readonly platform: string;
   /** Pulls the base images, and uses no cache. */
   readonly isFresh: boolean;
@@ -53,17 +54,20 @@ export async function buildAndSave<T>(
   }
 }
 
-function buildWords({ image, platform, isFresh }: Build, output: readonly string[]): string[] {
-  const { target, args, secrets, folder } = image;
+function buildWords(
+  { image, snapshot, platform, isFresh }: Build,
+  output: readonly string[],
+): string[] {
+  const { target, args, secrets } = image;
   return [
-    ...["build", `--platform=${platform}`, `--file=${dockerfileOf(image)}`, ...output],
+    ...["build", `--platform=${platform}`, `--file=${snapshot.dockerfile}`, ...output],
     ...(target === null ? [] : [`--target=${target}`]),
     ...(isFresh ? ["--pull", "--no-cache"] : []),
     ...Object.entries(args ?? {}).map(([name, value]) => `--build-arg=${name}=${value}`),
     ...Object.keys(secrets ?? {}).map(
       (name, index) => `--secret=id=${name},env=${variableOf(index)}`,
     ),
-    resolve(folder),
+    snapshot.folder,
   ];
 }
 
@@ -160,6 +164,10 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [
     /(cannot|failed to) connect to the docker (daemon|API)|error during connect|permission denied while trying to connect/i,
     "Start Docker, or set 'builder' to a machine that has it.",
+  ],
+  [
+    /unable to prepare context: path .* not found/i,
+    "This Docker cannot see the temporary folder, as with Docker's snap. Set TMPDIR to a folder in your home.",
   ],
   [
     /buildx component is missing|requires BuildKit/i,

@@ -9,8 +9,10 @@ import { persist } from "../cluster-client";
 import { told } from "../problems";
 import { type Build, buildAndSave } from "./docker-build";
 import { readSaved, type SavedImage } from "./saved-image";
-import { sourceHash } from "./source-hash";
+import { takeSnapshot } from "./snapshot";
 import { Upload } from "./upload";
+
+type Terms = Omit<Build, "snapshot" | "platform">;
 
 /** Images often share their base, which then travels once. */
 const uploading = new Semaphore(1);
@@ -19,29 +21,24 @@ const uploading = new Semaphore(1);
  * Builds the image for each platform, and has the cluster store it.
  * @throws PluginError; the cluster then has the image that it had before
  */
-export async function ship(
-  client: CoveyClient,
-  terms: Omit<Build, "platform">,
-): Promise<ImageView> {
+export async function ship(client: CoveyClient, terms: Terms): Promise<ImageView> {
   const { image, deadline, tell } = terms;
-  const { name, source_hash: source } = image;
+  const { name } = image;
   const platforms = image.platforms?.length ? image.platforms : await platformsOf(client, terms);
   const scratch = await mkdtemp(join(tmpdir(), "covey-image-"));
   try {
+    const snapshot = await takeSnapshot(terms, scratch);
     const saved: SavedImage[] = [];
     for (const platform of new Set(platforms)) {
       tell(`building for ${platform}`);
-      const one = await buildAndSave({ ...terms, platform }, (tar) => readSaved(tar, scratch));
+      const one = await buildAndSave({ ...terms, snapshot, platform }, (tar) =>
+        readSaved(tar, scratch),
+      );
       if (!runsOn([platform], one.platform)) throw otherPlatform(name, platform, one.platform);
       saved.push(one);
     }
-    if ((await sourceHash(image)) !== source)
-      throw new PluginError(
-        `The files of image '${name}' have changed since the plan`,
-        "Nothing was stored, because the build may have mixed old and new files. Deploy again. If a program writes into the folder, add its files to .dockerignore.",
-      );
     const layers = new Map(saved.flatMap((one) => [...one.layers]));
-    const input = { name, source, configs: saved.map(({ config }) => config) };
+    const input = { name, source: snapshot.hash, configs: saved.map(({ config }) => config) };
     return await told(`Image '${name}' is not stored`, () =>
       uploading.run(() => new Upload({ client, layers, deadline, tell }).run(input)),
     );
@@ -50,10 +47,7 @@ export async function ship(
   }
 }
 
-async function platformsOf(
-  client: CoveyClient,
-  { image, deadline }: Omit<Build, "platform">,
-): Promise<string[]> {
+async function platformsOf(client: CoveyClient, { image, deadline }: Terms): Promise<string[]> {
   const nodes = await told(`Image '${image.name}' could not be built`, () =>
     persist(deadline, () => client.nodes()),
   );

@@ -1,7 +1,8 @@
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { contextOf, type Source, sourceHash } from "./source-hash";
+import { filesOf, type Source } from "./source-files";
+import { sourceHash } from "./source-hash";
 
 let folder: string;
 
@@ -12,8 +13,9 @@ function write(files: Readonly<Record<string, string>>): void {
   }
 }
 
+const none = { dockerfile: null, target: null, args: null, platforms: null, revision: null };
+
 function hash(more: Partial<Source> = {}): Promise<string> {
-  const none = { dockerfile: null, target: null, args: null, platforms: null, revision: null };
   return sourceHash({ name: "app", folder, ...none, ...more });
 }
 
@@ -77,23 +79,52 @@ it.each([
   ["*\n!a/f", "a/f"],
   ["*\n!**/*.md", "B.md a/g.md b.md c/d.md"],
   ["c\n!c/*/f\n*.md\na", "c/a/f"],
+  ["**\n!**.md", "B.md a/g.md b.md c/d.md"],
+  ["**.m?\na**", "B.md b.md c/a/f c/d.md"],
+  ["[[:upper:]].md\n[^a]/[a-c]\n\\!\n(a|b).md\nb+.md", "a/f a/g.md b.md c/d.md"],
+  // Docker skips the last rule for the folder, so it does not hold for the folder's files.
+  ["*\n!**/*.md\nc", "B.md a/g.md b.md c/d.md"],
+  ["**/f\n!a", "B.md a/g.md b.md c/d.md"],
 ])("the rules %j leave %s", (rules, left) => {
   fs.rmSync(folder, { recursive: true });
   write({ "a/f": "", "a/g.md": "", "b.md": "", "B.md": "", "c/a/f": "", "c/d.md": "" });
-  const files = [...contextOf(folder, rules)].filter(({ entry }) => entry.isFile());
+  write({ Dockerfile: "", ".dockerignore": rules });
+  const { entries } = filesOf({ name: "app", folder, ...none });
+  const files = entries.filter(({ kind, path }) => kind === "file" && !/docker/i.test(path));
   expect(files.map(({ path }) => path).join(" ")).toBe(left);
 });
 
 it.each([
-  "terraform.shop.tfstate",
-  "deploy/terraform.tfstate.backup",
-  "deploy/cdktf.out/manifest.json",
-  ".terraform/terraform.tfstate",
-])("%s is refused until the advised lines ignore it", async (path) => {
-  write({ [path]: "{}" });
+  ["a\n!", "line 2, '!', is no pattern"],
+  ["[a", "line 1, '[a', is no pattern"],
+  ["a[]", "line 1, 'a[]', is no pattern"],
+  ["obj\\Release", "Separate folders by /"],
+  [Buffer.from("\uFEFF.env\r\n", "utf16le").toString(), "Save it as UTF-8"],
+  [Buffer.from("clé.pem", "latin1").toString(), "Save it as UTF-8"],
+  ["# secrets\r.env\r", "Save it with LF"],
+])("the rules %j are refused", async (rules, reason) => {
+  write({ ".dockerignore": rules });
+  await expect(hash()).rejects.toThrow(reason);
+});
+
+it("the hash is the one that 0.3.0 stored, so an upgrade builds nothing", async () => {
+  write({ "logs/keep": "", ".dockerignore": "logs\n!logs/keep\n" });
+  fs.chmodSync(join(folder, "src/main.js"), 0o755);
+  fs.symlinkSync("src", join(folder, "link"));
+  expect(await hash({ args: { A: "1" } })).toBe("1270457024edadb8a650d4c9ff722ebf");
+});
+
+it.each([
+  ["terraform.shop.tfstate", ""],
+  ["deploy/terraform.tfstate.backup", ""],
+  ["deploy/cdktf.out/manifest.json", ""],
+  [".terraform/terraform.tfstate", ""],
+  ["cdktf.out/manifest.json", "*\n!**/*.json\ncdktf.out\n"],
+])("%s is refused until the advised lines ignore it", async (path, rules) => {
+  write({ [path]: "{}", ".dockerignore": rules });
   const { detail } = (await hash().catch((error: unknown) => error)) as { detail: string };
   expect(detail).toContain("hold the keys of the cluster");
-  write({ ".dockerignore": detail.split("\n\n")[1] ?? "" });
+  write({ ".dockerignore": rules + (detail.split("\n\n")[1] ?? "") });
   await expect(hash()).resolves.toMatch(/^[0-9a-f]{32}$/);
 });
 

@@ -1,125 +1,92 @@
-import { createHash, type Hash } from "node:crypto";
+import { createHash } from "node:crypto";
 import * as fs from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import dockerignore from "@balena/dockerignore";
 import { PluginError } from "../../plugin";
-import type { ImageModel } from "./schema";
+import { type Entry, filesOf, type Source, type SourceFiles } from "./source-files";
 
-export type Source = Pick<
-  ImageModel,
-  "name" | "folder" | "dockerfile" | "target" | "args" | "platforms" | "revision"
->;
+/** Gets exactly what is hashed, from the same read. */
+export interface Copy {
+  folder(path: string): void;
+  link(path: string, target: string): void;
+  /** A file comes in one or more parts. The buffer is reused after the call. */
+  file(path: string, stats: fs.Stats, part: Buffer, isLast: boolean): void;
+  /** Comes last. */
+  finish(files: SourceFiles, dockerfile: Buffer): void;
+}
 
-/** These hold the cluster's keys, and change with every deploy. */
-const ofTerraform = /\.tfstate(\..*)?$|^\.terraform$|^cdktf\.out$/;
 /** Files are read synchronously, which is several times faster. Other calls get a turn this often. */
 const filesInTurn = 200;
+const partBytes = 1024 * 1024;
 
-export function dockerfileOf({ folder, dockerfile }: Source): string {
-  return resolve(folder, dockerfile ?? "Dockerfile");
+export function isExecutable(mode: number): boolean {
+  return (mode & 0o100) !== 0;
 }
 
 /**
- * Hashes all that Docker would get: paths, contents, links and executable bits, but no times or owners.
+ * Hashes all that Docker gets: paths, contents, links and executable bits, but no times or owners.
+ * Clusters store this hash, so a change of its form would build every image again.
  * @throws PluginError if there is no Dockerfile, a file is unreadable, or Terraform's state is among them
  */
-export async function sourceHash(source: Source): Promise<string> {
-  const { name, target, args, platforms, revision } = source;
-  const dockerfile = dockerfileOf(source);
-  if (!fs.statSync(dockerfile, { throwIfNoEntry: false })?.isFile())
-    throw new PluginError(
-      `Image '${name}' has no Dockerfile`,
-      `${dockerfile} does not exist. Correct the folder, or name the file by 'dockerfile', from that folder.`,
-      ["folder"],
-    );
-  const sortedArgs = Object.entries(args ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
-  const options = [target, sortedArgs, (platforms ?? []).toSorted(), revision];
-  const hash = createHash("sha256").update(JSON.stringify(options));
+export async function sourceHash(source: Source, copy?: Copy): Promise<string> {
   try {
-    await addFiles(hash, source);
+    return await hashOf(source, copy);
   } catch (cause) {
     if (cause instanceof PluginError) throw cause;
     const why = `${(cause as Error).message}. Make the file readable, or add it to .dockerignore.`;
-    throw new PluginError(`The folder of image '${name}' cannot be read`, why, ["folder"], {
+    throw new PluginError(`The folder of image '${source.name}' cannot be read`, why, ["folder"], {
       cause,
     });
   }
+}
+
+async function hashOf(source: Source, copy: Copy | undefined): Promise<string> {
+  const { target, args, platforms, revision } = source;
+  const files = filesOf(source);
+  const sortedArgs = Object.entries(args ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  const options = [target, sortedArgs, (platforms ?? []).toSorted(), revision];
+  const dockerfile = fs.readFileSync(files.dockerfile);
+  const hash = createHash("sha256").update(JSON.stringify(options));
+  hash.update(createHash("sha256").update(dockerfile).digest("hex"));
+  // With 0.3.0 the legacy builder did not obey that file, so those images must be built again.
+  if (files.hasOwnRules) hash.update("own rules");
+  const buffer = Buffer.allocUnsafe(partBytes);
+  for (const [index, entry] of files.entries.entries()) {
+    const description = await describe(join(files.folder, entry.path), entry, buffer, copy);
+    if (!entry.isImplied) hash.update(JSON.stringify([entry.path, description]));
+    if (index % filesInTurn === 0) await setImmediate();
+  }
+  copy?.finish(files, dockerfile);
   return hash.digest("hex").slice(0, 32);
 }
 
-async function addFiles(hash: Hash, source: Source): Promise<void> {
-  const folder = resolve(source.folder);
-  const dockerfile = dockerfileOf(source);
-  const own = `${dockerfile}.dockerignore`;
-  const ignoreFile = fs.existsSync(own) ? own : join(folder, ".dockerignore");
-  const rules = fs.existsSync(ignoreFile) ? fs.readFileSync(ignoreFile, "utf8") : "";
-  const buffer = Buffer.allocUnsafe(1024 * 1024);
-  hash.update(contentOf(dockerfile, buffer));
-  let count = 0;
-  for (const { path, entry } of contextOf(folder, rules)) {
-    const file = join(folder, path);
-    if (path.split("/").some((part) => ofTerraform.test(part)))
-      throw exposedState(source, file, ignoreFile);
-    hash.update(JSON.stringify([path, describe(file, entry, buffer)]));
-    if (++count % filesInTurn === 0) await setImmediate();
+async function describe(
+  file: string,
+  { path, kind }: Entry,
+  buffer: Buffer,
+  copy: Copy | undefined,
+): Promise<unknown> {
+  if (kind === "folder") {
+    copy?.folder(path);
+    return "folder";
   }
-}
-
-interface Entry {
-  /** From the folder, with `/`. */
-  readonly path: string;
-  readonly entry: fs.Dirent;
-}
-
-/** The entries that the rules of a `.dockerignore` leave, sorted. */
-export function* contextOf(folder: string, text: string): Generator<Entry> {
-  const rules = text.replace(/^\uFEFF/, "").split(/\r?\n/);
-  const ignore = dockerignore({ ignorecase: false }).add(rules);
-  const exceptions = rules.flatMap((rule) => /^\s*!\s*(?:\.?\/)?(.+)/.exec(rule)?.[1] ?? []);
-  // A rule with `!` can bring back a file in an ignored folder.
-  const mayHoldException = (path: string): boolean =>
-    exceptions.some((rule) => {
-      const [fixed = ""] = rule.split(/[*?[\\]/);
-      const isDeep = rule.includes("/") || rule.includes("**");
-      return fixed.startsWith(`${path}/`) || (isDeep && fixed !== rule && path.startsWith(fixed));
-    });
-  function* below(directory: string): Generator<Entry> {
-    const entries = fs.readdirSync(directory, { withFileTypes: true });
-    for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      const file = join(directory, entry.name);
-      const path = relative(folder, file).replaceAll(sep, "/");
-      const isIgnored = ignore.ignores(path);
-      if (!isIgnored) yield { path, entry };
-      if (entry.isDirectory() && (!isIgnored || mayHoldException(path))) yield* below(file);
-    }
+  if (kind === "link") {
+    const target = fs.readlinkSync(file);
+    copy?.link(path, target);
+    return ["link", target];
   }
-  yield* below(folder);
-}
-
-function describe(file: string, entry: fs.Dirent, buffer: Buffer): unknown {
-  if (entry.isSymbolicLink()) return ["link", fs.readlinkSync(file)];
-  if (!entry.isFile()) return entry.isDirectory() ? "folder" : "other";
-  const isExecutable = (fs.statSync(file).mode & 0o100) !== 0;
-  return [isExecutable, contentOf(file, buffer)];
-}
-
-function contentOf(file: string, buffer: Buffer): string {
   const hash = createHash("sha256");
   const handle = fs.openSync(file, "r");
   try {
-    for (let bytes; (bytes = fs.readSync(handle, buffer)) > 0;)
+    const stats = fs.fstatSync(handle);
+    for (let bytes = -1; bytes !== 0;) {
+      bytes = fs.readSync(handle, buffer);
       hash.update(buffer.subarray(0, bytes));
+      copy?.file(path, stats, buffer.subarray(0, bytes), bytes === 0);
+      if (bytes === partBytes) await setImmediate();
+    }
+    return [isExecutable(stats.mode), hash.digest("hex")];
   } finally {
     fs.closeSync(handle);
   }
-  return hash.digest("hex");
-}
-
-function exposedState({ name }: Source, file: string, ignoreFile: string): PluginError {
-  return new PluginError(
-    `Image '${name}' could get Terraform's state`,
-    `The build's folder holds ${file}, and Terraform's files hold the keys of the cluster. Move the app into a folder of its own, or add these lines to ${ignoreFile}:\n\n  **/*.tfstate*\n  **/.terraform\n  **/cdktf.out`,
-    ["folder"],
-  );
 }
