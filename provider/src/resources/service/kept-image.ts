@@ -9,6 +9,7 @@ import { accessOf, withCluster } from "../cluster-client";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import { plansOf } from "../volume/renames";
+import { deadlineIn } from "../waiting";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
@@ -55,9 +56,7 @@ export async function warnOfEarlierData(
   const known = { name, image, former, volumes };
   if (prior || !allKnown(known) || !known.former?.length) return;
   for (const { volume } of known.volumes ?? []) {
-    const { plan } = plansOf(context).declared.get(volume) ?? {};
-    const isFilled = Boolean(plan?.renamed_from ?? plan?.restore_from ?? plan?.adopt);
-    if (isFilled || (!isUnknown(cluster) && (await hasData(context, cluster, volume))))
+    if (getsData(context, volume) || (await hasData(context, cluster, volume)))
       context.diagnostics.warn(
         `Service '${known.name}' starts ${known.image} on existing data`,
         `The data of volume '${volume}' may come from an earlier default: ${known.former.join(" or ")}. Give its system the image that wrote the data; ${manual}.`,
@@ -65,12 +64,22 @@ export async function warnOfEarlierData(
   }
 }
 
+function getsData(context: Context, volume: string): boolean {
+  const { plan } = plansOf(context).declared.get(volume) ?? {};
+  return Boolean(plan?.renamed_from ?? plan?.restore_from ?? plan?.adopt);
+}
+
 /** A destroy leaves the data in the cluster. false also if the cluster does not tell. */
-async function hasData(context: Context, cluster: string, volume: string): Promise<boolean> {
+async function hasData(
+  context: Context,
+  cluster: ServicePlan["cluster"],
+  volume: string,
+): Promise<boolean> {
+  if (isUnknown(cluster)) return false;
   const access = accessOf(cluster);
   const agent = await context.providerData.contacts.with(access);
   if (agent === undefined) return false;
-  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(withinMs)]);
+  const signal = deadlineIn(withinMs, context.signal).signal;
   const view = await withCluster({ ...access, endpoints: [agent, ...access.endpoints] }, (client) =>
     client.findVolume(volume, { signal }),
   ).catch(() => undefined);
