@@ -118,6 +118,22 @@ describe("a new version that does not start", () => {
     expect(views).toEqual([]);
   });
 
+  test.each([
+    [{ phase: "running", healthy: 1 }, "runs in its previous version", "good version back"],
+    [{ phase: "unplaceable", problem: "no node has room" }, "does not run", "No node has room."],
+  ])("says whether anything runs after the rollback: %j", async (then, summary, detail) => {
+    const rolledBack = { from: "v1", why: "it ends", refusals: [], failures: [] };
+    const starting = { ...view, version: "v0", phase: "deploying", healthy: 0, rolledBack };
+    const views = [starting, { ...starting, ...then }];
+    const client = clientSaying("", { findService: () => Promise.resolve(views.shift()) });
+    await expect(awaitService(client, { ...view, fallback: "v0" }, deadline)).rejects.toMatchObject(
+      {
+        summary: `Service 'web' ${summary}`,
+        detail: expect.stringContaining(detail) as string,
+      },
+    );
+  });
+
   test("leaves jobs and services on its image and a migration done, and the error names them", async () => {
     const spec = { ...view.spec, image: "app:3", beforeUpdate: "migrate" };
     const rolledBack = { from: "v1", why: "it ends", refusals: [], failures: [] };

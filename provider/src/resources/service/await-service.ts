@@ -28,6 +28,8 @@ const makeRoomMs = 6000;
 const steadyMs = 1000;
 /** The longest wait for an authority. The cluster keeps trying after that. */
 const certificateMs = 60_000;
+/** The longest wait for an instance of the last good version, after a rollback. */
+const returnsWithinMs = 15_000;
 const refusalsShown = 20;
 /** The longest wait for the log that an error quotes. */
 const logWithinMs = 5000;
@@ -179,7 +181,7 @@ async function current(
     );
   if (view.version === put.version) return view;
   if (view.rolledBack?.from === put.version)
-    throw await rolledBack(client, put, view.spec, view.rolledBack);
+    throw await rolledBack(client, put, await returned(client, view, deadline), view.rolledBack);
   // The cluster has given it a certificate, or somebody has restarted it.
   if (isDeepStrictEqual(view.spec, put.spec)) return view;
   throw new PluginError(
@@ -188,16 +190,49 @@ async function current(
   );
 }
 
+/** Whether the service should have a healthy instance, and has none. */
+function isDown({ spec, nodes, healthy }: ServiceView): boolean {
+  return healthy === 0 && (nodes ?? leastOf(spec)) > 0;
+}
+
+/** An instance with a volume has stopped for the update, so it needs a moment after the rollback. */
+async function returned(
+  client: CoveyClient,
+  first: ServiceView,
+  deadline: Deadline,
+): Promise<ServiceView> {
+  const untilMs = performance.now() + returnsWithinMs;
+  let view = first;
+  while (isDown(view) && view.phase === "deploying" && performance.now() < untilMs) {
+    await pause(pollMs, deadline);
+    if (deadline.passed) break;
+    deadline.throwIfInterrupted();
+    const call = { signal: AbortSignal.timeout(progressMs) };
+    view = (await client.findService(view.spec.name, call).catch(() => undefined)) ?? view;
+  }
+  return view;
+}
+
 async function rolledBack(
   client: CoveyClient,
   { spec }: ServiceView,
-  good: ServiceView["spec"],
+  good: ServiceView,
   back: RolledBack,
 ): Promise<PluginError> {
   const { name } = spec;
+  const why = good.problem === undefined ? "" : ` ${sentence(good.problem)}`;
+  const [summary, state] = isDown(good)
+    ? [
+        `Service '${name}' does not run`,
+        `The cluster has rolled back to the last good version, but no instance is healthy.${why} 'covey why ${name}' shows how far it is.`,
+      ]
+    : [
+        `Service '${name}' runs in its previous version`,
+        "The cluster has brought the last good version back.",
+      ];
   return new PluginError(
-    `Service '${name}' runs in its previous version`,
-    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\nThe cluster has brought the last good version back.${await leftBehind(client, spec, good)} Correct the service and apply again.`,
+    summary,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the service and apply again.`,
   );
 }
 
@@ -227,7 +262,7 @@ async function failed(
     view.fallback === undefined
       ? [`Service '${name}' does not run`, "The service stays as it was put"]
       : [
-          `Service '${name}' was not updated`,
+          `Service '${name}' ${isDown(view) ? "does not run" : "was not updated"}`,
           "The update goes on, and the last good version comes back if it makes no progress",
         ];
   return new PluginError(
