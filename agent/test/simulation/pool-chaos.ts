@@ -95,7 +95,7 @@ class Run {
     const { cluster } = this;
     await cluster.start();
     cluster.stubborn.add("crunch").add("etl").add("api");
-    cluster.runsMs.set("etl", 150_000).set("urgent", 20_000);
+    cluster.runsMs.set("etl", 150_000).set("urgent", 20_000).set("sweep", 3000);
     const job = { image: "job:1", killGraceMs: 20_000 };
     await cluster.putJob({
       ...job,
@@ -107,6 +107,9 @@ class Run {
       mayRepeat: true,
     });
     await cluster.putJob({ ...job, name: "urgent", cpus: 2, memMiB: 300, mayRepeat: true });
+    // Some nodes have a part of its room free, so a needless victim shows.
+    const sweep = { name: "sweep", cpus: 1.6, memMiB: 100, everywhere: true };
+    await cluster.putJob({ ...job, ...sweep, startWithinMs: 60_000 });
     for (const spec of services) {
       cluster.setLoad(spec.name, 10);
       await cluster.world.put(spec);
@@ -214,12 +217,19 @@ class Run {
   async fullNodes(): Promise<void> {
     const { cluster, random } = this;
     const { world } = cluster;
+    await world.settled(cluster.jobs.startRun("sweep", { args: [], env: {} }));
+    await this.pass(15_000);
     const { name } = random.pick(greedy);
     cluster.setLoad(name, 200);
     await this.pass(downAfterMs);
     if (cluster.view(name).scale?.short === undefined || cluster.running("crunch").length > 3)
       throw new Error(`rule 10: ${name} has not filled the nodes`);
+    const home = cluster.storage.member("data").node;
+    const canMakeRoom =
+      home === undefined || cluster.running(name).some(({ node }) => node === home);
     await this.declare(1);
+    // Declared instances of others may fill the volume's node, and those do not give way.
+    if (!canMakeRoom) return;
     await this.checkDeclared("as a new service");
     for (const spec of declared) await world.put(this.updated(spec));
     await this.checkDeclared("after an update");
@@ -233,7 +243,8 @@ class Run {
       await this.checkDeclared("after a crash");
     }
     const [lost, ofDb] = [web, db].map((spec) => cluster.running(spec.name)[0]?.node ?? "");
-    if (lost === undefined || lost === ofDb) return;
+    // The master may be the only voter.
+    if (lost === undefined || [ofDb, world.master()].includes(lost)) return;
     world.powerOff(lost);
     await this.checkDeclared("after the death of its node", 3 * declaredWithinMs);
     mend(world);

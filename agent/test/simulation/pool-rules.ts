@@ -4,10 +4,10 @@
  */
 import type { KernelEffect } from "../../src/master/kernel/events";
 import { Kernel } from "../../src/master/kernel/kernel";
-import type { PoolMembers } from "../../src/master/kernel/pool/holds";
+import type { Hold, PoolMembers } from "../../src/master/kernel/pool/holds";
 import type { KernelTask } from "../../src/master/kernel/state";
 import type { ServiceSpec } from "../../src/model/service";
-import { takenBackGraceMs } from "../../src/model/sharing/room-want";
+import { compareTiers, takenBackGraceMs } from "../../src/model/sharing/room-want";
 import { isTerminal, type TaskSpec, type TaskStatus } from "../../src/model/task/task";
 import { workloadOf } from "../../src/model/task/task-labels";
 
@@ -46,8 +46,8 @@ export class PoolRules {
       return effects;
     };
     const seenOf = (kernel: Kernel): Seen => this.seenOf(kernel);
-    Kernel.prototype.offer = function (at, members = new Map()) {
-      seenOf(this).members = members;
+    Kernel.prototype.offer = function (at, members) {
+      seenOf(this).members = members ?? new Map();
       return look(this, at.nowMs, offer.value?.call(this, at, members));
     };
     Kernel.prototype.handle = function (event, at) {
@@ -137,7 +137,7 @@ export class PoolRules {
       .flatMap((member) => member.keptRooms?.() ?? [])
       .filter((one) => one.node === victim.node && one.workload !== taker);
     const slack = less(
-      slackOn(kernel, victim.node, true),
+      slackOn(kernel, victim.node, true, holdsUpTo(kernel, victim.node, taker)),
       kept.map(({ amounts }) => amounts),
     );
     if (covers(slack, victim.spec)) this.broken.push(`rule 3: ${text}, but could have been spared`);
@@ -173,14 +173,27 @@ function isDying({ kill, status }: KernelTask): boolean {
   return kill !== undefined || status.state === "TASK_KILLING";
 }
 
+/** Without the holds that later tiers have got since, because those may use what a needless victim frees. */
+function holdsUpTo(kernel: Kernel, node: string, taker: string): readonly Hold[] {
+  const holds = kernel.holds();
+  const last = holds.findLastIndex((one) => one.node === node && one.workload === taker);
+  const { tier = "yielding" } = holds[last] ?? {};
+  return holds.filter((one, index) => index <= last || compareTiers(one.tier, tier) <= 0);
+}
+
 /** What the node has left when its dying tasks have ended and all holds are served. */
-function slackOn(kernel: Kernel, node: string, countsOffers: boolean): Amounts {
+function slackOn(
+  kernel: Kernel,
+  node: string,
+  countsOffers: boolean,
+  holds = kernel.holds(),
+): Amounts {
   const endsSoon = (one: KernelTask): boolean =>
     isDying(one) &&
     ([one.status.reason, one.kill?.reason].includes("taken-back") ||
       (one.kill?.graceMs ?? one.spec.killGraceMs) <= takenBackGraceMs);
   const staying = live(kernel).filter((one) => one.node === node && !endsSoon(one));
-  const held = kernel.holds().filter((one) => one.node === node && one.offerId === undefined);
+  const held = holds.filter((one) => one.node === node && one.offerId === undefined);
   const offered = countsOffers ? kernel.offers().filter(({ offer }) => offer.node === node) : [];
   return beside(kernel, node, [
     ...staying.map(({ spec }) => spec),
