@@ -226,6 +226,8 @@ export interface ServiceView {
   readonly problem: string | undefined;
   /** `problem` as a headline, without ids, lists and commands. undefined: it has no shorter form. */
   readonly brief?: string | undefined;
+  /** One sentence if instances have crashed repeatedly of late, even if all are healthy now. */
+  readonly crashing?: string | undefined;
   /** The last good version, which comes back if the present one does not become healthy. */
   readonly fallback?: string | undefined;
   /** The newer version that was taken back, so that this one runs again. undefined: none was. */

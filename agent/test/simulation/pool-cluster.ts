@@ -54,6 +54,8 @@ export class PoolCluster {
   readonly nonsense = new Map<string, string>();
   /** By service: the addresses that its report calls idle. */
   readonly idle = new Map<string, string[]>();
+  /** By service: the servers, as `ADDRESS:PORT`, that have a stream open at each load balancer. */
+  readonly streams = new Map<string, string[]>();
   /** By job: how long its containers run. */
   readonly runsMs = new Map<string, number>();
   /** The tasks of these services and jobs ignore TERM. */
@@ -169,7 +171,9 @@ export class PoolCluster {
     const rows = [...this.loads.keys()].map(
       (name) => `${name}.http.roundrobin,BACKEND,${Math.floor(this.totalOf(name) / 2)}`,
     );
-    return this.unlessNonsense("shop", ["# pxname,svname,stot", ...rows].join("\n"));
+    for (const [name, servers] of this.streams)
+      rows.push(...servers.map((one) => `${name}.http.roundrobin,${name}-1,0,${one},1`));
+    return this.unlessNonsense("shop", ["# pxname,svname,stot,addr,scur", ...rows].join("\n"));
   }
 
   private unlessNonsense(service: string, answer: string): Promise<string> {

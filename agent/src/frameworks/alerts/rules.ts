@@ -15,6 +15,7 @@ export const timing = {
 /** Causes that turn into each other while the trouble goes on. Such a turn is no end. */
 const sameTrouble: Readonly<Record<string, string>> = {
   "job stuck": "failed",
+  "service crashing": "failing",
   "service no-place": "failing",
   "service not-ready": "failing",
   "volume nearly-full": "full",

@@ -17,6 +17,7 @@ import {
   mergeRefusals,
   type Unplaced,
 } from "../kit/refusals";
+import { crashSentence } from "./crashes";
 import type { EverywherePlan } from "./everywhere";
 import type { Failure, ServiceState } from "./service-state";
 import { watchMsOf } from "../../model/rollout";
@@ -63,7 +64,7 @@ export function viewService(input: ViewInput): ServiceView {
     },
     version: service.version,
     phase,
-    ...troubleOf(input, phase),
+    ...withCrashes(input, troubleOf(input, phase)),
     ...(service.step &&
       !service.spec.marathon && {
         step: { ...service.step, job: service.spec.beforeUpdate ?? "" },
@@ -166,6 +167,16 @@ const notYetKnown =
   "the master has just changed and agents are still coming back: what runs is not yet known";
 
 type Trouble = Pick<ServiceView, "problem" | "brief">;
+
+/** Crashes are the service's problem while it has no other. */
+function withCrashes(
+  { service: { spec, crashes }, nowMs }: ViewInput,
+  trouble: Trouble,
+): Trouble & Pick<ServiceView, "crashing"> {
+  const crashing = crashSentence(spec.name, crashes, nowMs);
+  if (crashing === undefined) return trouble;
+  return { ...trouble, problem: trouble.problem ?? crashing, crashing };
+}
 
 function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
   const { service, volumeProblem } = input;

@@ -10,6 +10,12 @@ export interface Instance extends KnownTask {
   leaves?: boolean;
   /** The source of its service's load says that it has no work. */
   isIdle?: boolean;
+  /** A load balancer has passed it a stream or a slow request that is still open. */
+  hasStreams?: boolean;
+  /** It has been ready, so its start is over. */
+  wasReady: boolean;
+  /** Its agent kills it, because it has failed its health check. */
+  failedCheck?: boolean;
   /** An earlier master launched it. */
   isAdopted?: boolean;
   /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */
@@ -19,10 +25,17 @@ export interface Instance extends KnownTask {
   digest?: string | undefined;
 }
 
-/** Keeps what a status says about the instance's image and its start. */
+/** Whether the instance runs and its start is over. It may be too busy to pass its checks. */
+export function isAtWork({ state, wasReady }: Instance): boolean {
+  return state === "TASK_RUNNING" && wasReady;
+}
+
+/** Keeps what a status says about the instance's image, its start and its checks. */
 export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSpec): void {
   one.imageId ??= labels[taskLabels.imageId];
   one.digest ??= labels[taskLabels.digest];
+  one.wasReady ||= one.readySinceMs !== undefined;
+  if (status.reason === "unhealthy") one.failedCheck = true;
   const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
   one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
 }
@@ -42,6 +55,7 @@ export function launched(spec: TaskSpec, node: string, nowMs: number): Instance 
     failingSinceMs: undefined,
     killAskedMs: undefined,
     cameBack: false,
+    wasReady: false,
     awaits: undefined,
     imageId: undefined,
     digest: undefined,

@@ -166,12 +166,13 @@ function alive({ counts }: PlanInput, good: boolean): Instance[] {
 }
 
 /**
- * The order of kills: first instances that are not ready, then idle ones, then those that came back after they had
- * been replaced, then the newest.
+ * The order of kills: first instances that are not ready, then those without open streams, then idle
+ * ones, then those that came back after they had been replaced, then the newest.
  */
 export function firstToGo(a: Instance, b: Instance): number {
   return (
     Number(isReady(a)) - Number(isReady(b)) ||
+    Number(a.hasStreams ?? false) - Number(b.hasStreams ?? false) ||
     Number(b.isIdle ?? false) - Number(a.isIdle ?? false) ||
     Number(b.cameBack) - Number(a.cameBack) ||
     b.knownSinceMs - a.knownSinceMs ||

@@ -31,9 +31,15 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       severity: "warning",
       message: `its new version was taken back: ${rolledBack.why}`,
     });
-  found.push(...scaleProblems(service), ...(service.reports ?? []));
+  found.push(...crashProblems(service), ...scaleProblems(service), ...(service.reports ?? []));
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
+}
+
+/** The problem `failing` says the same. */
+function crashProblems({ phase, crashing }: ServiceView): Problem[] {
+  if (crashing === undefined || phase === "failing") return [];
+  return [{ cause: "crashing", severity: "error", message: crashing }];
 }
 
 function scaleProblems({ scale }: ServiceView): Problem[] {
@@ -54,9 +60,10 @@ function unreadyProblem({
   problem,
   healthy,
   scale,
+  crashing,
 }: ServiceView): Omit<StandingProblem, "kind" | "name">[] {
   const mayStart = phase === "deploying" || (phase === "running" && scale !== undefined);
-  if (!mayStart || step || problem === undefined) return [];
+  if (!mayStart || step || problem === undefined || problem === crashing) return [];
   return [{ cause: "not-ready", severity: healthy === 0 ? "error" : "warning", message: problem }];
 }
 

@@ -18,7 +18,7 @@ import { type Evidence, evidenceOf, explainService, type ViewInput, viewService 
 import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./image-build";
 import type { Instance } from "./instance";
-import { launched, noteReport } from "./instance";
+import { isAtWork, launched, noteReport } from "./instance";
 import type { Stops } from "./leaving";
 import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./kills";
 import { useOffers } from "./launch";
@@ -27,6 +27,7 @@ import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
 import { isReached, type Rollout, rolloutOf } from "./rollout";
 import { extrasOf, wantsOf } from "./room-wants";
+import type { Marks } from "./scale/load-watch";
 import type { Reading } from "./scale/scaler";
 import type { Extras, KeptRoom, RoomWant, Tier } from "../../model/sharing/room-want";
 import { judge, type Verdict } from "./verdict";
@@ -163,23 +164,33 @@ export class ServicesScheduler {
 
   /** The oldest first. */
   ready(name: string): Instance[] {
-    if (!this.state.knows(name)) return [];
-    return [...this.state.counts(name).instances.values()].filter(isReady);
+    return this.atWork(name).filter(isReady);
   }
 
-  takeLoad(
-    name: string,
-    reading: Reading,
-    isIdle: ((one: Instance) => boolean) | undefined,
-    at: Instant,
-  ): SchedulerCall[] {
+  /** The running instances that have been ready, the oldest first. */
+  atWork(name: string): Instance[] {
+    if (!this.state.knows(name)) return [];
+    return [...this.state.counts(name).instances.values()].filter(isAtWork);
+  }
+
+  takeLoad(name: string, reading: Reading, marks: Marks, at: Instant): SchedulerCall[] {
     const { state } = this;
-    const scaler = state.services.get(name)?.scaler;
-    if (!scaler) return [];
-    for (const one of state.counts(name).instances.values()) one.isIdle = isIdle?.(one) ?? false;
+    const service = state.services.get(name);
+    if (!service?.scaler) return [];
+    const { scaler, backoff, failures } = service;
+    const counts = state.counts(name);
+    let streaming = 0;
+    for (const one of counts.instances.values()) {
+      one.isIdle = marks.isIdle(one);
+      one.hasStreams = marks.hasStreams(one);
+      if (one.hasStreams && counts.isAlive(one)) streaming++;
+    }
     const { wish } = scaler;
-    scaler.take(reading, at.nowMs);
+    scaler.take({ ...reading, streaming }, at.nowMs);
     if (scaler.wish === wish) return [];
+    // Only more instances end an overload that fails checks, so they do not wait for the back-off.
+    if (scaler.wish > wish && failures[0]?.reason === "unhealthy")
+      state.change(name, { backoff: { ...backoff, untilMs: noBackoff.untilMs } });
     state.agenda.touch(name);
     return this.decide(at);
   }
@@ -322,8 +333,7 @@ export class ServicesScheduler {
     return [...state.services.values()].flatMap(({ spec: { name, env } }) => {
       const token = env[balancerStatus.tokenVariable];
       if (token === undefined) return [];
-      const ready = [...state.counts(name).instances.values()].filter(isReady);
-      return ready.map((instance) => ({ instance, token }));
+      return this.atWork(name).map((instance) => ({ instance, token }));
     });
   }
 
@@ -422,9 +432,7 @@ export class ServicesScheduler {
     if (known && status.reason === "taken-back") noteTakenBack(state, known, at);
     if (isTerminal(status.state)) {
       if (known) state.remove(known, at);
-      const service = known && state.services.get(known.service);
-      if (service && isFailure(known, status))
-        state.change(known.service, recordFailure(service, known, status, at.nowMs));
+      if (known && isFailure(known, status)) this.noteFailure(known, status, at);
       return calls;
     }
     const one = known ?? launched(spec, status.node, at.nowMs);
@@ -439,6 +447,15 @@ export class ServicesScheduler {
     noteReport(one, status, spec);
     state.noteBuild(one);
     return [...calls, ...amend(state, one.service, [one], spec)];
+  }
+
+  private noteFailure(one: Instance, status: TaskStatus, { nowMs }: Instant): void {
+    const { service: name } = one;
+    const before = this.state.services.get(name);
+    if (!before) return;
+    one.failedCheck = status.reason === "unhealthy";
+    const after = recordFailure(before, one, status, nowMs);
+    this.state.change(name, after);
   }
 
   /** Decides about everything on the agenda: kills, and whether offers are wanted. */

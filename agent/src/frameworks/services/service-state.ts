@@ -5,6 +5,7 @@ import type { TaskReason, TaskStatus } from "../../model/task/task";
 import type { StepState } from "../kit/step";
 import type { Backoff } from "../kit/backoff";
 import { afterFailure, noBackoff, provenAfterMs } from "../kit/backoff";
+import { afterCrash, type Crashes } from "./crashes";
 import type { EverywherePlan } from "./everywhere";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
@@ -48,6 +49,7 @@ export interface ServiceState {
   readonly backoff: Backoff;
   /** Instances of this version that ended since its deploy began or last was whole. */
   readonly ended: number;
+  readonly crashes?: Crashes | undefined;
   /** Newest first. */
   readonly failures: readonly Failure[];
   /**
@@ -99,6 +101,7 @@ export function changeSpec(before: ServiceState, spec: ServiceSpec, nowMs: numbe
     digest: before.digest,
     backoff: before.backoff,
     ended: before.ended,
+    crashes: before.crashes,
     failures: before.failures,
   };
 }
@@ -125,7 +128,9 @@ export function recordFailure(
   const failures = [failure, ...before.failures].slice(0, failuresKept);
   if (version !== before.version) return { ...before, failures };
   const backoff = afterFailure(before.backoff, instance, nowMs);
-  return { ...before, failures, ended: before.ended + 1, backoff };
+  const isRelapse = backoff !== before.backoff && backoff.rounds === 1;
+  const crashes = afterCrash(before.crashes, { instance, status, isRelapse }, nowMs);
+  return { ...before, failures, ended: before.ended + 1, backoff, crashes };
 }
 
 /** All wanted instances are ready and have the current version, and no older ones are left. A service that scales is judged by its `min`. */

@@ -1,5 +1,7 @@
 import { declined, servicesBench as bench } from "../../../test/benches/services-bench";
 import { resources, serviceSpec } from "../../../test/samples/specs";
+import type { TaskReason, TaskState } from "../../model/task/task";
+import { serviceProblems } from "./problems";
 
 describe("failures", () => {
   it("are replaced at once the first time, then after 1 s, 2 s, 4 s ... 60 s", () => {
@@ -60,6 +62,24 @@ describe("failures", () => {
     expect(world.tasks.get(ids()[0] ?? "")?.node).not.toBe(node);
   });
 
+  it.each([
+    ["unhealthy", 3],
+    ["container-exited", 0],
+  ] as const)(
+    "with the reason %s let a growing load start %i instances at once",
+    (reason, count) => {
+      const { world, want, ids, scheduler } = bench("n1");
+      const on = { kind: "cpu", each: 1 } as const;
+      want(serviceSpec("web", { scale: { min: 1, max: 8, on, downAfterMs: 60_000 } }));
+      for (let round = 0; round < 4; round++)
+        world.pass(5000).end(ids()[0] ?? "", "TASK_FAILED", reason);
+      const marks = { isIdle: () => false, hasStreams: () => false };
+      world.obey(scheduler.takeLoad("web", { load: 3 }, marks, world.at()));
+      world.offer();
+      expect(ids()).toHaveLength(count);
+    },
+  );
+
   it("a new version has none", () => {
     const { world, want, ids, view } = bench("n1");
     want(serviceSpec("web"));
@@ -71,6 +91,80 @@ describe("failures", () => {
     want(serviceSpec("web", { image: "web:2" }));
     expect(ids()).toHaveLength(1);
     expect(view()).toMatchObject({ phase: "deploying", failures: 0 });
+  });
+});
+
+describe("repeated crashes", () => {
+  function crashBench(instances = 1) {
+    const made = bench("n1", "n2");
+    const { world, scheduler } = made;
+    const kernel = () => ({ refusals: [], recovering: false, nowMs: world.nowMs });
+    made.want(serviceSpec("web", { instances }));
+    return {
+      ...made,
+      causes: () => serviceProblems(scheduler.view("web", kernel())!).map(({ cause }) => cause),
+      summary: () => scheduler.why("web", kernel())?.summary,
+      /** Ends all instances after each has been healthy for so long. */
+      endAll: (times: number, afterMs: number, state: TaskState, reason?: TaskReason) => {
+        for (let round = 0; round < times; round++) {
+          world.settle().pass(afterMs);
+          for (const id of made.ids()) world.end(id, state, reason);
+        }
+        world.settle().pass(15_000);
+      },
+    };
+  }
+
+  it.each([
+    [20_000, "TASK_FAILED", "container-exited"],
+    [500_000, "TASK_FAILED", "container-oom"],
+    [60_000, "TASK_FAILED", "unhealthy"],
+    [20_000, "TASK_FINISHED", undefined],
+  ] as const)(
+    "%i ms after each start (%s, %s) are a problem, which ends by itself",
+    (afterMs, state, reason) => {
+      const { world, endAll, causes, summary } = crashBench();
+      endAll(2, afterMs, state, reason);
+      expect(causes()).toEqual([]);
+      endAll(1, afterMs, state, reason);
+      expect(causes()).toEqual(["crashing"]);
+      expect(summary()).toMatch(/^1 of 1 instances are ready: .* crash again and again, 3 so far/);
+      world.pass(600_000);
+      expect([causes(), summary()]).toEqual([[], "all 1 instances run and are healthy"]);
+    },
+  );
+
+  it.each([
+    [20_000, "TASK_KILLED", "killed-by-framework"],
+    [20_000, "TASK_KILLED", "taken-back"],
+    [20_000, "TASK_KILLED", "node-drained"],
+    [20_000, "TASK_LOST", "node-lost"],
+    [120_000, "TASK_FINISHED", undefined],
+    [700_000, "TASK_FAILED", "container-exited"],
+  ] as const)("are not ends %i ms after each start (%s, %s)", (afterMs, state, reason) => {
+    const { endAll, causes } = crashBench();
+    endAll(5, afterMs, state, reason);
+    expect(causes()).toEqual([]);
+  });
+
+  it("are not many instances that end once, or a start that needs several tries", () => {
+    const { world, ids, endAll, causes } = crashBench(5);
+    for (let round = 0; round < 4; round++) {
+      world.pass(100);
+      for (const id of ids()) world.end(id, "TASK_FAILED");
+      world.pass(16_000);
+    }
+    endAll(1, 20_000, "TASK_FAILED");
+    expect(causes()).toEqual([]);
+  });
+
+  it("stay a problem with another number of instances, and end with a new version", () => {
+    const { want, endAll, causes } = crashBench();
+    endAll(3, 20_000, "TASK_FAILED");
+    want(serviceSpec("web", { instances: 2 }));
+    expect(causes()).toEqual(["crashing"]);
+    want(serviceSpec("web", { image: "web:2" }));
+    expect(causes()).toEqual([]);
   });
 });
 

@@ -22,6 +22,7 @@ export function serviceStanding(service: ServiceView): Standing {
   const trouble = troubles[phase];
   if (trouble) return trouble;
   if (step?.state === "failed") return { tone: "bad", label: "Blocked" };
+  if (service.crashing !== undefined) return { tone: "bad", label: "Crashing" };
   if (canary) return { tone: canary.state === "waits" ? "warn" : "busy", label: "Canary" };
   if (rolledBack) return { tone: "warn", label: "Rolled back" };
   if (phase === "deploying") return { tone: "busy", label: "Deploying" };

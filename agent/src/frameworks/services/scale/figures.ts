@@ -32,6 +32,49 @@ function parsed(text: string): unknown {
   }
 }
 
+/** What one server of a load balancer is doing. */
+export interface OpenRequests {
+  /** `ADDRESS:PORT` */
+  readonly server: string;
+  /** Requests, streams and connections that are open. */
+  readonly open: number;
+  /** How many of them are short requests, on average. */
+  readonly short: number;
+}
+
+/** A request that is answered within this time ends within an instance's usual grace period. */
+const shortMs = 1000;
+
+/** By service. Servers without anything open are left out. */
+export function readOpen(csv: string): Map<string, OpenRequests[]> {
+  const found = new Map<string, OpenRequests[]>();
+  for (const cell of csvRows(csv)) {
+    const [service = ""] = cell("pxname").split(".");
+    const [server, open, answerMs] = [cell("addr"), Number(cell("scur")), Number(cell("rtime"))];
+    if (server === "" || !(open > 0)) continue;
+    // Little's law. A stream counts in `rtime` only until its headers have come.
+    const short = answerMs < shortMs ? (Number(cell("rate")) * answerMs) / 1000 || 0 : 0;
+    found.set(service, [...(found.get(service) ?? []), { server, open, short }]);
+  }
+  return found;
+}
+
+/**
+ * The servers that may have a stream or a slow request. HAProxy does not tell the age of requests,
+ * so a server counts until it is seen with none open. A very busy one never is, so it need only fall
+ * to two standard deviations below its mean number of short requests, which it soon does by chance.
+ */
+export function withStreams(all: readonly OpenRequests[]): string[] {
+  const sums = new Map<string, { open: number; short: number }>();
+  for (const { server, open, short } of all) {
+    const sum = sums.get(server) ?? { open: 0, short: 0 };
+    sums.set(server, { open: sum.open + open, short: sum.short + short });
+  }
+  return [...sums].flatMap(([server, { open, short }]) =>
+    open > short - 2 * Math.sqrt(short) ? server : [],
+  );
+}
+
 /** By service: the requests or connections that a load balancer has passed on since its start. */
 export function readTotals(csv: string): Map<string, number> {
   const totals = new Map<string, number>();

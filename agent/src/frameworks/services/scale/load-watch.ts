@@ -3,18 +3,28 @@ import type { LoadSource } from "../../../model/scale";
 import type { ServiceSpec } from "../../../model/service";
 import type { FrameworkHost } from "../../../ports/framework";
 import type { AskMember } from "../../../ports/volumes";
+import { isReady } from "../../kit/known-task";
 import { afterInTerm } from "../../kit/term-timer";
 import { type Balancer, figuresOf } from "../canary-watch";
 import type { Instance } from "../instance";
-import { Rates, readReport, readTotals } from "./figures";
+import { type OpenRequests, Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
 import type { Reading } from "./scaler";
+import { StandIns } from "./stand-ins";
 
 /** A command costs the reporting container a process, and processor use an answer of each node. */
 const everyMs = { requests: 1000, report: 2000, cpu: 2000 } as const;
 /** A source that takes longer counts as silent, so that the other sources still count. */
 const answersWithinMs = 5000;
+/** A load balancer that is silent about streams must not delay the growth of a service. */
+const streamsWithinMs = 1000;
 /** The processor use of this many instances stands for that of all. */
 const sampleSize = 16;
+
+/** What is known about single instances. */
+export interface Marks {
+  readonly isIdle: (one: Instance) => boolean;
+  readonly hasStreams: (one: Instance) => boolean;
+}
 
 export interface Sight {
   /** undefined: there is no such service. */
@@ -23,8 +33,7 @@ export interface Sight {
   ready(service: string): readonly Instance[];
   balancers(): readonly Balancer[];
   readonly ask: AskMember;
-  /** `isIdle` undefined: the source does not say. */
-  take(name: string, reading: Reading, isIdle: ((one: Instance) => boolean) | undefined): void;
+  take(name: string, reading: Reading, marks: Marks): void;
 }
 
 type Host = Pick<FrameworkHost, "clock" | "run" | "readUrl" | "addressOf">;
@@ -34,10 +43,7 @@ type Read = Reading & { readonly idle?: readonly string[] };
 export class LoadWatch {
   private readonly watched = new Set<string>();
   /** Each load balancer is asked once for all services. */
-  private readonly asked = new Map<
-    string,
-    Promise<{ totals: Map<string, number>; atMs: number }>
-  >();
+  private readonly asked = new Map<string, Promise<Figures>>();
 
   constructor(
     private readonly host: Host,
@@ -49,7 +55,8 @@ export class LoadWatch {
     for (const name of names) {
       if (this.watched.has(name)) continue;
       this.watched.add(name);
-      this.later(name, { rates: new Rates(), turn: 0 }, everyMs.requests);
+      const memory = { rates: new Rates(), standIns: new StandIns(), open: new Map(), turn: 0 };
+      this.later(name, memory, everyMs.requests);
     }
   }
 
@@ -66,10 +73,16 @@ export class LoadWatch {
       this.watched.delete(name);
       return;
     }
-    const { idle, ...reading } = await this.read(spec, source, memory);
+    const [{ idle = [], ...reading }, streaming] = await Promise.all([
+      this.read(spec, source, memory),
+      this.streaming(name, memory),
+    ]);
     memory.rates.sweep();
     if (JSON.stringify(this.sight.scaled(name)?.scale?.on) === JSON.stringify(source))
-      this.sight.take(name, reading, idle && this.among(new Set(idle)));
+      this.sight.take(name, reading, {
+        isIdle: this.among(new Set(idle)),
+        hasStreams: this.among(new Set(streaming)),
+      });
     this.later(name, memory, everyMs[source.kind]);
   }
 
@@ -83,7 +96,7 @@ export class LoadWatch {
       this.sight.balancers().map(async (balancer): Promise<Reading[]> => {
         const { taskId, node } = balancer.instance;
         try {
-          const { totals, atMs } = await this.totalsOf(balancer);
+          const { totals, atMs } = await this.figuresFrom(balancer);
           const total = totals.get(name);
           return total === undefined ? [] : [counted(rates.of(taskId, total, atMs))];
         } catch (error) {
@@ -94,41 +107,65 @@ export class LoadWatch {
     return sumOf(parts.flat()) ?? silent("no ready load balancer leads to it");
   }
 
-  private totalsOf(balancer: Balancer) {
+  /** The servers with open streams. If a load balancer does not answer, its last answer stands. */
+  private async streaming(name: string, memory: Memory): Promise<string[]> {
+    const answers = this.sight.balancers().map(async (balancer) => {
+      const { taskId } = balancer.instance;
+      const open = await this.inTime(this.figuresFrom(balancer), streamsWithinMs).then(
+        (figures) => figures.open.get(name),
+        () => memory.open.get(taskId),
+      );
+      return [taskId, open ?? []] as const;
+    });
+    memory.open = new Map(await Promise.all(answers));
+    return withStreams([...memory.open.values()].flat());
+  }
+
+  private figuresFrom(balancer: Balancer): Promise<Figures> {
     const { taskId } = balancer.instance;
     const answer =
       this.asked.get(taskId) ??
       this.inTime(figuresOf(this.host, balancer))
-        .then((csv) => ({ totals: readTotals(csv), atMs: this.host.clock.nowMs() }))
+        .then((csv) => ({
+          totals: readTotals(csv),
+          open: readOpen(csv),
+          atMs: this.host.clock.nowMs(),
+        }))
         .finally(() => this.asked.delete(taskId));
     this.asked.set(taskId, answer);
     return answer;
   }
 
-  /** Instances that are not ready count as idle, because a program's start is no load. */
-  private async processors({ name, cpus }: ServiceSpec, { rates }: Memory): Promise<Read> {
-    const ready = this.sight.ready(name);
+  /** An instance counts from when it is first ready, because a program's start is no load. */
+  private async processors({ name, cpus }: ServiceSpec, memory: Memory): Promise<Read> {
+    const all = this.sight.ready(name);
+    const measured = new Map<Instance, number>();
     const parts = await Promise.all(
-      ready.slice(0, sampleSize).map(async ({ taskId, node }): Promise<Reading> => {
+      all.slice(0, sampleSize).map(async (one): Promise<Reading> => {
+        const { taskId, node } = one;
         try {
           const question = { kind: "cpu-time", taskId, timeoutMs: answersWithinMs } as const;
           const { cpuMs = NaN } = await this.inTime(this.sight.ask(node, question));
           if (Number.isNaN(cpuMs)) throw new Error("its engine does not count it");
-          return counted(rates.of(taskId, cpuMs / 1000 / cpus, this.host.clock.nowMs()));
+          const use = memory.rates.of(taskId, cpuMs / 1000 / cpus, this.host.clock.nowMs());
+          if (use === undefined) return counted(use);
+          measured.set(one, use);
+          return { load: use * Math.max(1, all.length / sampleSize) };
         } catch (error) {
           return silent(`node ${node} does not tell the use of processors: ${errorMessage(error)}`);
         }
       }),
     );
-    const { load, gap } = sumOf(parts) ?? silent("no instance is ready");
-    const unsampled = Math.max(1, ready.length / sampleSize);
-    return { load: load === undefined ? undefined : load * unsampled, gap };
+    const killed = memory.standIns.beside(measured, this.host.clock.nowMs());
+    const none = silent("no instance is ready");
+    return sumOf([sumOf(parts) ?? none, ...killed.map(counted)]) ?? none;
   }
 
-  /** After a failure, the next instance is asked. */
+  /** After a failure, the next instance is asked. If none is ready, an overloaded one may still answer. */
   private async report({ service = "", path = "/" }: LoadSource, memory: Memory): Promise<Read> {
-    const ready = this.sight.ready(service);
-    const one = ready[memory.turn % ready.length];
+    const all = this.sight.ready(service);
+    const asked = all.some(isReady) ? all.filter(isReady) : all;
+    const one = asked[memory.turn % asked.length];
     if (!one) return silent(`service '${service}' has no ready instance that could report it`);
     try {
       return readReport(await this.inTime(this.reportOf(one, path)));
@@ -158,24 +195,36 @@ export class LoadWatch {
     return this.host.readUrl(`http://${this.host.addressOf(node)}:${port.hostPort}${path}`);
   }
 
-  private among(idle: ReadonlySet<string>): (one: Instance) => boolean {
+  private among(named: ReadonlySet<string>): (one: Instance) => boolean {
     return ({ node, spec: { ports } }) => {
-      const address = idle.size === 0 ? "" : (this.host.addressOf(node) ?? "");
-      return idle.has(address) || ports.some(({ hostPort }) => idle.has(`${address}:${hostPort}`));
+      const address = named.size === 0 ? "" : (this.host.addressOf(node) ?? "");
+      return (
+        named.has(address) || ports.some(({ hostPort }) => named.has(`${address}:${hostPort}`))
+      );
     };
   }
 
-  private inTime<T>(answer: Promise<T>): Promise<T> {
+  private inTime<T>(answer: Promise<T>, withinMs = answersWithinMs): Promise<T> {
     return new Promise((resolve, reject) => {
-      const late = (): void => reject(new Error(`no answer within ${answersWithinMs / 1000} s`));
-      const timer = this.host.clock.after(answersWithinMs, late);
+      const late = (): void => reject(new Error(`no answer within ${withinMs / 1000} s`));
+      const timer = this.host.clock.after(withinMs, late);
       void answer.then(resolve, reject).finally(() => timer.cancel());
     });
   }
 }
 
+/** One answer of a load balancer, by service. */
+interface Figures {
+  readonly totals: ReadonlyMap<string, number>;
+  readonly open: ReadonlyMap<string, readonly OpenRequests[]>;
+  readonly atMs: number;
+}
+
 interface Memory {
   readonly rates: Rates;
+  readonly standIns: StandIns;
+  /** By the task of each load balancer: its last answer. */
+  open: ReadonlyMap<string, readonly OpenRequests[]>;
   /** Chooses the instance that reports. */
   turn: number;
 }

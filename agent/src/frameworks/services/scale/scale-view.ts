@@ -1,7 +1,7 @@
 import type { ScaleView } from "../../../contract/index";
 import type { LoadSource, Scale } from "../../../model/scale";
 import type { ServiceState } from "../service-state";
-import type { Scaler } from "./scaler";
+import { type Scaler, streamsEndWithinMs } from "./scaler";
 
 /** A source is silent for a while at each of its own deploys and failovers. */
 const silentAfterMs = 60_000;
@@ -29,7 +29,7 @@ export function scaleView(
 
 function reasonOf(
   { on, min, max, downAfterMs }: Scale,
-  { wish, load, gap, need }: Scaler,
+  { wish, load, gap, need, forStreams }: Scaler,
 ): [ScaleView["cause"], string] {
   if (!on) return ["idle-room", `it takes idle room for up to ${max} instances`];
   if (load === undefined || need === undefined)
@@ -42,9 +42,11 @@ function reasonOf(
   if (need > wish) return ["load", `${seen} is within a tenth of what ${wish} carry`];
   if (need === wish) return ["load", `${seen} needs ${need}`];
   if (wish === min) return ["min", `${seen} needs ${need}, but min is ${min}`];
-  const why = gap
-    ? `the figure may be too low: ${gap.why}`
-    : `it needed as many within the last ${downAfterMs / 1000} s`;
+  const earlier =
+    forStreams > 0
+      ? `their open streams and requests get up to ${streamsEndWithinMs / 60_000} min to end`
+      : `it needed as many within the last ${downAfterMs / 1000} s`;
+  const why = gap ? `the figure may be too low: ${gap.why}` : earlier;
   return [
     gap ? "silent" : "earlier-load",
     `${seen} needs ${need}, but it keeps ${wish}, because ${why}`,

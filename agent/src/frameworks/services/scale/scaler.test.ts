@@ -1,6 +1,9 @@
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
-import { Rates, readReport, readTotals } from "./figures";
-import { Scaler } from "./scaler";
+import { taskSpec } from "../../../../test/samples/specs";
+import { launched } from "../instance";
+import { Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
+import { Scaler, streamsEndWithinMs } from "./scaler";
+import { StandIns } from "./stand-ins";
 
 const byRequests = {
   min: 2,
@@ -33,6 +36,22 @@ describe("the wish", () => {
     expect([all[30], all[31], all[39], all[40]]).toEqual([9, 4, 4, 0]);
   });
 
+  it("keeps instances for their streams, but adds none, and not for ever", () => {
+    const scaler = new Scaler(byReport);
+    const after = (nowMs: number, load: number, streaming: number): number => (
+      scaler.take({ load, streaming }, nowMs),
+      scaler.wish
+    );
+    const endMs = 30_000 + streamsEndWithinMs;
+    expect([
+      after(0, 5, 9),
+      after(31_000, 0, 3),
+      after(32_000, 0, 4),
+      after(endMs, 0, 3),
+      after(endMs + 1, 0, 3),
+    ]).toEqual([5, 3, 3, 3, 0]);
+  });
+
   it("keeps its bounds, and does not shrink within `downAfterMs` of a gap", () => {
     for (let seed = 0; seed < 200; seed++) {
       const [random, scaler] = [new SeededRandom(seed), new Scaler(byRequests)];
@@ -51,7 +70,38 @@ describe("the wish", () => {
   });
 });
 
+it("an instance that its health check has killed counts until its replacement does", () => {
+  const at = (nowMs: number) => launched(taskSpec(`web.${nowMs}`), "n1", nowMs);
+  const [killed, stopped, older, replacement] = [at(0), at(1), at(2), at(3000)];
+  const standIns = new StandIns();
+  const beside = (nowMs: number, ...all: (typeof killed)[]): number[] =>
+    standIns.beside(new Map(all.map((one) => [one, 0.9])), nowMs);
+  expect(beside(2000, killed, stopped)).toEqual([]);
+  killed.failedCheck = true;
+  expect(beside(4000, older)).toEqual([0.9]);
+  expect(beside(6000, older, replacement)).toEqual([]);
+  older.failedCheck = true;
+  expect([beside(8000, replacement), beside(200_000, replacement)]).toEqual([[0.9], []]);
+});
+
 describe("figures", () => {
+  it.each([
+    ["nothing open", ["0,0,0"], false],
+    ["a silent stream", ["1,0,0"], true],
+    ["a stream beside short requests", ["1,50,40"], true],
+    ["slow requests", ["30,10,8000"], true],
+    ["fewer than its usual short requests", ["70,1000,100"], false],
+    ["as many, and a stream at another load balancer", ["80,1000,100", "1,0,0"], true],
+  ])("tells whether a server with %s may have streams", (_what, rows, has) => {
+    const lines = [
+      "# pxname,svname,addr,scur,rate,rtime",
+      ...rows.map((row) => `shop.http.roundrobin,shop-1,10.0.0.3:31004,${row}`),
+      "shop.http.roundrobin,BACKEND,,99,0,0",
+    ];
+    const open = readOpen(lines.join("\n")).get("shop") ?? [];
+    expect(withStreams(open)).toEqual(has ? ["10.0.0.3:31004"] : []);
+  });
+
   it.each([
     ["7\n", { load: 7, idle: [] }],
     ['{"load":0.5,"idle":["10.0.0.3"],"other":1}', { load: 0.5, idle: ["10.0.0.3"] }],

@@ -6,12 +6,17 @@ export interface Reading {
   readonly load: number | undefined;
   /** Why the figure is missing, or may be too low. */
   readonly gap?: string | undefined;
+  /** How many instances have streams or slow requests open. */
+  readonly streaming?: number;
 }
 
 /** Requests and processor use vary from second to second, so their mean over this time counts. */
 const meanMs = 6000;
 /** They may exceed what the instances carry by this part before another one starts. */
 const tolerance = 0.1;
+
+/** Open streams keep an instance for this long after the load has stopped needing it. */
+export const streamsEndWithinMs = 3_600_000;
 
 /** Turns readings of the load into a number of instances. It grows at once, and shrinks late. */
 export class Scaler {
@@ -20,8 +25,10 @@ export class Scaler {
   load: number | undefined;
   /** Since when readings have had a gap, monotonic, and the last one's. */
   gap: { readonly sinceMs: number; readonly why: string } | undefined;
+  /** How many of the wished instances stay only for their open streams. */
+  forStreams = 0;
   private samples: { readonly atMs: number; readonly load: number }[] = [];
-  /** The needs within `downAfterMs` that no later one has reached, so the first is the highest. */
+  /** The recent needs that no later one has reached, so the first is the highest. */
   private peaks: { readonly atMs: number; readonly need: number }[] = [];
 
   constructor(private scale: Scale) {
@@ -51,13 +58,18 @@ export class Scaler {
     return load === undefined ? undefined : Math.ceil(load / (scale.on?.each ?? 1) - 1e-9) || 0;
   }
 
-  take({ load, gap }: Reading, nowMs: number): void {
+  take({ load, gap, streaming = 0 }: Reading, nowMs: number): void {
     this.gap = gap === undefined ? undefined : { sinceMs: this.gap?.sinceMs ?? nowMs, why: gap };
     this.load = load === undefined ? undefined : this.smoothed(load, nowMs);
     const need = this.isTolerated ? this.wish : this.within(this.need ?? this.wish);
     this.note(gap === undefined ? need : Math.max(need, this.wish), nowMs);
-    this.peaks = this.peaks.filter(({ atMs }) => nowMs - atMs <= this.scale.downAfterMs);
-    this.wish = this.within(this.peaks[0]?.need ?? need);
+    const { downAfterMs } = this.scale;
+    this.peaks = this.peaks.filter(({ atMs }) => nowMs - atMs <= downAfterMs + streamsEndWithinMs);
+    const peak = this.peaks.find(({ atMs }) => nowMs - atMs <= downAfterMs);
+    const forLoad = this.within(peak?.need ?? need);
+    const held = Math.min(streaming, this.wish, this.peaks[0]?.need ?? 0);
+    this.wish = this.within(Math.max(forLoad, held));
+    this.forStreams = this.wish - forLoad;
   }
 
   private get isTolerated(): boolean {
