@@ -145,6 +145,8 @@ export const api = {
   putService: put("/v1/services/:name", service).answers<ServiceView>(),
   /** Its tasks end afterwards. */
   deleteService: remove("/v1/services/:name").answers(),
+  /** Deletes the service once nothing leads to it. The answer lists what does; empty: it is deleted. */
+  retireService: post("/v1/services/:name/retire").answers<{ readonly users: readonly string[] }>(),
   /** Replaces all instances, one after the other. */
   restartService: post("/v1/services/:name/restart", once).answers<ServiceView>(),
   /** Stops one instance at once, without `mayStop` and `beforeStop`. Another takes its place. */

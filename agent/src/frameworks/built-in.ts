@@ -67,6 +67,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       certificates,
       facts,
       step: (step, at) => jobs.step(step, at),
+      jobs: () => jobs.definitions(),
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
     const volumes = new VolumesFramework(hostOf(volumesFramework.name), {

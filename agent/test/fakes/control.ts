@@ -532,6 +532,10 @@ export class FakeControl
     this.serviceViews = this.serviceViews.filter((one) => one.spec.name !== name);
   }
 
+  retireService(name: string): Promise<{ users: string[] }> {
+    return this.deleteService(name).then(() => ({ users: [] }));
+  }
+
   why(service: string): WhyView {
     this.enter(`why ${service}`);
     return sampleWhy(service);

@@ -18,6 +18,9 @@ type Json = Readonly<Record<string, unknown>>;
 /** A cluster of one node that answers like the API. The test sets what it says about services. */
 export class FakeCluster {
   readonly services = new Map<string, Json>();
+  /** What leads to each service. */
+  readonly users = new Map<string, string[]>();
+  readonly retired = new Set<string>();
   /** Settings of roles, as they were put. */
   readonly roles = new Map<string, Json>();
   readonly #fakeNotify = new FakeNotify();
@@ -110,7 +113,17 @@ export class FakeCluster {
     }
     const name = /^\/v1\/services\/([^/]+)/.exec(path)?.[1] ?? "";
     if (path.endsWith("/why")) return [200, { service: name, ...this.why }];
+    if (path.endsWith("/retire")) return this.#retire(name);
+    if (path === "/v1/services")
+      return [200, [...this.services.keys()].map((one) => this.#view(one))];
     return this.#service(asked.method, name, body);
+  }
+
+  #retire(name: string): [number, unknown] {
+    const users = this.users.get(name) ?? [];
+    if (users.length > 0) this.retired.add(name);
+    const [status, problem] = this.#service(users.length > 0 ? "GET" : "DELETE", name, "");
+    return status === 404 ? [status, problem] : [200, { users }];
   }
 
   #service(method: string | undefined, name: string, body: string): [number, unknown] {
@@ -127,6 +140,7 @@ export class FakeCluster {
 
   #put(name: string, spec: Json): Json {
     this.puts.push(spec);
+    this.retired.delete(name);
     const provision = shownProvision(name, spec["provision"] as Provision | undefined);
     this.services.set(name, { ports: [], env: {}, constraints: [], ...spec, provision });
     this.#looks = 0;
@@ -140,7 +154,7 @@ export class FakeCluster {
     const said = this.views[Math.min(this.#looks, this.views.length - 1)];
     const version = String(JSON.stringify(rest).length);
     return {
-      spec,
+      spec: { ...spec, ...(this.retired.has(name) && { retired: true }) },
       version,
       phase: "running",
       running: healthy,

@@ -152,12 +152,13 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
     return !(taskLabels.job in labels);
   }
 
+  /** With the earlier definitions that open runs still use. */
+  definitions(): JobSpec[] {
+    return [...this.stored.in(this.host.desired()).items.values(), ...this.scheduler.pinned()];
+  }
+
   imagesInUse(): ImageUse[] {
-    const specs = [
-      ...this.stored.in(this.host.desired()).items.values(),
-      ...this.scheduler.pinned(),
-    ];
-    return specs.map(({ name, image }) => ({ image, user: `job '${name}'` }));
+    return this.definitions().map(({ name, image }) => ({ image, user: `job '${name}'` }));
   }
 
   /** Jobs have no rollback. But their images are known only when all jobs and runs are read. */

@@ -49,6 +49,8 @@ export interface ServicesCommands {
   serviceHistory(name: string): Promise<ServiceVersionView[]>;
   /** Resolves when the service is no longer wanted. Its tasks are then being killed. */
   deleteService(name: string): Promise<void>;
+  /** Deletes the service once nothing leads to it. `users` lists what does; empty: it is deleted. */
+  retireService(name: string): Promise<{ readonly users: readonly string[] }>;
   why(name: string): WhyView;
   /** One for each service. Throws `recovering` after a change of master. */
   rollouts(): Rollout[];
@@ -114,6 +116,11 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
     doing: (name) => `end service '${name}'`,
     done: (name) => deed("removed", name),
   },
+  retireService: {
+    right: "launch",
+    doing: (name) => `end service '${name}'`,
+    done: (name) => deed("removed", name),
+  },
   why: { right: "read", doing: (name) => `see service '${name}'` },
   rollouts: { right: "read", doing: () => "see services", unseen: () => [] },
   abandonRollout: {
@@ -136,6 +143,7 @@ export const routes: readonly FrameworkRoute<ServicesCommands>[] = [
     services.putService(serviceIn(request), request.caller),
   ),
   serve(api.deleteService, (services, request) => services.deleteService(request.name())),
+  serve(api.retireService, (services, request) => services.retireService(request.name())),
   serve(api.restartService, (services, request) =>
     services.restartService(request.name(), request.caller),
   ),

@@ -29,6 +29,7 @@ import { type Change, History } from "./history";
 import { MemberStops } from "./member-stops";
 import { serviceProblems } from "./problems";
 import { Reports } from "./reports";
+import { Retirement, type RetirementParts } from "./retirement";
 import type { Rollout } from "./rollout";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { LoadWatch } from "./scale/load-watch";
@@ -68,6 +69,7 @@ interface ServicesWorld {
     renew(spec: ServiceSpec): Promise<void>;
     view(spec: ServiceSpec): CertificateView | undefined;
   };
+  readonly jobs?: RetirementParts["jobs"];
   /** Begins the step unless it has begun, and tells how it is. */
   readonly step?: (step: Step, at: Instant) => StepState;
 }
@@ -89,6 +91,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly members: MemberStops;
   private readonly reports: Reports;
   private readonly loads: LoadWatch;
+  private readonly retirement: Retirement;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
 
@@ -149,6 +152,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     });
     this.reports = new Reports(host, { instances: () => this.scheduler.reporters(), ask });
     this.loads = this.loadWatch(ask);
+    this.retirement = new Retirement(host, this.retirementParts());
     this.commands = this.commandsForUsers();
   }
 
@@ -176,6 +180,17 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     });
   }
 
+  private retirementParts(): RetirementParts {
+    return {
+      specs: this.specs,
+      versions: this.versions,
+      readyTasks: (name) => this.scheduler.ready(name).map(({ spec }) => spec),
+      jobs: this.world.jobs ?? (() => []),
+      remove: (name) => this.remove(name),
+      forget: (name) => this.forget(name),
+    };
+  }
+
   private commandsForUsers(): ServicesCommands {
     return {
       services: () => this.list(),
@@ -196,6 +211,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       renewCertificate: (name) => this.renew(name),
       serviceHistory: (name) => this.versionsOf(name),
       deleteService: (name) => this.remove(name),
+      retireService: async (name) => ({ users: await this.retirement.retire(name) }),
       why: (name) => this.why(name),
       rollouts: () => this.rollouts(),
       abandonRollout: async (name) => this.versions.abandon(await this.stored(name, "cancelled")),
@@ -209,6 +225,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.scheduler.setVolumes(this.volumes.in(state).items);
     const calls = this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
     this.loads.look(this.scheduler.scaling);
+    if (authoritative) this.retirement.look();
     return calls;
   }
 
@@ -279,9 +296,12 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.refuseWrongVolumes(asked);
     await this.versions.endRollback(asked.name);
     const wanted = await this.withGoodImage(await this.equip(asked));
+    const wasRetired = await this.retirement.cancel(asked.name);
     const desired = this.host.desired();
     const stored = isUnread(desired, wanted.name) ? undefined : desired.services[wanted.name];
-    const spec = this.scheduler.keepVersion(stored, wanted);
+    const kept = this.scheduler.keepVersion(stored, wanted);
+    // A service that is destroyed and created gets new instances, as `terraform apply -replace` asks.
+    const spec = wasRetired ? this.restarted(kept) : kept;
     return stored && sameSpec(stored, spec)
       ? inTurn(this.host, () => this.view(spec.name))
       : this.commit({ before: stored, after: spec, by });
@@ -335,8 +355,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   /** Works like an update to a new version with the same content, so it takes the tag anew. */
   private async restart(name: string, by?: string): Promise<ServiceView> {
     const before = await this.stored(name, "restarted");
-    const after = { ...before, version: this.host.random.hex(6), imageBuild: undefined };
-    return this.commit({ before, after, by, note: "restarted" });
+    return this.commit({ before, after: this.restarted(before), by, note: "restarted" });
+  }
+
+  private restarted(spec: ServiceSpec): ServiceSpec {
+    return { ...spec, version: this.host.random.hex(6), imageBuild: undefined };
   }
 
   private kill(name: string, taskId: string): void {
@@ -430,6 +453,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         throw new ControlError("store-unavailable", errorMessage(error));
       });
     await this.specs.delete(name);
+    this.forget(name);
+  }
+
+  private forget(name: string): void {
     this.versions.forget(name);
     this.history.forget(name);
   }
@@ -461,7 +488,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return {
       ...view,
       ...this.reports.viewOf(name),
-      spec: certificates?.shown(view.spec) ?? view.spec,
+      spec: {
+        ...(certificates?.shown(view.spec) ?? view.spec),
+        ...(stored?.retired && { retired: true }),
+      },
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
       ...(certificate && { certificate }),

@@ -17,9 +17,10 @@ export class SpecWriter {
   constructor(private readonly host: Host) {}
 
   put(wanted: ServiceSpec): Promise<void> {
-    // A definition that a rollback brings back may be older than the mark.
-    const keepsHost = this.host.desired().services[wanted.name]?.keepsHost;
-    const spec = keepsHost ? { ...wanted, keepsHost } : wanted;
+    // A definition that a rollback brings back may be older than the marks, or have one that is gone.
+    const { keepsHost, retired } = this.host.desired().services[wanted.name] ?? {};
+    const { retired: _former, ...rest } = wanted;
+    const spec = { ...rest, ...(keepsHost && { keepsHost }), ...(retired && { retired }) };
     return this.write(spec.name, { kind: "put-service", spec });
   }
 
@@ -32,15 +33,31 @@ export class SpecWriter {
    * one at a time, so that a thousand of them do not hold up users' writes.
    */
   add(name: string, change: (stored: ServiceSpec) => ServiceSpec): Promise<void> {
+    return this.withStored(name, async (stored) => {
+      const spec = stored && change(stored);
+      if (spec && spec !== stored) await this.write(name, { kind: "put-service", spec });
+    });
+  }
+
+  /** Resolves to false if a user has declared the service again meanwhile. */
+  deleteIfRetired(name: string): Promise<boolean> {
+    return this.withStored(name, async (stored) => {
+      if (stored?.retired) await this.delete(name);
+      return stored?.retired === true;
+    });
+  }
+
+  private withStored<T>(
+    name: string,
+    work: (stored: ServiceSpec | undefined) => Promise<T>,
+  ): Promise<T> {
     const done = this.additions.then(async () => {
       do {
         await this.writes.get(name)?.catch(() => undefined);
         await this.host.settled();
       } while (this.writes.has(name));
       const desired = this.host.desired();
-      const stored = isUnread(desired, name) ? undefined : desired.services[name];
-      const spec = stored && change(stored);
-      if (spec && spec !== stored) await this.put(spec);
+      return work(isUnread(desired, name) ? undefined : desired.services[name]);
     });
     this.additions = done.catch(() => undefined);
     return done;

@@ -24,6 +24,7 @@ export function asWritten(spec: ServiceSpec): ServiceSpec {
     imageBuild: _build,
     keepsHost: _host,
     marathon: _app,
+    retired: _retired,
     ...written
   } = spec;
   return written;

@@ -13,6 +13,7 @@ import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
 import { awaitService, leftToDo } from "./await-service";
+import { makeRoomFor } from "./retire";
 import type { ServiceModel } from "./schema";
 import { serviceInput } from "./service-input";
 
@@ -20,7 +21,9 @@ import { serviceInput } from "./service-input";
 export const service: Declared<ServiceView> = {
   noun: "Service",
   undo: (name) => `DELETE /v1/services/${name} of the cluster's API`,
-  find: (client, name) => client.findService(name),
+  // A retired service belongs to no program, so a create takes it over.
+  find: (client, name) =>
+    client.findService(name).then((one) => (one?.spec.retired ? undefined : one)),
   remove: (client, name) => client.deleteService(name),
   tasks: (client, name, call) => client.tasks(name, call),
 };
@@ -56,8 +59,11 @@ export function settleService(
     wasPut(put);
     const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.scale?.wish ?? put.spec.instances);
     const tell = progressOf({ log }, `service '${name}' waits:`);
+    // Without an answer, the wait ends with the service's own reason.
+    const makeRoom = (): Promise<boolean> =>
+      makeRoomFor(client, name, { diagnostics }).catch(() => false);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
-      awaitService(client, put, deadline.extendedBy(waitMs), { tell }),
+      awaitService(client, put, deadline.extendedBy(waitMs), { tell, makeRoom }),
     );
     const warning = leftToDo(view);
     if (warning) diagnostics.warn(...warning);
@@ -76,7 +82,7 @@ export function readService<S extends { readonly name: string; readonly cluster:
 ): Promise<S | undefined> {
   const { name } = state;
   return orLastSeen(context, `Service '${name}'`, state, async () => {
-    const view = await withCluster(accessOf(state.cluster), (client) => client.findService(name));
+    const view = await withCluster(accessOf(state.cluster), (client) => service.find(client, name));
     return view && modelOf(view);
   });
 }

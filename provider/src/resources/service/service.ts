@@ -1,7 +1,7 @@
 import { isUnknown, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
-import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } from "../declared";
+import { declaredId, findToImport, followCluster, refuseTakingOver } from "../declared";
 import type { ProviderData } from "../provider-data";
 import { warnOfDatabase } from "../volume/plan";
 import { warnOfEmptyVolume } from "../volume/renames";
@@ -10,6 +10,7 @@ import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
 import { deadlineOf, readService, service, settleService } from "./operations";
+import { retire } from "./retire";
 import { serviceSchema } from "./schema";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { emptyService, serviceModel } from "./service-input";
@@ -43,8 +44,7 @@ export const serviceResource = withProviderData<ProviderData>().resource({
     return settle(context, plan, { access: accessOf(plan.cluster), deadline });
   },
 
-  delete: (context, state) =>
-    takeBack(service, context, state, { deadline: deadlineOf(context, state, "delete") }),
+  delete: (context, state) => retire(service, context, state, deadlineOf(context, state, "delete")),
 
   async import(context, name) {
     const imported = await findToImport(service, context.providerData, name);

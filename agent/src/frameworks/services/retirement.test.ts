@@ -1,0 +1,111 @@
+import { DeployBench } from "../../../test/benches/deploy-bench";
+import { serviceSpec } from "../../../test/samples/specs";
+import type { ServiceSpec } from "../../model/service";
+import { leadsTo } from "./leads-to";
+
+let bench: DeployBench;
+
+beforeEach(async () => {
+  bench = await DeployBench.with("n1", "n2", "n3");
+  await put("web");
+});
+
+async function put(name: string, more: Partial<ServiceSpec> = {}): Promise<string> {
+  const spec = serviceSpec(name, { instances: 1, ...more });
+  const { version } = await bench.cluster.settled(bench.services.putService(spec));
+  await bench.pass(30_000);
+  return version;
+}
+
+const retire = async (name: string): Promise<readonly string[]> =>
+  (await bench.cluster.settled(bench.services.retireService(name))).users;
+const names = (): string[] => bench.services.services().map(({ spec }) => spec.name);
+const tasksOf = (name: string): string[] =>
+  bench.cluster.tasks().filter((id) => id.startsWith(`${name}.`));
+
+const ways: readonly (readonly [string, (target: string) => Partial<ServiceSpec>])[] = [
+  ["a link", (target) => ({ links: { shop: target } })],
+  ["a variable", (target) => ({ env: { URL: `http://${target}.service.consul:80` } })],
+  ["a load balancer's rule", (target) => ({ env: { RULES: `x\n_${target}._tcp.service.consul` } })],
+  ["a command", (target) => ({ command: ["curl", `blue.${target}.service.dc1.consul`] })],
+];
+
+describe.each(ways)("a removed service that %s leads to", (_, to) => {
+  it("runs on, under any master, until its user has changed over", async () => {
+    await put("front", to("web"));
+    const before = tasksOf("web");
+    expect(await retire("web")).toEqual(["service 'front'"]);
+    await bench.cluster.changeMaster();
+    await put("shop");
+    expect(tasksOf("web")).toEqual(before);
+    await put("front", to("shop"));
+    expect(names()).toEqual(["front", "shop"]);
+    expect(tasksOf("web")).toEqual([]);
+  });
+});
+
+describe("a removed service", () => {
+  const linked = { links: { web: "web" } };
+
+  it.each([
+    ["nothing leads to it", {}, { env: { URL: "my-web.service.consul" } }],
+    ["only it leads to itself", linked, {}],
+    ["it is exclusive", { exclusive: true }, linked],
+    ["it has no instance", { instances: 0 }, linked],
+  ])("is deleted at once if %s", async (_, own, ofOther) => {
+    await put("web", own);
+    await put("front", ofOther);
+    expect(await retire("web")).toEqual([]);
+    expect(names()).toEqual(["front"]);
+  });
+
+  it("stays for a job", async () => {
+    await bench.cluster.put({ name: "report", image: "job", ...linked });
+    expect(await retire("web")).toEqual(["job 'report'"]);
+    await bench.cluster.put({ name: "report", image: "job" });
+    await bench.pass(10_000);
+    expect(names()).toEqual([]);
+  });
+
+  it("stays while a rollback could bring back a user of it", async () => {
+    await put("front", { ...linked, exclusive: true });
+    await retire("web");
+    const spec = serviceSpec("front", { instances: 1, exclusive: true, image: "broken" });
+    const { version } = await bench.cluster.settled(bench.services.putService(spec));
+    for (let round = 0; round < 60; round++) {
+      for (const id of tasksOf(`front.${version}`)) await bench.cluster.end(id, "TASK_FAILED");
+      await bench.pass(500);
+    }
+    expect(bench.view("front").rolledBack?.from).toBe(version);
+    expect(names()).toEqual(["front", "web"]);
+  });
+
+  it("stays for a removed user, and both go when they only lead to each other", async () => {
+    await put("web", { links: { api: "api" } });
+    await put("api", linked);
+    await put("front", linked);
+    await retire("web");
+    expect(await retire("api")).toEqual(["service 'web'"]);
+    await bench.pass(30_000);
+    expect(names()).toEqual(["api", "front", "web"]);
+    await put("front");
+    expect(names()).toEqual(["front"]);
+  });
+
+  it("that is declared again stays for good, also after a rollback", async () => {
+    await put("front", linked);
+    await retire("web");
+    await bench.cluster.settled(bench.services.restartService("web"));
+    await bench.pass(30_000);
+    expect(bench.view().spec.retired).toBe(true);
+    await bench.crash((await bench.deploy({ instances: 1, image: "broken" })).version);
+    expect(bench.view().rolledBack).toBeDefined();
+    await put("front");
+    expect(bench.view().spec.retired).toBeUndefined();
+  });
+});
+
+test("a long text is searched in a time that grows with its length", () => {
+  const definition = { links: {}, text: `${"a-".repeat(2_000_000)} web.service.consul` };
+  expect([...leadsTo(definition)]).toEqual(["web"]);
+});

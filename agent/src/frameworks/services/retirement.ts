@@ -1,0 +1,147 @@
+import { endsAtOnce, type ServiceSpec } from "../../model/service";
+import { ControlError } from "../../ports/control";
+import type { FrameworkHost } from "../../ports/framework";
+import { afterInTerm } from "../kit/term-timer";
+import type { GoodVersions } from "./good-versions";
+import { type Leading, leadsTo } from "./leads-to";
+import type { SpecWriter } from "./spec-writer";
+import { specVersion } from "./version";
+
+type Host = Pick<FrameworkHost, "clock" | "run" | "desired" | "settled" | "recovering">;
+
+export interface RetirementParts {
+  readonly specs: SpecWriter;
+  readonly versions: Pick<GoodVersions, "fallback" | "specOf">;
+  /** The tasks of the service's ready instances, which may be of an older version. */
+  readonly readyTasks: (service: string) => readonly Leading[];
+  /** With the definitions that open runs still use. */
+  readonly jobs: () => readonly (Leading & { readonly name: string })[];
+  readonly remove: (service: string) => Promise<void>;
+  /** Drops the history of a service that is deleted. */
+  readonly forget: (service: string) => void;
+}
+
+interface User {
+  readonly title: string;
+  readonly targets: readonly string[];
+}
+
+/** A service is removed when two looks in a row find no user, so that requests under way can end. */
+const lookEveryMs = 2000;
+
+/**
+ * Keeps a service that a deploy has removed for as long as something leads to it. Terraform destroys
+ * a renamed service before it updates the load balancer, and before it knows whether the new one works.
+ */
+export class Retirement {
+  private known = new Map<string, { readonly users: string[]; readonly sinceMs: number }>();
+  private isLooking = false;
+
+  constructor(
+    private readonly host: Host,
+    private readonly parts: RetirementParts,
+  ) {}
+
+  /** Resolves to the users for which the service stays. Without any, it is removed. */
+  async retire(name: string): Promise<string[]> {
+    await this.host.settled();
+    const spec = this.host.desired().services[name];
+    const users = (spec && this.mayStay(spec) && (await this.usersOf(name)).get(name)) || [];
+    if (users.length > 0 && (await this.mark(name))) return users;
+    await this.parts.remove(name);
+    return [];
+  }
+
+  /** Call it before a user declares the service again. Resolves to whether it was retired. */
+  async cancel(name: string): Promise<boolean> {
+    if (!this.host.desired().services[name]?.retired) return false;
+    await this.parts.specs.add(name, ({ retired: _retired, ...stored }) => stored);
+    this.known.delete(name);
+    return true;
+  }
+
+  /** Call it when the services have changed. */
+  look(): void {
+    const { services } = this.host.desired();
+    if (this.isLooking || !Object.values(services).some(({ retired }) => retired)) return;
+    this.isLooking = true;
+    afterInTerm(this.host, lookEveryMs, () => {
+      // The store may be unavailable. The next look tries again.
+      void this.removeUnused()
+        .catch(() => undefined)
+        .then(() => {
+          this.isLooking = false;
+          this.look();
+        });
+    });
+  }
+
+  private mayStay(spec: ServiceSpec): boolean {
+    const mayServe = this.host.recovering() || this.parts.readyTasks(spec.name).length > 0;
+    return !endsAtOnce(spec) && (mayServe || spec.scale !== undefined);
+  }
+
+  /** false: the cluster has an older agent, which could not read the mark. */
+  private async mark(name: string): Promise<boolean> {
+    try {
+      await this.parts.specs.add(name, (stored) => ({ ...stored, retired: true }));
+      return true;
+    } catch (error) {
+      if (error instanceof ControlError && error.fault === "conflict") return false;
+      throw error;
+    }
+  }
+
+  private async removeUnused(): Promise<void> {
+    await this.host.settled();
+    if (this.host.recovering()) return;
+    const [before, all] = [this.known, await this.usersOf()];
+    const nowMs = this.host.clock.nowMs();
+    this.known = new Map(
+      [...all].map(([name, users]) => [
+        name,
+        { users, sinceMs: before.get(name)?.sinceMs ?? nowMs },
+      ]),
+    );
+    for (const [name, users] of all) {
+      if (users.length > 0 || before.get(name)?.users.length !== 0) continue;
+      if (await this.parts.specs.deleteIfRetired(name)) this.parts.forget(name);
+      this.known.delete(name);
+    }
+  }
+
+  /**
+   * The users of each retired service, and of `retiring`. A retired service counts as a user only
+   * while it has one itself, so two that lead to each other are both removed.
+   */
+  private async usersOf(retiring?: string): Promise<ReadonlyMap<string, string[]>> {
+    const { services } = this.host.desired();
+    const isRetired = ({ name, retired }: ServiceSpec): boolean =>
+      retired === true || name === retiring;
+    const all = Object.values(services);
+    const found = new Map(all.filter(isRetired).map(({ name }) => [name, new Set<string>()]));
+    const users: User[] = [
+      ...(await Promise.all(all.filter((one) => !isRetired(one)).map((one) => this.asUser(one)))),
+      ...this.parts
+        .jobs()
+        .map((job) => ({ title: `job '${job.name}'`, targets: [...leadsTo(job)] })),
+    ];
+    // The list grows while it is walked.
+    for (const { title, targets } of users)
+      for (const target of targets) {
+        const [titles, spec] = [found.get(target), services[target]];
+        if (spec && titles?.size === 0) users.push(await this.asUser(spec));
+        titles?.add(title);
+      }
+    return new Map([...found].map(([name, titles]) => [name, [...titles].sort()]));
+  }
+
+  private async asUser(spec: ServiceSpec): Promise<User> {
+    const { name } = spec;
+    const fallback = this.parts.versions.fallback(spec, specVersion(spec));
+    const good = fallback === undefined ? spec : await this.parts.versions.specOf(name, fallback);
+    const versions = [spec, good ?? spec, ...this.parts.readyTasks(name)];
+    const targets = versions.flatMap((one) => [...leadsTo(one)]).filter((one) => one !== name);
+    return { title: `service '${name}'`, targets };
+  }
+}
