@@ -62,8 +62,10 @@ export async function awaitService(
     if (hopeless !== undefined) throw await failed(client, view, hopeless);
     await pause(pollMs, deadline);
     deadline.throwIfInterrupted();
-    if (deadline.passed && stage === "certificate") return view;
-    if (deadline.passed) throw await tooLate(client, view, deadline, progress.last);
+    if (deadline.passed) {
+      if (stage === "certificate") return view;
+      throw await tooLate(client, view, deadline, progress.last);
+    }
     await progress.look(stage);
     view = await current(client, view, deadline);
   }
