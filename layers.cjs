@@ -146,7 +146,12 @@ module.exports = {
     },
     "adapters/acme": { may: ["ports"], npm: ["acme-client"], node: true },
     "adapters/docker": { may: ["model", "ports", "files"], npm: ["dockerode"], node: true },
-    "adapters/consul": { may: ["model", "ports", "files"], npm: ["consul"], node: true },
+    "adapters/consul": {
+      may: ["model", "ports", "files", "adapters/sockets"],
+      npm: ["consul"],
+      node: true,
+    },
+    "adapters/sockets": { may: ["ports"], node: true },
     "adapters/udp": { may: ["model", "ports"], npm: ["@msgpack/msgpack"], node: true },
     "adapters/volumes": { may: ["model", "ports", "files"], node: true },
     "adapters/firewall": { may: ["model", "ports", "adapters/tls"], node: true },

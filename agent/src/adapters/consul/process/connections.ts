@@ -1,38 +1,12 @@
-import { execFile } from "node:child_process";
-import { connect } from "node:net";
 import { errorMessage } from "../../../model/error-message";
 import type { Log } from "../../../ports/log";
+import { isSilent } from "../../sockets/silence";
+import { ss } from "../../sockets/ss";
 
 /** Port of Consul's servers for RPC between Consuls. */
 const rpcPort = 8300;
 /** Filter for connections to or from that port. */
 const ofRpc = ["(", "dport", "=", `:${rpcPort}`, "or", "sport", "=", `:${rpcPort}`, ")"];
-const deadlineMs = 5000;
-
-/**
- * Lists TCP connections of this machine with `ss` (iproute2), one per line: state, received, sent,
- * own end, other end, timer.
- * @param act `kill` also ends them, which takes root and a kernel with CONFIG_INET_DIAG_DESTROY
- * @param filter in the syntax of `ss`: `["dst", "10.0.0.1"]`
- * Throws Error if it cannot.
- */
-function connections(act: "list" | "kill", filter: readonly string[]): Promise<readonly string[]> {
-  const flags = [
-    "--no-header",
-    "--tcp",
-    "--numeric",
-    ...(act === "kill" ? ["--kill"] : ["--options"]),
-  ];
-  const path = `${process.env["PATH"] ?? ""}:/usr/sbin:/sbin:/usr/bin:/bin`;
-  const options = { env: { ...process.env, PATH: path }, timeout: deadlineMs };
-  return new Promise((resolve, reject) => {
-    execFile("ss", [...flags, ...filter], options, (error, stdout, stderr) => {
-      const why = error?.message ?? stderr.trim();
-      if (why === "") resolve(stdout.split("\n").filter((line) => line !== ""));
-      else reject(new Error(why));
-    });
-  });
-}
 
 /** Longer than a connection takes within one site, with one retry by the system. */
 const silentAfterMs = 1200;
@@ -46,24 +20,19 @@ const againAfterMs = [0, 1000, 3000];
  * Ends the connections of this node's Consul to a server whose machine is dead, so that Consul
  * turns to another server at once. A machine that lost its power closes no connection, and Consul
  * and its clients would wait half a minute for its keepalive. A machine that accepts or refuses a
- * connection is alive, even if its agent is not: nothing is ended there. If `connections` cannot
+ * connection is alive, even if its agent is not: nothing is ended there. If `ss` cannot
  * end them, nothing happens, and Consul waits.
  */
 export function abandonServer(address: string, log: Log): void {
-  const probe = connect(rpcPort, address);
-  const wait = setTimeout(() => probe.destroy(new Error("silent")), silentAfterMs);
-  const lives = (): void => void probe.destroy();
-  probe.once("connect", lives).once("error", (error: NodeJS.ErrnoException) => {
-    if (error.code === "ECONNREFUSED" || error.code === "ECONNRESET") return;
-    for (const delayMs of againAfterMs)
+  void isSilent({ address, port: rpcPort }, silentAfterMs).then((silent) => {
+    for (const delayMs of silent ? againAfterMs : [])
       setTimeout(() => void endConnections(address, log), delayMs).unref();
   });
-  probe.once("close", () => clearTimeout(wait));
 }
 
 async function endConnections(address: string, log: Log): Promise<void> {
   try {
-    const ended = (await connections("kill", ["dst", address, "and", ...ofRpc])).length;
+    const ended = (await ss("--kill", ["dst", address, "and", ...ofRpc])).length;
     if (ended > 0) log.info("ended Consul's connections to a dead node", { address, ended });
   } catch (error) {
     const why = errorMessage(error);
@@ -89,9 +58,9 @@ const stalledAfterTries = new Map([
  */
 export async function endStalledConnections(own: string, log: Log): Promise<void> {
   try {
-    const lines = await connections("list", ["src", own, "and", ...ofRpc]);
+    const lines = await ss("--options", ["src", own, "and", ...ofRpc]);
     const stalled = lines.flatMap((line) => stalledEnds(line) ?? []);
-    for (const { from, to } of stalled) await connections("kill", ["src", from, "and", "dst", to]);
+    for (const { from, to } of stalled) await ss("--kill", ["src", from, "and", "dst", to]);
     if (stalled.length > 0)
       log.info("ended stalled connections of Consul", { to: stalled.map(({ to }) => to) });
   } catch (error) {
