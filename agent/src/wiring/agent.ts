@@ -69,6 +69,7 @@ import type { TaskOutput } from "../ports/task-output";
 import { VolumeKeeper } from "../node/volume-keeper/volume-keeper";
 import { version } from "../contract/version";
 import type { Firewall } from "../node/firewall/firewall";
+import type { Resets } from "../node/links/resets";
 import { NodeBackups } from "./backups";
 import { alertsOf } from "./alerts";
 import { closePorts } from "./firewall";
@@ -144,7 +145,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const { hash, disk, hasRunBefore } = start;
   const { address, ports, tls, token, secrets } = config;
   const firewall = await closePorts(config, { disk, log, hasRunBefore });
-  const links = linksOf(config, accessToStore(config, log), disk, () => node.tasks());
+  const { links, resets } = linksOf(config, accessToStore(config, log), disk, () => node.tasks());
   const consul = config.consul.mode === "managed" ? managedConsul(config, log) : undefined;
   const transport = await openMesh(config, log);
   const grpc = await startGrpc({ address, port: ports.grpc, tls, log });
@@ -172,7 +173,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
 
   const close = async (leave: boolean): Promise<void> => {
     over.abort();
-    for (const part of [starting, firewall, renewal]) part?.stop();
+    for (const part of [starting, firewall, renewal, resets]) part?.stop();
     await Promise.all([selfTest.stop(), links.stop({ leave }), history.stop()]);
     await api.close();
     await grpc.close();
@@ -188,7 +189,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
       certificateEnds: () => renewal.ends,
       recoverConsul: () => consul?.recover() ?? Promise.resolve(externalConsul),
       left: () => void close(true).finally(() => process.exit(0)),
-      seen: memberNews(config, log, firewall),
+      seen: memberNews(config, log, firewall, resets),
     },
   );
   await api.listen(address, ports.api);
@@ -198,7 +199,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   watchPrincipals(store, (...all) => principals.take(...all), over.signal);
   renewal.start();
   await node.start();
-  history.start();
+  for (const part of [history, resets]) part.start();
   return { stop: () => node.stop().then(() => close(false)) };
 }
 
@@ -206,16 +207,18 @@ function consulStart(consul: ManagedConsul, log: Log, node: () => CoveyNode): Co
   return new ConsulStart({ clock: systemClock, log }, consul, (why) => node().lacks("consul", why));
 }
 
-/** Passes the mesh's news to the firewall and to a managed Consul. */
+/** Passes the mesh's news to the firewall, to the resets and to a managed Consul. */
 function memberNews(
   { address, consul, node, voters }: PlacedConfig,
   log: Log,
   firewall: Firewall | undefined,
+  resets: Resets,
 ): NonNullable<NodeOptions["seen"]> {
   const acts = consul.mode === "managed" ? actsOnConsul({ address, ...consul }, log) : undefined;
   const tellConsul = acts && followMembers(systemClock, acts, node in voters);
   return (member, status) => {
     firewall?.seen(member.mesh.address);
+    resets.seen(member, status);
     tellConsul?.(member, status);
   };
 }

@@ -23,7 +23,7 @@ export interface Survey {
 export const programs = [
   { name: "nft", apt: "nftables", dnf: "nftables", use: "links and the firewall" },
   { name: "rsync", apt: "rsync", dnf: "rsync", use: "backups and moves of volumes" },
-  { name: "ss", apt: "iproute2", dnf: "iproute", use: "a quick failover of Consul" },
+  { name: "ss", apt: "iproute2", dnf: "iproute", use: "resetting connections to dead nodes" },
   { name: "tar", apt: "tar", dnf: "tar", use: "unpacking artifacts" },
 ] as const;
 
