@@ -95,6 +95,12 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent(
+      "node/links/ adapters/sockets/ adapters/docker/tasks/task-container.ts wiring/links.ts",
+    ),
+    tests: "resets",
+  },
+  {
+    sources: agent(
       "node/self-test/ adapters/self-test/ wiring/self-test.ts cli/doctor/ frameworks/services/broken-nodes.ts",
     ),
     tests: "broken-hosts",
