@@ -28,6 +28,7 @@ import { runDeployBench } from "./worker/deploy-50";
 import { runDnsBench } from "./worker/dns";
 import { runHttpsBench } from "./worker/https";
 import { runJobStepsBench } from "./worker/job-steps";
+import { runOverloadBench } from "./worker/overload";
 import { runRollingUpdateBench } from "./worker/rolling-update";
 import { runVolumesBench } from "./worker/volumes";
 
@@ -172,6 +173,12 @@ const benches: readonly Bench[] = [
     about: "one real agent: ten instances replaced under load from wrk",
     defaultRounds: 3,
     run: runRollingUpdateBench,
+  },
+  {
+    name: "overload",
+    about: "one real agent: a service grows out of a threefold load, and shrinks with open streams",
+    defaultRounds: 3,
+    run: runOverloadBench,
   },
   {
     name: "dns",

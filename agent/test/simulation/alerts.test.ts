@@ -171,6 +171,24 @@ it(
 );
 
 it(
+  "tells once of crashes between healthy minutes, also across masters, and tells of their end",
+  story(1, async (world, listener) => {
+    const { engine } = world.machine("n4");
+    for (let crash = 1; crash <= 5; crash++) {
+      const [one] = world.machine("n4").running();
+      engine.exit(one?.spec.id ?? "", { exitCode: 1 });
+      await world.advance(80_000);
+      expect(listener.heard()).toEqual(crash < 3 ? [] : ["began web"]);
+      if (crash === 3) await restartMaster(world);
+      // Too slow for a new master to count three crashes before it would end the alert.
+      if (crash >= 3) await world.advance(200_000);
+    }
+    await world.advance(500_000);
+    expect(listener.heard()).toEqual(["began web", "ended web"]);
+  }),
+);
+
+it(
   "tells of a disk that fills, keeps that across masters, and tells of its end",
   story(1, async (world, listener) => {
     for (const usedPercent of [89, 91, 93, 99, 50]) {

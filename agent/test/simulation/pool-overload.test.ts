@@ -40,6 +40,32 @@ function failChecks(fails: (ageMs: number) => boolean): void {
   }
 }
 
+describe.each([
+  ["turn unready", { readiness: check }],
+  ["are killed by their health check", { health: check }],
+])("overloaded instances that %s", (_how, checks) => {
+  it.each([
+    ["processor use", sources.cpu],
+    ["requests", sources.requests],
+    ["their own report", { ...sources.http("shop"), service: "shop" }],
+  ])("make their service grow by %s", async (_name, on) => {
+    // An instance can do 20, and a new one answers until requests have piled up.
+    let load = 5;
+    failChecks((ageMs) => ageMs > 2000 && load > 20 * cluster.running("shop").length);
+    cluster.setLoad("shop", load);
+    await put(on, checks);
+    await serves(1);
+    await world.advance(20_000);
+    // The check fails before the master has read any of the new load.
+    load = 60;
+    await world.waitFor("the failed check", () => cluster.view("shop").healthy === 0);
+    cluster.setLoad("shop", load);
+    await world.waitFor("the recovery", () => cluster.view("shop").healthy >= 6, 60_000);
+    await world.advance(30_000);
+    expect(wish()).toBeLessThanOrEqual(8);
+  });
+});
+
 it("the processor use of killed instances counts while their replacements start", async () => {
   let fails = false;
   failChecks(() => fails);

@@ -43,7 +43,7 @@ export function afterCrash(
 }
 
 /** Whether they are a standing problem. */
-function isCrashLoop(crashes: Crashes, nowMs: number): boolean {
+export function isCrashLoop(crashes: Crashes, nowMs: number): boolean {
   return crashes.relapses >= relapsesLeast && isRecent(crashes, nowMs);
 }
 

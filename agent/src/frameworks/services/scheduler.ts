@@ -10,6 +10,8 @@ import type { Random } from "../../ports/random";
 import { amend, meetConstraints } from "./amend";
 import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
 import { type IsVouchedFor, keptOf } from "./broken-nodes";
+import type { CrashLoop } from "./crash-records";
+import { isCrashLoop } from "./crashes";
 import { whyStays } from "./drained-instance";
 import { dryRun } from "./dry-run";
 import { noBackoff } from "../kit/backoff";
@@ -85,6 +87,7 @@ export class ServicesScheduler {
   private wanted: "unknown" | "copy" | "certain" = "unknown";
   private suppressed = false;
   private verdicts: ServiceVerdict[] = [];
+  private readonly crashLoops = new Map<string, CrashLoop>();
   /** All tasks are known. Those that were reported earlier ran all along. */
   private isRecovered = false;
 
@@ -259,6 +262,19 @@ export class ServicesScheduler {
   /** The verdicts since the last call. */
   takeVerdicts(): ServiceVerdict[] {
     return this.verdicts.splice(0);
+  }
+
+  /** The services that have crashed since the last call, and do so again and again. */
+  takeCrashLoops(): CrashLoop[] {
+    if (this.crashLoops.size === 0) return [];
+    const loops = [...this.crashLoops.values()];
+    this.crashLoops.clear();
+    return loops;
+  }
+
+  /** Goes on from the crashes that an earlier master has counted. */
+  inheritCrashes({ name, version, crashes }: CrashLoop): void {
+    if (this.state.services.get(name)?.version === version) this.state.change(name, { crashes });
   }
 
   /** Judges all versions again. */
@@ -456,6 +472,9 @@ export class ServicesScheduler {
     one.failedCheck = status.reason === "unhealthy";
     const after = recordFailure(before, one, status, nowMs);
     this.state.change(name, after);
+    const { version, crashes } = after;
+    if (crashes && isCrashLoop(crashes, nowMs))
+      this.crashLoops.set(name, { name, version, crashes });
   }
 
   /** Decides about everything on the agenda: kills, and whether offers are wanted. */

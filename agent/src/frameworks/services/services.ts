@@ -22,6 +22,7 @@ import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
 import { Vouchers } from "./broken-nodes";
 import { CanaryWatch } from "./canary-watch";
+import { CrashRecords } from "./crash-records";
 import { earlierImages, useOf } from "./earlier-images";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
@@ -91,6 +92,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly members: MemberStops;
   private readonly reports: Reports;
   private readonly loads: LoadWatch;
+  private readonly crashes: CrashRecords;
   private readonly retirement: Retirement;
   /** When services are next looked at for an instance to move, monotonic. */
   private rebalanceMs = Infinity;
@@ -152,6 +154,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     });
     this.reports = new Reports(host, { instances: () => this.scheduler.reporters(), ask });
     this.loads = this.loadWatch(ask);
+    this.crashes = new CrashRecords(host, (loop) => this.scheduler.inheritCrashes(loop));
     this.retirement = new Retirement(host, this.retirementParts());
     this.commands = this.commandsForUsers();
   }
@@ -174,7 +177,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return new LoadWatch(host, {
       ask,
       scaled: (name) => scheduler.specOf(name),
-      ready: (name) => scheduler.ready(name),
+      atWork: (name) => scheduler.atWork(name),
       balancers: () => scheduler.balancers(),
       take: (...load) => host.run((at) => this.passOn(scheduler.takeLoad(...load, at))),
     });
@@ -225,6 +228,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.scheduler.setVolumes(this.volumes.in(state).items);
     const calls = this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
     this.loads.look(this.scheduler.scaling);
+    if (authoritative) void this.crashes.read();
     if (authoritative) this.retirement.look();
     return calls;
   }
@@ -276,6 +280,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   private passOn(calls: SchedulerCall[]): SchedulerCall[] {
     for (const verdict of this.scheduler.takeVerdicts()) this.versions.take(verdict);
+    for (const loop of this.scheduler.takeCrashLoops()) this.crashes.note(loop);
     this.canaries.look();
     this.members.look();
     if (this.scheduler.hasReporters) this.reports.look();
@@ -459,6 +464,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private forget(name: string): void {
     this.versions.forget(name);
     this.history.forget(name);
+    this.crashes.forget(name);
   }
 
   private list(): ServiceView[] {

@@ -29,8 +29,8 @@ export interface Marks {
 export interface Sight {
   /** undefined: there is no such service. */
   scaled(name: string): ServiceSpec | undefined;
-  /** The oldest first. */
-  ready(service: string): readonly Instance[];
+  /** The running instances that have been ready, the oldest first. */
+  atWork(service: string): readonly Instance[];
   balancers(): readonly Balancer[];
   readonly ask: AskMember;
   take(name: string, reading: Reading, marks: Marks): void;
@@ -138,7 +138,7 @@ export class LoadWatch {
 
   /** An instance counts from when it is first ready, because a program's start is no load. */
   private async processors({ name, cpus }: ServiceSpec, memory: Memory): Promise<Read> {
-    const all = this.sight.ready(name);
+    const all = this.sight.atWork(name);
     const measured = new Map<Instance, number>();
     const parts = await Promise.all(
       all.slice(0, sampleSize).map(async (one): Promise<Reading> => {
@@ -163,7 +163,7 @@ export class LoadWatch {
 
   /** After a failure, the next instance is asked. If none is ready, an overloaded one may still answer. */
   private async report({ service = "", path = "/" }: LoadSource, memory: Memory): Promise<Read> {
-    const all = this.sight.ready(service);
+    const all = this.sight.atWork(service);
     const asked = all.some(isReady) ? all.filter(isReady) : all;
     const one = asked[memory.turn % asked.length];
     if (!one) return silent(`service '${service}' has no ready instance that could report it`);
