@@ -7,7 +7,7 @@ export const takenBackGraceMs = 8000;
  * The order in which tasks get room. `declared`: jobs, and a service's instances up to its `min`.
  * `extra`: its instances above `min`. `yielding`: those of them, and the jobs, that have `yields`.
  */
-export const tiers = ["declared", "extra", "yielding"] as const;
+const tiers = ["declared", "extra", "yielding"] as const;
 export type Tier = (typeof tiers)[number];
 
 /** Negative: `a` gets room before `b`. */
