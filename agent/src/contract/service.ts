@@ -236,6 +236,11 @@ export interface ServiceView {
   readonly canary?: CanaryView | undefined;
   /** undefined: the service has a fixed number of instances. */
   readonly scale?: ScaleView | undefined;
+  /**
+   * A deploy has removed the service, and it runs on for these users, such as `service 'front'`.
+   * `isLasting`: for longer than a deploy takes. undefined: it is declared.
+   */
+  readonly retired?: { readonly users: readonly string[]; readonly isLasting: boolean } | undefined;
   /** undefined: no member refuses to stop. */
   readonly stopRefused?: StopRefusal | undefined;
   /** The output of the failing checks in `problems`. undefined: none fails. */

@@ -154,7 +154,8 @@ export class FakeCluster {
     const said = this.views[Math.min(this.#looks, this.views.length - 1)];
     const version = String(JSON.stringify(rest).length);
     return {
-      spec: { ...spec, ...(this.retired.has(name) && { retired: true }) },
+      spec,
+      ...(this.retired.has(name) && { retired: { users: this.users.get(name) } }),
       version,
       phase: "running",
       running: healthy,

@@ -31,7 +31,12 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
       severity: "warning",
       message: `its new version was taken back: ${rolledBack.why}`,
     });
-  found.push(...crashProblems(service), ...scaleProblems(service), ...(service.reports ?? []));
+  found.push(
+    ...crashProblems(service),
+    ...scaleProblems(service),
+    ...retiredProblems(service),
+    ...(service.reports ?? []),
+  );
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
 }
@@ -40,6 +45,12 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
 function crashProblems({ phase, crashing }: ServiceView): Problem[] {
   if (crashing === undefined || phase === "failing") return [];
   return [{ cause: "crashing", severity: "error", message: crashing }];
+}
+
+function retiredProblems({ retired, spec }: ServiceView): Problem[] {
+  if (!retired?.isLasting) return [];
+  const message = `a deploy has removed it, but it runs on for ${retired.users.join(", ")}: deploy them without it, declare it again, or remove it with DELETE /v1/services/${spec.name}`;
+  return [{ cause: "retired", severity: "warning", message }];
 }
 
 function scaleProblems({ scale }: ServiceView): Problem[] {

@@ -2,6 +2,7 @@ import { DeployBench } from "../../../test/benches/deploy-bench";
 import { serviceSpec } from "../../../test/samples/specs";
 import type { ServiceSpec } from "../../model/service";
 import { leadsTo } from "./leads-to";
+import { serviceProblems } from "./problems";
 
 let bench: DeployBench;
 
@@ -97,11 +98,22 @@ describe("a removed service", () => {
     await retire("web");
     await bench.cluster.settled(bench.services.restartService("web"));
     await bench.pass(30_000);
-    expect(bench.view().spec.retired).toBe(true);
+    expect(bench.view().retired).toMatchObject({ users: ["service 'front'"] });
     await bench.crash((await bench.deploy({ instances: 1, image: "broken" })).version);
     expect(bench.view().rolledBack).toBeDefined();
     await put("front");
-    expect(bench.view().spec.retired).toBeUndefined();
+    expect(bench.view().retired).toBeUndefined();
+  });
+
+  it("becomes a standing problem that names its users", async () => {
+    await put("front", linked);
+    await retire("web");
+    await bench.pass(540_000);
+    expect(serviceProblems(bench.view())).toEqual([]);
+    await bench.pass(120_000);
+    expect(serviceProblems(bench.view())).toMatchObject([
+      { cause: "retired", message: expect.stringContaining("service 'front'") as string },
+    ]);
   });
 });
 

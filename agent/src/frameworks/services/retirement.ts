@@ -1,3 +1,4 @@
+import type { ServiceView } from "../../contract/index";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
@@ -28,6 +29,8 @@ interface User {
 
 /** A service is removed when two looks in a row find no user, so that requests under way can end. */
 const lookEveryMs = 2000;
+/** A deploy changes its users over in less time. */
+const lastingMs = 600_000;
 
 /**
  * Keeps a service that a deploy has removed for as long as something leads to it. Terraform destroys
@@ -58,6 +61,13 @@ export class Retirement {
     await this.parts.specs.add(name, ({ retired: _retired, ...stored }) => stored);
     this.known.delete(name);
     return true;
+  }
+
+  viewOf(name: string): Pick<ServiceView, "retired"> {
+    if (!this.host.desired().services[name]?.retired) return {};
+    const nowMs = this.host.clock.nowMs();
+    const { users = [], sinceMs = nowMs } = this.known.get(name) ?? {};
+    return { retired: { users, isLasting: users.length > 0 && nowMs - sinceMs >= lastingMs } };
   }
 
   /** Call it when the services have changed. */

@@ -494,13 +494,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return {
       ...view,
       ...this.reports.viewOf(name),
-      spec: {
-        ...(certificates?.shown(view.spec) ?? view.spec),
-        ...(stored?.retired && { retired: true }),
-      },
+      spec: certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
       ...(certificate && { certificate }),
+      ...this.retirement.viewOf(name),
     };
   }
 

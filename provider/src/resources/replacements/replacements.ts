@@ -27,15 +27,18 @@ export class Replacements {
         ...definition,
         planDestroy: async (context, state) => {
           await definition.planDestroy?.(context, state);
-          await this.#destroys(context, plannedOf(type, state));
+          await this.#destroys(context as Context, plannedOf(type, state));
         },
         modifyPlan: async (context, request) => {
           const { prior } = request;
           const model = (await definition.modifyPlan?.(context, request)) ?? request.planned;
           // Terraform plans a replacement twice: with the prior state, and then without.
-          if (!prior) await this.#creates(context, plannedOf(type, model));
+          if (!prior) await this.#creates(context as Context, plannedOf(type, model));
           else if (typeof model["name"] === "string" && model["name"] !== prior["name"])
-            await this.#destroys(context, { ...plannedOf(type, prior), isRenamed: true });
+            await this.#destroys(context as Context, {
+              ...plannedOf(type, prior),
+              isRenamed: true,
+            });
           return model;
         },
       },

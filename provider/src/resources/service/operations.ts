@@ -22,8 +22,7 @@ export const service: Declared<ServiceView> = {
   noun: "Service",
   undo: (name) => `DELETE /v1/services/${name} of the cluster's API`,
   // A retired service belongs to no program, so a create takes it over.
-  find: (client, name) =>
-    client.findService(name).then((one) => (one?.spec.retired ? undefined : one)),
+  find: (client, name) => client.findService(name).then((one) => (one?.retired ? undefined : one)),
   remove: (client, name) => client.deleteService(name),
   tasks: (client, name, call) => client.tasks(name, call),
 };

@@ -50,7 +50,7 @@ export async function makeRoomFor(
   name: string,
   { diagnostics }: Pick<OperationContext, "diagnostics">,
 ): Promise<boolean> {
-  const retired = (await client.services()).filter((one) => one.spec.retired);
+  const retired = (await client.services()).filter((one) => one.retired);
   if (retired.length === 0) return false;
   const { refusals } = await client.why(name);
   if (!refusals.some(({ rule }) => forLackOfRoom.includes(rule))) return false;
