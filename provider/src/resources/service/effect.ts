@@ -40,6 +40,10 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
 
 const endsFirst = "each instance ends first, then starts";
 
+export function endsBeforeStart(service: ServiceModel): boolean {
+  return howReplaced(service).startsWith(endsFirst);
+}
+
 function howReplaced(service: ServiceModel): string {
   const { volumes, instances } = service;
   if (!volumes?.length) return howReplacedWithoutVolumes(service);

@@ -8,6 +8,7 @@ import { warnOfEmptyVolume } from "../volume/renames";
 import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
+import { warnOfInterruptions } from "./interruptions";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
 import { deadlineOf, readService, service, settleService } from "./operations";
 import { retire } from "./retire";
@@ -69,7 +70,9 @@ async function planService(
   warnOfIgnoredParameters(context, planned, prior);
   await warnOfEarlierData(context, planned, prior);
   await warnWhereNoPlace(context, planned, prior);
-  return { ...planned, id, effect: plannedEffect(planned, prior) };
+  const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
+  warnOfInterruptions(context, plan, prior);
+  return plan;
 }
 
 async function settle(context: Write, plan: ServiceModel, terms: Settling): Promise<ServiceModel> {

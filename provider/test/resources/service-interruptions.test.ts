@@ -1,0 +1,68 @@
+import { UNKNOWN } from "../../src/plugin";
+import { aService } from "./a-service";
+import { Driver, type Model } from "./driver";
+import type { FakeCluster } from "./fake-cluster";
+
+jest.setTimeout(30_000);
+
+let cluster: FakeCluster;
+let service: Model;
+
+beforeEach(async () => {
+  ({ cluster, config: service } = await aService());
+});
+afterEach(() => cluster.close());
+
+type Update = readonly [before: Model, change: Model];
+
+/** The summaries of one plan's warnings of failing requests. */
+async function warningsOf(...updates: readonly Update[]): Promise<string[]> {
+  const planner = new Driver("covey_service");
+  const summaries: string[] = [];
+  for (const [before, change] of updates) {
+    const config = { ...service, instances: 1, ...before };
+    const prior = await new Driver("covey_service").apply(config);
+    const { diagnostics } = await planner.plan({ ...config, ...change }, prior);
+    summaries.push(...diagnostics.map(({ summary }) => summary));
+  }
+  return summaries.filter((one) => one.includes("may fail requests"));
+}
+
+const mounts = { volumes: [{ volume: "data", target: "/data" }] };
+
+it.each<readonly [...Update, boolean]>([
+  [mounts, { image: UNKNOWN }, true],
+  [{ exclusive: true }, { env: { TOKEN: UNKNOWN } }, true],
+  [{}, { image: UNKNOWN, ...mounts }, true],
+  [{}, { image: UNKNOWN }, false],
+  [mounts, { image: "demo:2" }, false],
+  [mounts, { cluster: UNKNOWN }, false],
+])("warns only of an unknown effect that may end an instance first: %#", async (...row) => {
+  const [before, change, warns] = row;
+  expect(await warningsOf([before, change])).toEqual(
+    warns ? ["Updating service 'web' may fail requests"] : [],
+  );
+});
+
+describe("a changed port", () => {
+  const http = (port: number, name = "http") => ({ name, container_port: port });
+  const target = (...ports: Model[]): Update => [{ name: "api", ports: [http(80)] }, { ports }];
+  const client = (to: string): Update => [{ links: { backend: to } }, {}];
+  const warning = ["Closing port 80 of service 'api' may fail requests"];
+
+  it("is a warning if the target of a link is planned first", async () => {
+    expect(await warningsOf(target(http(81)), client("api"))).toEqual(warning);
+  });
+
+  it("is a warning if its client is planned first", async () => {
+    expect(await warningsOf(client("api--primary"), target(http(81)))).toEqual(warning);
+  });
+
+  it("is none if the old port stays", async () => {
+    expect(await warningsOf(target(http(81), http(80, "old")), client("api"))).toEqual([]);
+  });
+
+  it("is none without a link to it", async () => {
+    expect(await warningsOf(target(http(81)), client("other"))).toEqual([]);
+  });
+});
