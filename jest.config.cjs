@@ -45,6 +45,7 @@ module.exports = {
       "constructs/src/**/*.test.ts",
       "console/src/**/*.test.ts",
       "scripts/**/*.test.ts",
+      "test/e2e/edits/*.test.ts",
     ]),
     project("simulation", ["agent/test/simulation/**/*.test.ts"]),
     // With Terraform, Consul, protoc and rsync, but without containers.

@@ -71,6 +71,15 @@ export const subjects: readonly Subject[] = [
     tests: "service-lifecycle bad-versions moved-tag outside-services ports-and-limits",
   },
   {
+    sources: [
+      ...agent("frameworks/services/ master/kernel/pool/"),
+      ...provider("resources/replacements/ resources/service/ resources/image/ resources/volume/"),
+      ...below("constructs", "moves.ts local-state.ts"),
+      "test/e2e/edits/",
+    ],
+    tests: "edits",
+  },
+  {
     sources: agent("node/worker/ node/reconcile/ adapters/docker/"),
     tests: "service-lifecycle moved-tag item-sets job-output lab",
   },

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { attempt } from "../../scripts/command";
+import { attempt, CommandFailed, type CommandResult } from "../../scripts/command";
 import { terraformConfig } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
 import { type ReleasedVersion, releasedVersion } from "../../scripts/released";
@@ -21,8 +21,6 @@ interface Instance {
 
 /** A Terraform configuration in its own folder, used with the real `terraform` and our provider. */
 export class TerraformProject {
-  readonly dir = mkdtempSync(join(tmpdir(), "covey-e2e-"));
-
   /** Variables in addition to those of all projects. */
   readonly environment: Record<string, string> = {};
 
@@ -30,7 +28,10 @@ export class TerraformProject {
   deadlineMs = 240_000;
 
   /** @param within a command that runs Terraform, for example in another network namespace */
-  constructor(private readonly within: readonly string[] = []) {}
+  constructor(
+    private readonly within: readonly string[] = [],
+    readonly dir = mkdtempSync(join(tmpdir(), "covey-e2e-")),
+  ) {}
 
   write(resources: Record<string, unknown>, more: Record<string, unknown> = {}): void {
     const main = {
@@ -67,14 +68,31 @@ export class TerraformProject {
   }
 
   async terraform(...args: string[]): Promise<Outcome> {
-    const command = [...this.within, "terraform", ...args, "-no-color"];
-    const [program = "", ...words] = command;
-    const result = await attempt(program, words, {
+    const result = await this.#run([...args, "-no-color"]);
+    return { code: result.code, text: plain(result.stdout + result.stderr) };
+  }
+
+  /**
+   * The values that a command prints with `-json`, one on each line.
+   * @throws CommandFailed if it fails and no value has the reason
+   */
+  async json<T>(command: string, ...args: string[]): Promise<T[]> {
+    const result = await this.#run([command, "-json", ...args]);
+    if (result.code !== 0 && !result.stdout.includes('"severity":"error"'))
+      throw new CommandFailed(`terraform ${command}`, result);
+    return result.stdout
+      .split("\n")
+      .filter(Boolean)
+      .map((line) => JSON.parse(line) as T);
+  }
+
+  #run(args: readonly string[]): Promise<CommandResult> {
+    const [program = "", ...words] = [...this.within, "terraform", ...args];
+    return attempt(program, words, {
       cwd: this.dir,
       env: this.#environment(),
       deadlineMs: this.deadlineMs,
     });
-    return { code: result.code, text: plain(result.stdout + result.stderr) };
   }
 
   /** Starts Terraform and does not wait for its end. `interrupt` acts like Ctrl-C. */
