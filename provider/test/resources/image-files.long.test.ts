@@ -34,7 +34,7 @@ const seeds = Array.from({ length: someOf(15) }, (_, index) => index + 1);
 const editsOfSeed = 4;
 const slowMs = 600_000;
 
-async function treeOf(tar: Readable, modeOf = (mode: number) => mode): Promise<Tree> {
+async function treeOf(tar: Readable): Promise<Tree> {
   const tree: Tree = {};
   const entries = extract();
   tar.pipe(entries);
@@ -42,7 +42,7 @@ async function treeOf(tar: Readable, modeOf = (mode: number) => mode): Promise<T
     const { name, type, mode, linkname, uid } = entry.header;
     const content = (await buffer(entry as AsyncIterable<Buffer>)).toString();
     tree[name.replace(/\/$/, "")] =
-      `${type} ${uid} ${type === "symlink" ? linkname : modeOf(mode & 0o7777).toString(8)}\n${content}`;
+      `${type} ${uid} ${type === "symlink" ? linkname : (mode & 0o7777).toString(8)}\n${content}`;
   }
   return tree;
 }
@@ -53,6 +53,17 @@ function withRulesOn(tree: Tree): Tree {
     /^(.*\n)([^]*)\n\.covey\.Dockerfile\n$/.exec(tree[".dockerignore"] ?? "") ?? [];
   if (!rules) return tree;
   return { ...tree, ".dockerignore": `${head}${rules.replaceAll(/(^|\n)# /g, "$1")}` };
+}
+
+/** The tree as a checkout with the umask 022 has it. */
+function withoutUmask(tree: Tree, ofDockerfile: number): Tree {
+  const modes = ofDockerfile & 0o044 ? ["664", "775"] : ["664", "775", "600", "700"];
+  const usual = (mode: string): string => ["644", "755"][modes.indexOf(mode) % 2] ?? mode;
+  const entries = Object.entries(tree).map(([path, text]) => [
+    path,
+    text.replace(/(?<=^(file|directory) 0 )\d+/, usual),
+  ]);
+  return Object.fromEntries(entries) as Tree;
 }
 
 describeWith("Docker", dockerProbe, "the files of an image", () => {
@@ -93,14 +104,14 @@ describeWith("Docker", dockerProbe, "the files of an image", () => {
     return treeOf(Readable.from(tarOf([...layers.values()].at(-1) ?? "", 0)));
   }
 
-  /** What BuildKit takes from the folder without Covey, with git's modes. */
+  /** What BuildKit takes from the folder without Covey. */
   async function takenByDocker({ folder, dockerfile }: RandomFolder): Promise<Tree> {
     // A new name, because BuildKit would reuse files of the same size and date.
     const fresh = newFolder();
     await run("cp", ["-a", `${folder}/.`, fresh]);
     const words = ["build", `--file=${resolve(folder, dockerfile)}`, fresh];
     await run("docker", [...words, `--output=type=tar,dest=${fresh}.tar`], { env: environment });
-    return treeOf(fs.createReadStream(`${fresh}.tar`), (mode) => (mode & 0o100 ? 0o755 : 0o644));
+    return treeOf(fs.createReadStream(`${fresh}.tar`));
   }
 
   beforeAll(async () => {
@@ -136,7 +147,8 @@ describeWith("Docker", dockerProbe, "the files of an image", () => {
           expect([edit, builder, got]).toEqual([edit, builder, tree]);
         }
         const dockerfile = fs.readFileSync(resolve(app.folder, app.dockerfile), "utf8");
-        pairs.push([image.source_hash, JSON.stringify([dockerfile, tree])]);
+        const { mode } = fs.statSync(resolve(app.folder, app.dockerfile));
+        pairs.push([image.source_hash, JSON.stringify([dockerfile, withoutUmask(tree, mode)])]);
       }
       const firstAlike = (part: 0 | 1): number[] =>
         pairs.map((pair) => pairs.findIndex((other) => other[part] === pair[part]));

@@ -1,5 +1,6 @@
+import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ImageView, runsOn } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
@@ -25,7 +26,7 @@ export async function ship(client: CoveyClient, terms: Terms): Promise<ImageView
   const { image, deadline, tell } = terms;
   const { name } = image;
   const platforms = image.platforms?.length ? image.platforms : await platformsOf(client, terms);
-  const scratch = await mkdtemp(join(tmpdir(), "covey-image-"));
+  const scratch = await mkdtemp(join(folderThatDockerSees(), "covey-image-"));
   try {
     const snapshot = await takeSnapshot(terms, scratch);
     const saved: SavedImage[] = [];
@@ -45,6 +46,12 @@ export async function ship(client: CoveyClient, terms: Terms): Promise<ImageView
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
+}
+
+/** Docker's snap has a /tmp of its own. It makes this folder in the user's home at its first run. */
+function folderThatDockerSees(): string {
+  const ofSnap = join(homedir(), "snap/docker/common");
+  return existsSync(ofSnap) ? ofSnap : tmpdir();
 }
 
 async function platformsOf(client: CoveyClient, { image, deadline }: Terms): Promise<string[]> {

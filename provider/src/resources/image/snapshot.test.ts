@@ -8,7 +8,6 @@ import { type Snapshot, takeSnapshot } from "./snapshot";
 import { sourceHash } from "./source-hash";
 
 let scratch: string;
-const tell = jest.fn();
 const at = (path: string): string => join(scratch, "app", path);
 
 /** Plans now, and returns the apply. */
@@ -17,11 +16,10 @@ async function plan(): Promise<(signal?: AbortSignal) => Promise<Snapshot>> {
   const source = { name: "app", folder: at("."), ...none };
   const image = { ...source, source_hash: await sourceHash(source) } as ImageModel;
   return (signal = new AbortController().signal) =>
-    takeSnapshot({ image, tell, deadline: deadlineIn(60_000, signal) }, scratch);
+    takeSnapshot({ image, deadline: deadlineIn(60_000, signal) }, scratch);
 }
 
 beforeEach(() => {
-  tell.mockClear();
   scratch = fs.mkdtempSync(join(tmpdir(), "covey-snapshot-"));
   fs.mkdirSync(at("src"), { recursive: true });
   const files = {
@@ -62,13 +60,12 @@ it("has a new name each time, so that BuildKit reuses no file by its size and da
   expect(basename((await apply()).folder)).not.toBe(basename((await apply()).folder));
 });
 
-it("has git's modes, and tells of a mode that the umask does not explain", async () => {
-  const modes = { Dockerfile: 0o600, "src/v": 0o700, src: 0o777 };
+it("has the folder's modes, because a program may need a private key or a writable folder", async () => {
+  const modes = { Dockerfile: 0o664, "src/v": 0o600, src: 0o777 };
   for (const [path, mode] of Object.entries(modes)) fs.chmodSync(at(path), mode);
   const { folder } = await (await plan())();
   const got = Object.keys(modes).map((path) => fs.statSync(join(folder, path)).mode & 0o777);
-  expect(got).toEqual([0o644, 0o755, 0o755]);
-  expect(tell.mock.calls).toEqual([[expect.stringContaining("src with mode 755, not 777")]]);
+  expect(got).toEqual(Object.values(modes));
 });
 
 it("ends at an interrupt", async () => {

@@ -5,7 +5,7 @@ import { PluginError } from "../../plugin";
 import type { Deadline } from "../waiting";
 import type { ImageModel } from "./schema";
 import type { SourceFiles } from "./source-files";
-import { type Copy, isExecutable, sourceHash } from "./source-hash";
+import { type Copy, sourceHash } from "./source-hash";
 
 export interface Snapshot {
   readonly folder: string;
@@ -16,7 +16,6 @@ export interface Snapshot {
 interface Terms {
   readonly image: ImageModel;
   readonly deadline: Deadline;
-  readonly tell: (line: string) => void;
 }
 
 const hiddenDockerfile = ".covey.Dockerfile";
@@ -38,18 +37,11 @@ export async function takeSnapshot(terms: Terms, scratch: string): Promise<Snaps
   return { folder: copy.root, dockerfile: join(copy.root, copy.dockerfile), hash };
 }
 
-/** As in git, because the other bits depend on the umask. */
-function modeOf(mode: number): number {
-  return isExecutable(mode) ? 0o755 : 0o644;
-}
-
-/** Keeps the times, as Docker does: web servers and `make` go by them. */
+/** Keeps modes and times, as Docker does: web servers and `make` go by the times. */
 class FolderCopy implements Copy {
   dockerfile = hiddenDockerfile;
   /** The file that has begun. */
   private open: string | undefined;
-  /** One path for each mode that a file or folder had. */
-  private readonly modes = new Map<number, string>();
 
   constructor(
     readonly root: string,
@@ -86,22 +78,13 @@ class FolderCopy implements Copy {
     for (const one of folders)
       this.write(one.path, () => this.seal(one.path, fs.statSync(join(files.folder, one.path))));
     fs.chmodSync(this.root, 0o755);
-    this.tellOfModes(fs.statSync(files.dockerfile).mode);
   }
 
   private seal(path: string, stats: fs.Stats): void {
-    fs.chmodSync(join(this.root, path), modeOf(stats.mode));
+    // Without these bits, only root could remove the copy.
+    const least = stats.isDirectory() ? 0o700 : 0;
+    fs.chmodSync(join(this.root, path), (stats.mode & 0o7777) | least);
     fs.utimesSync(join(this.root, path), stats.atime, stats.mtime);
-    this.modes.set(stats.mode & 0o7777, path);
-  }
-
-  /** The Dockerfile's mode shows the umask. Somebody has chosen the modes that differ from it. */
-  private tellOfModes(usual: number): void {
-    for (const [mode, path] of this.modes) {
-      if ([0o644, usual & 0o666].includes(mode & 0o4666)) continue;
-      const modes = `${modeOf(mode).toString(8)}, not ${mode.toString(8)}`;
-      this.terms.tell(`gets ${path} with mode ${modes}; set other modes in the Dockerfile`);
-    }
   }
 
   private write(path: string, step: (target: string) => void): void {
@@ -138,5 +121,5 @@ function switchOffRules(file: string): void {
   const lines = stats ? text.split("\n").map((line) => `# ${line}`) : [".dockerignore"];
   fs.rmSync(file, { force: true });
   fs.writeFileSync(file, [...lines, hiddenDockerfile, ""].join("\n"));
-  fs.chmodSync(file, 0o644);
+  fs.chmodSync(file, stats?.isFile() ? stats.mode : 0o644);
 }

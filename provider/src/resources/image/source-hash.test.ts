@@ -34,6 +34,8 @@ it.each<[string, () => void]>([
   ["a content", () => write({ "src/main.js": "2" })],
   ["a name", () => fs.renameSync(join(folder, "src/main.js"), join(folder, "src/other.js"))],
   ["an executable bit", () => fs.chmodSync(join(folder, "src/main.js"), 0o755)],
+  ["a private file", () => fs.chmodSync(join(folder, "src/main.js"), 0o600)],
+  ["a folder that all may write", () => fs.chmodSync(join(folder, "src"), 0o777)],
   ["an empty folder", () => fs.mkdirSync(join(folder, "empty"))],
   ["a link that leads nowhere", () => fs.symlinkSync("/nowhere", join(folder, "link"))],
   ["the Dockerfile, although it is ignored", () => write({ Dockerfile: "FROM other\n" })],
@@ -43,7 +45,16 @@ it.each<[string, () => void]>([
   expect(await hash()).not.toBe(before);
 });
 
-it("times, other permissions, ignored files and the folder's place do not", async () => {
+it.each([0o002, 0o027, 0o077])("a checkout with the umask %d has the same hash", async (umask) => {
+  const before = await hash();
+  for (const path of fs.readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    const isFolder = fs.statSync(join(folder, path)).isDirectory();
+    fs.chmodSync(join(folder, path), (isFolder ? 0o777 : 0o666) & ~umask);
+  }
+  expect(await hash()).toBe(before);
+});
+
+it("times, the group's right to write, ignored files and the folder's place do not", async () => {
   const before = await hash({ args: { A: "1", B: "2" } });
   fs.utimesSync(join(folder, "src/main.js"), 1, 1);
   fs.chmodSync(join(folder, "src/main.js"), 0o664);

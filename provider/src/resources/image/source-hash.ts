@@ -19,12 +19,25 @@ export interface Copy {
 const filesInTurn = 200;
 const partBytes = 1024 * 1024;
 
-export function isExecutable(mode: number): boolean {
+function isExecutable(mode: number): boolean {
   return (mode & 0o100) !== 0;
 }
 
 /**
- * Hashes all that Docker gets: paths, contents, links and executable bits, but no times or owners.
+ * The mode, unless a usual umask or the one that the Dockerfile shows has given it. Those differ
+ * between two checkouts of the same files. A shared folder passes its setgid bit on, so that is left out.
+ */
+function chosenMode(stats: fs.Stats, ofDockerfile: number): number | undefined {
+  const mode = stats.mode & (stats.isDirectory() ? 0o1777 : 0o7777);
+  const usual = [0o644, 0o664, ofDockerfile & 0o666].flatMap((one) => [
+    one,
+    one | ((one & 0o444) >> 2),
+  ]);
+  return usual.includes(mode) ? undefined : mode;
+}
+
+/**
+ * Hashes all that Docker gets: paths, contents, links and chosen modes, but no times or owners.
  * Clusters store this hash, so a change of its form would build every image again.
  * @throws PluginError if there is no Dockerfile, a file is unreadable, or Terraform's state is among them
  */
@@ -51,9 +64,13 @@ async function hashOf(source: Source, copy: Copy | undefined): Promise<string> {
   // With 0.3.0 the legacy builder did not obey that file, so those images must be built again.
   if (files.hasOwnRules) hash.update("own rules");
   const buffer = Buffer.allocUnsafe(partBytes);
+  const { mode: ofDockerfile } = fs.statSync(files.dockerfile);
   for (const [index, entry] of files.entries.entries()) {
-    const description = await describe(join(files.folder, entry.path), entry, buffer, copy);
+    const file = join(files.folder, entry.path);
+    const description = await describe(file, entry, buffer, copy);
     if (!entry.isImplied) hash.update(JSON.stringify([entry.path, description]));
+    const mode = entry.kind === "link" ? undefined : chosenMode(fs.statSync(file), ofDockerfile);
+    if (mode !== undefined) hash.update(JSON.stringify([entry.path, mode]));
     if (index % filesInTurn === 0) await setImmediate();
   }
   copy?.finish(files, dockerfile);
