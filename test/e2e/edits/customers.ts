@@ -87,7 +87,9 @@ export class Customers {
   async #repeat(request: () => Promise<unknown>): Promise<void> {
     while (this.#isGoing) {
       const ended = request().then(
-        () => void this.answered++,
+        () => {
+          this.answered++;
+        },
         (error: unknown) => {
           const { at, message } = error as RequestFailed;
           this.#failures.push({ at, error: message });

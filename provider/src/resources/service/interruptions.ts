@@ -8,7 +8,11 @@ import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
 
-export function warnOfInterruptions(context: Context, plan: ServicePlan, prior?: ServiceModel) {
+export function warnOfInterruptions(
+  context: Context,
+  plan: ServicePlan,
+  prior?: ServiceModel,
+): void {
   if (!prior) return;
   warnOfUnknownEffect(context, plan, prior);
   warnOfLinkedPorts(context, plan, prior);
