@@ -39,6 +39,8 @@ export class Site {
   /** The caller must call `down` if this fails. */
   async up(shop: Shop): Promise<void> {
     await this.#place.up(4, [haproxyImage, this.#ground.postgresImage]);
+    // The hosts have no default route. A link without an instance would hang, and not refuse at once.
+    for (const host of this.#place.lab.hosts) await host.shell("ip route add 240.0.0.0/4 dev eth0");
     cpSync(join(__dirname, "app"), this.#ground.folder, { recursive: true });
     await this.reset(shop);
   }
