@@ -21,7 +21,7 @@ const ownDurableWrite = [
   "ImportDeclaration[source.value=/^(node:)?fs/] > ImportSpecifier[imported.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
   "CallExpression[callee.object.name=/^(fs|promises)$/][callee.property.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
   "CallExpression[callee.property.name=/^(data)?sync$/][arguments.length=0]",
-  "Property[key.name=flush][value.value=true]",
+  "CallExpression[callee.name=/^(write|append)File(Sync)?$/] Property[key.name=flush]",
 ].map((selector) => ({
   selector,
   message:

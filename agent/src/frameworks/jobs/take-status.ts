@@ -31,12 +31,23 @@ export function takeStatus(
   const { taskId, uuid } = status;
   const acknowledged: SchedulerCall[] = uuid === "" ? [] : [{ kind: "acknowledge", taskId, uuid }];
   const { damaged } = state.jobs.get(taskNames(taskId).job) ?? {};
-  if (damaged) {
-    const runs = !isTerminal(status.state);
-    damaged.tasks[runs ? "add" : "delete"](taskId);
-    // A repaired record needs the end, so the agent must keep reporting it.
-    return runs ? acknowledged : [];
-  }
+  if (!damaged) return takeReadable(state, { status, spec, acknowledged }, at);
+  const runs = !isTerminal(status.state);
+  damaged.tasks[runs ? "add" : "delete"](taskId);
+  // A repaired record needs the end, so the agent must keep reporting it.
+  return runs ? acknowledged : [];
+}
+
+/** For a job whose record can be read. */
+function takeReadable(
+  state: JobsState,
+  {
+    status,
+    spec,
+    acknowledged,
+  }: { status: TaskStatus; spec: TaskSpec; acknowledged: SchedulerCall[] },
+  at: Instant,
+): SchedulerCall[] {
   const found = find(state, taskId) ?? adopt(state, status, spec);
   if (!found) return [...acknowledge(state, status, acknowledged), ...endStray(state, status)];
   const { job, run, attempt } = found;
@@ -53,7 +64,7 @@ export function takeStatus(
   if (attempt.kill !== undefined && run.stop === undefined) attempt.message = attempt.kill;
   const pauseMs = endAttempt(specOf(job, run), run, part, status);
   if (pauseMs !== undefined) state.retryAfter(part, at.nowMs + pauseMs);
-  state.forgetTask(taskId);
+  state.forgetTask(status.taskId);
   return acknowledge(state, status, acknowledged);
 }
 

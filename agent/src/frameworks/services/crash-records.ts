@@ -78,7 +78,10 @@ export class CrashRecords {
   private take(name: string, { version, lastAtMs, ...others }: Stored): void {
     const { clock } = this.host;
     const crashes = { ...others, lastMs: clock.nowMs() - Math.max(0, clock.wallMs() - lastAtMs) };
-    if (!isCrashLoop(crashes, clock.nowMs())) return this.write(name, undefined);
+    if (!isCrashLoop(crashes, clock.nowMs())) {
+      this.write(name, undefined);
+      return;
+    }
     this.storedMs.set(name, crashes.lastMs);
     this.inherit({ name, version, crashes });
   }

@@ -75,7 +75,10 @@ export class Resets {
   private async catchUp(): Promise<void> {
     if (this.stopped) return;
     const tasks = this.tasks();
-    if (tasks === undefined) return void this.start();
+    if (tasks === undefined) {
+      this.start();
+      return;
+    }
     for (const { peer } of await this.connections.find(tasks, undefined))
       if (!this.living.has(peer.address))
         this.watch(peer.address, { apiPort: this.place.apiPort, sinceMs: undefined });

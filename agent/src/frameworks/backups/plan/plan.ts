@@ -1,11 +1,12 @@
 /** Compares a backup with the live store. docs/cluster-backup.md states the rules. */
 import { below } from "../../../model/backup/contents";
+import { readStored } from "../../../model/definition/read";
 import type { DesiredChange } from "../../../model/desired-state";
 import { jobsRole } from "../../../model/job";
 import type { Principal } from "../../../model/principal";
+import { accountFields, certificateFields } from "../../../model/stored/certificate-records";
 import { places } from "../../../model/stored/places";
 import { volumesRole } from "../../../model/volume/volume";
-import { accountRecords, certificateRecords } from "../../certificates/records";
 import { parseRecords } from "../../kit/record-reader";
 import { storedVolumes } from "../../kit/volume-places";
 import { differing } from "../../services/history";
@@ -138,13 +139,16 @@ function returningTokens(
 
 /** Their keys have no meaning. A live certificate for the same domains is newer, and so is a live account. */
 function planCertificates(draft: Draft): void {
-  for (const kind of [certificateRecords, accountRecords]) {
-    const read = (value: unknown): string => {
-      const stored = kind.read(value);
-      return JSON.stringify([stored.directory, "domains" in stored && stored.domains]);
-    };
+  const subjects = {
+    "services/certificate/": (value: unknown): string => {
+      const { directory, domains } = readStored(certificateFields, value);
+      return JSON.stringify([directory, domains]);
+    },
+    "services/account/": (value: unknown): string => readStored(accountFields, value).directory,
+  };
+  for (const [folder, read] of Object.entries(subjects)) {
     const subjectsOf = ({ records }: Side): ReadonlyMap<string, string> =>
-      parseRecords({ read }, below(records, `${kind.framework}/${kind.folder}`)).found;
+      parseRecords({ read }, below(records, folder)).found;
     const present = new Set(subjectsOf(draft.facts.live).values());
     const lacking = new Set(
       [...subjectsOf(draft.facts.saved)].flatMap(([key, one]) => (present.has(one) ? [] : key)),

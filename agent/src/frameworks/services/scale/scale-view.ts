@@ -42,15 +42,17 @@ function reasonOf(
   if (need > wish) return ["load", `${seen} is within a tenth of what ${wish} carry`];
   if (need === wish) return ["load", `${seen} needs ${need}`];
   if (wish === min) return ["min", `${seen} needs ${need}, but min is ${min}`];
-  const earlier =
-    forStreams > 0
-      ? `their open streams and requests get up to ${streamsEndWithinMs / 60_000} min to end`
-      : `it needed as many within the last ${downAfterMs / 1000} s`;
-  const why = gap ? `the figure may be too low: ${gap.why}` : earlier;
+  const why = gap ? `the figure may be too low: ${gap.why}` : earlierWords(forStreams, downAfterMs);
   return [
     gap ? "silent" : "earlier-load",
     `${seen} needs ${need}, but it keeps ${wish}, because ${why}`,
   ];
+}
+
+function earlierWords(forStreams: number, downAfterMs: number): string {
+  return forStreams > 0
+    ? `their open streams and requests get up to ${streamsEndWithinMs / 60_000} min to end`
+    : `it needed as many within the last ${downAfterMs / 1000} s`;
 }
 
 function loadWords({ kind, each, service = "" }: LoadSource, load: number): string {

@@ -63,6 +63,10 @@ export class Scaler {
     this.load = load === undefined ? undefined : this.smoothed(load, nowMs);
     const need = this.isTolerated ? this.wish : this.within(this.need ?? this.wish);
     this.note(gap === undefined ? need : Math.max(need, this.wish), nowMs);
+    this.chooseWish(need, streaming, nowMs);
+  }
+
+  private chooseWish(need: number, streaming: number, nowMs: number): void {
     const { downAfterMs } = this.scale;
     this.peaks = this.peaks.filter(({ atMs }) => nowMs - atMs <= downAfterMs + streamsEndWithinMs);
     const peak = this.peaks.find(({ atMs }) => nowMs - atMs <= downAfterMs);

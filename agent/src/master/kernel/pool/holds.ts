@@ -1,9 +1,6 @@
 import type { Resources } from "../../../model/sharing/resources";
-import type { PoolMember, Tier } from "../../../model/sharing/room-want";
-import type { Kept } from "./kept";
-
-/** By framework. */
-export type PoolMembers = ReadonlyMap<string, PoolMember>;
+import type { Tier } from "../../../model/sharing/room-want";
+import type { Kept, PoolMembers } from "./kept";
 
 /** Room on a node for one task. Nobody else is offered the node until the hold ends. */
 export interface Hold {

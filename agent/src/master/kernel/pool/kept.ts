@@ -1,7 +1,14 @@
 /** The room that built-in frameworks keep for the successors of their tasks. */
 import { noResources, type Resources, sumResources } from "../../../model/sharing/resources";
-import { isKeptFrom, type KeptRoom, type RoomWant } from "../../../model/sharing/room-want";
-import type { PoolMembers } from "./holds";
+import {
+  isKeptFrom,
+  type KeptRoom,
+  type PoolMember,
+  type RoomWant,
+} from "../../../model/sharing/room-want";
+
+/** By framework. */
+export type PoolMembers = ReadonlyMap<string, PoolMember>;
 
 export interface Kept extends KeptRoom {
   readonly framework: string;
