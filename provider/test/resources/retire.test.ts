@@ -35,13 +35,28 @@ describe("a removed service that something leads to", () => {
     expect(cluster.retired.size).toBe(0);
   });
 
+  const lacking = (memMiB: number, node = "n1") => ({
+    node,
+    rule: "resources",
+    needed: { memMiB },
+    free: { memMiB: 100 },
+  });
+
   it.each([
-    ["gives way to a service that lacks room", "resources", ["shop"]],
-    ["stays if the new service has a wrong constraint", "constraint", ["web", "shop"]],
-  ])("%s", async (_, rule, left) => {
+    ["gives way to a service that fits in its room", lacking(101), true],
+    ["gives way to a service that needs its port", { node: "n1", rule: "port" }, true],
+    ["stays if the new service is too large even without it", lacking(65_536), false],
+    ["stays if the room is missing on another node", lacking(101, "n2"), false],
+    ["stays if the new service has a wrong constraint", { node: "n1", rule: "constraint" }, false],
+  ])("%s, as the plan says", async (_, refusal, stops) => {
+    const refusals = [{ ...refusal, message: "no" }];
     cluster.views = [{ phase: "unplaceable" }];
-    cluster.why = { refusals: [{ node: "n1", rule, message: "no" }], failures: [] };
-    await terraform.apply({ ...service, name: "shop", timeouts: { create: "9s" } });
-    expect([...cluster.services.keys()]).toEqual(left);
+    cluster.why = { refusals, failures: [] };
+    cluster.dryRun = { wanted: 1, placed: 0, summary: "no room", refusals };
+    const shop = { ...service, name: "shop", timeouts: { create: "9s" } };
+    const said = (await terraform.plan(shop)).diagnostics.map(({ summary }) => summary);
+    expect(said.includes("Stopping the retired service 'web' may fail requests")).toBe(stops);
+    await terraform.apply(shop);
+    expect([...cluster.services.keys()]).toEqual(stops ? ["shop"] : ["web", "shop"]);
   });
 });

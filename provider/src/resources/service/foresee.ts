@@ -7,6 +7,7 @@ import { accessOf, withCluster } from "../cluster-client";
 import { allKnown } from "../known";
 import { sentence } from "../problems";
 import { deadlineIn } from "../waiting";
+import { retiredInTheWay } from "./retire";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { serviceInput } from "./service-input";
 
@@ -59,6 +60,24 @@ export async function warnWhereNoPlace(
     `Service '${view.service}' does not fit into cluster '${access.cluster}' as it is now`,
     `${sentence(view.summary)} Nodes that this apply adds, and what it removes, are not counted in.`,
   );
+  await warnOfRetired(context, { ...access, endpoints }, view);
+}
+
+/** Services that an earlier deploy has retired are in no state, so the plan does not list their end. */
+async function warnOfRetired(
+  { signal, diagnostics }: DeferrableContext,
+  access: AccessKey,
+  view: DryRunView,
+): Promise<void> {
+  const call = { signal: deadlineIn(withinMs, signal).signal };
+  const retired = await withCluster(access, (client) => retiredInTheWay(client, view, call)).catch(
+    () => [],
+  );
+  for (const { spec } of retired)
+    diagnostics.warn(
+      `Stopping the retired service '${spec.name}' may fail requests`,
+      `An earlier deploy has removed it, and it runs on because something still leads to it. This deploy stops it if service '${view.service}' finds no room. To avoid that, first deploy its users without it, or make room.`,
+    );
 }
 
 /** Whether this plan has warned that the service does not fit. */

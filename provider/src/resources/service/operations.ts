@@ -60,7 +60,7 @@ export function settleService(
     const tell = progressOf({ log }, `service '${name}' waits:`);
     // Without an answer, the wait ends with the service's own reason.
     const makeRoom = (): Promise<boolean> =>
-      makeRoomFor(client, name, { diagnostics }).catch(() => false);
+      makeRoomFor(client, serviceInput(model), { diagnostics }).catch(() => false);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
       awaitService(client, put, deadline.extendedBy(waitMs), { tell, makeRoom }),
     );
