@@ -66,11 +66,22 @@ describe.each(["destroy", "create"])("a plan in which the %s comes first", (firs
   );
 
   it.each([
-    [shop, "covey_cluster.site_shop_resource_0123ABCD", 'movedFrom: "site/shop",'],
-    [web, "covey_service.shop_service-one_resource_0123ABCD", 'movedFrom: "shop",'],
+    [shop, "covey_cluster.site_shop_resource_4628A3C8", 'movedFrom: "site/shop",'],
+    [shop, "covey_cluster.my_site_shop_resource_C175DFC7", 'movedFrom: "my_site/shop",'],
+    [shop, "covey_cluster.shop_resource_69A19F08", 'movedFrom: "shop/shop",'],
+    [shop, "covey_cluster.my-shop_resource_1FF90794", 'movedFrom: "my-shop/shop",'],
+    [web, "covey_service.shop_service-one_resource_30E0EE92", 'movedFrom: "shop",'],
+    [web, "covey_service.eu_west_service-one_resource_049EB7A5", 'movedFrom: "eu_west/eu_west",'],
     [web, "covey_service.own", '.resource.moveFromId("covey_service.own")'],
   ])("prints the line that mends it (%#)", async (make, address, line) => {
-    expect(await said(make("one"), make("one"), address)).toContain(`\n  ${line}\n`);
+    const text = await said(make("one"), make("one"), address);
+    expect(text).toContain(`\n  ${line}\n`);
+    expect(text).not.toContain("correct this line");
+  });
+
+  it("says so if the address has lost a part of the path", async () => {
+    const address = "covey_cluster.mysite_shop_resource_D7C73EF3"; // of "my site/shop"
+    expect(await said(shop("one"), shop("one"), address)).toContain("correct this line");
   });
 
   it("refuses a name that goes from a service to a load balancer", async () => {
@@ -103,6 +114,13 @@ describe.each(["destroy", "create"])("a plan in which the %s comes first", (firs
   it("warns if a service and its volume are renamed without the data", async () => {
     expect(await said(web("one", mounts("a")), web("two", mounts("b")), "", volume("b"))).toMatch(
       /gets an empty volume at \/data.*renamedFrom: "a"/,
+    );
+  });
+
+  it("warns that a renamed service with autoscaling starts from its min", async () => {
+    const scaled = { instances: null, scale: { min: 2, max: 9, on: { kind: "cpu" } } };
+    expect(await said(web("one", scaled), web("two", scaled))).toMatch(
+      /^warning: Service 'two' starts with its min.* service 'one'/,
     );
   });
 

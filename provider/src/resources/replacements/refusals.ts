@@ -2,6 +2,7 @@
 import { PluginError } from "../../plugin";
 import { isOfOtherCluster } from "../node/refuse-move";
 import type { NodeModel } from "../node/schema/schema";
+import { clusterPathIn } from "./former-path";
 import { isInSameCluster, type Planned } from "./planned";
 
 export type AddressOf = (type: string, id: unknown) => Promise<string | undefined>;
@@ -38,22 +39,20 @@ async function destroysAndCreates(
       `Another resource takes its name as ${next.title}, and Terraform may create that one first. Free the name in one deploy, and use it in the next.`,
     );
   const address = (await addressOf(former.type, former.model["id"])) ?? "FORMER_ADDRESS";
-  const path = clusterPathIn(address, former);
-  const line =
-    path === undefined
-      ? `call this on its construct:\n\n  .resource.moveFromId("${address}")`
-      : `give the cluster the ids that led from the stack to it at the last deploy:\n\n  movedFrom: "${path}",`;
+  const line = lineThatKeeps(former, address);
   return new PluginError(
     summary,
     `It has another address than in the state, as after a move of its construct. Nothing was changed. To keep it, ${line}\n\nIn HCL, add a 'moved' block with from = ${address}. To replace it on purpose, destroy it first.`,
   );
 }
 
-/** The constructs' addresses are the path's ids, joined by `_`, and a hash. */
-function clusterPathIn(address: string, { type, name = "" }: Planned): string | undefined {
-  const path = /^\w+\.(.+)_resource_[0-9A-F]{8}$/.exec(address)?.[1]?.split("_") ?? [];
-  if (type !== "covey_cluster" && path.pop()?.endsWith(name) !== true) return undefined;
-  return path.length > 0 ? path.join("/") : undefined;
+function lineThatKeeps(former: Planned, address: string): string {
+  const found = clusterPathIn(address, former);
+  if (!found) return `call this on its construct:\n\n  .resource.moveFromId("${address}")`;
+  const doubt = found.isSure
+    ? ""
+    : ". The address does not show them exactly, so correct this line from your former program";
+  return `give the cluster the ids that led from the stack to it at the last deploy${doubt}:\n\n  movedFrom: "${found.path}",`;
 }
 
 function isSameMachine(former: Planned, next: Planned): boolean {

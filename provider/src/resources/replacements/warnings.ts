@@ -47,9 +47,19 @@ function ofService(context: Context, former: Planned, next: Planned): Warning[] 
       "A service with volumes, 'exclusive' or 'consul_token' stops at once, before the new one is ready";
     return [interruption(former, next, why), ...emptyVolumeWarnings(context, made, old)];
   }
-  if (!lacksPlace(context, made)) return [];
+  if (!lacksPlace(context, made)) return isRenamed ? ofAutoscaling(former, next) : [];
   const why = "The new service does not fit beside the old one, so the old one stops first";
   return [interruption(former, next, why, `, or make room, ${twoDeploys}`)];
+}
+
+function ofAutoscaling(former: Planned, next: Planned): Warning[] {
+  if (!former.model["scale"] || !next.model["scale"]) return [];
+  return [
+    [
+      `Service '${next.name}' starts with its min of instances`,
+      `Autoscaling does not carry over the number of instances of ${former.title}, so these get all of its load until more have started. Under a high load, raise 'min' for this deploy.`,
+    ],
+  ];
 }
 
 function sharesVolume(old: ServiceModel, { volumes }: ServicePlan): boolean {
