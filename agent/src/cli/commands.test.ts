@@ -201,6 +201,14 @@ describe("each command shows a table", () => {
     );
   });
 
+  test("services, with one that a deploy has retired", async () => {
+    const retired = { users: ["service 'front'"], isLasting: false };
+    line.fake.serviceViews = [{ ...sampleService(spec), retired }];
+    expect((await line.run("services")).out).toContain(
+      "retired by a deploy, still used by service 'front'",
+    );
+  });
+
   test("services, with a canary that is tried out, and what keeps a certificate away", async () => {
     const canary = { ready: 1, wanted: 1, state: "waits" } as const;
     const certificate = {

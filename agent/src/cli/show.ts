@@ -92,9 +92,13 @@ function canaryWord({ ready, wanted, state }: CanaryView): string {
   return `${ready}/${wanted} ${state === "waits" ? "waits for 'covey promote'" : state}`;
 }
 
-function problemsOf({ problem, certificate }: ServiceView): string[] {
+function problemsOf({ problem, certificate, retired }: ServiceView): string[] {
   const ofCertificate = certificate?.problem && `certificate: ${certificate.problem}`;
-  return [problem, ofCertificate].filter((one) => one !== undefined && one !== "") as string[];
+  const ofRetired =
+    retired && `retired by a deploy, still used by ${retired.users.join(", ") || "nothing"}`;
+  return [problem, ofCertificate, ofRetired].filter(
+    (one) => one !== undefined && one !== "",
+  ) as string[];
 }
 
 export function showTasks(tasks: readonly TaskView[]): string {
