@@ -4,7 +4,8 @@
  */
 import type { KernelEffect } from "../../src/master/kernel/events";
 import { Kernel } from "../../src/master/kernel/kernel";
-import type { Hold, PoolMembers } from "../../src/master/kernel/pool/holds";
+import type { Hold } from "../../src/master/kernel/pool/holds";
+import type { PoolMembers } from "../../src/master/kernel/pool/kept";
 import type { KernelTask } from "../../src/master/kernel/state";
 import type { ServiceSpec } from "../../src/model/service";
 import { compareTiers, takenBackGraceMs } from "../../src/model/sharing/room-want";

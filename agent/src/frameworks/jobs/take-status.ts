@@ -48,7 +48,7 @@ function takeReadable(
   }: { status: TaskStatus; spec: TaskSpec; acknowledged: SchedulerCall[] },
   at: Instant,
 ): SchedulerCall[] {
-  const found = find(state, taskId) ?? adopt(state, status, spec);
+  const found = find(state, status.taskId) ?? adopt(state, status, spec);
   if (!found) return [...acknowledge(state, status, acknowledged), ...endStray(state, status)];
   const { job, run, attempt } = found;
   note(attempt, run, status);
