@@ -44,6 +44,41 @@ it.each<readonly [...Update, boolean]>([
   );
 });
 
+describe("on nodes without room for one more instance", () => {
+  beforeEach(() => {
+    cluster.dryRun = { wanted: 1, placed: 0, summary: "no node has room", refusals: [] };
+  });
+
+  it.each<readonly [string, ...Update, boolean]>([
+    ["the only instance is replaced", {}, { command: ["other"] }, true],
+    ["the only instance gets a built image", {}, { image: UNKNOWN }, true],
+    ["another instance serves meanwhile", { instances: 2 }, { command: ["other"] }, false],
+    ["nothing restarts", {}, { tags: ["blue"] }, false],
+    ["nothing changes", {}, {}, false],
+  ])("the plan warns only where requests fail: %s", async (_, ...row) => {
+    const [before, change, warns] = row;
+    expect(await warningsOf([before, change])).toEqual(
+      warns ? ["Updating service 'web' may fail requests"] : [],
+    );
+  });
+
+  it("the plan warns of a load balancer's new rules, and not if there is room", async () => {
+    const terraform = new Driver("covey_load_balancer");
+    const front = (to: string): Model => ({
+      name: "front",
+      cluster: service["cluster"],
+      listeners: [{ port: 80, service: to }],
+    });
+    const prior = await terraform.apply(front("web"));
+    const said = async (to: string): Promise<string[]> =>
+      (await terraform.plan(front(to), prior)).diagnostics.map(({ summary }) => summary);
+    expect(await said("web")).toEqual([]);
+    expect(await said("shop")).toEqual(["Updating load balancer 'front' may fail requests"]);
+    cluster.dryRun = { wanted: 1, placed: 1, summary: "", refusals: [] };
+    expect(await said("shop")).toEqual([]);
+  });
+});
+
 describe("a changed port", () => {
   const http = (port: number, name = "http") => ({ name, container_port: port });
   const target = (...ports: Model[]): Update => [{ name: "api", ports: [http(80)] }, { ports }];

@@ -108,6 +108,7 @@ describe("a removed service", () => {
   it("becomes a standing problem that names its users", async () => {
     await put("front", linked);
     await retire("web");
+    expect(bench.services.why("web").summary).toContain("a deploy has removed it");
     await bench.pass(540_000);
     expect(serviceProblems(bench.view())).toEqual([]);
     await bench.pass(120_000);

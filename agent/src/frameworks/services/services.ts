@@ -512,7 +512,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.refuseUnread();
     const why = this.scheduler.why(name, this.kernelView());
     if (!why) throw unknownService(name);
-    return why;
+    const { retired } = this.retirement.viewOf(name);
+    const ofRetired = "a deploy has removed it, and it runs until nothing leads to it";
+    return retired ? { ...why, summary: `${why.summary}; ${ofRetired}` } : why;
   }
 
   private rollouts(): Rollout[] {

@@ -7,7 +7,7 @@ import { allKnown } from "../known";
 import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import { deadlineOf, readService, service, settleService } from "../service/operations";
-import { warnWhereNoPlace } from "../service/foresee";
+import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
 import { asService, fromService, keepingInstances } from "./as-service";
 import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
@@ -94,8 +94,7 @@ async function planLoadBalancer(
   const known = allKnown(said) ? said : undefined;
   const config = known ? checkedConfig(known) : UNKNOWN;
   if (known) warnOfExpiry(context, known);
-  if (known && !isUnknown(cluster))
-    await warnWhereNoPlace(context, asService({ ...known, cluster }), prior && asService(prior));
+  if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
   const changes = prior === undefined || prior.haproxy_config !== config;
   return {
     ...planned,
@@ -103,6 +102,18 @@ async function planLoadBalancer(
     haproxy_config: config,
     ...(changes ? { version: UNKNOWN, healthy: UNKNOWN } : { version, healthy }),
   };
+}
+
+async function warnOfRoom(
+  context: DeferrableContext<ProviderData>,
+  planned: LoadBalancerModel,
+  prior: LoadBalancerModel | undefined,
+): Promise<void> {
+  const next = asService(planned);
+  await warnWhereNoPlace(context, next, prior && asService(prior));
+  if (prior?.name !== planned.name) return;
+  if (prior.haproxy_config !== haproxyConfig(planned) || prior.image !== planned.image)
+    await warnWhereNoSuccessor(context, next, `load balancer '${planned.name}'`);
 }
 
 const expiryWarningMs = 14 * 86_400_000;

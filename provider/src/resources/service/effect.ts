@@ -35,9 +35,10 @@ function effectOf(prior: ServiceModel, next: ServiceModel): string {
   const mayMove = !next.everywhere && !isDeepStrictEqual(prior.constraints, next.constraints);
   return mayMove
     ? `${howReplaced(next)}, if one of them does not meet the new constraints`
-    : "nothing restarts";
+    : nothingRestarts;
 }
 
+export const nothingRestarts = "nothing restarts";
 const endsFirst = "each instance ends first, then starts";
 
 export function endsBeforeStart(service: ServiceModel): boolean {

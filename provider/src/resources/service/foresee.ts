@@ -41,26 +41,66 @@ export async function warnWhereNoPlace(
   planned: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
-  const needs = Object.fromEntries(footprint.map((name) => [name, planned[name]]));
-  if (!allKnown(needs)) return;
+  if (!allKnown(needsOf(planned))) return;
   if (prior && footprint.every((name) => same(planned[name], prior[name]))) return;
-  const access = accessOf((planned as ServiceModel).cluster);
-  const { contacts } = context.providerData;
-  const agent = await contacts.with(access);
-  if (agent === undefined) return;
-  const endpoints = [agent, ...access.endpoints];
-  const view = await ask(context, { ...access, endpoints }, planned).catch((error: unknown) => {
-    context.log.debug("the cluster was not asked for places", { error: String(error) });
-    if (!(error instanceof ApiError)) contacts.lost(access);
-  });
-  if (!view || view.placed >= view.wanted) return;
+  const { view, access } = (await dryRunOf(context, planned)) ?? {};
+  if (!view || !access || view.placed >= view.wanted) return;
   const names = withoutPlace.get(context.providerData) ?? new Set();
   withoutPlace.set(context.providerData, names.add(view.service));
   context.diagnostics.warn(
     `Service '${view.service}' does not fit into cluster '${access.cluster}' as it is now`,
     `${sentence(view.summary)} Nodes that this apply adds, and what it removes, are not counted in.`,
   );
-  await warnOfRetired(context, { ...access, endpoints }, view);
+  await warnOfRetired(context, access, view);
+}
+
+/**
+ * For an update that replaces an instance without which requests fail. Warns if the nodes have no
+ * room for its successor beside it, because the old one then stops first.
+ */
+export async function warnWhereNoSuccessor(
+  context: DeferrableContext<ProviderData>,
+  planned: ServicePlan,
+  title: string,
+): Promise<void> {
+  // Under another name it counts on no room of the old instances. Shared ports need no room.
+  const successor = {
+    ...planned,
+    name: "covey-successor",
+    scale: null,
+    yields: null,
+    shared_ports: null,
+  };
+  if (!allKnown(needsOf(successor))) return;
+  const { view } = (await dryRunOf(context, successor)) ?? {};
+  if (view && view.placed < view.wanted)
+    context.diagnostics.warn(
+      `Updating ${title} may fail requests`,
+      "The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, add a node, or free as much room as one instance needs.",
+    );
+}
+
+function needsOf(plan: ServicePlan): object {
+  return Object.fromEntries(footprint.map((name) => [name, plan[name]]));
+}
+
+/** undefined: the cluster does not tell. `access` has the agent that answered first. */
+async function dryRunOf(
+  context: DeferrableContext<ProviderData>,
+  planned: ServicePlan,
+): Promise<{ readonly view: DryRunView; readonly access: AccessKey } | undefined> {
+  const key = accessOf((planned as ServiceModel).cluster);
+  const { contacts } = context.providerData;
+  const agent = await contacts.with(key);
+  if (agent === undefined) return undefined;
+  const access = { ...key, endpoints: [agent, ...key.endpoints] };
+  try {
+    return { view: await ask(context, access, planned), access };
+  } catch (error) {
+    context.log.debug("the cluster was not asked for places", { error: String(error) });
+    if (!(error instanceof ApiError)) contacts.lost(key);
+    return undefined;
+  }
 }
 
 /** Services that an earlier deploy has retired are in no state, so the plan does not list their end. */

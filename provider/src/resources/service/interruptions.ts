@@ -3,19 +3,29 @@ import { type DeferrableContext, isUnknown } from "../../plugin";
 import { accessOf } from "../cluster-client";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
-import { endsBeforeStart } from "./effect";
+import { endsBeforeStart, nothingRestarts } from "./effect";
+import { warnWhereNoSuccessor } from "./foresee";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
 
-export function warnOfInterruptions(
+export async function warnOfInterruptions(
   context: Context,
   plan: ServicePlan,
   prior?: ServiceModel,
-): void {
+): Promise<void> {
   if (!prior) return;
   warnOfUnknownEffect(context, plan, prior);
   warnOfLinkedPorts(context, plan, prior);
+  if (replacesOnlyInstance(plan, prior))
+    await warnWhereNoSuccessor(context, { ...plan, instances: 1 }, `service '${prior.name}'`);
+}
+
+/** A service that ends first in any case has its own warning or effect. */
+function replacesOnlyInstance({ name, effect }: ServicePlan, prior: ServiceModel): boolean {
+  const isAlone = prior.healthy === 1 && linkedPorts(prior).length > 0 && !prior.everywhere;
+  const isReplaced = effect !== null && effect !== nothingRestarts;
+  return name === prior.name && isAlone && isReplaced && !endsBeforeStart(prior);
 }
 
 /** An image that the apply builds makes the effect unknown, so the plan does not show it. */

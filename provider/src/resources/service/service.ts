@@ -71,7 +71,7 @@ async function planService(
   await warnOfEarlierData(context, planned, prior);
   await warnWhereNoPlace(context, planned, prior);
   const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
-  warnOfInterruptions(context, plan, prior);
+  await warnOfInterruptions(context, plan, prior);
   return plan;
 }
 
