@@ -102,7 +102,9 @@ export class PoolRules {
     const { vacant } = this.seenOf(kernel);
     vacant.delete(workloadOf(launched.labels));
     for (const [name, { spec, ...kept }] of vacant) {
-      if (!this.single.has(name)) vacant.delete(name);
+      // One step may launch several tasks, and the kernel has them all before it sends the first.
+      if (!this.single.has(name) || live(kernel).some((one) => isOf(one, name)))
+        vacant.delete(name);
       else if (kept.node === node && nowMs < kept.untilMs && !covers(freeOn(kernel, node), spec))
         this.broken.push(`rule 11: ${launched.id} takes the room of ${name} on ${node}`);
     }
