@@ -215,6 +215,29 @@ describe.each(["api", "zip"])("the instances of '%s' above its min", (name) => {
     await reaches(name, 16, 10_000);
   });
 
+  it.each([1, 2])(
+    "give way at once to %i instances on nodes that were made smaller",
+    async (instances) => {
+      let cpus = 4;
+      cluster = await new PoolCluster("smaller", {
+        adjust: (options) => ({ ...options, resources: { ...options.resources, cpus } }),
+        // The invariants take a node that runs more than it has for a fault of the master.
+        unchecked: true,
+      }).start();
+      ({ world } = cluster);
+      await crowd(16);
+      cpus = 3;
+      for (const node of world.names) {
+        world.killAgent(node);
+        world.startAgent(node);
+        await world.advance(15_000);
+      }
+      expect(count(name)).toBe(16);
+      await world.put(firm("web", { cpus: 0.9, instances }));
+      await reaches("web", instances, 10_000);
+    },
+  );
+
   it("give way only after all that yields, and never to another service's extra instances", async () => {
     await fill();
     cluster.setLoad(name, 120);

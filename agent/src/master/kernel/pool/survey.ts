@@ -70,6 +70,11 @@ export class Survey {
     const { allocator, pool } = this.state;
     const { nodes } = allocator.outlook({ framework, role: framework }, this.returned(isFirm));
     const rooms = new Map(nodes.map(({ node, portions }) => [node, sumResources(portions)]));
+    const held = [...pool.holds].map(({ node }) => node);
+    for (const node of new Set([...this.takeable.keys(), ...held])) {
+      const room = rooms.get(node);
+      if (room) rooms.set(node, this.lessOverbooked(node, room));
+    }
     for (const { node, need, offerId } of pool.holds) {
       const room = rooms.get(node);
       if (room && offerId === undefined) rooms.set(node, subtractResources(room, need));
@@ -135,6 +140,18 @@ export class Survey {
       const room = rooms.get(hold.node);
       if (room) rooms.set(hold.node, subtractResources(room, hold.need));
     }
+  }
+
+  /** A node that was made smaller may run more than it has. Victims must make up for that first. */
+  private lessOverbooked(node: string, room: Resources): Resources {
+    const { state } = this;
+    const staying = state.tasksOn(node).filter((one) => isHeld(one) && !this.dying.includes(one));
+    const used = sumResources(staying.map(({ spec }) => taskResources(spec)));
+    const { cpus, memMiB } = subtractResources(
+      state.nodes.get(node)?.info?.resources ?? used,
+      used,
+    );
+    return { ...room, cpus: Math.min(room.cpus, cpus), memMiB: Math.min(room.memMiB, memMiB) };
   }
 
   private enter(
