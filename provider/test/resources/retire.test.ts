@@ -59,4 +59,12 @@ describe("a removed service that something leads to", () => {
     await terraform.apply(shop);
     expect([...cluster.services.keys()]).toEqual(stops ? ["shop"] : ["web", "shop"]);
   });
+
+  it("stays while preemption can make the room", async () => {
+    cluster.views = [{ phase: "unplaceable" }];
+    cluster.why = { refusals: [{ ...lacking(101), message: "no" }], failures: [] };
+    cluster.dryRun = { wanted: 1, placed: 1, summary: "", refusals: [] };
+    await terraform.apply({ ...service, name: "shop", timeouts: { create: "9s" } });
+    expect([...cluster.services.keys()]).toEqual(["web", "shop"]);
+  });
 });

@@ -81,7 +81,8 @@ export async function makeRoomFor(
   const { refusals } = await client.why(name);
   if (!refusals.some(({ rule }) => forLackOfRoom.includes(rule))) return false;
   // Unlike `why`, a dry run counts the room of tasks that can be preempted as free.
-  const retired = await retiredInTheWay(client, await client.dryRun(input));
+  const view = await client.dryRun(input);
+  const retired = view.placed < view.wanted ? await retiredInTheWay(client, view) : [];
   for (const { spec } of retired) {
     await client.deleteService(spec.name);
     diagnostics.warn(
