@@ -7,14 +7,14 @@ import { type RecordHost, type RecordKind, RecordReader } from "../kit/record-re
 export type StoredAccount = StoredOf<typeof accountFields>;
 export type StoredCertificate = StoredOf<typeof certificateFields>;
 
-export const accountRecords: RecordKind<StoredAccount> = {
+const accountRecords: RecordKind<StoredAccount> = {
   framework: "services",
   folder: "account/",
   read: (value) => readStored(accountFields, value),
   effect: "the cluster uses a new account at that authority",
 };
 
-export const certificateRecords: RecordKind<StoredCertificate> = {
+const certificateRecords: RecordKind<StoredCertificate> = {
   framework: "services",
   folder: "certificate/",
   read: (value) => readStored(certificateFields, value),
