@@ -5,6 +5,7 @@ import { noResources } from "../../src/model/sharing/resources";
 import type { NodeOptions } from "../../src/runtime/options";
 
 export const meshPort = 7442;
+export const nodeCpus = 4;
 export const nodeMemMiB = 1000;
 export const foundingKey = "f0".repeat(32);
 
@@ -42,7 +43,7 @@ export function nodeOptions(place: Place, left: () => void): NodeOptions {
     gossipKeys: [foundingKey],
     resources: {
       ...noResources,
-      cpus: 4,
+      cpus: nodeCpus,
       memMiB: nodeMemMiB,
       diskMiB: 10_000,
       ports: [{ begin: 31_000, end: 31_049 }],

@@ -5,6 +5,7 @@ import type { SeededRandom } from "../fakes/seeded-random";
 import { serviceSpec } from "../samples/specs";
 import { applyFault, mend, planFaults } from "./chaos-faults";
 import type { ChaosOutcome } from "./chaos-run";
+import { nodeCpus } from "./cluster-options";
 import { db, downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";
 import { PoolRules } from "./pool-rules";
 
@@ -224,12 +225,9 @@ class Run {
     await this.pass(downAfterMs);
     if (cluster.view(name).scale?.short === undefined || cluster.running("crunch").length > 3)
       throw new Error(`rule 10: ${name} has not filled the nodes`);
-    const home = cluster.storage.member("data").node;
-    const canMakeRoom =
-      home === undefined || cluster.running(name).some(({ node }) => node === home);
+    const isHomeFull = this.isFullOfDeclared(cluster.storage.member("data").node);
     await this.declare(1);
-    // Declared instances of others may fill the volume's node, and those do not give way.
-    if (!canMakeRoom) return;
+    if (isHomeFull) return;
     await this.checkDeclared("as a new service");
     for (const spec of declared) await world.put(this.updated(spec));
     await this.checkDeclared("after an update");
@@ -249,6 +247,15 @@ class Run {
     await this.checkDeclared("after the death of its node", 3 * declaredWithinMs);
     mend(world);
     await this.pass(10_000);
+  }
+
+  /** Whether instances that do not give way leave the node no room for the database. */
+  private isFullOfDeclared(node: string | undefined): boolean {
+    const { cluster } = this;
+    const firm = ["front", "bus", "shop", "crunch"]
+      .flatMap((name) => cluster.running(name))
+      .filter((one) => one.node === node);
+    return firm.reduce((sum, { spec }) => sum + spec.cpus, db.cpus) > nodeCpus;
   }
 
   private async checkDeclared(when: string, withinMs = declaredWithinMs): Promise<void> {

@@ -20,7 +20,7 @@ interface Amounts {
 /** Longer than any back-off. */
 const keptForMs = 100_000;
 
-/** What the checker has seen of one master. */
+/** The checker's memory of one master. */
 interface Seen {
   members: PoolMembers;
   /** The tasks that the master has known before their end. */
