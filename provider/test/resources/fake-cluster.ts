@@ -18,7 +18,7 @@ type Json = Readonly<Record<string, unknown>>;
 /** A cluster of one node that answers like the API. The test sets what it says about services. */
 export class FakeCluster {
   readonly services = new Map<string, Json>();
-  /** What leads to each service. */
+  /** By service: the users that lead to it. */
   readonly users = new Map<string, string[]>();
   readonly retired = new Set<string>();
   /** Settings of roles, as they were put. */
@@ -36,6 +36,8 @@ export class FakeCluster {
   /** Successive answers about a service after it was put. The last one repeats. */
   views: Json[] = [{ phase: "running" }];
   tasks: Json[][] = [[]];
+  /** By service: its tasks, in the place of `tasks`. */
+  readonly tasksOf = new Map<string, Json[]>();
   why: Json = { refusals: [], failures: [] };
   /** The answer to dry runs, and the dry runs. */
   dryRun: Json | undefined;
@@ -109,7 +111,8 @@ export class FakeCluster {
     const path = (asked.url ?? "").split("?")[0] ?? "";
     if (path === "/v1/tasks") {
       const [tasks = []] = this.tasks.length > 1 ? this.tasks.splice(0, 1) : this.tasks;
-      return [200, tasks];
+      const service = new URL(asked.url ?? "", "https://fake").searchParams.get("service");
+      return [200, this.tasksOf.get(service ?? "") ?? tasks];
     }
     const name = /^\/v1\/services\/([^/]+)/.exec(path)?.[1] ?? "";
     if (path.endsWith("/why")) return [200, { service: name, ...this.why }];

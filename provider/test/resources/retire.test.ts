@@ -60,6 +60,26 @@ describe("a removed service that something leads to", () => {
     expect([...cluster.services.keys()]).toEqual(stops ? ["shop"] : ["web", "shop"]);
   });
 
+  it("stays if the room of another retired service is enough, or if its own cannot help", async () => {
+    for (const [name, node, memory_mib] of [
+      ["far", "n2", 4096],
+      ["large", "n1", 4096],
+    ] as const) {
+      cluster.users.set(name, ["service 'front'"]);
+      cluster.tasksOf.set(name, [{ id: `${name}.1`, node, state: "TASK_RUNNING" }]);
+      await terraform.destroy(await terraform.apply({ ...service, name, memory_mib }));
+    }
+    const refusals = [{ ...lacking(4000), message: "no" }];
+    cluster.views = [{ phase: "unplaceable" }];
+    cluster.why = { refusals, failures: [] };
+    cluster.dryRun = { wanted: 1, placed: 0, summary: "no room", refusals };
+    const shop = { ...service, name: "shop", timeouts: { create: "9s" } };
+    const said = (await terraform.plan(shop)).diagnostics.map(({ summary }) => summary);
+    expect(said.join().match(/(?<=retired service ')\w+/g)).toEqual(["large", "web"]);
+    await terraform.apply(shop);
+    expect([...cluster.services.keys()]).toEqual(["web", "far", "shop"]);
+  });
+
   it("stays while preemption can make the room", async () => {
     cluster.views = [{ phase: "unplaceable" }];
     cluster.why = { refusals: [{ ...lacking(101), message: "no" }], failures: [] };

@@ -46,7 +46,10 @@ async function usersAfterRetiring(client: CoveyClient, name: string): Promise<re
   }
 }
 
-/** The retired services, if their end can give the service of this dry run a place. */
+/**
+ * The retired services whose end can give the service of this dry run a place. Those that are enough
+ * by themselves come first.
+ */
 export async function retiredInTheWay(
   client: CoveyClient,
   { service, refusals }: Pick<DryRunView, "service" | "refusals">,
@@ -54,24 +57,45 @@ export async function retiredInTheWay(
 ): Promise<ServiceView[]> {
   const all = await client.services(call);
   const retired = all.filter((one) => one.retired && one.spec.name !== service);
-  const tasks = await Promise.all(retired.map(({ spec }) => client.tasks(spec.name, call)));
-  const heldOn = (node: string, amount: "cpus" | "memMiB"): number =>
-    retired.reduce(
-      (sum, { spec }, index) =>
-        sum + spec[amount] * (tasks[index] ?? []).filter((task) => task.node === node).length,
-      0,
-    );
-  const isLifted = ({ node, rule, needed, free }: DryRunView["refusals"][number]): boolean =>
-    rule === "resources"
-      ? (["cpus", "memMiB"] as const).every(
-          (one) => (needed?.[one] ?? 0) <= (free?.[one] ?? 0) + heldOn(node, one) + rounding,
-        )
-      : forLackOfRoom.includes(rule);
   // A dry run has no refusals if a quota or kept room is in the way.
-  return refusals.length === 0 || refusals.some(isLifted) ? retired : [];
+  if (refusals.length === 0) return retired;
+  const holders = await Promise.all(
+    retired.map(async (view) => ({ view, tasks: await client.tasks(view.spec.name, call) })),
+  );
+  const enoughAlone = holders.filter((one) => refusals.some((refusal) => lifts([one], refusal)));
+  const enoughTogether = refusals
+    .filter((refusal) => lifts(holders, refusal))
+    .flatMap(({ node }) => holders.filter((one) => instancesOn(node, one) > 0));
+  return [...new Set([...enoughAlone, ...enoughTogether])].map(({ view }) => view);
 }
 
-/** Removes the retired services if this one waits for their room. Resolves to whether it did. */
+interface Holder {
+  readonly view: ServiceView;
+  readonly tasks: readonly { readonly node?: string | undefined }[];
+}
+
+function instancesOn(node: string, { tasks }: Holder): number {
+  return tasks.filter((task) => task.node === node).length;
+}
+
+function lifts(
+  holders: readonly Holder[],
+  { node, rule, needed, free }: DryRunView["refusals"][number],
+): boolean {
+  if (rule === "quota-limit") return true;
+  if (rule !== "resources")
+    return forLackOfRoom.includes(rule) && holders.some((one) => instancesOn(node, one) > 0);
+  const held = (amount: "cpus" | "memMiB"): number =>
+    holders.reduce((sum, one) => sum + one.view.spec[amount] * instancesOn(node, one), 0);
+  return (["cpus", "memMiB"] as const).every(
+    (one) => (needed?.[one] ?? 0) <= (free?.[one] ?? 0) + held(one) + rounding,
+  );
+}
+
+/**
+ * Removes one retired service if this one waits for its room, and resolves to whether it did. The
+ * others stay until the next call has shown that their room is needed too.
+ */
 export async function makeRoomFor(
   client: CoveyClient,
   input: ServiceInput,
@@ -82,13 +106,12 @@ export async function makeRoomFor(
   if (!refusals.some(({ rule }) => forLackOfRoom.includes(rule))) return false;
   // Unlike `why`, a dry run counts the room of tasks that can be preempted as free.
   const view = await client.dryRun(input);
-  const retired = view.placed < view.wanted ? await retiredInTheWay(client, view) : [];
-  for (const { spec } of retired) {
-    await client.deleteService(spec.name);
-    diagnostics.warn(
-      `Service '${spec.name}' was stopped before its users had changed over`,
-      `The program has removed it, and service '${name}' found no room beside it. Requests to it may have failed.`,
-    );
-  }
-  return retired.length > 0;
+  const [first] = view.placed < view.wanted ? await retiredInTheWay(client, view) : [];
+  if (!first) return false;
+  await client.deleteService(first.spec.name);
+  diagnostics.warn(
+    `Service '${first.spec.name}' was stopped before its users had changed over`,
+    `The program has removed it, and service '${name}' found no room beside it. Requests to it may have failed.`,
+  );
+  return true;
 }
