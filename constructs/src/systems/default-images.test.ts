@@ -1,4 +1,4 @@
-/** What the systems do on the day when all their defaults change. */
+/** The systems on the day when all their default images change. */
 import { TerraformStack, Testing } from "cdktf";
 import { declareSince030 } from "../../test/released/program-0.3.0";
 import { synthesized } from "../../test/synthesized";

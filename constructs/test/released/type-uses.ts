@@ -4,7 +4,7 @@ type Types = Readonly<Record<string, string>>;
 export type Uses = ReadonlyMap<string, string>;
 
 /**
- * What a program could do with a release's types, as far as their text has changed since. In that
+ * A program's possible uses of a release's types, as far as their text has changed since. In that
  * text, names stand for today's types, each of which has uses of its own.
  */
 export function usesOf(released: Types, today: Types): Uses {

@@ -104,7 +104,7 @@ describeWith("Docker", dockerProbe, "the files of an image", () => {
     return treeOf(Readable.from(tarOf([...layers.values()].at(-1) ?? "", 0)));
   }
 
-  /** What BuildKit takes from the folder without Covey. */
+  /** The files that BuildKit takes from the folder without Covey. */
   async function takenByDocker({ folder, dockerfile }: RandomFolder): Promise<Tree> {
     // A new name, because BuildKit would reuse files of the same size and date.
     const fresh = newFolder();

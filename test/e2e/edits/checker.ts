@@ -40,7 +40,7 @@ export interface Observation {
   readonly breakdowns: readonly string[];
   readonly failedRequests: readonly FailedRequest[];
   readonly missing: Missing;
-  /** What was answered after the deploy to the question for stage and code. */
+  /** The answers after the deploy to the question for stage and code. */
   readonly answers: readonly Answer[];
   /** The names of containers that ran before the edit, and not after it. */
   readonly stopped: readonly string[];

@@ -85,7 +85,7 @@ export class Site {
     return { before, after, plan, missing: { database, files }, ...seen };
   }
 
-  /** What the cluster says of itself, for the report of a fault. */
+  /** The cluster's own account of its state, for the report of a fault. */
   evidence(): Promise<string> {
     return this.#covey("services").catch(errorMessage);
   }

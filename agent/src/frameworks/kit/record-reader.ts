@@ -22,7 +22,7 @@ export interface RecordKind<T> {
   read(value: unknown): T;
   /** Completes "the record cannot be read, so ...". Absent: the framework reports the record itself. */
   readonly effect?: string;
-  /** What the problem is about. Absent: the folder in the store. */
+  /** The subject of the problem. Absent: the folder in the store. */
   subject?(name: string): Pick<StandingProblem, "kind" | "name">;
 }
 

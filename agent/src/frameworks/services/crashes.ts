@@ -4,7 +4,7 @@ import type { Instance } from "./instance";
 
 /** The count begins anew after this time without a crash. */
 const quietMs = 600_000;
-/** So many relapses are a standing problem. */
+/** The number of relapses that makes a standing problem. */
 const relapsesLeast = 3;
 /** Some workers exit on purpose after a while, to be started afresh. */
 const plannedExitAfterMs = 60_000;

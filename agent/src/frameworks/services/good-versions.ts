@@ -163,7 +163,7 @@ export class GoodVersions {
         readTexts(this.host, "promoted/"),
         readTexts(this.host, "abandoned/"),
       ]);
-      // What this term knows already may be newer than what was read.
+      // This term may know a newer version than the one that was read.
       for (const [name, stored] of good.found)
         if (!this.good.has(name)) this.good.set(name, { version: stored.version, stored });
       for (const [name, one] of back.found) if (!this.back.has(name)) this.back.set(name, one);

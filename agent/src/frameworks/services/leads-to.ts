@@ -1,4 +1,4 @@
-/** What a service, a job or a task has that can name a service. */
+/** The fields of a service, a job or a task that can name a service. */
 export interface Leading {
   readonly links?: Readonly<Record<string, string>> | undefined;
 }

@@ -17,7 +17,7 @@ function percentOf(used: number, free: number): number {
   return Math.ceil((100 * used) / Math.max(1, used + free));
 }
 
-/** What the list of problems and `covey doctor` say about a node's `fullDiskPercent`. */
+/** The verdict of the list of problems and of `covey doctor` on a node's `fullDiskPercent`. */
 export function fullDiskVerdict(percent: number): {
   readonly severity: "warning" | "error";
   readonly message: string;

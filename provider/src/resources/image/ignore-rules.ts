@@ -110,7 +110,7 @@ function goExpressionOf(pattern: string): string {
   });
 }
 
-/** What Go's regular expressions have, and JavaScript spells in another way. */
+/** Parts of Go's regular expressions that JavaScript spells in another way. */
 const spellings: Readonly<Record<string, string>> = {
   ".": "[^\\n]",
   "]": "\\]",

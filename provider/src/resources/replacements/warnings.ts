@@ -1,4 +1,4 @@
-/** What a new name costs, where the new thing cannot run beside the old one. */
+/** Warnings about a new name, where the new thing cannot run beside the old one. */
 import { isDeepStrictEqual } from "node:util";
 import { endsAtOnce } from "@covey/agent/contract";
 import { type DeferrableContext, isUnknown } from "../../plugin";

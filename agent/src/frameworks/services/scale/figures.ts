@@ -32,7 +32,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** What one server of a load balancer is doing. */
+/** The open requests of one server of a load balancer. */
 export interface OpenRequests {
   /** `ADDRESS:PORT` */
   readonly server: string;

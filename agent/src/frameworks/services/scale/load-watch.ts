@@ -20,7 +20,7 @@ const streamsWithinMs = 1000;
 /** The processor use of this many instances stands for that of all. */
 const sampleSize = 16;
 
-/** What is known about single instances. */
+/** The state of single instances. */
 export interface Marks {
   readonly isIdle: (one: Instance) => boolean;
   readonly hasStreams: (one: Instance) => boolean;

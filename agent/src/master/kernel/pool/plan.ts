@@ -32,7 +32,7 @@ export function plan(
 function holdAll(state: KernelState, survey: Survey, wants: readonly Want[]): boolean {
   const lacking = new Map(wants.map((want) => [want, want.count - holdsFor(state, want).length]));
   const tooLarge = new Set<string>();
-  // What is too large for others may fit into a workload's own kept room.
+  // A task that is too large elsewhere may fit into a workload's own kept room.
   const keepers = new Set([...state.pool.kept.values()].flat().map(tenantKey));
   const keepsRoom = (want: Want): boolean => keepers.has(tenantKey(want));
   const open = wants.filter((want) => (lacking.get(want) ?? 0) > 0);

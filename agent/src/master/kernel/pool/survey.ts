@@ -83,7 +83,7 @@ export class Survey {
     return rooms;
   }
 
-  /** What is left of a node's room in `roomsFor` beside the room that is kept for others. */
+  /** A node's room in `roomsFor`, less the room that is kept for others. */
   besideKept(node: string, room: Resources, claimant: Claimant): Resources {
     const counted = this.kept
       .get(node)
