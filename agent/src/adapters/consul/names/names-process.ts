@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
-import { closeSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
+import { replaceFileSync } from "../../../files/index";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { findProcess, isRunning, readText, terminate } from "../process/os-process";
@@ -101,7 +102,7 @@ export class NamesProcess {
   }
 
   private async launchAndWait(flags: readonly string[] = []): Promise<void> {
-    writeFileSync(this.files.names, this.settings, { mode: 0o600 });
+    replaceFileSync(this.files.names, this.settings);
     const launched = this.launch(flags);
     for (let waitedMs = 0; waitedMs < startDeadlineMs; waitedMs += pollMs) {
       if (!launched || !isRunning(launched)) break;

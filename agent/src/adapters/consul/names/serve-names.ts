@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { replaceFileSync } from "../../../files/index";
 import type { OsProcess } from "../process/os-process";
 import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";
 import { processFiles } from "../process/process-config";
@@ -49,7 +50,7 @@ export async function serveNames(
     replacesConsul ? findByConfig(files.config) : runningNames(files.namesPid),
   );
   const pid: NamesPid = { pid: process.pid, startTicks: 0, ...findProcess(process.pid), digest };
-  writeFileSync(files.namesPid, JSON.stringify(pid), { mode: 0o600 });
+  replaceFileSync(files.namesPid, JSON.stringify(pid));
   // This process makes so little garbage that V8 would keep the text of all of `covey.js`.
   globalThis.gc?.();
   while (existsSync(files.pid) && !isConsuls(settings.at, files.config))
