@@ -66,10 +66,14 @@ describe("values that this version cannot read", () => {
       ]);
       expect(world.services().why("web").summary).toMatch(/cannot read .*Upgrade the agents/);
       expect(Object.keys(world.store.state.unread ?? {})).toHaveLength(7);
+      const problems = () => world.masterControl().storeProblems();
+      expect(problems()).toMatchObject([{ kind: "store", cause: "unreadable" }]);
+      expect(problems()[0]?.message.match(/'(nodes|services)\/\w+' \(/g)).toHaveLength(5);
 
       world.store.state = { ...readable, term: world.store.state.term };
       await restartAll(world);
       await convergedWithin(world, 40_000);
+      expect(problems()).toEqual([]);
       expect(stepsSince(world, sinceMs)).toEqual([]);
       expect(tasksOf(world, ...world.names)).toEqual(before);
     });

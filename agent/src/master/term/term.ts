@@ -14,7 +14,7 @@ import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
 import type { Random } from "../../ports/random";
 import type { Store } from "../../ports/store";
-import { desiredEvent, goneOf } from "./unread-values";
+import { desiredEvent, goneOf, unreadProblems } from "./unread-values";
 import { DesiredWriter } from "./desired-writer";
 import type { KernelEffect, KernelEvent } from "../kernel/events";
 import { hostOf, OpenNodes } from "./framework-host";
@@ -182,7 +182,11 @@ export class Term {
   }
 
   storeProblems(): StandingProblem[] {
-    const all = [...this.audit.problems(), ...this.reporters.flatMap((report) => report())];
+    const all = [
+      ...this.audit.problems(),
+      ...unreadProblems(this.writer.desired),
+      ...this.reporters.flatMap((report) => report()),
+    ];
     // Two kinds of record may be about the same thing.
     return [...new Map(all.map((one) => [problemKey(one), one])).values()];
   }

@@ -1,4 +1,4 @@
-import { newestPart, olderAgents, version } from "../../contract/index";
+import { newestPart, olderAgents, type StandingProblem, version } from "../../contract/index";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { KnownFramework } from "../../model/sharing/framework";
 import { agentsOf, type Member } from "../../model/mesh/member";
@@ -38,6 +38,29 @@ export function refuseAdding({ unread }: DesiredState, place: string): void {
       "conflict",
       `version ${version} of the master's agent cannot read what is stored as '${place}' (${found.why}) and leaves it unchanged: upgrade that agent, or make a newer one the master (covey master transfer NODE)`,
     );
+}
+
+const mostNamed = 5;
+
+/** The frameworks report their own services and items. */
+export function unreadProblems({ unread = {} }: DesiredState): StandingProblem[] {
+  const own = Object.entries(unread).filter(
+    ([place]) => ![places.service(""), places.item("")].some((one) => place.startsWith(one)),
+  );
+  const [first] = own[0] ?? [];
+  if (first === undefined) return [];
+  const named = own.slice(0, mostNamed).map(([place, { why }]) => `'${place}' (${why})`);
+  const more = own.length > mostNamed ? ` and ${own.length - mostNamed} more` : "";
+  return [
+    {
+      kind: "store",
+      name: "values",
+      cause: "unreadable",
+      severity: "warning",
+      message: `the master cannot read the stored ${named.join(", ")}${more}, so it uses the last readable version or a substitute. If a newer Covey wrote it, upgrade the agents. Otherwise repair the key 'covey/CLUSTER/${first}' in Consul`,
+      brief: `the stored '${first}' cannot be read`,
+    },
+  ];
 }
 
 /**

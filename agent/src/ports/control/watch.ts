@@ -64,7 +64,7 @@ export interface WatchControl {
   activity(): readonly ActivityView[];
   /** Searches the audit log. Throws like `activity`. */
   audit(query: AuditQuery): Promise<AuditView>;
-  /** The problems of the audit log, and of records that the frameworks cannot read. */
+  /** The problems of the audit log, and of stored values and records that cannot be read. */
   storeProblems(): StandingProblem[];
   /** Resolves when the report is in the store. Throws `store-unavailable` or `deposed`. */
   record(report: AuditReport): Promise<void>;
