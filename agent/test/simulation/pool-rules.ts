@@ -11,6 +11,7 @@ import type { ServiceSpec } from "../../src/model/service";
 import { compareTiers, takenBackGraceMs } from "../../src/model/sharing/room-want";
 import { isTerminal, type TaskSpec, type TaskStatus } from "../../src/model/task/task";
 import { workloadOf } from "../../src/model/task/task-labels";
+import type { Deed } from "../../src/ports/control/watch";
 
 interface Amounts {
   readonly cpus: number;
@@ -71,8 +72,10 @@ export class PoolRules {
   }
 
   private look(kernel: Kernel, nowMs: number, effects: readonly KernelEffect[]): void {
+    const deeds = effects.flatMap((effect) => (effect.kind === "deed" ? effect.deed : []));
     for (const effect of effects) {
-      if (effect.kind === "deed") this.checkVictim(kernel, effect.deed.name, effect.deed.text);
+      if (effect.kind === "deed")
+        this.checkVictim(kernel, effect.deed, deeds.slice(deeds.indexOf(effect.deed) + 1));
       if (effect.kind === "to-framework" && effect.event.kind === "update")
         this.noteStatus(kernel, effect.event, nowMs);
       if (effect.kind === "to-agent" && effect.message.kind === "launch") {
@@ -121,7 +124,8 @@ export class PoolRules {
       this.broken.push(`rule 10: ${spec.id} gives way to ${taker}, which is not declared`);
   }
 
-  private checkVictim(kernel: Kernel, id: string, text: string): void {
+  /** `following`: the victims that the same step chose after this one. */
+  private checkVictim(kernel: Kernel, { name: id, text }: Deed, following: readonly Deed[]): void {
     const victim = kernel.task(id) as KernelTask;
     const workload = workloadOf(victim.spec.labels);
     const left = live(kernel).filter(
@@ -129,7 +133,7 @@ export class PoolRules {
     );
     if (left.length < (this.floors.get(workload) ?? Infinity))
       this.broken.push(`rule 2: ${text}, and ${left.length} are left`);
-    const [, taker = ""] = /taken back for '(.*)'$/.exec(text) ?? [];
+    const taker = takerIn(text);
     const isHeld = kernel.holds().some((one) => one.node === victim.node && one.workload === taker);
     const excluded = this.services
       .find(({ name }) => name === taker)
@@ -139,10 +143,19 @@ export class PoolRules {
     const kept = [...this.seenOf(kernel).members.values()]
       .flatMap((member) => member.keptRooms?.() ?? [])
       .filter((one) => one.node === victim.node && one.workload !== taker);
-    const slack = less(
-      slackOn(kernel, victim.node, true, holdsUpTo(kernel, victim.node, taker)),
-      kept.map(({ amounts }) => amounts),
-    );
+    const holds = holdsUpTo(kernel, victim.node, taker);
+    // The holds of later tiers do not count, so the room that their victims free does not either.
+    const ofLaterTiers = following
+      .filter(
+        (one) =>
+          !holds.some((hold) => hold.node === victim.node && hold.workload === takerIn(one.text)),
+      )
+      .flatMap(({ name }) => kernel.task(name) ?? [])
+      .filter(({ node }) => node === victim.node);
+    const slack = less(slackOn(kernel, victim.node, true, holds), [
+      ...kept.map(({ amounts }) => amounts),
+      ...ofLaterTiers.map(({ spec }) => spec),
+    ]);
     if (covers(slack, victim.spec)) this.broken.push(`rule 3: ${text}, but could have been spared`);
     this.checkExtra(kernel, victim, taker);
   }
@@ -153,6 +166,10 @@ export class PoolRules {
     if (!covers(slackOn(kernel, node, false), none))
       this.broken.push(`rule 4: ${id} is launched in held room on ${node}`);
   }
+}
+
+function takerIn(text: string): string {
+  return /taken back for '(.*)'$/.exec(text)?.[1] ?? "";
 }
 
 function live(kernel: Kernel): KernelTask[] {
