@@ -47,11 +47,16 @@ const echo = place.service({
   command: ["busybox", "nc", "-ll", "-p", "80", "-e", "busybox", "head", "-n", "1"],
 });
 
-function write(rules: readonly Record<string, unknown>[], sticky = false, more = {}): void {
+function write(
+  rules: readonly Record<string, unknown>[],
+  sticky = false,
+  more = {},
+  ofApi = {},
+): void {
   project.write({
     covey_cluster: { c: place.cluster() },
     covey_node: { n1: place.node({ resources: { cpus: 4, memory_mib: 2048 } }) },
-    covey_service: { web: service("web", 3), api: service("api", 1), echo },
+    covey_service: { web: service("web", 3), api: { ...service("api", 1), ...ofApi }, echo },
     covey_load_balancer: {
       front: {
         name: "front",
@@ -168,6 +173,22 @@ describe("a load balancer described in Terraform", () => {
     expect(traffic.failures).toEqual([]);
     // One server was killed, and each client has one request at a time.
     expect(traffic.cutOff).toBeLessThanOrEqual(traffic.clientCount);
+  }, 120_000);
+
+  it("loses no request when a service's only instance is replaced on its node", async () => {
+    const api = { ...front, path: "/api/" };
+    write([{ path_prefix: "/api", service: "api" }], false, {}, { env: { ROUND: "2" } });
+    const before = (await ask({ host: address, port: 8081 })).text;
+    const traffic = new Traffic(api);
+    await traffic.flows(100);
+    expectDone(await project.apply());
+    await waitFor({ what: "the old instance to end", deadlineMs: 30_000 }, async () =>
+      (await containersOf("api")).length === 1 ? true : undefined,
+    );
+    await traffic.flows(100);
+    await traffic.stop();
+    expect((await ask(api)).text).not.toBe(before);
+    expect(traffic.failures).toEqual([]);
   }, 120_000);
 
   it("comes back on the same port when it is killed itself", async () => {

@@ -109,6 +109,23 @@ export function isSentRequests(task: Task, onNode: Iterable<Task>): boolean {
   );
 }
 
+/** Two of a load balancer's rounds of DNS. */
+const overlapMs = 1000;
+
+/**
+ * The time until which a task must stay in DNS beside its successor on this node. If one answer swaps
+ * two instances at one address, HAProxy drops the old one a round before it uses the new one.
+ */
+export function overlapsUntilMs(task: Task, onNode: readonly Task[]): number {
+  if (!isSentRequests(task, onNode)) return -Infinity;
+  const { spec, inDnsSinceMs: ownMs = Infinity } = task;
+  const newer = onNode
+    .filter((other) => other.spec.catalogName === spec.catalogName && other.ending === undefined)
+    .map(({ inDnsSinceMs = -Infinity }) => inDnsSinceMs)
+    .filter((sinceMs) => sinceMs > ownMs);
+  return newer.length > 0 ? Math.min(...newer) + overlapMs : -Infinity;
+}
+
 function isServing({ spec, healthy }: Task): boolean {
   return healthy ?? (spec.health === undefined && spec.readiness === undefined);
 }

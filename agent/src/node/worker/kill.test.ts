@@ -49,6 +49,22 @@ describe("kill", () => {
       return bench;
     }
 
+    it.each([
+      ["a successor without a check", {}, 700],
+      ["a successor with a check", { health: benchHealth }, 700],
+      ["another service", { catalogName: "other" }, 0],
+    ])("shares DNS for a second with a successor on its node: %s", async (_, next, staysMs) => {
+      const bench = await running("t1");
+      bench.launch(benchTask("t2", { ports: [portOf(1)], ...next }));
+      await bench.clock.advanceSettled(300);
+      expect(bench.catalog.journal).toContain("passing covey-task-t2");
+      bench.kill("t1");
+      await bench.clock.advanceSettled(Math.max(0, staysMs - 20));
+      expect(bench.catalog.entry("covey-task-t1") !== undefined).toBe(staysMs > 0);
+      await bench.clock.advanceSettled(40);
+      expect(bench.catalog.entry("covey-task-t1")).toBeUndefined();
+    });
+
     it("leaves it time to answer those who have found it already", async () => {
       const bench = await killed({});
       expect(bench.catalog.entry("covey-task-t1")).toBeUndefined();

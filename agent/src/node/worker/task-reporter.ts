@@ -103,6 +103,7 @@ export class TaskReporter {
     const checked = spec.health !== undefined || spec.readiness !== undefined;
     for (const entry of catalogEntriesOf(spec, this.options.place))
       this.deps.catalog.want(entry, checked ? undefined : { passing: true, note: "running" });
+    if (!checked) task.inDnsSinceMs = this.deps.clock.nowMs();
     this.watchAll(task);
     this.watchNames(task);
   }
@@ -182,6 +183,7 @@ export class TaskReporter {
     const note = name === "readiness" && !passing ? `not ready: ${said}` : said;
     for (const id of catalogIdsOf(task.spec)) this.deps.catalog.setHealth(id, healthy, note);
     task.healthy = healthy;
+    if (healthy) task.inDnsSinceMs = this.deps.clock.nowMs();
     const report: TaskReport = {
       state: "TASK_RUNNING",
       reason: undefined,

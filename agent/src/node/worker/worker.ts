@@ -15,7 +15,7 @@ import type { Prober } from "../../ports/prober";
 import type { Random } from "../../ports/random";
 import type { TaskVolumes } from "../../ports/volumes";
 import { decideStrays } from "../reconcile/decide";
-import { isStrayEntry } from "./catalog-entry";
+import { isStrayEntry, overlapsUntilMs } from "./catalog-entry";
 import { CatalogSync } from "./catalog-sync";
 import { EngineWatch } from "./engine-watch";
 import { withinMs } from "../../ports/clock";
@@ -266,8 +266,14 @@ export class Worker {
       this.deps.log.warn("ignored a kill: the task is not on this node", { task: taskId });
       return;
     }
-    task.end(killedFor(reason), graceMs);
-    this.loop.kick(task);
+    const { clock } = this.deps;
+    const end = (): void => {
+      task.end(killedFor(reason), graceMs);
+      if (this.tasks.has(taskId)) this.loop.kick(task);
+    };
+    const waitMs = overlapsUntilMs(task, [...this.tasks.values()]) - clock.nowMs();
+    if (waitMs > 0) clock.after(waitMs, end);
+    else end();
   }
 
   private acknowledge(taskId: string, uuid: string): void {
