@@ -5,8 +5,10 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { defaultImageTable } from "../constructs/src/systems/default-images";
 import { provider } from "../provider/src/main";
 import { constructsPages } from "./docs/constructs-pages";
+import { defaultImagesPage } from "./docs/default-images-page";
 import { registryPages } from "./docs/pages";
 import { repository } from "./paths";
 import { runScript } from "./script";
@@ -23,6 +25,7 @@ async function staleFiles(): Promise<ReadonlyMap<string, string | undefined>> {
   const pages = new Map([
     ...registryPages(provider.definition, join(repository, "examples")),
     ...constructsPages(join(repository, "constructs/src")),
+    ["reference/default-images.md", defaultImagesPage(Object.values(defaultImageTable))],
   ]);
   const stale = new Map<string, string | undefined>();
   for (const [path, markdown] of pages) {

@@ -5,8 +5,11 @@
 import { statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
+import { defaultImageTable } from "../constructs/src/systems/default-images";
 import { build } from "./build";
+import { attempt } from "./command";
 import { providerVersion, repository } from "./paths";
+import { checkImageReviews } from "./release/image-reviews";
 import { allPlatforms } from "./release/platform";
 import { packForNpm } from "./release/npm-package";
 import { release } from "./release/release";
@@ -21,6 +24,7 @@ async function main(): Promise<void> {
   const { version } = values;
   if (!semanticVersion.test(version))
     throw new Error(`--version '${version}' is no version such as 1.2.3 or 1.2.3-rc1, without a v`);
+  checkImageReviews(Object.values(defaultImageTable), await dayOfCommit());
   const fingerprint = process.env["GPG_FINGERPRINT"];
   await build({ force: true });
   const directory = join(repository, "dist/release");
@@ -35,6 +39,12 @@ async function main(): Promise<void> {
     const megabytes = (statSync(file).size / 1e6).toFixed(2);
     console.log(`${megabytes.padStart(7)} MB  ${relative(repository, file)}`);
   }
+}
+
+/** Today, if the sources came without their history. */
+async function dayOfCommit(): Promise<string> {
+  const { stdout } = await attempt("git", ["log", "-1", "--format=%cs"], { cwd: repository });
+  return stdout.trim() || new Date().toISOString().slice(0, 10);
 }
 
 runScript("release", main);

@@ -1,22 +1,141 @@
+/**
+ * Every image that Covey runs unless the program names another. `npm run generate` makes
+ * docs/reference/default-images.md from this table, and a test compares each other mention with it.
+ */
 import type { Image, ServiceProps } from "../kit";
+
+interface Published {
+  readonly image: string;
+  /** The processors for which its makers publish it, among the two that Covey has Node.js for. */
+  readonly platforms: readonly string[];
+}
+
+interface FormerDefault extends Published {
+  /** The steps and effects of a move to today's default, as whole sentences. */
+  readonly upgrade: string;
+}
+
+export interface DefaultImage extends Published {
+  readonly usedBy: string;
+  /** The version in the image that `npm run images` builds for the tests. */
+  readonly tested: string;
+  /**
+   * The day of the last search for security notices, the end of support and newer tags.
+   * `npm run release` refuses an old one.
+   */
+  readonly reviewed: string;
+  /** Existing data keeps these. When you change the default of a system with data, add the old one. */
+  readonly former?: readonly FormerDefault[];
+}
+
+const both = ["linux/amd64", "linux/arm64"];
+
+const table = {
+  ceph: {
+    usedBy: "Ceph",
+    image: "quay.io/ceph/ceph:v19.2.3",
+    platforms: both,
+    tested: "Ceph 18.2",
+    reviewed: "2026-12-31",
+  },
+  nodejs: {
+    usedBy: "Ceph's coordinator",
+    image: "node:24-slim",
+    platforms: both,
+    tested: "Node.js 24",
+    reviewed: "2026-12-31",
+  },
+  hadoop: {
+    usedBy: "HDFS and YARN",
+    image: "apache/hadoop:3.4.2",
+    platforms: ["linux/amd64"],
+    tested: "Hadoop 3.4.2 on Java 17",
+    reviewed: "2026-12-31",
+  },
+  postgres: {
+    usedBy: "PostgreSQL",
+    image: "ghcr.io/zalando/spilo-18:4.1-p2",
+    platforms: both,
+    tested: "PostgreSQL 18 with Patroni 4.1.5",
+    reviewed: "2026-12-31",
+    former: [
+      {
+        image: "ghcr.io/zalando/spilo-16:3.3-p3",
+        platforms: both,
+        upgrade:
+          "The data stays on PostgreSQL 16, which the new image also has. For PostgreSQL 18, dump the database into a new one.",
+      },
+    ],
+  },
+  rabbitmq: {
+    usedBy: "RabbitMQ",
+    image: "rabbitmq:4.3.5-management",
+    platforms: both,
+    tested: "RabbitMQ 4.2",
+    reviewed: "2026-12-31",
+    former: [
+      {
+        image: "rabbitmq:4.2.9-management",
+        platforms: both,
+        upgrade:
+          "Run 'covey exec TASK rabbitmqctl enable_feature_flag all' before and after the change.",
+      },
+    ],
+  },
+  spark: {
+    usedBy: "Spark",
+    image: "spark:4.1.2-scala2.13-java17-python3-ubuntu",
+    platforms: both,
+    tested: "Spark 4.1.2 on Java 17",
+    reviewed: "2026-12-31",
+  },
+  storm: {
+    usedBy: "Storm",
+    image: "storm:2.8.9",
+    platforms: both,
+    tested: "Storm 2.8.3 on Java 17",
+    reviewed: "2026-12-31",
+  },
+  zookeeper: {
+    usedBy: "ZooKeeper",
+    image: "zookeeper:3.9.5-jre-17",
+    platforms: both,
+    tested: "ZooKeeper 3.8.0 on Java 17",
+    reviewed: "2026-12-31",
+  },
+  // Programs in HCL get the next two defaults too, so the provider's schemas repeat them.
+  haproxy: {
+    usedBy: "load balancers",
+    image: "haproxy:3.0",
+    platforms: both,
+    tested: "HAProxy 3.0",
+    reviewed: "2026-12-31",
+  },
+  restic: {
+    usedBy: "backups",
+    image: "restic/restic:0.18.1",
+    platforms: both,
+    tested: "restic 0.18.1",
+    reviewed: "2026-12-31",
+  },
+} satisfies Record<string, DefaultImage>;
+
+export type DefaultImageName = keyof typeof table;
+
+export const defaultImageTable: Readonly<Record<DefaultImageName, DefaultImage>> = table;
 
 export type ChosenImage = Pick<ServiceProps, "image" | "formerImages">;
 
-/**
- * The default image of each system with data. When you change one, add the old one to `formerImages`:
- * existing systems then keep it.
- */
-export const defaultImages = {
-  ceph: { image: "quay.io/ceph/ceph:v19.2.3" },
-  hadoop: { image: "apache/hadoop:3.4.2" },
-  postgres: {
-    image: "ghcr.io/zalando/spilo-18:4.1-p2",
-    formerImages: ["ghcr.io/zalando/spilo-16:3.3-p3"],
-  },
-  rabbitmq: { image: "rabbitmq:4.3.5-management", formerImages: ["rabbitmq:4.2.9-management"] },
-  storm: { image: "storm:2.8.9" },
-  zookeeper: { image: "zookeeper:3.9.5-jre-17" },
-} as const satisfies Record<string, ChosenImage>;
+type DefaultProps = ChosenImage & { readonly image: string };
+
+/** Each row as props of a service. */
+export const defaultImages = Object.fromEntries(
+  Object.entries(defaultImageTable).map(([name, row]) => [name, propsOf(row)]),
+) as Readonly<Record<DefaultImageName, DefaultProps>>;
+
+function propsOf({ image, former }: DefaultImage): DefaultProps {
+  return { image, ...(former && { formerImages: former.map((one) => one.image) }) };
+}
 
 /** The user's image applies at once, so it comes without `formerImages`. */
 export function chosenImage(own: string | Image | undefined, defaults: ChosenImage): ChosenImage {
