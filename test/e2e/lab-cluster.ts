@@ -18,6 +18,8 @@ export interface LabClusterOptions {
   readonly voters?: number;
   /** @default none */
   readonly secretsVersion?: number;
+  /** The processors that each node offers. @default 4 */
+  readonly cpus?: number;
   /** The memory that each node offers. @default 2 GiB */
   readonly memory?: Size;
   /** The disk of each host, of which its node offers about half. @default 8192 */
@@ -92,7 +94,7 @@ export class LabCluster {
       prepare: this.options.prepare === true,
     });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
-    const resources = { cpus: 4, memory };
+    const resources = { cpus: this.options.cpus ?? 4, memory };
     for (const { name, address, hostKey } of hosts.filter((one) => !without.includes(one.name)))
       cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), {
         resources,
