@@ -72,6 +72,8 @@ export interface VolumeView {
   readonly members: readonly VolumeMemberView[];
   /** The standing problems of its shared storage. */
   readonly storageProblems?: readonly Report[];
+  /** The storage that it needs, if the cluster has no service of that name. */
+  readonly missingStorage?: string | undefined;
   /** When the last backup was read back, calendar time. */
   readonly lastBackupMs: number | undefined;
   /** undefined: no backup has failed since then. */

@@ -16,6 +16,7 @@ import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { eitherOwner } from "./kit/job-owner";
 import { factsOf } from "./kit/node-facts";
 import { ServicesFramework, servicesFramework } from "./services/services";
+import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
 
 export const builtInFrameworks: readonly BuiltInFramework[] = [
@@ -68,9 +69,10 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       facts,
       step: (step, at) => jobs.step(step, at),
       jobs: () => jobs.definitions(),
+      refuseRemoval: (service) => refuseRemoval(volumes.registry, service),
     });
     const jobs: JobsFramework = new JobsFramework(hostOf(jobsFramework.name), () => owner, facts);
-    const volumes = new VolumesFramework(hostOf(volumesFramework.name), {
+    const volumes: VolumesFramework = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
       catalog: adapters.catalog,
       reportsOf: (name) => services.reportsOf(name),

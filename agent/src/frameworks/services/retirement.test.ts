@@ -1,7 +1,7 @@
 import { DeployBench } from "../../../test/benches/deploy-bench";
 import { serviceSpec } from "../../../test/samples/specs";
 import type { ServiceSpec } from "../../model/service";
-import { leadsTo } from "./leads-to";
+import { leadsTo } from "../../model/leads-to";
 import { serviceProblems } from "./problems";
 
 let bench: DeployBench;

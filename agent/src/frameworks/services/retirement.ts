@@ -1,10 +1,10 @@
 import type { ServiceView } from "../../contract/index";
+import { type Leading, leadsTo } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import { afterInTerm } from "../kit/term-timer";
 import type { GoodVersions } from "./good-versions";
-import { type Leading, leadsTo } from "./leads-to";
 import type { SpecWriter } from "./spec-writer";
 import { specVersion } from "./version";
 

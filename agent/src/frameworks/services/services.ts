@@ -71,6 +71,8 @@ interface ServicesWorld {
     view(spec: ServiceSpec): CertificateView | undefined;
   };
   readonly jobs?: RetirementParts["jobs"];
+  /** Throws ControlError if the data of volumes needs the service. */
+  readonly refuseRemoval?: (service: string) => void;
   /** Begins the step unless it has begun, and tells how it is. */
   readonly step?: (step: Step, at: Instant) => StepState;
 }
@@ -214,7 +216,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       renewCertificate: (name) => this.renew(name),
       serviceHistory: (name) => this.versionsOf(name),
       deleteService: (name) => this.remove(name),
-      retireService: async (name) => ({ users: await this.retirement.retire(name) }),
+      retireService: (name) => this.retire(name),
       why: (name) => this.why(name),
       rollouts: () => this.rollouts(),
       abandonRollout: async (name) => this.versions.abandon(await this.stored(name, "cancelled")),
@@ -449,10 +451,17 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return stored;
   }
 
+  private async retire(name: string): Promise<{ readonly users: readonly string[] }> {
+    await this.host.settled();
+    if (this.host.desired().services[name]) this.world.refuseRemoval?.(name);
+    return { users: await this.retirement.retire(name) };
+  }
+
   private async remove(name: string): Promise<void> {
     await this.host.settled();
     const desired = this.host.desired();
     if (!desired.services[name] && !isUnread(desired, name)) throw unknownService(name);
+    this.world.refuseRemoval?.(name);
     if (desired.services[name]?.consulToken)
       await this.world.catalog?.revokeKeys(name).catch((error: unknown) => {
         throw new ControlError("store-unavailable", errorMessage(error));

@@ -13,6 +13,7 @@ export function volumeProblems(volume: VolumeView): StandingProblem[] {
       return members.length > 1 ? { ...problem, member: one.member } : problem;
     }),
   );
+  found.push(...storageGone(volume));
   if (backupError !== undefined)
     found.push({
       cause: "backup-fails",
@@ -21,6 +22,12 @@ export function volumeProblems(volume: VolumeView): StandingProblem[] {
     });
   else if (volume.isBackupOld) found.push(oldBackup(volume));
   return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem }));
+}
+
+function storageGone({ missingStorage: storage }: VolumeView): Found[] {
+  if (storage === undefined) return [];
+  const message = `its storage '${storage}' is gone, so its tasks cannot read or write: put the storage back into the program, under that name or with 'renamedFrom'`;
+  return [{ cause: "storage-gone", severity: "error", message }];
 }
 
 function oldBackup({ spec, lastBackupMs }: VolumeView): Found {

@@ -11,6 +11,7 @@ import {
   type Volume,
 } from "../../model/volume/record";
 import { explainFull } from "../../model/volume/shortage";
+import { storageLabels } from "../../model/volume/storage";
 import { jobsOf, volumeFields } from "../../model/volume/volume";
 import { isBackupOld } from "./backup-age";
 import { findJob } from "./declaration";
@@ -18,6 +19,7 @@ import { liveMounts } from "./mounts";
 import type { Memory } from "./pass";
 import type { Registry } from "./registry";
 import { outgoingTasks } from "./restore";
+import { missingStorageOf } from "./storages";
 
 interface Seen {
   readonly registry: Registry;
@@ -44,21 +46,19 @@ export function viewVolume(
       viewMember({ registry, volume, number, member, memory: memories[number] }),
     ),
     ...storageProblemsOf(registry, volume),
+    missingStorage: missingStorageOf(registry, volume),
     lastBackupMs: lastSuccessMs,
     ...(job && isBackupOld(volume, job, registry.host.clock.wallMs()) && { isBackupOld: true }),
     backupError: failures > 0 ? lastEnded?.message : undefined,
   };
 }
 
-/** A storage's service names in this label the service whose checks report the storage's health. */
-const healthLabel = "storage.health";
-
 function storageProblemsOf(
   { host, world }: Registry,
   { storage, states }: Volume,
 ): Pick<VolumeView, "storageProblems"> {
   const service = host.desired().services[states[0]?.copy?.storage ?? storage ?? ""];
-  const name = service?.containerLabels?.[healthLabel];
+  const name = service?.containerLabels?.[storageLabels.health];
   const reports = name === undefined ? [] : world.reportsOf(name);
   return reports.length > 0 ? { storageProblems: reports } : {};
 }

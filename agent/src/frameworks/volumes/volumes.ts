@@ -20,6 +20,7 @@ import { MemberNames } from "./member-names";
 import { volumeMetrics } from "./metrics";
 import { volumeProblems } from "./problems";
 import { Registry, type VolumesWorld } from "./registry";
+import { onRenamedStorages } from "./storages";
 import { viewVolume } from "./views";
 
 const tidyAfterMs = 200;
@@ -160,9 +161,14 @@ export class VolumesFramework implements Framework<VolumesCommands> {
     });
   }
 
-  /** Gives back the disk of removed copies, and forgets removed volumes that have none left. */
+  /**
+   * Follows renamed storages, gives back the disk of removed copies, and forgets removed volumes that
+   * have none left.
+   */
   private async tidy(): Promise<void> {
     const { registry, account } = this;
+    if (onRenamedStorages(registry).length > 0)
+      await registry.update(() => onRenamedStorages(registry).slice(0, 20)).catch(() => undefined);
     const unsettled = [...account.lacks()].filter(
       ([node, mib]) => mib !== 0 && registry.master.isAttached(node),
     );

@@ -34,14 +34,15 @@ export class SharedMounts {
   }
 
   private async attach(order: AttachOrder & Addressed): Promise<VolumeAnswer> {
-    const { copy: id, epoch, volume, uid } = order;
+    const { copy: id, epoch, volume, uid, storage } = order;
     if (epoch <= (this.copies.leftAt(id) ?? -1))
       throw new Error(`the node has given up copy ${id}`);
     const copy = this.copies.get(id) ?? (await this.copies.put(recordOf(order)));
     if (!(await this.isGivenUp(copy, epoch))) return working;
     const attach = async (): Promise<unknown> => {
-      const { sizeMiB } = await this.driver.shared.attach(copy);
-      return this.copies.change(copy, { sizeMiB, volume, uid });
+      // The storage may have been renamed since the node made its record.
+      const { sizeMiB } = await this.driver.shared.attach({ ...copy, storage });
+      return this.copies.change(copy, { sizeMiB, volume, uid, storage });
     };
     if (!(await this.operations.run(id, "attach", attach))) return working;
     return { kind: "done", client: await this.driver.shared.clientOf(copy) };
