@@ -35,7 +35,12 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_\w+\.shop_\w+-((own-)?spark|report)_\w+\.env\.SPARK_SETTINGS$/,
     /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
   ],
-  "0.3.0": [/^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/],
+  "0.3.0": [
+    /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
+    // hadoop-env.sh.
+    /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.files$/,
+    /^covey_service\.lake_service-spark-(history|worker)_\w+\.files$/,
+  ],
 };
 
 const reads = (prop: string, ...types: string[]): string[] =>

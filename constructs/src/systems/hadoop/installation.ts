@@ -26,6 +26,7 @@ export function confFiles(settings: Settings): Record<string, string | File> {
   return {
     ...siteFiles(settings),
     [`${confDir}/log4j.properties`]: File.from(join(program, "log4j.properties")),
+    [`${confDir}/hadoop-env.sh`]: File.program(join(program, "hadoop-env.sh")),
   };
 }
 

@@ -145,8 +145,8 @@ describe("HDFS", () => {
       small: ["namenode", "datanode"].map((kind) => digestOf("small", kind)),
       failover: ["journalnode", "namenode", "datanode"].map((kind) => digestOf("failover", kind)),
     }).toEqual({
-      small: ["40ef81586d31", "64bd370d9594"],
-      failover: ["1a2c16c8c7ea", "7fc0ec6074b8", "7b2bc556960e"],
+      small: ["c77e46106444", "6f4b8f1fbc0a"],
+      failover: ["fed5acfd24b6", "cd086e22b0ad", "241885c0d2d6"],
     });
   });
 

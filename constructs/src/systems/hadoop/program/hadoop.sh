@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions of all of Hadoop's daemons. The programs use only what the official image has: bash 4.2,
+# Functions of all of Hadoop's daemons. The programs use only what all official images have: bash 4.2,
 # coreutils, grep, sed, getent, curl, jq and Hadoop's own scripts.
 set -u -o pipefail
 

@@ -117,10 +117,10 @@ describe("YARN", () => {
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
-      "ad0f0a215e74",
-      "4bf535f206ac",
-      "54b1794a4ce7",
-      "b3b61602ad51",
+      "32e126c44d4e",
+      "a5f003597c30",
+      "112ddaeab277",
+      "aace3e8bc744",
     ]);
   });
 
