@@ -194,6 +194,18 @@ describeWith("consul", consulProbe, "three managed servers", () => {
   });
 });
 
+describeWith("consul", consulProbe, "one of three managed servers", () => {
+  const servers = new ManagedServers([`${net}.6`, `${net}.7`, `${net}.8`]);
+  afterAll(() => servers.close());
+
+  test("says that it has no leader, and blames neither its token nor its ACLs", async () => {
+    await servers.start(await servers.options(0));
+    const access = { address: servers.url(0), cluster: "test", node: "n1" };
+    for (const token of [servers.token, undefined])
+      expect(await createConsulCatalog({ ...access, token }).ping()).toContain("has no leader");
+  });
+});
+
 describeWith("consul", consulProbe, "a managed Consul that cannot be", () => {
   const servers = new ManagedServers([`${net}.5`]);
   afterAll(() => servers.close());

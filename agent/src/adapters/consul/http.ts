@@ -93,6 +93,9 @@ export function parseAnswer(answer: ConsulAnswer): unknown {
 /** Explains Consul's answer to people, on one line. */
 export function explainAnswer(answer: ConsulAnswer, address: string): string {
   const said = oneLine(answer.text, 300);
+  // Consul before 1.11 starts in this mode, and looks for a leader at least every 30 s to leave it.
+  if (said.includes("legacy mode"))
+    return `Consul at ${address} has started and is not ready: it needs a leader, and then up to 30 s`;
   // Consul's servers know no token until their first leader has stored the tokens.
   if (answer.status === 403)
     return `Consul at ${address} refused (403${said ? `: ${said}` : ""}): check the Consul token of this agent, unless Consul has just started`;

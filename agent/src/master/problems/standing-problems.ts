@@ -65,7 +65,7 @@ export function knownProblems(
 }
 
 function storeProblem(reason: string): StandingProblem {
-  const message = `tasks go on, but nothing can be changed: ${reason}`;
+  const message = `running tasks continue, but no task with a volume starts, DNS is not updated, and nothing can be changed: ${reason}`;
   return { kind: "store", name: "Consul", cause: "down", severity: "error", message };
 }
 

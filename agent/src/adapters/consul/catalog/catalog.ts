@@ -215,9 +215,11 @@ class ConsulCatalog implements Catalog {
   }
 
   async ping(): Promise<string | undefined> {
+    // This comes first because Consul holds it during an election, so a short one is no fault.
+    const refusal = await this.pingToken().catch(messageOf);
     try {
-      const leader = await this.ask("ask for its leader", () => this.client.status.leader());
-      if (leader !== "") return await this.pingToken();
+      // The npm client turns the empty name into undefined.
+      if (await this.ask("ask for its leader", () => this.client.status.leader())) return refusal;
       return `Consul at ${this.options.address} has no leader: a majority of its servers must run and reach each other`;
     } catch (error) {
       return messageOf(error);
