@@ -1,20 +1,20 @@
 import type { LabHost } from "./lab-host";
 
 interface RaftServers {
-  readonly Servers: readonly { readonly Voter: boolean }[];
+  readonly Servers: readonly { readonly Voter: boolean; readonly Healthy: boolean }[];
 }
 
 /**
- * Consul removes a dead server, and lets it vote again only about ten seconds after its return. If
- * another server died before that, the majority would be lost and DNS would keep its old answers.
+ * Counts Consul's servers that vote and have the leader's data. A server that returns may get that
+ * only after ten seconds. If another died before, writes would wait and DNS would keep its old answers.
  */
 export async function consulVoters(server: LabHost): Promise<number> {
   const { stdout } = await server.exec(["sh", "-c", "cat /var/lib/covey/lab/*/consul/consul.json"]);
   const { acl } = JSON.parse(stdout) as { acl: { tokens: Readonly<Record<string, string>> } };
   const [token = ""] = Object.values(acl.tokens);
-  const url = `http://${server.address}:8500/v1/operator/raft/configuration?stale=1`;
+  const url = `http://${server.address}:8500/v1/operator/autopilot/health`;
   const signal = AbortSignal.timeout(3000);
   const answer = await fetch(url, { headers: { "x-consul-token": token }, signal });
   const { Servers } = (await answer.json()) as RaftServers;
-  return Servers.filter(({ Voter }) => Voter).length;
+  return Servers.filter(({ Voter, Healthy }) => Voter && Healthy).length;
 }

@@ -56,7 +56,7 @@ export const subjects: readonly Subject[] = [
   { sources: agent("master/ api/grpc/"), tests: "paused-master consul-set-back item-sets chaos" },
   {
     sources: agent("adapters/consul/"),
-    tests: "damaged-log recover-consul hanging-consul external-consul default-bridge",
+    tests: "damaged-log majority recover-consul hanging-consul external-consul default-bridge",
   },
   {
     sources: [...agent("cli/recovery/ cli/backup/"), ...provider("resources/recovery/")],

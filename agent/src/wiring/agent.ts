@@ -501,6 +501,8 @@ function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefine
   if (config.consul.mode !== "managed") return undefined;
   const { binary, httpPort, dnsPort, gossipKey, token, recursors } = config.consul;
   const server = config.node in config.voters;
+  // Consul resolves the names itself at each attempt, but must be told which address is its own.
+  const voters = { ...config.voters, ...(server && { [config.node]: config.address }) };
   return new ManagedConsul({
     binary,
     httpPort,
@@ -517,10 +519,8 @@ function managedConsul(config: PlacedConfig, log: Log): ManagedConsul | undefine
     datacenter: config.datacenter,
     server,
     runs: (pid) => raisePriority(pid, server),
-    // Consul resolves the names itself at each attempt, but must be told which address is its own.
-    servers: Object.entries(config.voters).map(([name, host]) =>
-      name === config.node ? config.address : host,
-    ),
+    voters,
+    servers: Object.values(voters),
     tls: config.tls,
     log,
     clock: systemClock,

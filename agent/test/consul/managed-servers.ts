@@ -65,6 +65,7 @@ export class ManagedServers {
       token: this.token,
       server: true,
       servers: this.addresses,
+      voters: Object.fromEntries(this.addresses.map((one, at) => [`n${at + 1}`, one])),
       tls: await this.certificateOf(node, address),
       log: this.recorded.log,
       clock: systemClock,

@@ -8,6 +8,7 @@ import { type ConsulCall, createConsulCall, oneLine, parseAnswer } from "../http
 import type { Tls } from "../../../ports/tls";
 import { ensureAnonymousReads } from "./anonymous-reads";
 import { putDamagedLogAside } from "./damaged-log";
+import { DeadMembers, type Voters } from "./dead-members";
 import { leaveCluster } from "./leave";
 import {
   findProcess,
@@ -27,6 +28,8 @@ import { dropForgotten, resyncCatalog } from "./resync";
 export interface ConsulProcessOptions extends ProcessSettings {
   /** Absolute path of the Consul binary. */
   readonly binary: string;
+  /** `servers` with their names. */
+  readonly voters: Voters;
   /** For mutual TLS between Consul agents. */
   readonly tls: Tls;
   readonly log: Log;
@@ -82,6 +85,7 @@ export class ConsulProcess {
   private readonly manage: ConsulCall;
   private readonly local: ConsulCall;
   private readonly address: string;
+  private readonly deadMembers: DeadMembers | undefined;
   private running: OsProcess | undefined;
   private config: string | undefined;
   private digest = "";
@@ -103,6 +107,10 @@ export class ConsulProcess {
     this.disk = openProcessDisk(options);
     this.manage = createConsulCall({ address: this.address, token: options.token });
     this.local = createConsulCall({ address: this.address, token: recoveryToken(options.token) });
+    const untilOver: ConsulCall = (request) =>
+      this.manage({ ...request, signal: this.over.signal });
+    if (options.server)
+      this.deadMembers = new DeadMembers(untilOver, { ...options, address: this.address });
     // Servers do this; a client would only repeat it.
     this.readsEnsured = !options.server;
   }
@@ -385,6 +393,7 @@ export class ConsulProcess {
         this.swept = true;
       }
       if (this.options.clock.nowMs() >= this.compareAtMs) await this.compareFiles();
+      await this.deadMembers?.sweep();
       return untilRoundMs(this.options.clock, lookIntervalMs);
     } catch (error) {
       const reason = errorMessage(error);

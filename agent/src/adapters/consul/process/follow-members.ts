@@ -80,9 +80,9 @@ const deadlineMs = 5000;
 
 /**
  * Makes this node's Consul exchange all its member lists with the Consuls at these addresses. A
- * server that was cut off is removed from its cluster after some seconds. After it is back, it
- * learns of that only by chance, within half a minute or, in one observed case, more than two and a
- * half, and has no leader until then. Never rejects.
+ * server that was cut off takes the others for dead after some seconds. After it is back, it finds
+ * them again only by chance, within half a minute or, in one observed case, more than two and a
+ * half, and reaches no leader until then. Never rejects.
  */
 async function rejoin(call: ConsulCall, addresses: readonly string[], log: Log): Promise<void> {
   await Promise.all(

@@ -83,6 +83,15 @@ describe("configuration of a managed Consul", () => {
     expect(rendered(16)).toHaveProperty("server_rejoin_age_max", "876000h");
   });
 
+  test.each([8, 22])("keeps a server that is off, in version 1.%d", (minor) => {
+    expect(rendered(minor)).toMatchObject({
+      autopilot: { cleanup_dead_servers: false },
+      reconnect_timeout: "876000h",
+      leave_on_terminate: false,
+      skip_leave_on_interrupt: true,
+    });
+  });
+
   test("is for 2.x what it is for the last 1.x", () => {
     expect(rendered(0, {}, 2)).toEqual(rendered(22));
   });

@@ -86,9 +86,8 @@ export function processFiles(dataDir: string): ProcessFiles {
  *   Clients without EDNS get at most 8 over UDP, which no setting raises.
  * - No `recursors`: Consul would resolve outside names for everybody. The node's name server
  *   (names/name-server.ts) knows its clients.
- * - Dead servers: autopilot removes them while a majority remains (Consul's default), so that the
- *   store survives the loss of one voter after another. A server that returns with its data is
- *   accepted again automatically.
+ * - A server that is off keeps its vote for any time, so that any majority of the voters can elect
+ *   a leader. The agents remove members instead of Consul (dead-members.ts).
  */
 export function renderConfig(settings: ProcessSettings, version: ConsulVersion): string {
   const files = processFiles(settings.dataDir);
@@ -131,14 +130,18 @@ export function renderConfig(settings: ProcessSettings, version: ConsulVersion):
   );
 }
 
+const hundredYears = "876000h";
+
 function renderServer(settings: ProcessSettings, version: ConsulVersion) {
   return {
     server: true,
     bootstrap_expect: settings.servers.length,
-    // A server that returns votes again after this delay instead of 10 s.
-    autopilot: { cleanup_dead_servers: true, server_stabilization_time: "2s" },
-    // By default, a server that was off for seven days refuses to start. This is a hundred years.
-    ...(isAtLeast(version, 1, 16) && { server_rejoin_age_max: "876000h" }),
+    // A new server votes after this delay instead of 10 s.
+    autopilot: { cleanup_dead_servers: false, server_stabilization_time: "2s" },
+    // By default, the leader removes a server that has been off for three days.
+    reconnect_timeout: hundredYears,
+    // By default, a server that was off for seven days refuses to start.
+    ...(isAtLeast(version, 1, 16) && { server_rejoin_age_max: hundredYears }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -30,6 +31,15 @@ describe("the files of a managed Consul", () => {
     writeFileSync(lastSeen, '{"last_seen_unix":1}');
     disk.clearForStart();
     expect(existsSync(lastSeen)).toBe(false);
+  });
+
+  it("restart no server of release 0.3.0 to make it keep dead servers", () => {
+    const disk = openProcessDisk({ dataDir, cluster: "prod", node: "n1", token: "" });
+    const tls = { ca: "ca", cert: "cert", key: "key" };
+    const released = '{"autopilot":{"cleanup_dead_servers":true}}';
+    const today = '{"autopilot":{"cleanup_dead_servers":false},"reconnect_timeout":"9h"}';
+    const digest = createHash("sha256").update(`${released}\0ca\0cert\0key\0`).digest("hex");
+    expect(disk.prepare(today, tls)).toBe(digest);
   });
 
   it("tell of a panic its own line, not the end of its stacks", () => {

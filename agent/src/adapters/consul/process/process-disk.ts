@@ -92,13 +92,20 @@ export function openProcessDisk(
 
 /**
  * The configuration without the settings that matter only at a start, such as the servers to
- * join. A running server is not restarted because another was added.
+ * join. A running server is not restarted because another was added, or by an upgrade of Covey.
  */
 function whileItRuns(config: string): string {
-  const startOnly = ["retry_join", "bootstrap_expect", "server_rejoin_age_max"];
-  return JSON.stringify(JSON.parse(config), (name, value: unknown) =>
-    startOnly.includes(name) ? undefined : value,
-  );
+  const startOnly = [
+    "retry_join",
+    "bootstrap_expect",
+    "server_rejoin_age_max",
+    "reconnect_timeout",
+  ];
+  return JSON.stringify(JSON.parse(config), (name, value: unknown) => {
+    // The API changes this setting. The digests of releases up to 0.3.0 hold this value.
+    if (name === "cleanup_dead_servers") return true;
+    return startOnly.includes(name) ? undefined : value;
+  });
 }
 
 /**
