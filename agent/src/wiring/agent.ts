@@ -156,7 +156,14 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const containers = connectDocker({ ...docker, exits: followExits, openBlob: images.open });
   const history = keepHistory(config, docker, { grpc, containers }, () => node);
   const backups = new NodeBackups(config, { door: grpc.backups, peers, store, images });
-  const volumes = volumesOf(config, log, { grpc, containers, peers, backups, node: () => node });
+  const volumes = volumesOf(config, log, {
+    disk,
+    grpc,
+    containers,
+    peers,
+    backups,
+    node: () => node,
+  });
   const selfTest = new NodeSelfTest(config, docker, () => node, consul);
   const rules = rulesOfTasks(selfTest, firewall, links);
   const metrics = metricsOf(control, log);
@@ -314,6 +321,7 @@ function volumesOf(
   config: PlacedConfig,
   log: Log,
   parts: {
+    readonly disk: Disk;
     readonly grpc: GrpcServer;
     readonly containers: Containers;
     readonly backups: NodeBackups;
@@ -322,7 +330,7 @@ function volumesOf(
   },
 ): VolumeParts {
   const client = new VolumeClient({ tls: config.tls, log });
-  const { containers, peers } = parts;
+  const { containers, peers, disk } = parts;
   const driver = new LocalDriver({
     cluster: config.cluster,
     services: new StorageContainers(dockerOptions(config, log), containers),
@@ -331,7 +339,13 @@ function volumesOf(
     findNamed: (name) => findNamedVolume(dockerOptions(config, log), name),
     dial: (from) => client.read(...peers.endpointOf(from.node), from),
   });
-  const keeper = new VolumeKeeper({ clock: systemClock, random: systemRandom, containers, driver });
+  const keeper = new VolumeKeeper({
+    clock: systemClock,
+    random: systemRandom,
+    containers,
+    driver,
+    disk,
+  });
   keeper.start();
   parts.grpc.volumes.serve({
     obey: (from, order) => peers.forMaster(from, () => keeper.obey(order)),

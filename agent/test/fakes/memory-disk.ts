@@ -33,6 +33,10 @@ export class MemoryDisk implements Disk {
     this.unwritten = [];
   }
 
+  erase(): void {
+    this.files.clear();
+  }
+
   remove(name: string): void {
     this.files.delete(name);
   }

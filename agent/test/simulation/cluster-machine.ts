@@ -62,6 +62,14 @@ export class Machine {
     this.up = true;
   }
 
+  /** Gives a machine that is off an empty disk. */
+  reinstall(): void {
+    this.disk.erase();
+    for (const { spec } of this.engine.all()) this.engine.vanish(spec.id);
+    this.volumes.records.clear();
+    this.volumes.data.clear();
+  }
+
   mendDocker(): void {
     this.engine.restart();
   }

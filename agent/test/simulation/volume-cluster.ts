@@ -97,7 +97,17 @@ export class VolumeCluster {
   }
 
   async act(name: string, action: VolumeAction): Promise<void> {
+    if (action.action === "replace") this.rules.replacedByHand.add(`${name}/${action.member ?? 0}`);
     await this.world.settled(this.volumes.actOnVolume(name, action));
+  }
+
+  /** Boots a machine that is off with an empty disk. */
+  reinstall(node: string): void {
+    const machine = this.world.machine(node);
+    for (const [key, { source }] of this.rules.confirmed)
+      if (machine.volumes.data.has(source)) this.rules.confirmed.delete(key);
+    machine.reinstall();
+    this.world.powerOn(node);
   }
 
   member(name: string, number = 0): VolumeMemberView {
@@ -163,6 +173,7 @@ export class VolumeCluster {
       clock,
       random,
       driver,
+      disk: machine.disk,
       containers: life.guard<Containers>(machine.engine),
     });
     this.keepers.set(name, { keeper, life });

@@ -5,7 +5,7 @@
 import { storedVolumes } from "../../src/frameworks/kit/volume-places";
 import { taskLabels } from "../../src/model/task/task-labels";
 import type { VolumeOrder } from "../../src/model/volume/order";
-import { copiesOf, recordedCopies } from "../../src/model/volume/record";
+import { copiesOf, type Member, recordedCopies } from "../../src/model/volume/record";
 import { MemoryStorage } from "../fakes/memory-storage";
 import type { Machine } from "./cluster-machine";
 import type { ClusterWorld } from "./cluster-world";
@@ -27,6 +27,12 @@ function isFilling({ job = "" }: Use): boolean {
   return /^(restore|seed)-/.test(job);
 }
 
+/** A restore and a removal retire copies, too. */
+function isAbandoned({ copy, old }: Member, source: string): boolean {
+  const left = old.find(({ id }) => id === source);
+  return left !== undefined && !left.discard && left.restoreId === undefined && !copy?.mark;
+}
+
 export class VolumeRules {
   readonly broken: string[] = [];
   /** By `VOLUME/MEMBER`: the rows that were confirmed, and the copy that got them. */
@@ -35,6 +41,8 @@ export class VolumeRules {
   readonly backups = new Map<string, number>();
   /** Volumes whose present data an operator has given up. */
   readonly givenUp = new Set<string>();
+  /** `VOLUME/MEMBER` of the members that an operator has replaced. */
+  readonly replacedByHand = new Set<string>();
   readonly restores = new RestoreRules(this.broken, (name) => this.volumes().get(name));
   readonly storage = new MemoryStorage();
   /** By task and copy: the mount of the shared storage with which its container started. */
@@ -58,6 +66,7 @@ export class VolumeRules {
     }
     const tick = (): void => {
       this.write();
+      this.checkGivenUp();
       world.clock.after(writeEveryMs, tick);
     };
     tick();
@@ -96,15 +105,16 @@ export class VolumeRules {
       const copies = all.filter(({ node, storage }) => node === name && storage === undefined);
       const mounted = all.filter(({ mounts }) => mounts?.some(({ node }) => node === name));
       const reservedMiB = this.world.store.state.reserved?.[name]?.portions[0]?.diskMiB ?? 0;
+      const presentMiB = copies
+        .filter(({ id }) => volumes.records.has(id))
+        .reduce((sum, one) => sum + one.sizeMiB, 0);
       const stray = [...volumes.records.keys()].filter(
         (id) => ![...copies, ...mounted].some((one) => one.id === id),
       );
       const found = [
         ...stray.map((id) => `the unknown copy ${id}`),
         ...(engine.paused.size > 0 ? ["a paused container"] : []),
-        ...(reservedMiB === copies.reduce((sum, one) => sum + one.sizeMiB, 0)
-          ? []
-          : ["a wrong reservation"]),
+        ...(reservedMiB === presentMiB ? [] : ["a wrong reservation"]),
       ];
       return up ? found.map((one) => `${name} has ${one}`) : [];
     });
@@ -217,6 +227,18 @@ export class VolumeRules {
     );
     if (other && access === "single")
       this.broken.push(`rules 5, 8 and 10: ${task} and ${other.task} both write ${key}`);
+  }
+
+  /** Decision 82: a member's last data becomes an old copy only when another node has made a new one. */
+  private checkGivenUp(): void {
+    for (const [key, { source }] of this.confirmed) {
+      const [name = "", number] = key.split("/");
+      const { members = 1, states = [] } = this.volumes().get(name) ?? {};
+      const member = members > 1 ? states[Number(number)] : undefined;
+      const isOrdered = this.givenUp.has(name) || this.replacedByHand.has(key);
+      if (member && !isOrdered && isAbandoned(member, source))
+        this.broken.push(`${key} is given up, though no other node has taken it`);
+    }
   }
 
   /** A member may be replaced, but its old copy stays. */

@@ -280,9 +280,9 @@ describe("members", () => {
 it("leaves no record of a removed copy, whenever an order with a higher epoch arrives", async () => {
   const { world } = new VolumeCluster("removal");
   const { clock, random } = world;
-  const { volumes: disk, engine: containers } = world.machine("n1");
+  const { volumes: disk, engine: containers, disk: files } = world.machine("n1");
   const driver = new MemoryDriver({ clock, disk, isFull: () => false } as never);
-  const keeper = new VolumeKeeper({ clock, random, driver, containers });
+  const keeper = new VolumeKeeper({ clock, random, driver, containers, disk: files });
   for (let afterMs = 0; afterMs < 320; afterMs += 2) {
     const obey = (kind: string, epoch: number) =>
       void keeper.obey({ kind, epoch, copy: `c${afterMs}` } as never);

@@ -4,6 +4,7 @@ import type { VolumeMount } from "../../model/volume/mount";
 import {
   awaitsStop,
   follows,
+  freshMember,
   isStopped,
   localMiB,
   type Member,
@@ -30,8 +31,9 @@ export function explainHome(
   candidate: Pick<Candidate, "node" | "attributes">,
 ): string | undefined {
   const sibling = volume.states.findIndex(
-    ({ copy, move }, index) =>
-      index !== number && [copy?.node, move?.other.node].includes(candidate.node),
+    ({ copy, move, successor }, index) =>
+      index !== number &&
+      [copy, move?.other, successor].some((one) => one?.node === candidate.node),
   );
   if (sibling !== -1) return `${titleOf(volume, sibling)} lies here`;
   return explainConstraints(volume, candidate);
@@ -81,7 +83,7 @@ export class VolumeNeed {
   private missing: string | undefined;
 
   constructor(
-    volumes: Volumes,
+    private readonly volumes: Volumes,
     wanted: readonly VolumeMount[],
     private readonly task: number,
   ) {
@@ -150,21 +152,38 @@ export class VolumeNeed {
     const use = this.uses.find(
       ({ member }) => isStopped(member) || member.move?.phase === "copied",
     );
-    return use ? `${titleOf(use.volume, use.number)} is moving` : this.explain(candidate);
+    return use ? `${titleOf(use.volume, use.number)} is moving` : this.explain(candidate, false);
   }
 
-  /** Why the task cannot run on this node. undefined: it can. */
-  explain(candidate: Candidate): string | undefined {
-    const refused =
-      this.missing ?? this.uses.map((use) => explainUse(use, candidate)).find(Boolean);
+  /** Why the task cannot run on this node. undefined: it can. Only an instance may replace a member. */
+  explain(candidate: Candidate, mayReplace = true): string | undefined {
+    const uses = mayReplace ? this.uses.map((use) => asReplaced(use, candidate)) : this.uses;
+    const refused = this.missing ?? uses.map((use) => explainUse(use, candidate)).find(Boolean);
     if (refused !== undefined) return refused;
-    const newMiB = this.uses.reduce(
+    const newMiB = uses.reduce(
       (sum, { volume, member }) => sum + (member.copy ? 0 : localMiB(volume)),
       0,
     );
     const freeMiB = Math.floor(candidate.free.diskMiB);
-    return newMiB > freeMiB ? `its volumes need ${newMiB} MiB of disk, ${freeMiB} free` : undefined;
+    if (newMiB <= freeMiB) return undefined;
+    const wayOut = oldCopyOn(candidate.node, this.volumes);
+    return `its volumes need ${newMiB} MiB of disk, ${freeMiB} free${wayOut}`;
   }
+}
+
+/** A replaceable member needs a new copy on any node but its own. */
+function asReplaced(use: Use, { node }: Candidate): Use {
+  const { replaceable, copy } = use.member;
+  return replaceable && copy?.node !== node ? { ...use, member: freshMember } : use;
+}
+
+/** Names an old copy that takes room on the node, and the command that frees it. '': there is none. */
+function oldCopyOn(node: string, volumes: Volumes): string {
+  for (const { name, states } of volumes.values())
+    for (const one of states.flatMap(({ old }) => old))
+      if (one.node === node && ![one.storage, one.missing, one.discard].some(Boolean))
+        return `, and an old copy takes ${one.sizeMiB} MiB ('covey volumes rm ${name} --copy ${one.id}' deletes it)`;
+  return "";
 }
 
 function explainUse(

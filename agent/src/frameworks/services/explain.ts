@@ -150,8 +150,16 @@ function phaseOf(input: ViewInput): ServicePhase {
   if (isWhole(service, counts, input.everywhere) && !struggles && !shrinks) return "running";
   if (struggles) return "failing";
   if (lostOnlyOne(input) ?? input.volumeProblem) return "unplaceable";
-  // Instances that are starting or ending may still leave room for the next.
-  return lacksRoom(service) && counts.good === counts.goodReady ? "unplaceable" : "deploying";
+  return lacksPlace(input) ? "unplaceable" : "deploying";
+}
+
+/**
+ * Instances that are starting or ending may still leave room for the next. Members do not, and they may
+ * never get ready without the one that has no place.
+ */
+function lacksPlace({ service, counts }: ViewInput): boolean {
+  const hasMembers = service.spec.volumes !== undefined;
+  return lacksRoom(service) && (hasMembers || counts.good === counts.goodReady);
 }
 
 function canarySentence({ spec }: ServiceState, { ready, wanted, state }: CanaryView): string {

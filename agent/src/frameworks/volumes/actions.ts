@@ -10,10 +10,10 @@ import {
   withoutCopy,
 } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
-import { renewed } from "./copies";
 import type { DiskAccount } from "./disk-account";
 import { requestMove } from "./move-request";
 import { type Registry, withMember } from "./registry";
+import { renewed } from "./replacement";
 import { broughtBack, requestRestore, withOldCopies } from "./restore";
 import { hasData } from "./rules";
 import { withSnapshot } from "./snapshots";
@@ -90,7 +90,10 @@ const actions: Record<OfMember, (subject: Subject, id: string) => Member> = {
   },
   replace(subject) {
     const { registry, volume, number, member } = subject;
-    if (registry.canSpare(volume, number, true)) return renewed(member);
+    // Missing data cannot be given up, so one healthy member to copy from is enough.
+    const hasSource = volume.members === 1 || volume.states.some((one) => registry.isServed(one));
+    if (registry.canSpare(volume, number, true) || (member.copy?.missing && hasSource))
+      return renewed(member);
     throw refusal(
       subject,
       "would start empty, so the other members must be a healthy majority, and they are not: bring them back, or see 'covey volumes restore --help'",
@@ -149,6 +152,8 @@ function restoreCopy(subject: Subject, id: string): Volume {
       subject,
       `has that copy on node ${copy.node}, which is away: bring it back first`,
     );
+  if (copy.missing)
+    throw refusal(subject, `does not find that copy on node ${copy.node}: mount its disk first`);
   return copy.group === undefined && volume.members > 1
     ? withMember(volume, number, advanced(rest, broughtBack(rest, copy)))
     : withOldCopies(registry, volume, copy);

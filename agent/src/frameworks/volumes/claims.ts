@@ -14,8 +14,10 @@ import {
 import { jobsOf, ownerVariable } from "../../model/volume/volume";
 import type { LiveTask } from "../../ports/master-access";
 import { explainHome, restoreIdOf, restoreVariable } from "../kit/volume-places";
+import { explainMissing } from "./missing";
 import type { Pass, Step } from "./pass";
 import { isInstance } from "./registry";
+import { takesOver } from "./replacement";
 import { outgoingTasks } from "./restore";
 import { newerOnNodes } from "./search";
 
@@ -33,7 +35,8 @@ export const hold: Step = async (pass) => {
   } catch (error) {
     const newer = await newerOnNodes(pass);
     if (newer) return newer;
-    throw error;
+    const missing = explainMissing(pass);
+    throw missing === undefined ? error : new Error(missing, { cause: error });
   }
   const { usedMiB, shortage } = pass.report ?? {};
   Object.assign(memory, { usedMiB, shortage, isClosed: order.close && !roams(member) });
@@ -82,7 +85,8 @@ function holdOrder({ volume, member: { claims, fresh, move }, isClosing }: Pass)
 /** Kills the tasks that must not have the member, or can never get it where they are. */
 export const evict: Step = (pass) => {
   for (const task of pass.tasks) {
-    const why = task.isBeingKilled ? undefined : (misplaced(pass, task) ?? unentitled(pass, task));
+    if (task.isBeingKilled || takesOver(pass, task)) continue;
+    const why = misplaced(pass, task) ?? unentitled(pass, task);
     if (why) pass.registry.master.kill(task, `${titleOf(pass.volume, pass.number)} ${why}`);
   }
   return undefined;

@@ -1,9 +1,8 @@
-/** The life of a member's copies: made, filled, grown, replaced, and removed. */
-import { advanced, type Member, type OldCopy, roams, withoutCopy } from "../../model/volume/record";
+/** The life of a member's copies: made, filled, grown, and removed. */
+import { advanced, type Member, type OldCopy, withoutCopy } from "../../model/volume/record";
 import { waitingTasks } from "./claims";
 import { anyNode, liveMounts, nextUnmounted } from "./mounts";
 import type { Pass, Step } from "./pass";
-import { restoredInPlace } from "./restore";
 import { findOn } from "./search";
 
 /** A copy without data waits this long for its node. */
@@ -47,28 +46,6 @@ export const grow: Step = async (pass) => {
   });
   return undefined;
 };
-
-/** The member starts empty. Its data stays as an old copy. */
-export function renewed(member: Member): Member {
-  return advanced(withoutCopy(member), { fresh: true, restore: undefined });
-}
-
-/** Only a member that others replicate is replaced after a time. Any other volume waits for its node. */
-export const replace: Step = (pass) => {
-  const { member, volume, number, registry } = pass;
-  const { copy, fresh } = member;
-  const isAway = !fresh && !roams(member) && !(copy && pass.isThere(copy));
-  const isOverdue = pass.hasLasted("away", isAway, volume.replaceAfterMs);
-  if (!isAway || !isWanted(pass)) return undefined;
-  const isGone = copy !== undefined && registry.isGone(copy.node);
-  if (isGone && volume.onNodeGone === "restore")
-    return restoredInPlace(registry, volume, "latest").states[number];
-  return (isGone || isOverdue) && registry.canSpare(volume, number) ? renewed(member) : undefined;
-};
-
-function isWanted({ volume, number, member }: Pass): boolean {
-  return !volume.removed && number < volume.members && !member.staged;
-}
 
 /** Data is deleted on an explicit word, after its grace period, and never while a task may use it. */
 export const destroy: Step = (pass) => {

@@ -10,7 +10,7 @@ const principal = "covey.volumes";
 const reservations = [{ kind: "dynamic", role: volumesRole, principal }] as const;
 
 /**
- * Keeps one dynamic reservation on each node, as large as all copies there. So Mesos' frameworks and
+ * Keeps one dynamic reservation on each node, as large as the copies that it has. So Mesos' frameworks and
  * volumes share one account of the disk.
  */
 export class DiskAccount {
@@ -38,8 +38,8 @@ export class DiskAccount {
     const add = (node: string, mib: number): void =>
       void lacks.set(node, (lacks.get(node) ?? 0) + mib);
     for (const { states } of volumes.values())
-      for (const { node, sizeMiB, storage } of states.flatMap(copiesOf))
-        if (storage === undefined) add(node, sizeMiB);
+      for (const { node, sizeMiB, storage, missing } of states.flatMap(copiesOf))
+        if (storage === undefined && !missing) add(node, sizeMiB);
     for (const { node, portions } of Object.values(host.desired().reserved ?? {}))
       for (const one of portions)
         if (one.reservations[0]?.principal === principal) add(node, -one.diskMiB);

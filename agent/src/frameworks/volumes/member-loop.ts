@@ -3,20 +3,22 @@ import type { Member } from "../../model/volume/record";
 import { backOffMs, type Timer } from "../../ports/clock";
 import { afterInTerm } from "../kit/term-timer";
 import { claim, evict, hold, release } from "./claims";
-import { clearOld, destroy, grow, make, place, replace } from "./copies";
+import { clearOld, destroy, grow, make, place } from "./copies";
 import type { DiskAccount } from "./disk-account";
 import { fill, lead, stage } from "./fill";
+import { inspect, refill } from "./missing";
 import { attach, detach, fence, follow } from "./mounts";
 import { move } from "./move";
 import { type Memory, Pass, type Step } from "./pass";
 import { type Registry, withMember } from "./registry";
+import { replace } from "./replacement";
 import { checkChange } from "./rules";
 import { snapshot } from "./snapshots";
 
 /** The first step that has something to store ends the pass. One that fails does not stop the others. */
 const steps: readonly Step[] = [
-  ...[replace, destroy, place, make, hold, fence, attach, follow, evict, release, grow, claim],
-  ...[fill, stage, lead, move, snapshot, detach, clearOld],
+  ...[replace, destroy, place, make, hold, inspect, refill, fence, attach, follow, evict],
+  ...[release, grow, claim, fill, stage, lead, move, snapshot, detach, clearOld],
 ];
 
 const busyPause = { firstMs: 25, maxMs: 500 };

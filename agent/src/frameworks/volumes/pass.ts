@@ -19,6 +19,8 @@ export interface Memory {
   shortage?: CopyReport["shortage"];
   /** Its copy is unmounted, because nobody declares the volume. */
   isClosed?: boolean;
+  /** When the nodes were last asked for its old copies, monotonic. */
+  inspectedMs?: number;
 }
 
 /** One concern of a member. It returns the record to store next; undefined: it has nothing to store. */

@@ -1,5 +1,5 @@
 /** Data that the nodes know and the store does not: after a destroy, or a loss of the store. */
-import type { LocalCopy } from "../../model/volume/order";
+import type { FoundCopies, LocalCopy } from "../../model/volume/order";
 import {
   type Copy,
   freshMember,
@@ -25,13 +25,13 @@ export async function findOn(
   registry: Registry,
   node: string,
   { name, adopt, formerNames }: Sought,
-): Promise<{ readonly copies: readonly LocalCopy[]; readonly adoptable: boolean }> {
+): Promise<FoundCopies> {
   const order = { kind: "find", volume: formerNames ? undefined : name, adopt } as const;
   // A node does not answer a master that it does not know yet. Clients then ask again.
   const answer = await registry.order(node, order, "recovering");
-  const { copies = [], adoptable = false } = answer.kind === "found" ? answer : {};
+  const { copies = [], adoptable = false, hidden } = answer.kind === "found" ? answer : {};
   const names = [name, ...(formerNames ?? [])];
-  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable };
+  return { copies: copies.filter(({ volume }) => names.includes(volume)), adoptable, hidden };
 }
 
 /** Asks all attached nodes. The copy with the highest epoch comes first. */

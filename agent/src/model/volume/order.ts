@@ -130,9 +130,16 @@ export interface CopyReport {
   readonly shortage?: Shortage | undefined;
 }
 
+export interface FoundCopies {
+  readonly copies: readonly LocalCopy[];
+  readonly adoptable: boolean;
+  /** Ids of copies that this installation has had, and does not find. undefined: it cannot tell. */
+  readonly hidden?: readonly string[] | undefined;
+}
+
 export type VolumeAnswer =
   | CopyReport
-  | { readonly kind: "found"; readonly copies: readonly LocalCopy[]; readonly adoptable: boolean }
+  | ({ readonly kind: "found" } & FoundCopies)
   /** The work goes on. The same order asks for its result. */
   | { readonly kind: "working" }
   | { readonly kind: "failed"; readonly message: string };

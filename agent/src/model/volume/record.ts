@@ -6,6 +6,7 @@ import { volumeFields, volumeForms } from "./volume";
 export const count = whole({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const maybe = flag({ optional: true, unless: false });
 const newer = { optional: true, since: "0.3.0" } as const;
+const newest = { optional: true, since: "0.4.0" } as const;
 const many = { default: [], max: Infinity } as const;
 
 /** A node that has a record of a copy on a shared storage. */
@@ -39,6 +40,11 @@ const copyFields = {
   form: choice({ optional: true, words: volumeForms }),
   /** The copy is made of this Docker volume. */
   adopted: text({ optional: true }),
+  /**
+   * Its node does not have it. erased: the node was reinstalled. hidden: the same installation has had
+   * it, so its disk may only be unmounted.
+   */
+  missing: choice({ ...newest, words: ["erased", "hidden"], withoutIt: "it reserves its size" }),
   /** Oldest first. */
   snapshots: list({ ...many, of: object({ fields: { id: text({}), atMs: count, taken: maybe } }) }),
 } as const;
@@ -109,6 +115,10 @@ const memberFields = {
   /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
   leads: flag({ ...newer, unless: false }),
   copy: object({ optional: true, fields: copyFields }),
+  /** Its node is away for too long, and the others can spare it: its instance may go to another node. */
+  replaceable: flag({ ...newest, unless: false, withoutIt: "the member is given up at once" }),
+  /** The empty copy on that other node. It takes the place of `copy` once it is made. */
+  successor: object({ ...newest, fields: copyFields }),
   claims: list({ ...many, of: object({ fields: claimFields }) }),
   move: object({ optional: true, fields: moveFields }),
   /** Earlier copies. None of them is mounted unless an operator brings it back. */
@@ -142,8 +152,8 @@ export type Claim = StoredOf<typeof claimFields>;
 
 export const freshMember: Member = { epoch: 0, fresh: true, claims: [], old: [] };
 
-export function copiesOf({ copy, move, staged, old }: Member): Copy[] {
-  return [copy ?? [], move?.other ?? [], staged?.copy ?? [], old].flat();
+export function copiesOf({ copy, move, staged, successor, old }: Member): Copy[] {
+  return [copy ?? [], move?.other ?? [], staged?.copy ?? [], successor ?? [], old].flat();
 }
 
 export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
@@ -220,9 +230,17 @@ export function withoutStaged(member: Member, why: string): Member {
   });
 }
 
+/** The member without the copy that was to replace its own. */
+export function withoutSuccessor(member: Member): Member {
+  const { successor, old } = member;
+  if (!successor) return member;
+  return advanced(member, { successor: undefined, old: [...old, retired(successor, true)] });
+}
+
 /** The member without a copy. Its data becomes an old copy. */
 export function withoutCopy(before: Member): Member {
-  const member = withoutStaged(withoutMove(before), "its restore was given up for another change");
+  const staying = withoutSuccessor({ ...before, replaceable: undefined });
+  const member = withoutStaged(withoutMove(staying), "its restore was given up for another change");
   const { copy, claims, old, fresh = false } = member;
   if (!copy) return member;
   return advanced(member, {

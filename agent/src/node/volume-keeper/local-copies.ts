@@ -3,14 +3,17 @@ import { mountOf } from "../../model/volume/mount";
 import type { LocalCopy } from "../../model/volume/order";
 import type { Clock } from "../../ports/clock";
 import type { Containers, FoundContainer } from "../../ports/containers";
+import type { Disk } from "../../ports/disk";
 import type { Random } from "../../ports/random";
 import type { VolumeDriver } from "../../ports/volumes";
+import { Inventory } from "./inventory";
 
 export interface VolumeWorld {
   readonly clock: Clock;
   readonly random: Random;
   readonly containers: Containers;
   readonly driver: VolumeDriver;
+  readonly disk: Disk;
 }
 
 /** The records of the copies on this node. A change counts once it is on the disk. */
@@ -22,9 +25,12 @@ export class LocalCopies {
   private readonly writing = new Semaphore(1);
   private readonly pausing = new Semaphore(1);
   private readonly waiting: (() => void)[] = [];
+  private readonly inventory: Inventory;
   private loading: Promise<void> | undefined;
 
-  constructor(private readonly world: VolumeWorld) {}
+  constructor(private readonly world: VolumeWorld) {
+    this.inventory = new Inventory(world.disk);
+  }
 
   /** Reads the records once, and resumes containers that the agent before has left paused. */
   load(): Promise<void> {
@@ -43,25 +49,40 @@ export class LocalCopies {
     return this.known.get(id);
   }
 
+  /** Ids of the copies that were here and are not found. undefined: the node cannot tell. */
+  hidden(): string[] | undefined {
+    const { inventory, known } = this;
+    return inventory.isWhole ? inventory.all().filter((id) => !known.has(id)) : undefined;
+  }
+
+  /** Reads the records that have appeared, because a disk may be mounted after the agent has started. */
+  readAgain(): Promise<void> {
+    return this.writing.run(async () => {
+      for (const copy of await this.world.driver.list())
+        if (!this.known.has(copy.id) && !this.left.has(copy.id)) this.keep(copy);
+    });
+  }
+
   /** Throws unless the node has the very copy that it once made under this id. */
   marked(id: string, mark: string | undefined): LocalCopy {
     const copy = this.known.get(id);
     if (copy && copy.mark === mark) return copy;
     throw new Error(
-      `its data (copy ${id}) is missing: bring the node's disk back, or see 'covey volumes restore --help'`,
+      `its data (copy ${id}) is missing: bring the node's disk back, or see 'covey volumes why'`,
     );
   }
 
   async put(copy: LocalCopy): Promise<LocalCopy> {
     if (JSON.stringify(copy) === JSON.stringify(this.known.get(copy.id))) return copy;
     await this.world.driver.save(copy);
-    this.known.set(copy.id, copy);
+    this.keep(copy);
     return copy;
   }
 
   /** A master has just told the copy's claims. */
   confirm(id: string): void {
     this.confirmed.add(id);
+    this.inventory.note(id, this.known.has(id));
     for (const wake of this.waiting.splice(0)) wake();
   }
 
@@ -100,6 +121,7 @@ export class LocalCopies {
       if (copy) await this.put({ ...copy, role: "partial", claims: [] });
       this.known.delete(id);
       this.confirmed.delete(id);
+      this.inventory.note(id, false);
     });
   }
 
@@ -141,8 +163,13 @@ export class LocalCopies {
     });
   }
 
+  private keep(copy: LocalCopy): void {
+    this.known.set(copy.id, copy);
+    this.inventory.note(copy.id, true);
+  }
+
   private async read(): Promise<void> {
-    for (const copy of await this.world.driver.list()) this.known.set(copy.id, copy);
+    await this.readAgain();
     for (const copy of this.all()) await this.resume(copy);
   }
 }

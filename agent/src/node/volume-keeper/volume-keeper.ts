@@ -66,18 +66,20 @@ export class VolumeKeeper {
   }
 
   private async find(name: string | undefined, adopt: string | undefined): Promise<VolumeAnswer> {
+    if (this.copies.hidden()?.length !== 0) await this.copies.readAgain();
     const all = this.copies.all();
     const isFree =
       adopt !== undefined && all.every((one) => one.adopted !== adopt || one.volume === name);
     const adoptable = isFree && (await this.world.driver.canAdopt(adopt));
     const copies = all.filter(({ volume }) => volume === (name ?? volume));
-    return { kind: "found", copies, adoptable };
+    return { kind: "found", copies, adoptable, hidden: this.copies.hidden() };
   }
 
   private async hold(order: HoldOrder & Addressed): Promise<CopyReport> {
     const { epoch, role, claims, readOnly, hooks = {}, client } = order;
     // A node that has lost its record of a shared storage's copy has lost no data.
     if (client !== undefined && !this.copies.get(order.copy)) return { kind: "done" };
+    if (!this.copies.get(order.copy)) await this.copies.readAgain();
     const known = this.copies.marked(order.copy, order.mark);
     const changes = { epoch, uid: order.uid ?? known.uid, role, claims, readOnly, hooks, client };
     const copy = await this.renamed(await this.copies.change(known, changes), order);
