@@ -1,6 +1,6 @@
 import { CommandLine } from "../../test/benches/command-line";
 import { sampleNode, sampleService } from "../../test/samples/views";
-import { serviceSchema, toServiceSpec } from "../contract/index";
+import { serviceSchema, toServiceSpec, type VolumeView } from "../contract/index";
 import { builtInFrameworks } from "../frameworks/built-in";
 import { ControlError, stillRecovering } from "../ports/control";
 import { problemSamples } from "../master/problems/metrics";
@@ -66,6 +66,29 @@ test("status --check tells the worst problem by its exit code, and status alone 
     code: 4,
     out: expect.stringContaining("warning   service front") as string,
   });
+});
+
+test("status names the nodes that hold the only copy of a volume, and calls that no problem", async () => {
+  const volume = (name: string, places: object[], declared = true): VolumeView =>
+    ({
+      spec: { name, members: places.length, sizeMiB: 100 },
+      declared,
+      members: places.map((place) => ({ state: "claimed", oldCopies: [], ...place })),
+    }) as unknown as VolumeView;
+  line.fake.volumes = () => [
+    volume("yarn", [{ node: "n2" }]),
+    volume("orders", [{ node: "n1" }]),
+    volume("data-namenode", [{ node: "n2" }]),
+    volume("pair", [{ node: "n1" }, { node: "n3" }]),
+    volume("uploads", [{ node: "n3", storage: "store" }]),
+    volume("destroyed", [{ node: "n3" }], false),
+    volume("unused", [{}]),
+  ];
+  const { code, out } = await line.run("status", "--check");
+  expect([code, out.split("\n").filter((row) => row.startsWith("NEEDS"))]).toEqual([
+    0,
+    ["NEEDS    node n1 is needed by orders", "NEEDS    node n2 is needed by data-namenode, yarn"],
+  ]);
 });
 
 test("a store that cannot be read is a problem, and hides no other", async () => {

@@ -4,6 +4,7 @@ import { backupRow } from "./backup/commands";
 import type { Question } from "./question";
 import { showStatus } from "./show";
 import { cell, table } from "./table";
+import { neededRows } from "./volumes/needed-nodes";
 
 export const problemsQuestion: Question<StandingProblem[]> = {
   ask: (client, call) => client.problems(call),
@@ -22,12 +23,13 @@ export function statusQuestion({ check }: { readonly check?: true }): Question<S
     ask: (client, call) => client.status(call),
     show: showStatus,
     add: async (_status, client, call) => {
-      // Without a master, with an older one or without the right, the row is left out.
+      // Without a master, with an older one or without the right, a row is left out.
       const backup = client.backup(call).then(
         (view) => backupRow(view, Date.now()),
         () => "",
       );
-      return (await Promise.all([backup, problemsBelowStatus(list(client, call))])).join("");
+      const needs = client.volumes(call).then(neededRows, () => "");
+      return (await Promise.all([backup, needs, problemsBelowStatus(list(client, call))])).join("");
     },
     ...(check && {
       exitCode: async (client, call) =>
