@@ -47,10 +47,19 @@ const table = {
   },
   hadoop: {
     usedBy: "HDFS and YARN",
-    image: "apache/hadoop:3.4.2",
-    platforms: ["linux/amd64"],
+    // Docker Hub's copies lack arm64.
+    image: "ghcr.io/apache/hadoop:3.4.3",
+    platforms: both,
     tested: "Hadoop 3.4.2 on Java 17",
     reviewed: "2026-12-31",
+    former: [
+      {
+        image: "apache/hadoop:3.4.2",
+        platforms: ["linux/amd64"],
+        upgrade:
+          "The data needs no conversion. YARN's tasks get Java 11 and Python 3 in place of Java 8 and Python 2, and the names of the jars in /opt/hadoop change. Only the new image runs on Arm.",
+      },
+    ],
   },
   postgres: {
     usedBy: "PostgreSQL",

@@ -37,8 +37,8 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
   ],
   "0.3.0": [
     /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
-    // hadoop-env.sh.
-    /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.files$/,
+    // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
+    /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.(image|former_images|files)$/,
     /^covey_service\.lake_service-spark-(history|worker)_\w+\.files$/,
   ],
 };

@@ -28,7 +28,7 @@ const hdfsSite = "/etc/hadoop/hdfs-site.xml";
 describe("HDFS", () => {
   it("has one NameNode, three DataNodes and no JournalNode in the small form", () => {
     const { hdfs, find } = declared();
-    const image = "apache/hadoop:3.4.2";
+    const image = "ghcr.io/apache/hadoop:3.4.3";
     expect(find("service", "data-namenode")).toMatchObject({ image, instances: 1 });
     expect(find("service", "data-datanode")).toMatchObject({ image, instances: 3 });
     expect(() => find("service", "data-journalnode")).toThrow("has no service");
@@ -145,8 +145,8 @@ describe("HDFS", () => {
       small: ["namenode", "datanode"].map((kind) => digestOf("small", kind)),
       failover: ["journalnode", "namenode", "datanode"].map((kind) => digestOf("failover", kind)),
     }).toEqual({
-      small: ["c77e46106444", "6f4b8f1fbc0a"],
-      failover: ["fed5acfd24b6", "cd086e22b0ad", "241885c0d2d6"],
+      small: ["ccf858f06c80", "f430052b4b2b"],
+      failover: ["827e4b000d9b", "3449988dc6d1", "93da9e1365b5"],
     });
   });
 

@@ -19,7 +19,7 @@ export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number
    * @default the small form: one NameNode
    */
   readonly zookeeper?: ZooKeeper;
-  /** Hadoop 3.4 or later in the official image's layout. @default "apache/hadoop:3.4.2" */
+  /** Hadoop 3.4 or later in the official image's layout. @default "ghcr.io/apache/hadoop:3.4.3" */
   readonly image?: string | Image;
   /** They hold the blocks. @default 3 members, each with 1 processor, 1 GiB and a volume of 20 GiB */
   readonly dataNodes?: MemberProps;

@@ -50,7 +50,8 @@ const lateNumber = (stack: TerraformStack, id = "n"): number =>
 describe("YARN", () => {
   it("has one ResourceManager that recovers from its volume, and a NodeManager for each DataNode", () => {
     const { masters, workers } = declared();
-    expect(masters).toMatchObject({ image: "apache/hadoop:3.4.2", instances: 1 });
+    expect(masters).toMatchObject({ instances: 1 });
+    expect(masters["image"]).toMatch(/_service-data-namenode_\w+\.image\}$/);
     expect(masters["shared_ports"]).toEqual([8088, 8030, 8031, 8032, 8033, 10020, 19888, 10033]);
     expect(settingsOf(masters)["yarn.resourcemanager.store.class"]).toMatch(/FileSystemRMState/);
     expect(workers).toMatchObject({ instances: 4, kill_grace_ms: 330_000 });
@@ -117,10 +118,10 @@ describe("YARN", () => {
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
-      "32e126c44d4e",
-      "a5f003597c30",
-      "112ddaeab277",
-      "aace3e8bc744",
+      "d97707adfe55",
+      "92b6f706b7c5",
+      "f72facb97d44",
+      "12ee1227bedf",
     ]);
   });
 
