@@ -39,6 +39,7 @@ export class FakeCluster {
   /** By service: its tasks, in the place of `tasks`. */
   readonly tasksOf = new Map<string, Json[]>();
   why: Json = { refusals: [], failures: [] };
+  nodes: Json[] | undefined;
   /** The answer to dry runs, and the dry runs. */
   dryRun: Json | undefined;
   readonly dryRuns: Json[] = [];
@@ -88,6 +89,7 @@ export class FakeCluster {
       return [401, { code: "unauthorized", detail: "the token is wrong" }];
     const dryRun = /^\/v1\/services\/([^/]+)\/dry-run$/.exec(asked.url ?? "")?.[1];
     if (dryRun !== undefined) return this.#dryRun(dryRun, body);
+    if (this.nodes && asked.url === "/v1/nodes") return [200, this.nodes];
     const problem = this.problems.shift();
     if (problem) return [Number(problem["status"]), problem];
     const question = [asked.method, asked.url ?? "", body] as const;

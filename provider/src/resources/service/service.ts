@@ -5,6 +5,7 @@ import { declaredId, findToImport, followCluster, refuseTakingOver } from "../de
 import type { ProviderData } from "../provider-data";
 import { warnOfDatabase } from "../volume/plan";
 import { warnOfEmptyVolume } from "../volume/renames";
+import { warnOfOtherProcessors } from "./default-images";
 import { plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
@@ -69,6 +70,7 @@ async function planService(
   warnOfEmptyVolume(context, planned, prior);
   warnOfIgnoredParameters(context, planned, prior);
   await warnOfEarlierData(context, planned, prior);
+  await warnOfOtherProcessors(context, planned);
   await warnWhereNoPlace(context, planned, prior);
   const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
   await warnOfInterruptions(context, plan, prior);
