@@ -75,6 +75,14 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
     },
   );
 
+  test("are a mismatch if the keyring has another form", async () => {
+    const path = join(servers.root, "n1/data/serf/local.keyring");
+    const text = readFileSync(path, "utf8");
+    writeFileSync(path, `{"keys":${text}}`);
+    const { mismatch } = await compare().finally(() => writeFileSync(path, text));
+    expect(mismatch).toContain(": serf/local.keyring (");
+  });
+
   test("are a mismatch that the agent finds by itself, if a token has another form", async () => {
     const folder = join(servers.root, "n1/data/services");
     const file = join(folder, readdirSync(folder)[0] ?? "");

@@ -10,11 +10,13 @@ let clock: VirtualClock;
 let selfTest: SelfTest;
 let machine: { rules: string; runs: number; status: () => CheckResult["status"] };
 let reports: number[];
+let others: CheckResult[];
 
 beforeEach(async () => {
   clock = new VirtualClock();
   machine = { rules: "", runs: 0, status: () => "ok" };
   reports = [];
+  others = [];
   const run = (): CheckResult[] => {
     machine.runs += 1;
     return [{ check: "dns", status: machine.status(), message: "" }];
@@ -25,6 +27,7 @@ beforeEach(async () => {
     fingerprint: () => Promise.resolve(machine.rules),
     container: { run: () => Promise.resolve().then(run), canTestMore: () => false },
     peers: { results: [], check: () => Promise.resolve() },
+    others: () => others,
     changed: () => reports.push(selfTest.failures.length),
   });
   selfTest.start();
@@ -49,6 +52,12 @@ test("changed rules bring a test, and a repair that changes nothing is noticed t
   machine.status = () => "ok";
   await clock.advanceSettled(135_000);
   expect(reports).toEqual([1, 0]);
+});
+
+test("an unknown file of Consul is a problem without waiting for the next test", async () => {
+  others = [{ check: "consul", status: "warning", message: "unknown form" }];
+  await clock.advanceSettled(minuteMs);
+  expect([machine.runs, selfTest.failures]).toEqual([1, others]);
 });
 
 test("a check that fails once is no problem", async () => {

@@ -234,6 +234,8 @@ export class ConsulProcess {
     const { clock } = this.options;
     this.disk.clearForStart();
     this.resynced = this.swept = false;
+    // The program may be another version by now.
+    this.compareAtMs = 0;
     this.running = launchConsul(this.options, {
       exited: () => {
         // During `start`, that function watches the process itself, and nobody else may start

@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { type ConsulCall, explainAnswer, parseAnswer } from "../http";
 import { processFiles, type ProcessSettings } from "./process-config";
-import { entryFolders, hasEntryToken, readText } from "./process-disk";
+import { entryFolders, entryTokenIn, jsonIn, readText } from "./process-disk";
 import { raftLogIn } from "./raft-log";
 
 const deadlineMs = 5000;
@@ -49,7 +49,8 @@ export async function comparePrivateFiles(
   const unknown = [
     readText(files.nodeId).trim().toLowerCase() !== Config.NodeID &&
       "node-id (to rejoin after a loss of data)",
-    !existsSync(files.keyring) && "serf/local.keyring (to rotate the gossip key)",
+    !Array.isArray(jsonIn(readText(files.keyring))) &&
+      "serf/local.keyring (to rotate the gossip key)",
     server && raftLogIn(dataDir) === undefined && "raft (for 'covey recover --consul')",
     ...(isComplete ? ofEntries : []),
   ].filter((one) => one !== false);
@@ -61,7 +62,7 @@ function unknownEntryFiles(dataDir: string): string[] {
   const { data, health } = processFiles(dataDir);
   const hasToken = (folder: string): boolean =>
     existsSync(folder) &&
-    readdirSync(folder).some((name) => hasEntryToken(readText(join(folder, name))));
+    readdirSync(folder).some((name) => entryTokenIn(readText(join(folder, name))));
   return [
     ...entryFolders
       .filter((name) => !hasToken(join(data, name)))

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { processFiles } from "./process-config";
-import { openProcessDisk } from "./process-disk";
+import { openProcessDisk, readText } from "./process-disk";
 
 describe("the files of a managed Consul", () => {
   const dataDir = mkdtempSync(join(tmpdir(), "covey-consul-disk-"));
@@ -40,6 +40,39 @@ describe("the files of a managed Consul", () => {
     const today = '{"autopilot":{"cleanup_dead_servers":false},"reconnect_timeout":"9h"}';
     const digest = createHash("sha256").update(`${released}\0ca\0cert\0key\0`).digest("hex");
     expect(disk.prepare(today, tls)).toBe(digest);
+  });
+
+  const old = "11111111-2222-4333-8444-555555555555";
+  const token = "99999999-2222-4333-8444-555555555555";
+
+  function afterStart(name: string, text: string): string {
+    const path = join(dataDir, "data", name);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+    const settings = { dataDir, cluster: "prod", node: "n1", token, isRotating: () => true };
+    openProcessDisk(settings).clearForStart();
+    return readText(path);
+  }
+
+  it.each([
+    ["services/a", `{"Token":"${old}","Service":{"ID":"covey-a"}}`],
+    ["checks/a", `{"Check": {"ServiceID": "covey-a"}, "Token": "${old}"}`],
+  ])("get the current token in %s", (name, text) => {
+    expect(afterStart(name, text)).toBe(text.replace(old, token));
+  });
+
+  it.each([
+    ["services/a", `{"Service":{"ID":"covey-a","Meta":{"Token":"${old}"}}}`],
+    ["services/a", `{"Sum":"1f","Entry":{"Token":"${old}","Service":{"ID":"covey-a"}}}`],
+    ["services/a", `v2 {"Token":"${old}","Service":{"ID":"covey-a"}}`],
+    ["services/a", `{"Token":"${old}","Service":{"ID":"own","Meta":{"ID":"covey-a"}}}`],
+    ["serf/local.keyring", '{"primary":"a2V5"}'],
+  ])("stay unchanged where Covey does not recognise them: %s with %s", (name, text) => {
+    expect(afterStart(name, text)).toBe(text);
+  });
+
+  it.each(["\0\0", '["a2V5","a2'])("lose a keyring that a power cut has left as %j", (text) => {
+    expect(afterStart("serf/local.keyring", text)).toBe("");
   });
 
   it("tell of a panic its own line, not the end of its stacks", () => {

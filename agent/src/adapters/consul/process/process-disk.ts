@@ -15,7 +15,6 @@ import type { Tls } from "../../../ports/tls";
 const keptLogs = 4;
 const toldBytes = 600;
 export const entryFolders = ["services", "checks"];
-const entryToken = /"Token":"[\da-f-]{36}"/;
 
 /**
  * The files of a managed Consul: its configuration, and the pid file by which it is found again.
@@ -68,7 +67,7 @@ export function openProcessDisk(
       forgetHealthOfEarlierRuns(dataDir);
       for (const kind of entryFolders) renewTokens(join(files.data, kind), settings.token);
       // With this file Consul ignores the configured key. It does not start if a power cut emptied it.
-      if (!settings.isRotating?.() || !readText(files.keyring).includes("]"))
+      if (!settings.isRotating?.() || isCutKeyring(readText(files.keyring)))
         rmSync(files.keyring, { force: true });
       rmSync(join(files.data, "serf/remote.keyring"), { force: true });
       // Nor if this one is empty or, in version 1.15, a week old. Consul's manual says to delete it.
@@ -116,28 +115,45 @@ function renewTokens(folder: string, token: string): void {
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
     const path = join(folder, name);
     const text = readText(path);
-    if (!hasEntryToken(text)) continue;
-    const renewed = text.replace(entryToken, `"Token":"${token}"`);
-    if (renewed !== text) replaceFileSync(path, renewed);
+    const held = entryTokenIn(text);
+    if (held !== undefined && held !== token) replaceFileSync(path, text.replaceAll(held, token));
   }
 }
 
-export function hasEntryToken(text: string): boolean {
-  return /"(Service)?ID":"covey-/.test(text) && entryToken.test(text);
+interface EntryFile {
+  readonly Token?: unknown;
+  readonly Service?: { readonly ID?: unknown };
+  readonly Check?: { readonly ServiceID?: unknown };
+}
+
+/** undefined: the entry is not Covey's, or its file has an unknown form. */
+export function entryTokenIn(text: string): string | undefined {
+  const { Token, Service, Check }: EntryFile = jsonIn(text) ?? {};
+  const isOurs = String(Service?.ID ?? Check?.ServiceID).startsWith("covey-");
+  return isOurs && typeof Token === "string" && /^[\da-f-]{36}$/.test(Token) ? Token : undefined;
+}
+
+/** A power cut leaves nothing, zeros, or the beginning of the list. */
+function isCutKeyring(text: string): boolean {
+  return /^(\[[^\]]*|\0*)$/.test(text);
+}
+
+/** undefined: the text is no JSON, or only a plain value. */
+export function jsonIn(text: string): object | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === "object" && value !== null ? value : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 function readPidFile(path: string): (OsProcess & { readonly digest: string }) | undefined {
-  try {
-    const kept: unknown = JSON.parse(readFileSync(path, "utf8"));
-    if (typeof kept !== "object" || kept === null) return undefined;
-    const { pid, startTicks, digest } = kept as Record<string, unknown>;
-    if (typeof pid !== "number" || typeof startTicks !== "number" || typeof digest !== "string")
-      return undefined;
-    return { pid, startTicks, digest };
-  } catch {
-    // The file is missing or damaged; Consul is then found by its command line.
+  // If the file is missing or damaged, Consul is found by its command line.
+  const { pid, startTicks, digest } = (jsonIn(readText(path)) ?? {}) as Record<string, unknown>;
+  if (typeof pid !== "number" || typeof startTicks !== "number" || typeof digest !== "string")
     return undefined;
-  }
+  return { pid, startTicks, digest };
 }
 
 function lastWords(path: string): string {

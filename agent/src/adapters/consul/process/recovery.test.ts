@@ -64,6 +64,20 @@ describe("a Consul client without a leader", () => {
   });
 });
 
+describe("a Consul server whose log has an unknown form", () => {
+  it("is left as it is, and its data is not called lost", async () => {
+    const dataDir = mkdtempSync(join(tmpdir(), "covey-recovery-"));
+    const raft = join(dataDir, "data/raft");
+    mkdirSync(join(raft, "log.v3"), { recursive: true });
+    const options = { dataDir, address, httpPort, servers: [address, second, third] };
+    const { said, restart } = await takeOverAlone(options, knowing(voter(address)));
+    const wrote = existsSync(join(raft, "peers.json"));
+    rmSync(dataDir, { recursive: true });
+    expect({ restart, wrote }).toEqual({ restart: false, wrote: false });
+    expect(said).toContain(`${raft} has no log in a form that Covey knows`);
+  });
+});
+
 function of(server: string): string {
   return `ID:id-of-${server} Address:${server}:8300`;
 }

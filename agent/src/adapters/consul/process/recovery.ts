@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFileSync } from "../../../files/index";
 import { majorityOf } from "../../../model/mesh/electorate";
@@ -33,6 +33,12 @@ export async function takeOverAlone(options: RecoveryOptions, call: ConsulCall):
   const { dataDir, address, servers } = options;
   if (await hasLeader(call))
     return { said: "Consul has a leader, so nothing was changed", restart: false };
+  const { data } = processFiles(dataDir);
+  if (raftLogIn(dataDir) === undefined && existsSync(join(data, "raft")))
+    return {
+      said: `Consul has no leader, but ${data}/raft has no log in a form that Covey knows, so nothing was changed: recover on another voter, or by Consul's manual (raft/peers.json)`,
+      restart: false,
+    };
   if (raftLogIn(dataDir) === undefined)
     return {
       said:
@@ -51,7 +57,6 @@ export async function takeOverAlone(options: RecoveryOptions, call: ConsulCall):
       said: `Consul has no leader, but its servers at ${running.join(", ")} run and form a majority with this one: they will elect a leader, so nothing was changed`,
       restart: false,
     };
-  const { data } = processFiles(dataDir);
   const id = readFileSync(join(data, "node-id"), "utf8").trim();
   const peers = [{ id, address: `${address}:${raftPort}`, non_voter: false }];
   replaceFileSync(join(data, "raft", "peers.json"), JSON.stringify(peers));
