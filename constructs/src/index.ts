@@ -53,6 +53,8 @@ export type {
 } from "./systems/hadoop/yarn/application";
 export type { ContainerSizes, YarnProps } from "./systems/hadoop/yarn/props";
 export { Yarn } from "./systems/hadoop/yarn/yarn";
+export { Database } from "./systems/postgres/database/database";
+export type { DatabaseProps } from "./systems/postgres/database/database";
 export { Postgres } from "./systems/postgres/postgres";
 export type { PostgresProps } from "./systems/postgres/postgres";
 export { RabbitMQ } from "./systems/rabbitmq/rabbitmq";

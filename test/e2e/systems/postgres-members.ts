@@ -23,6 +23,7 @@ export interface Definition {
   readonly files?: { readonly path: string; readonly text: string }[];
   readonly container: {
     readonly entrypoint: string[];
+    readonly user?: string;
     readonly read_only_root?: boolean;
     readonly tmpfs?: { readonly path: string }[];
   };
@@ -35,22 +36,37 @@ export interface Definition {
 
 /** The service that `addPostgres` of these constructs declares. */
 export function definitionOf(props: today.PostgresProps, constructs = today): Definition {
+  return serviceOf(props, constructs, () => undefined);
+}
+
+/** The service that `addDatabase` declares. */
+export function keeperOf(image: string, name: string, props: today.DatabaseProps): Definition {
+  return serviceOf({ image }, today, (db) => db.addDatabase(name, props));
+}
+
+function serviceOf(
+  props: today.PostgresProps,
+  constructs: typeof today,
+  more: (db: today.Postgres) => unknown,
+): Definition {
   const stack = new TerraformStack(new App(), "stack");
   const cluster = new constructs.Cluster(stack, "c", { voters: 1 });
   cluster.addNode("a", constructs.Host.local());
-  cluster.addPostgres("db", {
+  const db = cluster.addPostgres("db", {
     password: "it's ü",
     readOnlyRoot: true,
     backup: { repository: "/backups", password: "p" },
     ...props,
   });
+  more(db);
   const { resource } = JSON.parse(Testing.synth(stack)) as {
     resource: {
       covey_service: Record<string, Omit<Definition, "check">>;
       covey_volume: Record<string, { backup: { check?: string[] } }>;
     };
   };
-  const [service] = Object.values(resource.covey_service);
+  const services = Object.values(resource.covey_service);
+  const service = services.find(({ env }) => "DATABASE" in env) ?? services[0];
   if (!service) throw new Error("addPostgres declared no service");
   return { ...service, check: Object.values(resource.covey_volume)[0]?.backup.check ?? [] };
 }
@@ -68,6 +84,7 @@ export const eventually = <T>(
 export class PostgresMembers {
   readonly #folder = mkdtempSync(join(tmpdir(), "covey-postgres-"));
   readonly #running = new Map<number, Definition>();
+  readonly #keepers: string[] = [];
   #consul: ChildProcess | undefined;
 
   async up(): Promise<void> {
@@ -118,6 +135,43 @@ export class PostgresMembers {
       ...["--workdir", "/", "--entrypoint", program, definition.image, ...words],
     ]);
     this.#running.set(member, definition);
+  }
+
+  /** Runs the service of a database against member 0 until it is ready or has ended, and returns its output. */
+  async keep(keeper: Definition): Promise<string> {
+    const id = `keeper-${this.#keepers.length}`;
+    const name = this.#name(id);
+    this.#keepers.push(name);
+    const secrets = Object.entries(keeper.secrets).map(([file, text]) => ({
+      path: `/run/secrets/${file}`,
+      text,
+    }));
+    const env = { ...keeper.env, PGHOST: `${network}.1` };
+    const [program = "", ...words] = keeper.container.entrypoint;
+    await run("docker", [
+      ...["run", "--detach", "--init", "--network", "host", "--name", name, "--read-only"],
+      ...["--user", keeper.container.user ?? "0", "--memory", "32m"],
+      ...this.#mountFiles(id, { ...keeper, files: [...(keeper.files ?? []), ...secrets] }),
+      ...Object.entries(env).flatMap(([variable, value]) => ["--env", `${variable}=${value}`]),
+      ...["--workdir", "/", "--entrypoint", program, keeper.image, ...words],
+    ]);
+    await eventually(`the service of '${keeper.env["DATABASE"]}'`, async () => {
+      const { code, stderr } = await attempt("docker", ["exec", name, "ls", "/dev/shm/ready"]);
+      if (code !== 0 && !stderr.includes("is not running")) throw new Error(await this.log(id));
+      return true;
+    });
+    return this.log(id);
+  }
+
+  /** Logs in to member 0 over the network, as an app does. */
+  login(user: string, password: string, database: string, statement: string): Promise<string> {
+    const target = ["-h", `${network}.1`, "-U", user, "-d", database];
+    return this.exec(0, "env", `PGPASSWORD=${password}`, "psql", ...target, "-qAtc", statement);
+  }
+
+  /** Stops the services of all databases. */
+  async stopKeepers(): Promise<void> {
+    await attempt("docker", ["rm", "--force", ...this.#keepers.splice(0)]);
   }
 
   async stop(...members: number[]): Promise<void> {
@@ -190,7 +244,7 @@ export class PostgresMembers {
     return this.exec(member, "psql", "-qAt", ...statements.flatMap((one) => ["-c", one]));
   }
 
-  async log(member: number): Promise<string> {
+  async log(member: number | string): Promise<string> {
     const { stdout, stderr } = await attempt("docker", ["logs", this.#name(member)]);
     return stderr + stdout;
   }
@@ -232,16 +286,18 @@ export class PostgresMembers {
   }
 
   async down(): Promise<void> {
+    await this.stopKeepers();
     await this.kill();
     if (this.#consul?.kill()) await once(this.#consul, "exit");
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #mountFiles(member: number, { files = [] }: Definition): string[] {
+  #mountFiles(member: number | string, { files = [] }: Definition): string[] {
     return files.flatMap(({ path, text }) => {
       const source = join(this.#folder, `files-${member}`, path);
       mkdirSync(dirname(source), { recursive: true });
-      writeFileSync(source, text);
+      // Terraform would undo these escapes.
+      writeFileSync(source, text.replaceAll(/([$%])\1\{/g, "$1{"));
       return ["--volume", `${source}:${path}:ro`];
     });
   }
@@ -254,7 +310,7 @@ export class PostgresMembers {
     return Boolean(standby) && (await this.sql(await this.primary(), count)) !== "0";
   }
 
-  #name(member: number): string {
+  #name(member: number | string): string {
     return `${basename(this.#folder)}-${member}`;
   }
 }

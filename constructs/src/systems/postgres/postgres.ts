@@ -11,6 +11,8 @@ import type {
   Service,
 } from "../../kit";
 import { defaultImages } from "../default-images";
+import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
+import { keeperName } from "./database/names";
 import { ignoredParameters } from "./parameters";
 
 const ofData = ["snapshots", "backup", "restoreFrom", "renamedFrom"] as const;
@@ -49,10 +51,14 @@ export class Postgres {
   /** For `links` of a client: the primary. */
   readonly link: string;
   readonly #set: MemberSet;
+  readonly #server: DatabaseServer;
+  /** The names of the databases, by those of their services. */
+  readonly #databases = new Map<string, string>();
 
   constructor(cluster: BasicGround, name: string, props: PostgresProps) {
     this.port = props.port ?? 5432;
     this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
+    this.#server = { cluster, members: this.#set, props, port: this.port };
     this.volume = this.#set.volume;
     this.service = this.#set.service;
     this.password = this.#set.password();
@@ -65,7 +71,24 @@ export class Postgres {
       Annotations.of(this.service).addWarning(`${this.#set.title}: ${text}`);
   }
 
-  /** For `env` of a client: the variables that libpq reads. */
+  /**
+   * Adds a database for one app, with an owner of the same name. It takes over a database that exists
+   * already. No member restarts, and removing the call drops nothing.
+   * @throws Error if the name is taken, or no database can have it
+   */
+  addDatabase(name: string, props: DatabaseProps = {}): Database {
+    const { title } = this.#set;
+    const keeper = keeperName(title, this.service.name, name);
+    const other = this.#databases.get(keeper);
+    if (other !== undefined)
+      throw new Error(
+        `${title} already has a database '${other}', so it cannot have '${name}'; names must differ in more than case, '_' and '-'`,
+      );
+    this.#databases.set(keeper, name);
+    return new Database(this.#server, name, props);
+  }
+
+  /** For `env` of a client that is the superuser: the variables that libpq reads. */
   clientEnv(): Record<string, string> {
     const primary = this.#set.hostForClients("primary");
     return { PGHOST: primary, PGPORT: `${this.port}`, PGUSER: "postgres" };

@@ -1,0 +1,138 @@
+import { join } from "node:path";
+import { Fn } from "../../../engine";
+import { checked, File, given, Health, isLate, Size } from "../../../kit";
+import type { BasicGround, MemberProps, MemberSet, Service } from "../../../kit";
+import { checkedExtension, keeperName } from "./names";
+
+export interface DatabaseProps {
+  /**
+   * Extensions of the image, such as `pg_trgm`. One that you take off the list stays installed.
+   * @default none
+   */
+  readonly extensions?: readonly string[];
+  /** The owner's password, in one line. @default generated from the cluster's seed */
+  readonly password?: string;
+}
+
+/** The PostgreSQL in which a database lies. */
+export interface DatabaseServer {
+  readonly cluster: BasicGround;
+  readonly members: MemberSet;
+  readonly props: MemberProps;
+  readonly port: number;
+}
+
+/** A database with an owner of the same name, closed to other apps. Made by `Postgres.addDatabase`. */
+export class Database {
+  /** The owner's password. */
+  readonly password: string;
+  /** For `secretEnv` of a client: `{ DATABASE_URL: shop.url }`. It leads to the primary's name in DNS. */
+  readonly url: string;
+  /** For `links` of a client: the primary. */
+  readonly link: string;
+  /** It sets the database up at the deploy, and again after a restore. */
+  readonly service: Service;
+  readonly #login: string;
+  readonly #host: string;
+  readonly #port: number;
+
+  constructor(
+    server: DatabaseServer,
+    /** The name of the database and of its owner. */
+    readonly name: string,
+    props: DatabaseProps,
+  ) {
+    const { cluster, members } = server;
+    const keeper = keeperName(members.title, members.service.name, name);
+    const title = `${members.title}, database '${name}'`;
+    this.password = checked(
+      props.password ?? cluster.secretFor(`postgres/${members.service.name}/database/${name}`),
+      (known) => /^[^\r\n]+$/.test(known),
+      () => new Error(`${title}: password must be one line that is not empty`),
+    );
+    const env = { DATABASE: name, EXTENSIONS: listed(title, props.extensions ?? []) };
+    this.service = addKeeper(server, keeper, env, this.password);
+    // A generated password is hexadecimal, and the engine warns of a function around it.
+    this.#login = `${name}:${props.password === undefined ? this.password : encoded(this.password)}`;
+    this.#port = server.port;
+    this.#host = this.#whenReady(members.hostOf("primary"));
+    this.link = this.#whenReady(`${members.service.name}--primary`);
+    this.url = this.#urlOf(this.#host);
+  }
+
+  /** As `url`, for a client that has the database under this name in its `links`. */
+  urlAt(link: string): string {
+    return this.#urlOf(this.#whenReady(link));
+  }
+
+  /** For `env` of a client: the variables that libpq reads. */
+  clientEnv(): Record<string, string> {
+    const { name } = this;
+    return { PGHOST: this.#host, PGPORT: `${this.#port}`, PGUSER: name, PGDATABASE: name };
+  }
+
+  /** For `secrets` of a client: the file /run/secrets/postgres-password. */
+  clientSecrets(): Record<string, string> {
+    return { "postgres-password": this.password };
+  }
+
+  #urlOf(host: string): string {
+    return `postgresql://${this.#login}@${host}:${this.#port}/${this.name}`;
+  }
+
+  /** The same text with a reference to the service, so Terraform deploys a client after it. */
+  #whenReady(text: string): string {
+    return Fn.element([text, this.service.resource.name], 0) as string;
+  }
+}
+
+function addKeeper(
+  { cluster, members, props, port }: DatabaseServer,
+  name: string,
+  env: Readonly<Record<string, string>>,
+  password: string,
+): Service {
+  return cluster.addService(name, {
+    image: members.service.runningImage,
+    ...given(props, "registryAuth", "constraints"),
+    // The members' nodes have the image already.
+    near: members.volume,
+    rebalance: false,
+    cpus: 0.01,
+    memory: Size.mebibytes(32),
+    container: {
+      entrypoint: ["sh", "/program/keep.sh"],
+      init: true,
+      user: "postgres",
+      workdir: "/",
+      cpuHardLimit: false,
+      ...given(props, "readOnlyRoot"),
+    },
+    files: { "/program": File.program(join(__dirname, "program")) },
+    env: {
+      ...env,
+      PGHOST: members.hostForClients("primary"),
+      PGPORT: `${port}`,
+      PGUSER: "postgres",
+    },
+    secrets: { password, "postgres-password": members.password() },
+    readiness: Health.command(["test", "-e", "/dev/shm/ready"], {
+      intervalMs: 5000,
+      timeoutMs: 5000,
+    }),
+  });
+}
+
+/** Another order in the program changes nothing. */
+function listed(title: string, extensions: readonly string[]): string {
+  if (isLate(extensions)) return Fn.join(",", Fn.sort(extensions as string[]));
+  const names = extensions.map((one) => checkedExtension(title, one));
+  return [...new Set(names)].sort().join(",");
+}
+
+/** Terraform's `urlencode` writes a space as `+`, which libpq does not read as one. */
+function encoded(password: string): string {
+  if (isLate(password)) return Fn.replace(Fn.urlencode(password), "+", "%20");
+  // Terraform undoes the escapes of `literal` in the password itself, but could not in the URL.
+  return encodeURIComponent(password.replaceAll(/([$%])\1\{/g, "$1{"));
+}

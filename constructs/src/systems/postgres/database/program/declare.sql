@@ -1,0 +1,74 @@
+-- Brings the database `name` and its owner to their declared state, and then waits until the
+-- connection breaks. Each step can be repeated, and none drops anything.
+\set ON_ERROR_STOP on
+\set SHOW_CONTEXT never
+
+-- All databases share the rights on `postgres`, so their programs take turns.
+\set take_turn 'select pg_advisory_lock(hashtext(''covey: declare a database''))'
+:take_turn;
+
+set covey.name = :'name';
+set covey.extensions = :'extensions';
+do $$
+declare
+  wanted name := current_setting('covey.name');
+  missing text;
+  stranger name;
+begin
+  select string_agg(quote_literal(one), ', ') into missing
+  from unnest(string_to_array(current_setting('covey.extensions'), ',')) one
+  where one not in (select name from pg_available_extensions);
+  if missing is not null then
+    raise 'database ''%'': the image has no extension %. Choose another image, or some of these: %',
+      wanted, missing, (select string_agg(name, ', ' order by name) from pg_available_extensions);
+  end if;
+  if exists (select from pg_roles where rolname = wanted and rolsuper) then
+    raise 'database ''%'': its owner must be no superuser, but the role of that name is one. Choose another name, or run: ALTER ROLE % NOSUPERUSER',
+      wanted, quote_ident(wanted);
+  end if;
+  select rolname into stranger from pg_database join pg_roles on pg_roles.oid = datdba
+  where datname = wanted and rolname <> wanted and not rolsuper;
+  if found then
+    raise 'database ''%'' exists and belongs to the role ''%'', but its owner must have its name. Choose another name, or run: ALTER ROLE % RENAME TO %',
+      wanted, stranger, quote_ident(stranger), quote_ident(wanted);
+  end if;
+end $$;
+
+-- Every role may use `postgres` and `template1` by default. The present roles keep that right,
+-- because Patroni's need it, and others may.
+select format('grant connect, temporary on database %I to %I', datname, rolname)
+from pg_database, pg_roles
+where datname in ('postgres', 'template1') and has_database_privilege('public', datname, 'connect')
+  and not rolsuper and rolname !~ '^pg_' \gexec
+
+select format('create role %I', :'name')
+where not exists (select from pg_roles where rolname = :'name') \gexec
+
+select format('revoke all on database %I from public, %I', datname, :'name')
+from pg_database where datname in ('postgres', 'template1') \gexec
+
+-- A session in `template1` would make a copy of it fail.
+select format('create database %I template template0', :'name')
+where not exists (select from pg_database where datname = :'name') \gexec
+
+select pg_get_userbyid(datdba) <> :'name' or has_database_privilege('public', oid, 'connect') as is_new
+from pg_database where datname = :'name' \gset
+
+\connect :"name"
+\if :is_new
+  \include_relative take-over.sql
+\endif
+
+-- With `cascade`, an extension that needs a schema of its own gets that one.
+select format('create extension if not exists %I schema public cascade', one)
+from unnest(string_to_array(:'extensions', ',')) one \gexec
+
+\connect postgres
+:take_turn;
+\password :"name"
+alter role :"name" login;
+select pg_advisory_unlock_all();
+
+\! touch /dev/shm/ready
+\echo 'covey: the database' :'name' 'is ready'
+select \watch 2
