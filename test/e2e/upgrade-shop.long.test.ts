@@ -11,7 +11,7 @@ jest.setTimeout(900_000);
 
 describe.each([
   { release: "0.2.0", mayChange: ["db", "front"] },
-  { release: "0.3.0", mayChange: [] as string[] },
+  { release: "0.3.0", mayChange: ["db"] },
 ] as const)("an upgrade from $release", ({ release, mayChange }) => {
   const shop = new ReleasedShop();
   const { place } = shop;

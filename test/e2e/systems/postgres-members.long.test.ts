@@ -259,6 +259,32 @@ describe("a switchover between two members", () => {
   });
 });
 
+describe("a Patroni that Covey does not know", () => {
+  beforeAll(begin);
+  afterAll(() => db.down());
+
+  it("moves the primary by its own switchover, until all members are known again", async () => {
+    const known = definitionOf({ image: await ensurePostgresImage(() => undefined) });
+    const path = "/usr/local/lib/python3.11/dist-packages/patroni/version.py";
+    const version = { path, text: "__version__ = '9.0.0'" };
+    const unknown = { ...known, files: [...(known.files ?? []), version] };
+    for (const member of all) await db.start(member, member === 0 ? unknown : known);
+    await db.ready(...all);
+    await write();
+    await db.prepareStop(0);
+    const next = await db.primary();
+    expect(next).not.toBe(0);
+    expect(await db.log(0)).toMatch(/own switchover moves .* member0 runs Patroni 9\.0\.0/);
+    expect(await db.log(0)).not.toContain("handed the primary over");
+    await db.replace([0], known);
+    await write();
+    await db.prepareStop(next);
+    expect(await db.log(next)).toContain("handed the primary over");
+    await write();
+    await expectRows();
+  });
+});
+
 describe("a single member", () => {
   beforeAll(begin);
   afterAll(() => db.down());

@@ -3,6 +3,7 @@
 # Patroni's own switchover stops commits for over 3 s: the primary sleeps for 1 s before it releases
 # the leader's key, and the replica whose confirmation the next primary needs sleeps for 2 s. Here the
 # key goes straight to the successor, so each Patroni wakes up and finds the new leader at once.
+# That key is no public interface, so any other Patroni than a known one does its own switchover.
 
 import contextlib
 import os
@@ -17,6 +18,9 @@ LEAVING = "/dev/shm/leaving"
 SUCCESSOR = "/dev/shm/successor"
 # A request lapses, because an update may be called off before the member stops.
 LEAVES_WITHIN_S = 60
+# In these versions, the leader's key holds the leader's name and is locked by that member's session.
+# docs/postgres.md names them.
+KNOWN_PATRONIS = ("3.0.", "3.1.", "3.2.", "3.3.", "4.0.", "4.1.")
 
 
 def announce(successor):
@@ -35,6 +39,18 @@ def take_request():
     with contextlib.suppress(FileNotFoundError), open(SUCCESSOR) as file:
         os.remove(SUCCESSOR)
         return file.read() if is_leaving() else None
+    return None
+
+
+def why_not_pass_key(keys):
+    # Why Patroni must move the leader's key itself. Every member reads that key, so all versions count.
+    for name, member in sorted(keys.below("members/").items()):
+        version = str(member.get("version", "of an unknown version"))
+        if not version.startswith(KNOWN_PATRONIS):
+            return f"{name} runs Patroni {version}, which Covey does not know"
+    session = keys.session("leader")
+    if not session or session != keys.session("members/" + keys.leader) or keys.flags("leader"):
+        return "the leader's key has an unknown form"
     return None
 
 

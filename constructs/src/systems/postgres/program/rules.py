@@ -182,6 +182,9 @@ class Roles:
         # Why the member cannot stop yet, after it has begun to give up its roles.
         if self.name == self.leader:
             return "it has not handed the primary over yet" if self.must_hand_over else None
+        # In the middle of Patroni's own switchover nobody has the leader's key.
+        if self.spares and not self.leader:
+            return "the database has no primary"
         if self.name in self.standbys and self.config.get("synchronous_mode") is True:
             return "it is still the synchronous replica"
         if self.spares and not set(self.spares) & set(self.standbys):

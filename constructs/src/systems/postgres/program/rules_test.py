@@ -169,6 +169,8 @@ class Stops(unittest.TestCase):
         self.assertIn("still the synchronous", self.roles(1).why_needed())
         self.assertIn("no other synchronous", self.roles(1, standbys=[]).why_needed())
         self.assertIsNone(self.roles(1, standbys=["member2"]).why_needed())
+        between = rules.Roles("member0", "", ["member1"], ["member1"], {"synchronous_mode": True})
+        self.assertIn("no primary", between.why_needed())
 
     def test_a_surplus_member_does_not_become_the_primary_and_yields_to_one_that_stays(self):
         self.assertIn("that stays", self.why(self.roles(0, wanted=2, standbys=["member2"]), 1))

@@ -78,10 +78,18 @@ class Member:
     def yield_roles(self, watch):
         successor = handover.take_request()
         if successor:
-            self.hand_over(watch.store, successor)
+            self.move_primary(watch, successor)
         # The signal would end a Patroni that has only just started.
         elif watch.avoids_sync is not None and self.set_nosync(watch.avoids_sync):
             self.patroni.send_signal(signal.SIGHUP)
+
+    def move_primary(self, watch, successor):
+        why = handover.why_not_pass_key(watch.store.read())
+        if why:
+            data.say(f"Patroni's own switchover moves the primary to {successor}, because {why}")
+            watch.ask_patroni("switchover", {"leader": self.settings.name, "candidate": successor})
+        else:
+            self.hand_over(watch.store, successor)
 
     def hand_over(self, store, successor):
         self.set_nosync(True)

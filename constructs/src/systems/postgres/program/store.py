@@ -56,6 +56,9 @@ class Keys:
     def session(self, key):
         return self.entries.get(key, {}).get("Session")
 
+    def flags(self, key):
+        return self.entries.get(key, {}).get("Flags")
+
     def api_of(self, name):
         return self.json("members/" + name).get("api_url")
 

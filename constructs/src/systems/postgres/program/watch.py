@@ -3,6 +3,7 @@
 import base64
 import contextlib
 import time
+import urllib.error
 import urllib.parse
 
 import data
@@ -116,11 +117,17 @@ class Watch:
 
     def restart_server(self):
         data.say("restarting PostgreSQL for its parameters")
+        self.ask_patroni("restart", {"restart_pending": True})
+
+    def ask_patroni(self, action, body):
         login = base64.b64encode("{username}:{password}".format(**self.settings.api_login).encode())
         headers = {"Authorization": "Basic " + login.decode()}
-        # Patroni answers with plain text, and finishes the restart if the call gives up.
+        # Patroni answers with plain text, and finishes the action if the call gives up.
         with contextlib.suppress(OSError):
-            call("POST", f"http://{self.settings.api}/restart", {"restart_pending": True}, headers)
+            try:
+                call("POST", f"http://{self.settings.api}/{action}", body, headers)
+            except urllib.error.HTTPError as refusal:
+                data.say(f"Patroni refuses the {action}: {refusal.read().decode()}")
 
     def why_keep_data(self):
         # Why this member's data must not make way for a new copy. None: the primary can replace it.
