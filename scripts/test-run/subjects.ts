@@ -190,7 +190,10 @@ export const subjects: readonly Subject[] = [
     sources: ["scripts/guest/", "test/e2e/guest/", ...provider("connection/keep-running/")],
     tests: "guest",
   },
-  { sources: system("postgres"), tests: "postgres postgres-members data-safety-current" },
+  {
+    sources: system("postgres"),
+    tests: "postgres postgres-members postgres-databases data-safety-current",
+  },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   { sources: [...system("ceph"), "scripts/images/ceph"], tests: "ceph ceph-care data-safety-ceph" },
   { sources: system("storm"), tests: "storm" },

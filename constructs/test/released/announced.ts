@@ -40,6 +40,8 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
     /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.(image|former_images|files)$/,
     /^covey_service\.lake_service-spark-(history|worker)_\w+\.files$/,
+    // The program of PostgreSQL's members.
+    /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],
 };
 
