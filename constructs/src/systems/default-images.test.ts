@@ -28,9 +28,18 @@ const workloads = Object.values({ ...resource.covey_service, ...resource.covey_j
 const namesOf = (all: readonly Workload[]): string[] =>
   [...new Set(all.map(({ name }) => name))].sort();
 
-it("only clients without data take the new image", () => {
+it("only parts without data take the new image", () => {
   const moving = workloads.filter((one) => one.image.endsWith(":new") && !one.former_images);
-  expect(namesOf(moving)).toEqual(["outer", "outer-client", "zk-resize"]);
+  expect(namesOf(moving)).toEqual([
+    "ceph-coordinator",
+    "outer",
+    "outer-client",
+    "report",
+    "spark",
+    "spark-history",
+    "spark-worker",
+    "zk-resize",
+  ]);
 });
 
 it("parts that a later deploy may add take the image of their system", () => {

@@ -1,6 +1,7 @@
 /** The services of a Ceph that Covey runs. */
 import { Constraint, dependOn, Duration, given, MemberSet, product, Size } from "../../kit";
 import type { Ground, MemberDefinition, Service } from "../../kit";
+import { defaultImages } from "../default-images";
 import { programFile, said, scratch } from "./installation";
 import { type Layout, type OsdSet, osdsMost, ports } from "./layout";
 
@@ -40,7 +41,7 @@ function settingsOf({ props }: Layout): Record<string, string> {
 export function addCoordinators(cluster: Ground, layout: Layout): Service {
   const { props, ceph } = layout;
   const service = cluster.addService(`${ceph.name}-coordinator`, {
-    image: props.coordinatorImage ?? "node:24-slim",
+    image: props.coordinatorImage ?? defaultImages.nodejs.image,
     ...given(props, "registryAuth"),
     ...twoApart(layout),
     cpus: 0.1,

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { checked, File, given, Size } from "../../kit";
 import type { Ground, WorkloadProps } from "../../kit";
+import { defaultImages } from "../default-images";
 import { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { SparkProps } from "./props";
 import { checkedConf, commonSettings, propertiesOf } from "./settings";
@@ -8,7 +9,6 @@ import type { Settings } from "./settings";
 import { coresOf, heapMibOf } from "./shares";
 import type { Share } from "./shares";
 
-const officialImage = "spark:4.1.2-scala2.13-java17-python3-ubuntu";
 export const webUser = "spark";
 export const programFolder = join(__dirname, "program");
 
@@ -70,7 +70,7 @@ export class Installation {
    */
   container(files: readonly string[], settings: Settings, ownConf: Settings = {}): WorkloadProps {
     return {
-      image: this.props.image ?? officialImage,
+      image: this.props.image ?? defaultImages.spark.image,
       ...given(this.props, "registryAuth"),
       // Each process tells the others the address and port that it listens on.
       network: "host",
