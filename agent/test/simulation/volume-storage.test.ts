@@ -45,6 +45,25 @@ describe("a volume on a shared storage", () => {
     expect(fenced()).toBe(1);
   });
 
+  it.each(seeds(5))("follows its task when Docker stops and stays away, seed %i", async (seed) => {
+    await deploy(seed);
+    const [node = ""] = writers();
+    const { engine } = cluster.world.machine(node);
+    for (const { spec } of engine.all()) engine.exit(spec.id, { exitCode: 143 });
+    engine.fault = "down";
+    await cluster.until("a writer elsewhere", () => writers().some((one) => one !== node), 25_000);
+    expect(fenced()).toBe(1);
+    engine.restart();
+    await cluster.settled();
+  });
+
+  it("stays with a task that runs on while its Docker does not answer", async () => {
+    await deploy(1, { instances: 2 }, "shared");
+    cluster.world.machine("n4").engine.fault = "down";
+    await cluster.pass(300_000);
+    expect([writers(), fenced()]).toEqual([["n4", "n5"], 0]);
+  });
+
   it("gets no second writer until the storage has locked out the first", async () => {
     await deploy(1);
     const [node = ""] = writers();

@@ -9,6 +9,8 @@ import type { Pass, Step } from "./pass";
 
 /** A lost node keeps its mount for this long while no other task needs the volume. */
 const unneededMs = 60_000;
+/** A mount whose Docker stops gets this long after its last task to write its data. */
+const flushMs = 10_000;
 /** Work for any node goes to the next one after this time, because one may lack the storage's service. */
 const turnMs = 30_000;
 
@@ -26,10 +28,23 @@ function step(
 /** Locks out the mounts that have failed, and those of lost nodes. */
 export const fence = step((pass, copy) => {
   const doomed = liveMounts(copy).find(
-    (one) => one.ending !== "fencing" && (pass.failedMounts.has(one.node) || isOverdue(pass, one)),
+    (one) =>
+      one.ending !== "fencing" &&
+      (pass.failedMounts.has(one.node) || isStranded(pass, one) || isOverdue(pass, one)),
   );
   return doomed ? withMount(copy, { ...doomed, ending: "fencing" }) : nextFenced(pass, copy);
 });
+
+/**
+ * A node whose Docker has stopped cannot say what has become of its mount, and would hold up the
+ * volume until Docker returns. A task that runs on keeps the mount.
+ */
+function isStranded(pass: Pass, { node }: NodeMount): boolean {
+  const { registry, report, tasks } = pass;
+  const isSilent = !report && registry.master.infoOf(node)?.unhealthy !== undefined;
+  const isUnused = tasks.every((task) => task.node !== node);
+  return pass.hasLasted(`stranded ${node}`, isSilent && isUnused && tasks.length > 0, flushMs);
+}
 
 /** An exclusive service wants no successor while its task may still run, so its mount is left alone. */
 function isOverdue(pass: Pass, { node }: NodeMount): boolean {

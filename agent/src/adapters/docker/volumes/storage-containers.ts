@@ -7,6 +7,11 @@ import { connectEngine, type EngineCalls, type EngineOptions } from "../engine/e
 import { label } from "../spec-label";
 
 const program = "/program/storage";
+/**
+ * When Docker itself stops, it kills tasks after 10 s. A mount can write its last data and end its
+ * session only after them.
+ */
+const stopWithinSeconds = 20;
 
 /** Runs the program of a storage's service: commands in its task, and each mount beside it. */
 export class StorageContainers implements StorageServices {
@@ -38,6 +43,7 @@ export class StorageContainers implements StorageServices {
         Image: model.Image,
         Entrypoint: [program, ...words],
         Env: model.Config.Env,
+        StopTimeout: stopWithinSeconds,
         Labels: { [label.cluster]: cluster, [label.node]: node, [label.mount]: id },
         HostConfig: {
           ...mountRights,
