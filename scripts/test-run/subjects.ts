@@ -195,7 +195,10 @@ export const subjects: readonly Subject[] = [
     tests: "postgres postgres-members postgres-databases data-safety-current",
   },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
-  { sources: [...system("ceph"), "scripts/images/ceph"], tests: "ceph ceph-care data-safety-ceph" },
+  {
+    sources: [...system("ceph"), "scripts/images/ceph"],
+    tests: "ceph ceph-care ceph-programs data-safety-ceph",
+  },
   { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },
   {

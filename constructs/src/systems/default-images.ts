@@ -33,10 +33,18 @@ const both = ["linux/amd64", "linux/arm64"];
 const table = {
   ceph: {
     usedBy: "Ceph",
-    image: "quay.io/ceph/ceph:v19.2.3",
+    image: "quay.io/ceph/ceph:v20.2.5",
     platforms: both,
-    tested: "Ceph 18.2",
+    tested: "Ceph 18.2; founding on 20.2.4",
     reviewed: "2026-12-31",
+    former: [
+      {
+        image: "quay.io/ceph/ceph:v19.2.3",
+        platforms: both,
+        upgrade:
+          "Ceph 19.2.3 has a login bypass (CVE-2025-30156). Covey does not replace its keys in an upgrade, so read 'Versions and keys' in docs/ceph.md first.",
+      },
+    ],
   },
   nodejs: {
     usedBy: "Ceph's coordinator",

@@ -40,6 +40,10 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
     /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.(image|former_images|files)$/,
     /^covey_service\.lake_service-spark-(history|worker)_\w+\.files$/,
+    // Ceph's programs, its default image, which an existing Ceph keeps, and the problem `keys`.
+    /^covey_service\.lake_service-(ceph|outer)(-\w+)?_resource_\w+\.(image|former_images|files)$/,
+    /^covey_service\.lake_service-(ceph|outer)-client_\w+\.env\.CEPH_MOUNT$/,
+    /^covey_service\.lake_service-ceph_\w+\.problems\b/,
     // The program of PostgreSQL's members.
     /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],

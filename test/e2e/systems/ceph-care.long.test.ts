@@ -167,6 +167,9 @@ it(
     await run("truncate", ["-s", "2G", fileOf(device)]);
     await attach({ [device]: fileOf(device) });
     await lab.boot("h3");
+    // The name may as well have passed to a spare disk, so a person must confirm it.
+    await problem("is empty while an OSD of this node is missing");
+    await inTask("store-osd-h3", `python3 /program/osd.py clear ${device} --yes`);
     await expectWrites();
     expect((await osdsByUuid()).filter((uuid) => before.includes(uuid))).toHaveLength(4);
   }),

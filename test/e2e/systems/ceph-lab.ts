@@ -27,6 +27,7 @@ export function addSmallCeph(
     image: place.image(images.ceph),
     coordinatorImage: place.image(images.nodeJs),
     readOnlyRoot: true,
+    allowOldKeys: true,
     form: "directory",
     osdMemory: Size.mebibytes(768),
     metadataMemory: Size.mebibytes(512),

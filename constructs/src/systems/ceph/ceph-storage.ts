@@ -10,6 +10,8 @@ const subjects = ["daemons", "copies", "space", "other"];
 interface Logins {
   readonly ofVolumes: Login;
   readonly ofPeople: Login;
+  /** Whether a version with only old keys is a standing problem. */
+  readonly warnsOfKeys?: boolean;
 }
 
 /** A Ceph as the `storage` of volumes. Made by `Cluster.addExternalCeph`. */
@@ -20,26 +22,31 @@ export class CephStorage implements VolumeStorage {
   readonly clients: Service;
   readonly #constraints: readonly Constraint[];
 
-  protected constructor(cluster: Ground, ceph: Installation, { ofVolumes, ofPeople }: Logins) {
+  protected constructor(
+    cluster: Ground,
+    ceph: Installation,
+    { ofVolumes, ofPeople, warnsOfKeys }: Logins,
+  ) {
     const { name, props } = ceph;
     this.#constraints = props.clientConstraints ?? [];
     const common = { network: "host", cpus: 0.05, constraints: this.#constraints } as const;
+    const reported = warnsOfKeys ? [...subjects, "keys"] : subjects;
     this.service = cluster.addService(name, {
       ...ceph.container(ofPeople, ["watch.py", "health.py"]),
       ...common,
       memory: Size.mebibytes(256),
       readiness: said("ready"),
       problems: Object.fromEntries(
-        subjects.map((one) => [one, said(one, { intervalMs: 10_000, minFailures: 2 })]),
+        reported.map((one) => [one, said(one, { intervalMs: 10_000, minFailures: 2 })]),
       ),
     });
-    const client = ceph.container(ofVolumes, ["mounting.py", "sessions.py"]);
+    const client = ceph.container(ofVolumes, ["mounting.py", "kernel.py", "sessions.py"]);
     this.clients = cluster.addService(`${name}-client`, {
       ...client,
       ...common,
       everywhere: true,
       memory: Size.mebibytes(256),
-      env: { ...client.env, CEPH_MOUNT: props.mount ?? "auto" },
+      env: { ...client.env, ...(props.mount && { CEPH_MOUNT: props.mount }) },
       files: { ...client.files, "/program/storage": programFile("storage.py", "755") },
       container: { ...client.container, entrypoint: ["sleep", "infinity"] },
       labels: { "storage.health": name },
@@ -78,7 +85,7 @@ export class CephStorage implements VolumeStorage {
     );
     checked(
       key,
-      () => /^AQ[\w+/]{36}==$/.test(key.trim()),
+      () => /^(AQ[\w+/]{36}==|Ag[\w+/]{57}=)$/.test(key.trim()),
       refusal("key must be what 'ceph auth get-key' prints"),
     );
     const login = { user: user.replace(/^client\./, ""), key };

@@ -1,4 +1,6 @@
 import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { synthesized } from "../../../test/synthesized";
 import { type Ceph, type CephProps, type Cluster, Constraint, Size } from "../../index";
 
@@ -80,6 +82,43 @@ describe("Ceph", () => {
     expect(() => withCeph(props)).toThrow(message);
   });
 
+  it("warns of each node whose disks may get other names", () => {
+    let warnings: unknown[] = [];
+    withCeph({ disks: { ...disks, b: ["/dev/disk/by-id/wwn-1"] } }, ({ service }) => {
+      warnings = service.node.metadata.map(({ data }): unknown => data);
+    });
+    expect(warnings).toEqual([
+      expect.stringContaining("node 'a', /dev/sdb, /dev/sdc may become another disk"),
+      expect.stringContaining("node 'c', /dev/sdb may"),
+    ]);
+  });
+
+  it("reports old keys unless they are allowed", () => {
+    const [warning, quiet] = [{}, { allowOldKeys: true }].map((one) =>
+      withCeph(one)("service", "store"),
+    );
+    expect(JSON.stringify(warning?.["problems"])).toContain('"keys"');
+    expect(JSON.stringify(quiet?.["problems"])).not.toContain('"keys"');
+  });
+
+  it("gives each container all modules of the program that it imports", () => {
+    const find = withCeph({}, (ceph) => ceph.addBucket("backups"));
+    const folder = join(__dirname, "program");
+    const isOwn = (file: string): boolean => existsSync(join(folder, file));
+    const importsOf = (file: string): string[] =>
+      [...readFileSync(join(folder, file), "utf8").matchAll(/^(?:import|from) (\w+)/gm)]
+        .map(([, name = ""]) => `${name}.py`)
+        .filter(isOwn);
+    for (const part of ["", "-client", "-mon", "-mgr", "-osd", "-mds", "-s3"]) {
+      const files = JSON.stringify(find("service", `store${part}`)["files"]);
+      const given = [...files.matchAll(/"\/program\/(\w+)(?:\.py)?"/g)].map(
+        ([, one = ""]) => `${one}.py`,
+      );
+      expect(given).toContain("common.py");
+      expect(given).toEqual(expect.arrayContaining(given.filter(isOwn).flatMap(importsOf)));
+    }
+  });
+
   it("refuses disks on a node that the cluster does not have", () => {
     let errors: string[] = [];
     withCeph({ disks }, (ceph) => (errors = ceph.service.node.validate()));
@@ -99,14 +138,14 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 709c0ea6bf2f",
-      "store-client f6ddba1e4fc9",
-      "store-coordinator 1a4f4a0871bd",
-      "store-mon e5d3bd228f2f",
-      "store-mgr 02fe0daeea11",
-      "store-osd 838ce5374af1",
-      "store-mds 23888a009299",
-      "store-s3 8f73e26bdfc5",
+      "store 84c722718f32",
+      "store-client 5b460fd35f93",
+      "store-coordinator 7dd48010d559",
+      "store-mon 29c84324d0b5",
+      "store-mgr 23635805e386",
+      "store-osd aa43a11c310f",
+      "store-mds 324368e0ff5a",
+      "store-s3 f409388df137",
     ]);
   });
 });
@@ -119,6 +158,12 @@ describe("a Ceph that the user runs", () => {
       secrets: { "ceph-key": outside.key },
     });
     expect(() => find("service", "theirs-mon")).toThrow();
+  });
+
+  it("takes a key of type aes256k", () => {
+    const key = `Ag${"A".repeat(57)}=`;
+    const find = synthesized((cluster) => cluster.addExternalCeph("theirs", { ...outside, key }));
+    expect(find("service", "theirs").secrets).toEqual({ "ceph-key": key });
   });
 
   it.each<[object, string]>([

@@ -1,4 +1,4 @@
-import { Lazy } from "../../engine";
+import { Annotations, Lazy } from "../../engine";
 import { dependOn, isLate } from "../../kit";
 import type { Ground, MemberSet, Service } from "../../kit";
 import { Bucket } from "./bucket";
@@ -27,7 +27,11 @@ export class Ceph extends CephStorage {
   /** @throws Error if the props cannot work */
   constructor(cluster: Ground, name: string, props: CephProps) {
     const layout = new Layout(cluster, name, props);
-    super(cluster, layout.ceph, { ofVolumes: layout.ofVolumes, ofPeople: layout.admin });
+    super(cluster, layout.ceph, {
+      ofVolumes: layout.ofVolumes,
+      ofPeople: layout.admin,
+      warnsOfKeys: props.allowOldKeys !== true,
+    });
     this.#cluster = cluster;
     this.#layout = layout;
     this.coordinators = addCoordinators(cluster, layout);
@@ -46,6 +50,7 @@ export class Ceph extends CephStorage {
     for (const one of [this.managers, this.metadataServers]) dependOn(this.service.resource, one);
     this.metrics = `${name}-mgr.service.consul`;
     this.service.node.addValidation({ validate: () => this.#unknownNodes() });
+    for (const warning of layout.warnings) Annotations.of(this.service).addWarning(warning);
   }
 
   /**

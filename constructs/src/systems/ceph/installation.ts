@@ -68,7 +68,7 @@ export class Installation {
   /** `files`: the program's, of which the first is started. `settings`: defaults of this daemon. */
   container(login: Login, files: readonly string[], settings: Settings = {}): Container {
     const { props, access } = this;
-    const all = [...files, "common.py", "said.sh"];
+    const all = [...files, "common.py", "keys.py", "said.sh"];
     return {
       ...this.#image,
       ...given(props, "registryAuth"),

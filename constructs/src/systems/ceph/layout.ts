@@ -58,6 +58,15 @@ export class Layout {
     this.doorKey = cluster.secretFor(`ceph/${name}/door`);
   }
 
+  /** One for each node that names a disk as `may_change` in disks.py describes. */
+  get warnings(): string[] {
+    return this.osdSets.flatMap(({ node = "", devices = [] }) => {
+      const changing = devices.filter((path) => /^\/dev\/[^/]+$/.test(path));
+      if (changing.length === 0) return [];
+      return `${this.ceph.title}: at a reboot of node '${node}', ${changing.join(", ")} may become another disk; use the names in /dev/disk/by-id, as docs/ceph.md says`;
+    });
+  }
+
   /** The variable LAYOUT of the coordinator. */
   get wanted(): object {
     const slotsOf = ({ node = "", devices, members }: OsdSet): string[] =>

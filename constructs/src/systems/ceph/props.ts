@@ -2,11 +2,14 @@ import type { Duration, Image, MemberProps, ServiceProps, Size } from "../../kit
 
 /** The props of both a Ceph that Covey runs and one that it only uses. */
 export interface CephClientProps extends Pick<ServiceProps, "registryAuth"> {
-  /** Ceph 18 or later in the official image's layout. @default "quay.io/ceph/ceph:v19.2.3" */
+  /** Ceph 18 or later in the official image's layout. @default "quay.io/ceph/ceph:v20.2.5" */
   readonly image?: string | Image;
   /** The nodes whose tasks may mount its volumes. @default all */
   readonly clientConstraints?: ServiceProps["constraints"];
-  /** `"fuse"` mounts by ceph-fuse even where the kernel could. @default "auto" */
+  /**
+   * `"auto"` mounts by the kernel where that can, and otherwise by ceph-fuse.
+   * @default "fuse", or "auto" while the Ceph has keys of the old type
+   */
   readonly mount?: "auto" | "fuse";
   /** Further options for ceph.conf, such as `{ osd_max_backfills: "2" }`. They are not kept secret. @default none */
   readonly settings?: Readonly<Record<string, string>>;
@@ -34,6 +37,8 @@ export interface CephProps
   readonly monitors?: number;
   /** When a dead node's data is copied to the others, and its monitor starts elsewhere. @default 10 minutes */
   readonly replaceAfter?: Duration;
+  /** Turns off the standing problem `keys`, which warns of a login bypass in older versions. @default false */
+  readonly allowOldKeys?: boolean;
   /** An image with Node.js 24, for the coordinator. @default "node:24-slim" */
   readonly coordinatorImage?: string | Image;
 }

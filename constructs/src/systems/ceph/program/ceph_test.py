@@ -1,9 +1,12 @@
 import os
 import tempfile
 import unittest
+from unittest import mock
 
 import disks
 import health
+import kernel
+import keys
 
 
 class Disks(unittest.TestCase):
@@ -44,6 +47,57 @@ class Disks(unittest.TestCase):
         self.assertEqual(disks.osd_uuid(path), uuid)
         disks.wipe(path)
         self.assertEqual((disks.osd_uuid(path), disks.explain_taken(path)), (None, None))
+
+
+class Names(unittest.TestCase):
+    STABLE = "/dev/disk/by-id/wwn-1"
+
+    def test_only_the_kernel_s_names_may_change(self):
+        paths = ["/dev/sdb", "/dev/nvme1n1p2", self.STABLE, "/dev/mapper/a-b", "/data/block"]
+        self.assertEqual([disks.may_change(one) for one in paths], [True, True, False, False, False])
+
+    def test_nobody_is_told_to_clear_a_disk_that_is_used_or_may_be_another(self):
+        for path, taken in ((self.STABLE, disks.IN_USE), ("/dev/sdb", disks.IN_USE), ("/dev/sdb", "holds data")):
+            for is_missed in (False, True):
+                with self.subTest((path, taken, is_missed)):
+                    self.assertNotIn("clear", disks.explain_refusal(path, taken, is_missed))
+        self.assertIn("clear it", disks.explain_refusal(self.STABLE, "holds data", False))
+
+    def test_an_empty_disk_takes_a_missing_osd_s_name_only_when_it_was_cleared(self):
+        for is_cleared in (False, True):
+            with mock.patch("disks.is_cleared", return_value=is_cleared):
+                self.assertEqual(disks.explain_refusal("/dev/sdb", None, True) is None, is_cleared)
+                self.assertIsNone(disks.explain_refusal("/dev/sdb", None, False))
+                self.assertIsNone(disks.explain_refusal(self.STABLE, None, True))
+
+
+OLD_KEY, NEW_KEY = (keys.derive("ab" * 32, kind) for kind in (keys.OLD, keys.NEW))
+
+
+class Keys(unittest.TestCase):
+    def test_an_old_key_is_what_existing_cephs_have_stored(self):
+        self.assertEqual(OLD_KEY, "AQAAAAAAAAAAABAAq6urq6urq6urq6urq6urqw==")
+
+    def test_a_key_tells_its_type(self):
+        self.assertRegex(NEW_KEY, r"^Ag[\w+/]{57}=$")
+        self.assertEqual([keys.type_of(one) for one in (OLD_KEY, NEW_KEY, "AwAA")], [keys.OLD, keys.NEW, None])
+
+
+class Kernel(unittest.TestCase):
+    def test_it_mounts_by_default_only_with_an_old_key(self):
+        cases = [(wish, key) for wish in (None, "auto", "fuse") for key in (OLD_KEY, NEW_KEY)]
+        allowed = [(wish, key) for wish, key in cases if kernel.may_mount(wish, "6.12.48+deb13", key)]
+        self.assertEqual(allowed, [(None, OLD_KEY), ("auto", OLD_KEY), ("auto", NEW_KEY)])
+
+    def test_it_must_tell_its_client_id(self):
+        releases = ["5.4.0-216-generic", "5.10.0-32-amd64", "5.11.0", "6.1.0"]
+        self.assertEqual([kernel.may_mount("auto", one, OLD_KEY) for one in releases], [False, False, True, True])
+
+    def test_it_gets_only_monitors_of_one_protocol(self):
+        self.assertEqual(kernel.source_and_options(["a", "b:6789"], "/v"), ("a,b:6789:/v", ["noshare"]))
+        self.assertEqual(
+            kernel.source_and_options(["a:3300", "b"], "/v"), ("a:3300:/v", ["noshare", "ms_mode=prefer-crc"])
+        )
 
 
 def status(*checks, states=("active+clean",), **groups):

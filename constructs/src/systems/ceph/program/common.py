@@ -1,23 +1,25 @@
 """The configuration, commands and reports that all of Ceph's containers share."""
 
-import base64
+import functools
 import json
 import os
 import re
+import resource
 import signal
 import socket
-import struct
 import subprocess
 import sys
 import threading
 import time
 from pathlib import Path
 
+import keys
 import rados
+from keys import NEW, OLD, keyring
 
 RUN = Path("/run/ceph")
 CONF = RUN / "ceph.conf"
-USER = "client." + os.environ["CEPH_USER"]
+KEYRING = RUN / "keyring"
 FILE_SYSTEM = os.environ["CEPH_FILE_SYSTEM"]
 NODE = os.environ["COVEY_NODE"]
 DAEMON_OPTIONS = ["-f", "--setuser", "ceph", "--setgroup", "ceph", "--default-log-to-stderr=true"]
@@ -25,6 +27,8 @@ DAEMON_OPTIONS = ["-f", "--setuser", "ceph", "--setgroup", "ceph", "--default-lo
 OWNER = 167
 # A monitor logs two lines for each question of the coordinator, and no option turns only those off.
 CHATTER = re.compile(r"handle_command mon_command|log \[DBG\]|_set_new_cache_sizes")
+# Ceph's own units ask for this many. A daemon aborts at its limit, and Docker 29 gives it 1,024.
+OPEN_FILES = 1 << 20
 
 
 class Refused(Exception):
@@ -38,12 +42,20 @@ def secret(name):
     return Path("/run/secrets", name).read_text().strip()
 
 
-def key_in(name):
-    """Covey's own secrets are hexadecimal. A key of Ceph has twelve bytes for its type, age and length, and sixteen more."""
-    text = secret(name)
+@functools.cache
+def newest_type():
+    """The newest type of key that this image's programs know."""
+    return keys.type_of(run("ceph-authtool", "--gen-print-key").strip()) or NEW
+
+
+def logins():
+    """Each user and key that may open the Ceph, the newest first."""
+    user, text = os.environ["CEPH_USER"], secret("ceph-key")
     if text.endswith("="):
-        return text
-    return base64.b64encode(struct.pack("<HQH", 1, 0, 16) + bytes.fromhex(text)[:16]).decode()
+        is_readable = keys.type_of(text) == OLD or newest_type() == NEW
+        need(is_readable, "its image is too old for a key of type aes256k: set 'image' to Ceph 20.2.5 or later")
+        return [(f"client.{user}", text)]
+    return [(keys.user_for(user, kind), keys.derive(text, kind)) for kind in dict.fromkeys([newest_type(), OLD])]
 
 
 def say(text):
@@ -65,11 +77,6 @@ def report(name, text="", code=1):
     write(RUN / f"said-{name}", f"{code if text else 0}\n{text}\n")
 
 
-def keyring(name, key, caps=None):
-    lines = [f"[{name}]", f"key = {key}", *(f'caps {kind} = "{cap}"' for kind, cap in (caps or {}).items())]
-    return "\n".join(lines) + "\n"
-
-
 def monitor_addresses():
     """Ceph gives up on a whole list if one name is missing from DNS."""
     for entry in os.environ["CEPH_MONITORS"].split():
@@ -85,15 +92,13 @@ def configure(**own):
     if not monitors:
         raise Refused(f"no monitor has an address in DNS: {os.environ['CEPH_MONITORS']}")
     RUN.mkdir(exist_ok=True)
-    if not (RUN / "keyring").exists():
-        os.chown(RUN, OWNER, OWNER)
-        write(RUN / "keyring", keyring(USER, key_in("ceph-key")))
+    os.chown(RUN, OWNER, OWNER)
     settings = {**json.loads(os.environ["CEPH_SETTINGS"]), "mon_host": monitors, **own}
     lines = [
         "[global]",
         *(f"{key} = {value}" for key, value in settings.items()),
-        f"[{USER}]",
-        f"keyring = {RUN}/keyring",
+        "[client]",
+        f"keyring = {KEYRING}",
     ]
     write(CONF, "\n".join(lines) + "\n", OWNER)
 
@@ -111,17 +116,37 @@ class Ceph:
     def __init__(self, timeout=10):
         self.timeout = timeout
         self.lock = threading.Lock()
-        self.handle = None
+        self.handle = self.user = self.key = None
 
     def connected(self):
         with self.lock:
             if self.handle is None:
                 configure()
-                limits = dict.fromkeys(["client_mount_timeout", "rados_mon_op_timeout"], str(self.timeout))
-                handle = rados.Rados(conffile=str(CONF), name=USER, conf=limits)
-                handle.connect()
-                self.handle = handle
+                self.log_in(logins())
             return self.handle
+
+    def log_in(self, candidates):
+        """A wrong key ends in a time-out instead of a refusal while a monitor is dead, so any error tries the next."""
+        newest = candidates[0]
+        has_worked = KEYRING.exists() and newest[1] in KEYRING.read_text()
+        try:
+            self.open(*newest)
+        except rados.Error:
+            if has_worked or len(candidates) == 1:
+                raise
+            self.open(*candidates[1])
+
+    def open(self, user, key):
+        """Ceph's own commands in this container then use the same key."""
+        path = RUN / f"keyring-{keys.type_of(key)}"
+        write(path, keyring(user, key))
+        limits = dict.fromkeys(["client_mount_timeout", "rados_mon_op_timeout"], str(self.timeout))
+        # The agent reads a command's output, in which a refused key must not appear.
+        quiet = {"keyring": str(path), "log_to_stderr": "false", "err_to_stderr": "false"}
+        handle = rados.Rados(conffile=str(CONF), name=user, conf={**limits, **quiet})
+        handle.connect()
+        write(KEYRING, keyring(user, key))
+        self.handle, self.user, self.key = handle, user, key
 
     def ask(self, prefix, given=b"", **words):
         return self.send(self.connected().mon_command, prefix, given, words)
@@ -167,8 +192,20 @@ def get_ready(check):
     threading.Thread(target=lambda: (persist(check), report("ready")), daemon=True).start()
 
 
-def end_on_term(before=lambda: None):
-    signal.signal(signal.SIGTERM, lambda *_: (before(), sys.stdout.flush(), os._exit(0)))
+def end_on_term(before=lambda: None, after_seconds=0):
+    """The main thread goes on during `after_seconds`."""
+
+    def end(*_):
+        before()
+        sys.stdout.flush()
+        os._exit(0)
+
+    signal.signal(signal.SIGTERM, (lambda *_: threading.Timer(after_seconds, end).start()) if after_seconds else end)
+
+
+def allow_open_files():
+    soft, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (max(soft, min(hard, OPEN_FILES)), hard))
 
 
 class Daemon:
@@ -179,6 +216,7 @@ class Daemon:
         self.stopped = threading.Event()
         self.has_failed = False
         self.lock = threading.Lock()
+        allow_open_files()
         self.process = self.start()
         threading.Thread(target=self.keep, daemon=True).start()
 

@@ -8,6 +8,7 @@ COPIES = {"PG_AVAILABILITY", "PG_DEGRADED", "OBJECT_MISPLACED"}
 ADVICE = {
     "MON_CLOCK_SKEW": "run NTP on the monitors' nodes",
     "MON_DISK_LOW": "free some disk on the monitors' nodes",
+    "OSD_UPGRADE_FINISHED": "end the upgrade with 'ceph osd require-osd-release' and that name",
 }
 DEFAULT_ADVICE = "'ceph health detail' says more"
 

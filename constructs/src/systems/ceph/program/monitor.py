@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import sys
 import threading
@@ -9,21 +10,16 @@ import uuid
 from pathlib import Path
 
 import door
-from common import OWNER, RUN, USER, Ceph, Daemon, Refused
-from common import configure, end_on_term, get_ready, key_in, keyring, need, persist, run, say, write
+import keys
+from common import OWNER, RUN, Ceph, Daemon, Refused, configure, end_on_term, get_ready
+from common import need, persist, run, say, secret, write
 
 NAME = "m" + os.environ["COVEY_MEMBER"]
 HOST = os.environ["HOST"]
 STORE = Path("/data/monitor")
-ALL = {"mon": "allow *", "mgr": "allow *", "osd": "allow *", "mds": "allow *"}
-# docs/ceph.md asks these of a Ceph that Covey does not run.
-OF_VOLUMES = {
-    "mon": 'allow r, allow command \\"osd blocklist\\"',
-    "mgr": "allow rw",
-    "osd": "allow rw tag cephfs *=*",
-    "mds": "allow *",
-}
 ORDERS = {"osd down", "osd out", "osd in", "mds fail", "mgr fail", "mon remove"}
+# Docker stops all containers at once when it stops itself. The node's other daemons sign off meanwhile.
+LINGER_SECONDS = 3
 
 ceph = Ceph(timeout=3)
 patient = Ceph(timeout=30)
@@ -45,15 +41,21 @@ def state():
     return {"name": NAME, "state": word, "fsid": known["fsid"]}
 
 
-def keys():
-    return keyring(USER, key_in("ceph-key"), ALL) + keyring("client.volumes", key_in("ceph-volumes-key"), OF_VOLUMES)
+def users(kind):
+    admin, volumes = (keys.derive(secret(name), kind) for name in ("ceph-key", "ceph-volumes-key"))
+    mounts = keys.keyring(keys.user_for("volumes", kind), volumes, keys.OF_VOLUMES)
+    return keys.keyring("client.admin", admin, keys.ALL) + mounts
+
+
+def own_keyring(key):
+    return keys.keyring("mon.", key, {"mon": "allow *"})
 
 
 def make_store(fsid, monitors_key):
     """Needs the map in /run/ceph/monmap. The store gets its name when it is whole, and an earlier one is kept."""
     draft = Path("/data/draft")
     shutil.rmtree(draft, ignore_errors=True)
-    write(RUN / "first-keys", keyring("mon.", monitors_key, {"mon": "allow *"}) + keys())
+    write(RUN / "first-keys", own_keyring(monitors_key) + users(keys.type_of(monitors_key)))
     configure()
     files = ["--monmap", RUN / "monmap", "--keyring", RUN / "first-keys"]
     run("ceph-mon", "--mkfs", "--id", NAME, "--mon-data", draft, "--public-addr", HOST, *files)
@@ -76,7 +78,17 @@ def found(name):
         addresses = f"[v2:{HOST}:3300,v1:{HOST}:6789]"
         options = ["--create", "--clobber", "--enable-all-features", "--fsid", fsid, "--addv", NAME, addresses]
         run("monmaptool", *options, RUN / "monmap")
-        make_store(fsid, run("ceph-authtool", "--gen-print-key").strip())
+        key = run("ceph-authtool", "--gen-print-key").strip()
+        check_type(key)
+        make_store(fsid, key)
+
+
+def check_type(key):
+    """A store with keys that its map does not allow would refuse everybody for ever."""
+    listed = re.search(r"^auth_allowed_ciphers (.*)$", run("monmaptool", "--print", RUN / "monmap"), re.MULTILINE)
+    allowed = re.findall(r"\w+", listed[1]) if listed else [keys.OLD]
+    rule = f"this image's Ceph allows only keys of type {', '.join(allowed)}, which Covey cannot make"
+    need(keys.type_of(key) in allowed, f"{rule}: leave 'image' out, or upgrade Covey")
 
 
 def admit(name):
@@ -112,7 +124,8 @@ def join():
     write(STORE / "covey.json", json.dumps({**facts(), "hasJoined": True}), OWNER)
     # The keys follow from the cluster's token, so kept monitors get new ones in a new cluster.
     configure()
-    run("ceph", "--name", "mon.", "--keyring", STORE / "keyring", "auth", "import", "-i", "-", given=keys(), timeout=20)
+    as_monitor = ["--name", "mon.", "--keyring", STORE / "keyring"]
+    run("ceph", *as_monitor, "auth", "import", "-i", "-", given=users(keys.preferred_by(status["monmap"])), timeout=20)
 
 
 def observe():
@@ -162,7 +175,7 @@ if sys.argv[1:] == ["may-stop"]:
     except Refused as error:
         sys.exit(str(error))
     sys.exit()
-end_on_term(stop)
+end_on_term(stop, LINGER_SECONDS)
 persist(configure)
 if state()["state"] in ("joining", "member"):
     start()

@@ -3,30 +3,29 @@
 import ctypes
 import json
 import os
-import re
 import signal
 import subprocess
 import threading
 import time
 from pathlib import Path
 
-from common import FILE_SYSTEM, Ceph, Refused, configure, key_in, monitor_addresses, need, run, say, write
+import kernel
+from common import FILE_SYSTEM, Ceph, Refused, allow_open_files, monitor_addresses, need, run, say, write
 from sessions import Sessions, client_of
 
 POINT = "/mnt/copy/mounted"
 STATE = Path("/mnt/copy/state.json")
 MEBIBYTE = 1 << 20
-# Older kernels do not enforce every quota.
-LEAST_KERNEL = [5, 4]
 NO_DEVICES = 4
 
 
-def mount_by_kernel(path):
+def mount_by_kernel(path, ceph):
     """The program `mount` would need the key on its command line, or in a keyring that Docker forbids."""
-    if [int(one) for one in re.findall(r"\d+", os.uname().release)[:2]] < LEAST_KERNEL:
+    if not kernel.may_mount(os.environ.get("CEPH_MOUNT"), os.uname().release, ceph.key):
         return False
-    source = f"{','.join(monitor_addresses())}:{path}"
-    options = f"name={os.environ['CEPH_USER']},secret={key_in('ceph-key')},mds_namespace={FILE_SYSTEM}"
+    source, more = kernel.source_and_options(list(monitor_addresses()), path)
+    login = [f"name={ceph.user.removeprefix('client.')}", f"secret={ceph.key}"]
+    options = ",".join([*login, f"mds_namespace={FILE_SYSTEM}", *more])
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.mount(source.encode(), POINT.encode(), b"ceph", ctypes.c_ulong(NO_DEVICES), options.encode()) == 0:
         return True
@@ -34,10 +33,12 @@ def mount_by_kernel(path):
     return False
 
 
-def mount_by_fuse(path):
+def mount_by_fuse(path, user):
+    allow_open_files()
     # ceph-fuse cannot see the groups of a process in another container, so the kernel checks permissions.
     options = ["--fuse-default-permissions=true", "--client-permissions=false", "--default-log-to-stderr=true"]
-    return subprocess.Popen(["ceph-fuse", "-f", "--client-fs", FILE_SYSTEM, "-r", path, *options, POINT])
+    words = ["ceph-fuse", "-f", "--client-fs", FILE_SYSTEM, "-r", path, *options, POINT]
+    return subprocess.Popen(words, env={**os.environ, "CEPH_ARGS": f"--name {user}"})
 
 
 def attribute(name):
@@ -45,9 +46,9 @@ def attribute(name):
 
 
 def keep(path):
-    configure()
-    fuse = None if os.environ["CEPH_MOUNT"] == "auto" and mount_by_kernel(path) else mount_by_fuse(path)
-    sessions = Sessions(Ceph(timeout=30))
+    ceph = Ceph(timeout=30)
+    sessions = Sessions(ceph)
+    fuse = None if mount_by_kernel(path, ceph) else mount_by_fuse(path, ceph.user)
     while not os.path.ismount(POINT):
         need(fuse.poll() is None, f"ceph-fuse cannot mount {path}: it is missing, or the key may not read it")
         time.sleep(0.02)

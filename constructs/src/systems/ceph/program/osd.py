@@ -3,6 +3,7 @@
 import json
 import os
 import shutil
+import subprocess
 import sys
 import threading
 import time
@@ -11,8 +12,9 @@ from pathlib import Path
 
 import disks
 import door
+import keys
 from common import FAILURES, NODE, OWNER, RUN, Ceph, Daemon, Refused
-from common import end_on_term, get_ready, keyring, need, persist, report, run, say, write
+from common import end_on_term, get_ready, need, persist, report, run, say, write
 
 HOST = os.environ["HOST"]
 FILE = Path("/data/block")
@@ -22,6 +24,20 @@ ceph = Ceph(timeout=30)
 
 def osd_of(uuid):
     return next((one for one in ceph.ask("osd dump")["osds"] if one["uuid"] == uuid), None)
+
+
+def label_of(path):
+    try:
+        return disks.osd_uuid(path)
+    except OSError:
+        return None
+
+
+def is_osd_missed():
+    """Whether Ceph expects an OSD on one of this node's disks that none of them has."""
+    slots, held = {one.slot for one in own}, {label_of(one.path) for one in own}
+    known = {key.split("/")[-1] for key, slot in ceph.ask("config-key dump", key="covey/osd/").items() if slot in slots}
+    return any(one["uuid"] in known - held and one["up_from"] > 0 for one in ceph.ask("osd dump")["osds"])
 
 
 class Disk:
@@ -43,16 +59,17 @@ class Disk:
             return self.refuse(f"cannot be read ({error.strerror}); name another disk in its place")
         if uuid:
             return self.take(uuid)
-        if taken := disks.explain_taken(self.path):
-            return self.refuse(f"{taken}, so it is not formatted; name an empty disk, or clear it as docs/ceph.md says")
+        if why := self.explain(disks.explain_taken(self.path)):
+            return self.refuse(why)
         self.seen = {"state": "empty"}
+
+    def explain(self, taken):
+        return disks.explain_refusal(self.path, taken, disks.may_change(self.path) and is_osd_missed())
 
     def take(self, uuid):
         osd = osd_of(uuid)
         if not osd:
-            self.refuse(
-                "holds an OSD that this Ceph does not have, so it is not formatted; docs/ceph.md says how to clear it"
-            )
+            self.refuse(self.explain("holds an OSD that this Ceph does not have"))
             self.seen["uuid"] = uuid
         elif osd["up_from"] == 0 and "ready" not in self.label():
             say(f"the format of {self.path} was cut short")
@@ -74,6 +91,7 @@ class Disk:
 
     def start(self, id, uuid):
         """The label has all that an OSD's folder holds, so a disk needs nothing of its node."""
+        ceph.ask("config-key set", key=f"covey/osd/{uuid}", val=self.slot)
         folder = self.folder(id)
         run("ceph-bluestore-tool", "prime-osd-dir", "--dev", self.path, "--path", folder, "--no-mon-config")
         run("chown", "-hR", f"{OWNER}:{OWNER}", folder)
@@ -88,7 +106,7 @@ class Disk:
         ceph.ask("config-key set", key=f"covey/osd/{uuid}", val=self.slot)
         id = ceph.ask("osd new", json.dumps({"cephx_secret": key}).encode(), uuid=uuid)["osdid"]
         folder = self.folder(id)
-        write(folder / "keyring", keyring(f"osd.{id}", key))
+        write(folder / "keyring", keys.keyring(f"osd.{id}", key))
         options = ["--osd-uuid", uuid, "--osd-data", folder, "--keyring", folder / "keyring", "--keyfile", "-"]
         run("ceph-osd", "--mkfs", "--id", id, *options, given=key)
         self.start(id, uuid)
@@ -130,7 +148,9 @@ class Disk:
 
 def own_disks():
     if "DISKS" in os.environ:
-        return [Disk(f"{NODE}:{path}", path) for path in json.loads(os.environ["DISKS"])]
+        # A disk that is listed under two names is being renamed, and goes by the name that cannot change.
+        paths = sorted(json.loads(os.environ["DISKS"]), key=disks.may_change, reverse=True)
+        return [Disk(f"{NODE}:{path}", path) for path in {os.stat(one).st_rdev: one for one in paths}.values()]
     if not FILE.exists():
         # An image's own file system takes a part of the volume, and Covey calls one with 90 % nearly full.
         run("fallocate", "--length", f"{int(os.environ['COVEY_MEMBER_MIB']) * 4 // 5}MiB", "/data/draft")
@@ -209,9 +229,22 @@ def stop():
         disk.stop()
 
 
-if sys.argv[1:] == ["may-stop"]:
+def clear(path="", *options):
+    """Makes a disk count as empty. Its own process finds that within seconds, and formats it."""
+    listed = json.loads(os.environ.get("DISKS", "[]"))
+    need(path in listed, f"'{path}' is not a disk of node {NODE} in the program, which has {listed}")
+    need(disks.explain_taken(path) != disks.IN_USE, f"{path} is in use, so it is not cleared")
+    need(not osd_of(label_of(path)), f"{path} holds an OSD of this Ceph; take it out of the program instead")
+    found = subprocess.run(["blkid", "--probe", path], capture_output=True, text=True, timeout=60).stdout.strip()
+    found = found or f"{path} has no known file system"
+    need(options == ("--yes",), f"{found}\nNothing was changed. With --yes, all data on it is lost.")
+    disks.wipe(path)
+    say(f"{path} is cleared")
+
+
+if sys.argv[1:]:
     try:
-        may_stop()
+        {"may-stop": may_stop, "clear": clear}[sys.argv[1]](*sys.argv[2:])
     except FAILURES as error:
         sys.exit(str(error))
     sys.exit()

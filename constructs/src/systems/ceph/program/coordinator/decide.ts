@@ -22,7 +22,7 @@ export function decide(observed: Observed, wanted: Wanted): Decision {
   };
 }
 
-/** `dead`: endpoints that are silent, on nodes that Covey has lost. Ceph alone would wait for 20 s. */
+/** `dead`: as lost-nodes.ts finds them. Ceph alone would wait for 15 to 30 s. */
 export function markDown({ osds, servers }: Cluster, dead: ReadonlySet<string>): Order[] {
   return [
     ...osds

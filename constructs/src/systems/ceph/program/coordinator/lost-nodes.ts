@@ -1,4 +1,5 @@
 // A daemon is dead if two witnesses agree: Covey has taken its node out of DNS, and it does not greet.
+// It is also dead if its node's kernel refuses the connection, as after a restart of Docker.
 import { Resolver } from "node:dns/promises";
 import { connect } from "node:net";
 
@@ -28,12 +29,17 @@ export class LostNodes {
     return this.#present.length > 0 && !this.#present.includes(address);
   }
 
-  async deadAmong(endpoints: readonly string[]): Promise<Set<string>> {
+  /** `watched`: those that are also asked on a living node. Ceph itself notices an OSD that refuses. */
+  async deadAmong(endpoints: readonly string[], watched: readonly string[]): Promise<Set<string>> {
     // A manager that has just taken over has no address yet.
     const known = endpoints.filter((one) => /^[\d.]+:\d+$/.test(one));
-    const suspects = known.filter((one) => this.has(ipOf(one)) && !this.#givenUp.has(one));
-    const greetings = await Promise.all(suspects.map(greets));
-    return new Set(suspects.filter((_, index) => !greetings[index]));
+    const isSuspect = (one: string): boolean => this.has(ipOf(one)) && !this.#givenUp.has(one);
+    const isDead = async (one: string): Promise<boolean> =>
+      isSuspect(one)
+        ? (await knock(one)) !== "greets"
+        : watched.includes(one) && (await knock(one)) === "refuses";
+    const verdicts = await Promise.all(known.map(isDead));
+    return new Set(known.filter((_, index) => verdicts[index]));
   }
 
   giveUp(endpoint: string): void {
@@ -41,15 +47,23 @@ export class LostNodes {
   }
 }
 
+type Answer = "greets" | "refuses" | "silent";
+
 /** Each of Ceph's daemons speaks first. The kernel of a frozen machine would still take the connection. */
-function greets(endpoint: string): Promise<boolean> {
+function knock(endpoint: string): Promise<Answer> {
   const [host = "", port] = endpoint.split(":");
   return new Promise((resolve) => {
     const socket = connect({ host, port: Number(port), timeout: greetsWithinMs });
-    const end = (hasGreeted: boolean) => (): void => {
+    const end = (answer: Answer): void => {
       socket.destroy();
-      resolve(hasGreeted);
+      resolve(answer);
     };
-    socket.once("data", end(true)).once("timeout", end(false)).once("error", end(false));
+    socket
+      .once("data", () => end("greets"))
+      .once("timeout", () => end("silent"))
+      .once("end", () => end("silent"))
+      .once("error", ({ code }: NodeJS.ErrnoException) =>
+        end(code === "ECONNREFUSED" ? "refuses" : "silent"),
+      );
   });
 }

@@ -49,10 +49,13 @@ async function changeLoop(): Promise<never> {
 }
 
 async function deathLoop(): Promise<never> {
-  for (;;) {
+  const endpointsOf = (all: readonly { endpoint: string }[]) => all.map((one) => one.endpoint);
+  for (let round = 0; ; round++) {
     await Promise.all([sleep(250), lost.look()]);
     const daemons = known ? [...known.osds.filter(({ isUp }) => isUp), ...known.servers] : [];
-    const dead = await lost.deadAmong(daemons.map(({ endpoint }) => endpoint));
+    // Living servers are asked only twice a second.
+    const watched = known && round % 2 === 0 ? known.servers : [];
+    const dead = await lost.deadAmong(endpointsOf(daemons), endpointsOf(watched));
     const cluster = dead.size > 0 ? await doors.cluster() : undefined;
     if (!cluster) continue;
     known = cluster;
