@@ -156,14 +156,7 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const containers = connectDocker({ ...docker, exits: followExits, openBlob: images.open });
   const history = keepHistory(config, docker, { grpc, containers }, () => node);
   const backups = new NodeBackups(config, { door: grpc.backups, peers, store, images });
-  const volumes = volumesOf(config, log, {
-    disk,
-    grpc,
-    containers,
-    peers,
-    backups,
-    node: () => node,
-  });
+  const volumes = volumesOf(config, log, { disk, grpc, containers, peers, backups }, () => node);
   const selfTest = new NodeSelfTest(config, docker, () => node, consul);
   const rules = rulesOfTasks(selfTest, firewall, links);
   const metrics = metricsOf(control, log);
@@ -326,8 +319,8 @@ function volumesOf(
     readonly containers: Containers;
     readonly backups: NodeBackups;
     readonly peers: Peers;
-    node(): CoveyNode;
   },
+  node: () => CoveyNode,
 ): VolumeParts {
   const client = new VolumeClient({ tls: config.tls, log });
   const { containers, peers, disk } = parts;
@@ -349,7 +342,7 @@ function volumesOf(
   keeper.start();
   parts.grpc.volumes.serve({
     obey: (from, order) => peers.forMaster(from, () => keeper.obey(order)),
-    answer: (from, question) => peers.forMaster(from, () => parts.node().answer(question)),
+    answer: (from, question) => peers.forMaster(from, () => node().answer(question)),
     send: async (from, peer) => driver.send(await keeper.source(from), from, peer),
   });
   return {

@@ -1,5 +1,5 @@
 /** The life of a member's copies: made, filled, grown, and removed. */
-import { advanced, type Member, type OldCopy, withoutCopy } from "../../model/volume/record";
+import { advanced, type OldCopy, withoutCopy } from "../../model/volume/record";
 import { waitingTasks } from "./claims";
 import { anyNode, liveMounts, nextUnmounted } from "./mounts";
 import type { Pass, Step } from "./pass";
