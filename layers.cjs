@@ -57,6 +57,7 @@ module.exports = {
         "frameworks/services",
         "frameworks/certificates",
         "frameworks/alerts",
+        "frameworks/maintenance",
         "frameworks/jobs",
         "frameworks/volumes",
         "frameworks/images",
@@ -81,6 +82,7 @@ module.exports = {
     "frameworks/kit": { may: ["model", "contract", "ports"] },
     "frameworks/services": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/alerts": { may: ["model", "contract", "ports", "frameworks/kit"] },
+    "frameworks/maintenance": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/certificates": { may: ["model", "contract", "ports", "frameworks/kit"] },
     "frameworks/jobs": { may: ["model", "contract", "ports", "calendar", "frameworks/kit"] },
     runtime: {

@@ -12,6 +12,7 @@ import type { FrameworkView, FrameworkWhyView, RoleView, Supply } from "./framew
 import type { EndedView, UsageView } from "./history";
 import type { ImageProgress, ImageView } from "./image";
 import type { BackfillView, JobView, JobWhyView, RunView } from "./job";
+import type { Objection, ShutdownView } from "./maintenance";
 import type { SecretsView } from "./new-secrets";
 import type { NotifyView } from "./notify";
 import type { OffersView } from "./offers";
@@ -109,6 +110,14 @@ export const api = {
   undrain: remove("/v1/nodes/:name/drain").answers(),
   /** Forgets a node that is gone for good. */
   forget: remove("/v1/nodes/:name").answers(),
+  /** Runs `mayStop` and the checks in `problems` of all instances, and lists those that fail. */
+  objections: get("/v1/objections").answers<Objection[]>(),
+  /** How far the shutdown of nodes is. */
+  shutdown: get("/v1/shutdown").answers<ShutdownView>(),
+  /** Stops the nodes' tasks, users before their storage, for two minutes or until their agents restart. */
+  putShutdown: put("/v1/shutdown", { body: "shutdownSchema" }).answers(),
+  /** Lets the nodes that have not gone down take tasks again. */
+  cancelShutdown: remove("/v1/shutdown").answers(),
   /** Moves leadership to the named voter, or to any suitable one. Answers when that is master. */
   transferMaster: post("/v1/master/transfer", {
     ...once,

@@ -150,6 +150,8 @@ export interface NodeView {
   /** Present if the master has stopped waiting for the node's agent to attach. */
   readonly overdue?: true;
   readonly draining: boolean;
+  /** Present if the drain ends when the node's agent restarts. */
+  readonly untilRestart?: true;
   /**
    * An operator has deactivated the node: it gets no new tasks, and the present ones keep running.
    */

@@ -15,6 +15,8 @@ import { ImagesFramework, imagesFramework, type ImagesWorld } from "./images/ima
 import { JobsFramework, jobsFramework } from "./jobs/jobs";
 import { eitherOwner } from "./kit/job-owner";
 import { factsOf } from "./kit/node-facts";
+import { maintenanceFramework } from "./maintenance/commands";
+import { MaintenanceFramework } from "./maintenance/maintenance";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
@@ -27,6 +29,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   volumesFramework,
   imagesFramework,
   backupsFramework,
+  maintenanceFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -81,6 +84,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const others = { jobs: jobs.commands, volumes, catalog: adapters.catalog };
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
+    const { name: maintenance } = maintenanceFramework;
     return new Map<string, Framework>([
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],
@@ -89,6 +93,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [certificatesFramework.name, certificates],
       [imagesFramework.name, images],
       [backupsFramework.name, backups],
+      [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
     ]);
   };
 }

@@ -29,6 +29,7 @@ const task = { name: "x", image: "web:1", cpus: 1, memMiB: 32, env: { PASSWORD: 
 
 /** A valid body for each route that needs one. */
 const bodies: ByRoute<object> = {
+  putShutdown: { nodes: ["n1"] },
   putVoters: { names: ["n1"] },
   putService: { ...task, provision: { secrets: { password: "hunter2" } } },
   putJob: task,

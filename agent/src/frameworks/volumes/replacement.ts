@@ -12,6 +12,7 @@ import {
 } from "../../model/volume/record";
 import type { LiveTask } from "../../ports/master-access";
 import { explainHome } from "../kit/volume-places";
+import { isShuttingDown } from "./mounts";
 import type { Pass, Step } from "./pass";
 import { isInstance, withMember } from "./registry";
 import { restoredInPlace } from "./restore";
@@ -27,13 +28,18 @@ export const replace: Step = (pass) => {
   const { member, volume, number, registry } = pass;
   const { copy } = member;
   const isAway = lacksNode(pass);
-  const isOverdue = pass.hasLasted("away", isAway, volume.replaceAfterMs);
+  const isOverdue = pass.hasLasted("away", isAway && !isAwaited(pass), volume.replaceAfterMs);
   const isGone = copy !== undefined && registry.isGone(copy.node);
   const isDue = isAway && isWanted(pass) && (isGone || isOverdue);
   if (isDue && isGone && volume.onNodeGone === "restore")
     return restoredInPlace(registry, volume, "latest").states[number];
   return handOver(pass, isDue && registry.canSpare(volume, number));
 };
+
+/** A node that `covey reboot` has taken down will return. */
+function isAwaited(pass: Pass): boolean {
+  return pass.member.copy !== undefined && isShuttingDown(pass, pass.member.copy.node);
+}
 
 function lacksNode(pass: Pass): boolean {
   const { member } = pass;

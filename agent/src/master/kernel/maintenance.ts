@@ -1,4 +1,4 @@
-import type { Maintenance, Unavailability } from "../../model/node/maintenance";
+import type { Maintenance, NodeShutdown, Unavailability } from "../../model/node/maintenance";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { rescindInverseOffers, refusedUntil, rescindOffersOf } from "./offers";
 import type { KernelFramework, KernelNode, KernelState } from "./state";
@@ -9,9 +9,10 @@ import { updateAvailability } from "./supply";
  */
 export function setMaintenance(
   state: KernelState,
-  { windows, deactivated = [] }: Maintenance,
+  { windows, deactivated = [], shutdowns = [] }: Maintenance,
 ): void {
   setDeactivated(state, new Set(deactivated));
+  setShutdowns(state, shutdowns);
   state.windows = new Map(
     windows.flatMap(({ nodes, startMs, endMs }) =>
       nodes.map((name) => [name, { startMs, endMs }] as const),
@@ -28,6 +29,14 @@ function setDeactivated(state: KernelState, names: ReadonlySet<string>): void {
     if (names.has(name)) rescindOffersOf(state, name);
     updateAvailability(state, name);
   }
+}
+
+/** A copy of the store may hold leases that have expired. */
+function setShutdowns(state: KernelState, shutdowns: readonly NodeShutdown[]): void {
+  const before = state.shutdowns;
+  state.shutdowns = shutdowns.filter(({ untilMs }) => untilMs > state.at.wallMs);
+  for (const { node } of state.shutdowns) rescindOffersOf(state, node);
+  for (const { node } of [...before, ...state.shutdowns]) updateAvailability(state, node);
 }
 
 /**

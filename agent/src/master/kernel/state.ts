@@ -1,7 +1,7 @@
 import type { TaskErrorView } from "../../contract/index";
 import { Allocator } from "../allocation/index";
 import type { FrameworkInfo } from "../../model/sharing/framework";
-import type { Unavailability } from "../../model/node/maintenance";
+import type { NodeShutdown, Unavailability } from "../../model/node/maintenance";
 import type { MemberStatus } from "../../model/mesh/member";
 import type { AdmittedNode, NodeInfo } from "../../model/node/node-info";
 import type { OfferWishes } from "../../model/sharing/offer-wishes";
@@ -185,6 +185,7 @@ export class KernelState {
   windows: ReadonlyMap<string, Unavailability> = new Map();
   /** Nodes that an operator has excluded from offers. */
   deactivated: ReadonlySet<string> = new Set();
+  shutdowns: readonly NodeShutdown[] = [];
   /** Roles that an operator has configured. */
   roles: ReadonlyMap<string, RoleTerms> = new Map();
   readonly allocator: Allocator;

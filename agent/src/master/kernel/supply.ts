@@ -1,5 +1,6 @@
 import type { Offered } from "../allocation/index";
 import type { MemberStatus } from "../../model/mesh/member";
+import { shutsDown } from "../../model/node/maintenance";
 import type { AdmittedNode, NodeInfo } from "../../model/node/node-info";
 import {
   type NodeReserved,
@@ -73,12 +74,8 @@ export function unfitReason(
       rule: "detached",
       message: `its agent is not connected to the master (the mesh sees it ${status ?? "not at all"})`,
     };
-  if (node.admitted.gone === "now")
-    return {
-      rule: "draining",
-      message: "it was drained and is gone until an operator undrains it",
-    };
-  if (node.admitted.draining) return { rule: "draining", message: "it is being drained" };
+  const leaving = leavingReason(state, name, node);
+  if (leaving !== undefined) return { rule: "draining", message: leaving };
   if (state.deactivated.has(name))
     return { rule: "deactivated", message: "an operator has deactivated it" };
   const unhealthy = node.info?.unhealthy;
@@ -86,6 +83,16 @@ export function unfitReason(
   return node.storing
     ? { rule: "reserving", message: "its reservations are being stored" }
     : undefined;
+}
+
+function leavingReason(
+  state: KernelState,
+  name: string,
+  { admitted, info }: KernelNode,
+): string | undefined {
+  if (admitted.gone === "now") return "it was drained and is gone until an operator undrains it";
+  if (admitted.draining) return "it is being drained";
+  return shutsDown(state, name, info) ? "it is shutting down" : undefined;
 }
 
 /** A `suspect` node counts as up: its agent may well return before the mesh has decided. */

@@ -5,7 +5,6 @@ import { drainedBy } from "../../model/node/node-info";
 import { ControlError } from "../../ports/control";
 import type { MaintenanceStatus } from "../../ports/control/operators";
 import type { Term } from "../term/term";
-import { maintenanceOf } from "../term/unread-values";
 
 const mostWindows = 1000;
 /** When a node goes out of service, its remaining tasks are killed after this time. */
@@ -107,7 +106,6 @@ async function commit(
   others: readonly DesiredChange[],
 ): Promise<void> {
   await term.writer.commit([{ kind: "put-maintenance", maintenance }, ...others]);
-  term.dispatch({ kind: "maintenance", maintenance: maintenanceOf(term.writer.desired) });
 }
 
 function drained(term: Term, names: readonly string[], byMs: number | undefined): DesiredChange[] {

@@ -14,7 +14,7 @@ import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
 import type { Random } from "../../ports/random";
 import type { Store } from "../../ports/store";
-import { desiredEvent, goneOf, unreadProblems } from "./unread-values";
+import { desiredEvent, goneOf, maintenanceOf, unreadProblems } from "./unread-values";
 import { DesiredWriter } from "./desired-writer";
 import type { KernelEffect, KernelEvent } from "../kernel/events";
 import { hostOf, OpenNodes } from "./framework-host";
@@ -279,6 +279,8 @@ export class Term {
     for (const news of this.memberNews.ofAdmissions(changes)) this.note(news);
     if (changes.some(({ kind }) => kind === "put-role" || kind === "delete-role"))
       this.dispatch({ kind: "roles", roles: Object.values(state.roles ?? {}) });
+    if (changes.some(({ kind }) => kind === "put-maintenance"))
+      this.dispatch({ kind: "maintenance", maintenance: maintenanceOf(state) });
     if (isRestoring(state))
       this.world.clock.after(restoreAfterMs, () => this.onOver(this.term, "a backup is restored"));
     // Kills arrive by the thousand and do not concern built-in frameworks.

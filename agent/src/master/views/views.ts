@@ -68,11 +68,11 @@ function admittedPart(
   kernel: Kernel,
   name: string,
   member: Member | undefined,
-): Pick<NodeView, "address" | "draining"> {
+): Pick<NodeView, "address" | "draining" | "untilRestart"> {
   const admitted = kernel.nodes().get(name)?.admitted;
   if (admitted) {
-    const { address, draining } = admitted;
-    return { address, draining };
+    const { address, draining, untilRestartOf } = admitted;
+    return { address, draining, ...(untilRestartOf !== undefined && { untilRestart: true }) };
   }
   return { address: member?.record.mesh.address ?? "", draining: false };
 }

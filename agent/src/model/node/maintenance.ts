@@ -21,6 +21,27 @@ export interface Maintenance {
    * none.
    */
   readonly deactivated?: readonly string[] | undefined;
+  /** Absent: none. */
+  readonly shutdowns?: readonly NodeShutdown[] | undefined;
+}
+
+/** A node that is about to reboot or to be switched off. Its tasks stop, and it gets no new ones. */
+export interface NodeShutdown {
+  readonly node: string;
+  /** Identifies the agent's process. The shutdown is over when another one attaches. */
+  readonly startedAtMs: number;
+  /** The end of its lease, in calendar time. */
+  readonly untilMs: number;
+}
+
+/** `info`: from the node's last attach in this term. */
+export function shutsDown(
+  maintenance: Pick<Maintenance, "shutdowns"> | undefined,
+  node: string,
+  info: { readonly startedAtMs?: number | undefined } | undefined,
+): boolean {
+  const found = maintenance?.shutdowns?.find((one) => one.node === node);
+  return found !== undefined && (!info || info.startedAtMs === found.startedAtMs);
 }
 
 export const noMaintenance: Maintenance = { windows: [], down: [] };
@@ -36,10 +57,20 @@ export function readMaintenance(value: unknown): Maintenance {
     };
   });
   const deactivated = part(value, "the value", "deactivated");
+  const shutdowns = part(value, "the value", "shutdowns");
   return {
+    ...(shutdowns !== undefined && { shutdowns: listOf(readShutdown)(shutdowns, "shutdowns") }),
     ...(deactivated !== undefined && { deactivated: listOf(text)(deactivated, "deactivated") }),
     windows: windows(part(value, "the value", "windows"), "windows"),
     down: listOf(text)(part(value, "the value", "down"), "down"),
+  };
+}
+
+function readShutdown(value: unknown, field: string): NodeShutdown {
+  return {
+    node: text(part(value, field, "node"), `${field}.node`),
+    startedAtMs: instant(part(value, field, "startedAtMs"), `${field}.startedAtMs`),
+    untilMs: instant(part(value, field, "untilMs"), `${field}.untilMs`),
   };
 }
 
