@@ -1,4 +1,4 @@
-import type { SshHost } from "../contract/index";
+import type { SshHost, SshServer } from "../contract/index";
 
 /** A cluster that was found automatically, and how to reach it. */
 export interface ClusterPlace {
@@ -10,6 +10,8 @@ export interface ClusterPlace {
   /** PEM. */
   readonly ca: string;
   readonly ssh?: readonly SshHost[];
+  /** By node: the SSH server of its own machine. Only Terraform's state has them. */
+  readonly machines?: ReadonlyMap<string, SshServer>;
   /** Only Terraform's state has it. */
   readonly joinKey?: string | undefined;
 }

@@ -26,6 +26,7 @@ import { registerKeys } from "./keys";
 import { registerNotify } from "./notify";
 import type { Question } from "./question";
 import { registerMesosDoor } from "./mesos-door";
+import { registerPower } from "./power/commands";
 import { registerPrincipals } from "./principals";
 import { problemsQuestion, statusQuestion } from "./problems";
 import { registerRecover } from "./recover";
@@ -41,6 +42,7 @@ import { registerVolumes } from "./volumes/volumes";
 import { whyQuestion } from "./why";
 import { processTerminal, type Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
+import type { World } from "./world";
 
 type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
 
@@ -96,7 +98,7 @@ export function registerCommands(
     ([name = ""]) => whyQuestion(name),
   );
   addDrain(add("drain <node>", "give a node no new tasks and move its tasks away"), terminal);
-  addDrainEnds(add, inquire);
+  addMaintenance(add, inquire, world);
   addTransfer(add("master", "act on the master"), inquire);
   registerFrameworks(add, inquire);
   registerPrincipals(add("principals", "list the principals and their rights"), inquire, terminal);
@@ -233,7 +235,11 @@ function addDrain(command: Command, terminal: Terminal): void {
     );
 }
 
-function addDrainEnds(add: (name: string, text: string) => Command, inquire: Inquire): void {
+function addMaintenance(
+  add: (name: string, text: string) => Command,
+  inquire: Inquire,
+  world: World,
+): void {
   inquire(
     add("undrain <node>", "end a drain, so that the node gets tasks again"),
     ([node = ""]) => ({
@@ -258,6 +264,7 @@ function addDrainEnds(add: (name: string, text: string) => Command, inquire: Inq
     add("vacate", "drain this agent's node until the agent restarts, for a shutdown"),
     inquire,
   );
+  registerPower(add, world);
 }
 
 function addCommonOptions(command: Command): Command {

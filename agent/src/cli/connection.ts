@@ -97,7 +97,7 @@ export function placeOf(
 }
 
 /** All clients of a command share its logins. */
-const connections = new SshConnections();
+export const connections = new SshConnections();
 
 /** Nothing for a cluster without SSH hosts. Throws UsageError. */
 export function routeOf(

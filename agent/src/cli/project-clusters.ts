@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { hostsInState } from "../client/index";
+import { hostsInState, machinesInState } from "../client/index";
 import type { ClusterPlace } from "./cluster-place";
 import { parseObject, upwards, type Look } from "./look";
 import type { Terminal } from "./terminal";
@@ -98,8 +98,9 @@ export function clustersIn(text: string | undefined, source: string): ClusterPla
     .flatMap(({ instances = [] }) => instances)
     .flatMap(({ attributes = {} }) => {
       const { name, endpoints, token, ca_certificate: ca, join_key: joinKey } = attributes;
-      return name !== undefined && endpoints && token !== undefined && ca !== undefined
-        ? [{ name, source, endpoints, token, ca, joinKey, ssh: hostsInState({ resources }, name) }]
-        : [];
+      if (name === undefined || !endpoints || token === undefined || ca === undefined) return [];
+      const ssh = hostsInState({ resources }, name);
+      const machines = machinesInState({ resources }, name);
+      return [{ name, source, endpoints, token, ca, joinKey, ssh, machines }];
     });
 }

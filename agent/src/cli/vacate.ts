@@ -71,7 +71,7 @@ async function giveUpTasks(
 }
 
 /** Uses the mesh's view, because a new master knows few agents yet. */
-function takesTasks({ status, draining, deactivated, unhealthy }: NodeView): boolean {
+export function takesTasks({ status, draining, deactivated, unhealthy }: NodeView): boolean {
   return status === "alive" && !draining && !deactivated && unhealthy === undefined;
 }
 
@@ -79,7 +79,10 @@ function takesTasks({ status, draining, deactivated, unhealthy }: NodeView): boo
  * Transfers leadership to another voter first, so that the drain does not lose its master half-way.
  * If no voter can take over, the drain goes as far as possible.
  */
-async function handOver(client: ApiClient, call: CallOptions): Promise<void> {
+export async function handOver(
+  client: Pick<ApiClient, "transfer">,
+  call: CallOptions,
+): Promise<void> {
   try {
     await client.transfer(undefined, call);
   } catch (error) {

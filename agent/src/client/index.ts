@@ -6,7 +6,7 @@ export type { RouteChoice } from "./route";
 export type { Dial } from "./sender";
 export { ChannelStream, tailOf } from "./ssh/channel-stream";
 export { fromHome } from "./ssh/home-path";
-export { hostOfNode, hostsInState, serverOf, withSettings } from "./ssh/hosts";
+export { hostOfNode, hostsInState, machinesInState, serverOf, withSettings } from "./ssh/hosts";
 export type { NodeAttributes } from "./ssh/hosts";
 export { Sessions } from "./ssh/sessions";
 export type { Session } from "./ssh/sessions";

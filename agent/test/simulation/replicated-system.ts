@@ -52,7 +52,7 @@ export class ReplicatedSystem {
         afterChange?.(entry);
         const [change, id] = entry.split(" ");
         const member = engine.all().find(({ spec }) => spec.id === id)?.spec.member;
-        if (member !== undefined) this.changed(change, member);
+        if (member !== undefined && id?.startsWith("db.")) this.changed(change, member);
       };
     }
   }

@@ -8,8 +8,8 @@ import type { RestorePlanView, UploadQuery } from "../../contract/backup";
 import type { ApiClient, CallOptions } from "../../contract/index";
 import { formatRelative } from "../../contract/text/durations";
 import { backupIdPattern, backupLimits, backupParts } from "../../model/backup/backup";
+import { confirm } from "../confirm";
 import { askPatiently } from "../jobs/ask-patiently";
-import { firstLine } from "../jobs/run";
 import { cell, table } from "../table";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
@@ -89,7 +89,7 @@ class Restoring {
     const lacksImage = plan.missing.some((blob) => blob.isCurrent && !brought.includes(blob));
     terminal.out(showPlan(plan, lacksImage));
     if (dryRun) return;
-    if (!yes) await this.confirm();
+    if (!yes) await confirm(this.world, "Restore this backup?", "nothing is restored");
     for (const { digest } of brought) await this.upload(pathOf(digest), { kind: "image", digest });
     const key = randomBytes(8).toString("hex");
     await this.ask((call) => client.restore({ ...wish, mark: plan.mark, key }, call));
@@ -117,16 +117,6 @@ class Restoring {
       }
       throw new Error("the upload is interrupted again and again: see that no other restore runs");
     });
-  }
-
-  private async confirm(): Promise<void> {
-    const { terminal, screen } = this.world;
-    if (!screen.terminal)
-      throw new UsageError(
-        "nothing is restored, because there is no terminal to ask on: add --yes",
-      );
-    terminal.error("Restore this backup? [y/N] ");
-    if (!/^y(es)?$/i.test(await firstLine(screen.input))) throw new Error("nothing is restored");
   }
 
   /** Resolves to the paused jobs. */

@@ -52,11 +52,23 @@ export function hostOfNode({ address, ssh, docker }: NodeAttributes): SshHost | 
 
 /** @param state Terraform's, version 4 */
 export function hostsInState(state: object, cluster: string): SshHost[] {
+  return nodesIn(state, cluster).flatMap((node) => hostOfNode(node) ?? []);
+}
+
+/** By node: the server on the node's own machine. Local nodes and those in containers have none. */
+export function machinesInState(state: object, cluster: string): Map<string, SshServer> {
+  return new Map(
+    nodesIn(state, cluster).flatMap(({ id, ssh }) =>
+      id && ssh ? [[id.slice(cluster.length + 1), serverOf(ssh)]] : [],
+    ),
+  );
+}
+
+function nodesIn(state: object, cluster: string): NodeAttributes[] {
   return ((state as State).resources ?? [])
     .filter(({ type }) => type === "covey_node")
     .flatMap(({ instances = [] }) => instances)
-    .filter(({ attributes }) => attributes?.id?.startsWith(`${cluster}/`))
-    .flatMap(({ attributes = {} }) => hostOfNode(attributes) ?? []);
+    .flatMap(({ attributes }) => (attributes?.id?.startsWith(`${cluster}/`) ? [attributes] : []));
 }
 
 /**

@@ -1,0 +1,61 @@
+import type { Command } from "commander";
+import { errorMessage } from "../../contract/index";
+import { addConnectionOptions, seconds } from "../connection";
+import { UsageError } from "../usage-error";
+import type { World } from "../world";
+import { type SiteOptions, withSite } from "./real-site";
+import { maxWaitMostMs, reboot } from "./reboot";
+import { shutdown } from "./shutdown";
+import type { Site } from "./site";
+
+interface RebootOptions extends SiteOptions {
+  readonly ignore?: readonly string[];
+  readonly again?: true;
+  readonly deadline: number;
+}
+
+export function registerPower(add: (name: string, text: string) => Command, world: World): void {
+  withOptions(
+    add("reboot [node...]", "reboot the machines in turn, each when the cluster is whole"),
+  )
+    .option("--deadline <seconds>", "how long runs of jobs may go on before they stop", seconds, 60)
+    .option(
+      "--ignore <name>",
+      "do not wait for this service, volume or node; repeatable",
+      (name, before?: string[]) => [...(before ?? []), name],
+    )
+    .option("--again", "also reboot the machines that an unfinished run has rebooted")
+    .action((nodes: string[], options: RebootOptions) => {
+      const { ignore: ignored = [], again = false, deadline } = options;
+      const wish = { nodes, ignored, again, deadlineMs: deadline * 1000 };
+      return run(options, world, (site) => reboot(site, wish));
+    });
+  withOptions(
+    add("shutdown", "stop all tasks, users before their storage, and switch all machines off"),
+  ).action((options: SiteOptions) => run(options, world, shutdown));
+}
+
+function withOptions(command: Command): Command {
+  return addConnectionOptions(command)
+    .option("--yes", "do not ask")
+    .option("--max-wait <seconds>", "how long one step may take", seconds, 900);
+}
+
+async function run(
+  options: SiteOptions,
+  world: World,
+  work: (site: Site) => Promise<void>,
+): Promise<void> {
+  const { terminal, fail } = world;
+  try {
+    if (options.maxWait * 1000 > maxWaitMostMs)
+      throw new UsageError(
+        `--max-wait is ${options.maxWait}, must be at most ${maxWaitMostMs / 1000}`,
+      );
+    await withSite(options, world, work);
+  } catch (error) {
+    if (error instanceof UsageError) fail(error, terminal);
+    terminal.error(`covey: ${errorMessage(error)}\n`);
+    terminal.exit(1);
+  }
+}

@@ -1,0 +1,204 @@
+/** `covey reboot`: one machine after the other, each when the cluster is whole. */
+import { errorMessage, type NodeView } from "../../contract/index";
+import { UsageError } from "../usage-error";
+import { handOver, takesTasks } from "../vacate";
+import { drainWaits, machineFaults, nextNode, objectionFaults, workFaults } from "./decide";
+import {
+  listed,
+  loginEveryMs,
+  presentNodes,
+  type Site,
+  stopTasks,
+  type Target,
+  targetsOf,
+  waitUntil,
+} from "./site";
+
+export interface RebootWish {
+  /** Empty: all. */
+  readonly nodes: readonly string[];
+  readonly ignored: readonly string[];
+  /** Also the machines that an unfinished run has rebooted. */
+  readonly again: boolean;
+  /** How long runs of jobs and tasks of frameworks may go on. */
+  readonly deadlineMs: number;
+}
+
+/** At its deadline a drain kills members without asking them, so the command must give up sooner. */
+const drainMs = 3_500_000;
+export const maxWaitMostMs = 3_000_000;
+
+const toContinue = "Run the same command again to continue";
+
+export async function reboot(site: Site, wish: RebootWish): Promise<void> {
+  const nodes = presentNodes(await site.cluster.nodes());
+  const unknown = wish.nodes.find((name) => !nodes.some((one) => one.name === name));
+  if (unknown !== undefined)
+    throw new UsageError(`there is no node '${unknown}': 'covey nodes' lists them`);
+  const chosen = nodes.filter(({ name }) => wish.nodes.length === 0 || wish.nodes.includes(name));
+  await new Reboot(site, wish, chosen).run(await targetsOf(site, chosen));
+}
+
+class Reboot {
+  /** A node that a person has drained lacks its members before and after its reboot. */
+  private readonly awaitsWork: boolean;
+
+  constructor(
+    private readonly site: Site,
+    private readonly wish: RebootWish,
+    private readonly chosen: readonly NodeView[],
+  ) {
+    this.awaitsWork = !chosen.every(isDrainedByPerson);
+  }
+
+  async run(targets: readonly Target[]): Promise<void> {
+    const { site, wish } = this;
+    const done = wish.again ? [] : targets.filter(({ wasRebooted }) => wasRebooted);
+    let due = targets.filter((one) => !done.includes(one));
+    if (done.length > 0)
+      site.tell(`an unfinished run has rebooted ${namesOf(done)}; --again reboots them too`);
+    else await this.refuseUnlessWhole(due);
+    if (due.length > 0) await site.confirm(`Reboot ${namesOf(due)}, one at a time?`);
+    for (const { machine } of wish.again ? targets : []) await machine.forgetReboot();
+    for (;;) {
+      const node = await this.whole(due);
+      const target = due.find(({ name }) => name === node?.name);
+      if (!node || !target) break;
+      // The order of an interrupted run may have taken effect only now.
+      if (!(await target.machine.isRebooted())) await this.take(node, target);
+      due = due.filter((one) => one !== target);
+    }
+    if (due.length > 0) throw new Error(`${namesOf(due)} left the cluster. ${toContinue}`);
+    await Promise.all(targets.map(({ machine }) => machine.forgetReboot()));
+    site.tell(`rebooted ${namesOf(targets)}`);
+  }
+
+  private async refuseUnlessWhole(due: readonly Target[]): Promise<void> {
+    const next = nextNode(
+      this.chosen,
+      due.map(({ name }) => name),
+    );
+    const faults = await this.faults(next, this.awaitsWork && !next?.untilRestart);
+    if (faults.length === 0) return;
+    throw new Error(
+      `nothing was changed, because the cluster is not whole:${listed(faults)}\nMend that, or accept it with --ignore NAME`,
+    );
+  }
+
+  /** Waits until the cluster can do without a node, and resolves to the next one. */
+  private async whole(due: readonly Target[]): Promise<NodeView | undefined> {
+    const { site } = this;
+    let next: NodeView | undefined;
+    await waitUntil(site, "the cluster to be whole", async () => {
+      next = nextNode(
+        await site.cluster.nodes(),
+        due.map(({ name }) => name),
+      );
+      return this.faults(next, this.awaitsWork && !next?.draining);
+    }).catch(rethrowWith(`No further machine was touched. ${toContinue}`));
+    return next;
+  }
+
+  /** The cheap questions come first, and members are asked only while all are ready. */
+  private async faults(next: NodeView | undefined, withWork: boolean): Promise<string[]> {
+    const { cluster } = this.site;
+    const { ignored } = this.wish;
+    const [nodes, problems] = [presentNodes(await cluster.nodes()), await cluster.problems()];
+    const steps = [
+      () => Promise.resolve(machineFaults({ nodes, problems }, next?.name, ignored)),
+      () => this.consulFaults(nodes),
+      async () =>
+        workFaults(
+          { services: await cluster.services(), volumes: await cluster.volumes() },
+          ignored,
+        ),
+      async () => objectionFaults(await cluster.objections(), ignored),
+    ];
+    for (const step of withWork ? steps : steps.slice(0, 2)) {
+      const faults = await step();
+      if (faults.length > 0) return faults;
+    }
+    return [];
+  }
+
+  private async consulFaults(nodes: readonly NodeView[]): Promise<string[]> {
+    const voters = nodes.filter(({ voter }) => voter);
+    const faults = voters.map(async ({ name }) => {
+      const fault = await this.site.consulFaultOf(name).catch(errorMessage);
+      return fault === undefined ? [] : `node '${name}': ${fault}`;
+    });
+    return (await Promise.all(faults)).flat();
+  }
+
+  private async take(node: NodeView, { name, machine }: Target): Promise<void> {
+    const { site } = this;
+    try {
+      site.tell(`${name}: draining`);
+      await this.drain(node);
+      await stopTasks(site, [name]);
+      await site.pause(0);
+      site.tell(`${name}: rebooting`);
+      await machine.goDown("reboot");
+    } catch (error) {
+      rethrowWith(`${name} was not rebooted, and ${await this.giveBack(node)}. ${toContinue}`)(
+        error,
+      );
+    }
+    const booted = async (): Promise<string[]> =>
+      (await machine.isRebooted()) ? [] : ["it has not gone down yet"];
+    await waitUntil(site, `${name} to boot`, booted, loginEveryMs).catch(
+      rethrowWith(
+        `No further machine was touched. Look at the console of ${name}; its members wait an hour longer than their replaceAfter. If it is lost, run 'covey forget ${name}'. ${toContinue}`,
+      ),
+    );
+    site.tell(`${name}: booted`);
+  }
+
+  private async drain(node: NodeView): Promise<void> {
+    const { site, wish } = this;
+    const { cluster } = site;
+    const { name } = node;
+    const others = (await cluster.nodes()).filter((one) => one.name !== name);
+    // Without another node nothing can move, and a drain would stop members before their users.
+    if (!others.some(takesTasks)) return;
+    if (node.master) await handOver(cluster, site.patiently());
+    if (!isDrainedByPerson(node))
+      await cluster.drain(name, drainMs, { ...site.patiently(), untilRestart: true });
+    const dueMs = site.nowMs() + wish.deadlineMs;
+    await waitUntil(site, `the tasks to leave ${name}`, async () =>
+      drainWaits(
+        { tasks: await cluster.tasks(), services: await cluster.services() },
+        { node: name, ignored: wish.ignored, isOverdue: site.nowMs() >= dueMs },
+      ),
+    );
+  }
+
+  /** Resolves to the state in which the node is left. */
+  private async giveBack({ name }: NodeView): Promise<string> {
+    const { site } = this;
+    const { cluster } = site;
+    try {
+      await cluster.cancelShutdown(site.patiently());
+      const node = (await cluster.nodes(site.patiently())).find((one) => one.name === name);
+      if (node && isDrainedByPerson(node)) return "stays drained";
+      await cluster.undrain(name, site.patiently());
+      return "takes tasks again";
+    } catch {
+      return `takes no tasks until 'covey undrain ${name}'`;
+    }
+  }
+}
+
+function isDrainedByPerson({ draining, untilRestart }: NodeView): boolean {
+  return draining && !untilRestart;
+}
+
+function namesOf(targets: readonly Target[]): string {
+  return targets.map(({ name }) => name).join(", ");
+}
+
+function rethrowWith(wayOut: string): (cause: unknown) => never {
+  return (cause) => {
+    throw new Error(`${errorMessage(cause)}\n${wayOut}`, { cause });
+  };
+}

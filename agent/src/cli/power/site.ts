@@ -1,0 +1,116 @@
+/** The cluster and the machines as `covey reboot` and `covey shutdown` use them, and their common steps. */
+import { type ApiClient, errorMessage, type NodeView } from "../../contract/index";
+import { shutdownLeaseMs } from "../../contract/maintenance";
+
+/** A node's machine. Each method throws if it is not reached, or if its user may not reboot it. */
+export interface Machine {
+  readonly isBehindJump: boolean;
+  /** Whether it has booted anew since the last `goDown("reboot")` that is not forgotten. */
+  isRebooted(): Promise<boolean>;
+  forgetReboot(): Promise<void>;
+  goDown(how: "reboot" | "poweroff"): Promise<void>;
+}
+
+type Reads = "nodes" | "services" | "tasks" | "volumes" | "problems" | "objections" | "shutdown";
+type Orders = "drain" | "undrain" | "transfer" | "putShutdown" | "cancelShutdown";
+
+export interface Site {
+  readonly cluster: Pick<ApiClient, Reads | Orders>;
+  /** Why the agent's Consul is not ready. undefined: it is. Throws if the agent does not answer. */
+  consulFaultOf(node: string): Promise<string | undefined>;
+  /** The node's machine, or why it cannot be reached. */
+  machineOf(node: string): Machine | string;
+  /** Throws unless the user agrees. */
+  confirm(question: string): Promise<void>;
+  tell(sentence: string): void;
+  /** Monotonic. */
+  nowMs(): number;
+  /** Throws after Ctrl-C. */
+  pause(ms: number): Promise<void>;
+  /** The deadline for an order that waits for a master. */
+  patiently(): { readonly signal?: AbortSignal };
+  /** The longest time for one step. */
+  readonly maxWaitMs: number;
+}
+
+export interface Target {
+  readonly name: string;
+  readonly machine: Machine;
+  readonly wasRebooted: boolean;
+}
+
+/** `ufw limit` locks out a client that connects six times in 30 s. */
+export const loginEveryMs = 7000;
+const lookEveryMs = 1000;
+/** A wait that ends sooner is not worth a word. */
+const quietMs = 10_000;
+
+/** Logs in to all machines. Throws with every node that cannot go down, before anything is touched. */
+export async function targetsOf(site: Site, nodes: readonly NodeView[]): Promise<Target[]> {
+  const found = await Promise.all(
+    nodes.map(async ({ name }): Promise<Target | string> => {
+      const machine = site.machineOf(name);
+      if (typeof machine === "string") return `node '${name}': ${machine}`;
+      return machine.isRebooted().then(
+        (wasRebooted) => ({ name, machine, wasRebooted }),
+        (error: unknown) => `node '${name}': ${errorMessage(error)}`,
+      );
+    }),
+  );
+  const refusals = found.filter((one) => typeof one === "string");
+  if (refusals.length === 0) return found.filter((one) => typeof one !== "string");
+  throw new Error(
+    `nothing was changed, because each machine must be reached over SSH:${listed(refusals)}\nIf a machine is gone for good, run 'covey forget NODE'`,
+  );
+}
+
+/** The nodes that belong to the cluster. */
+export function presentNodes(nodes: readonly NodeView[]): NodeView[] {
+  return nodes.filter(({ gone, status }) => !gone && status !== "left");
+}
+
+/** Repeats `look` until it names nothing. An error counts as one more reason to wait. */
+export async function waitUntil(
+  site: Site,
+  what: string,
+  look: () => Promise<readonly string[]>,
+  everyMs = lookEveryMs,
+): Promise<void> {
+  const fromMs = site.nowMs();
+  for (let told = ""; ; await site.pause(everyMs)) {
+    const reasons = await look().catch((error: unknown) => [errorMessage(error)]);
+    const [first] = reasons;
+    if (first === undefined) return;
+    const waitedMs = site.nowMs() - fromMs;
+    if (waitedMs >= site.maxWaitMs)
+      throw new Error(
+        `waited ${site.maxWaitMs / 1000} s (--max-wait) for ${what}:${listed(reasons)}`,
+      );
+    if (waitedMs >= quietMs && first !== told) site.tell(`waiting for ${what}: ${(told = first)}`);
+  }
+}
+
+/** Lets the master stop the nodes' tasks in order. They stay stopped for a whole lease afterwards. */
+export async function stopTasks(site: Site, nodes: readonly string[]): Promise<void> {
+  const { cluster } = site;
+  let [renewedMs, told] = [-Infinity, ""];
+  const renew = async (): Promise<void> => {
+    await cluster.putShutdown({ nodes }, site.patiently());
+    renewedMs = site.nowMs();
+  };
+  await renew();
+  await waitUntil(site, "the tasks to stop", async () => {
+    if (site.nowMs() - renewedMs >= shutdownLeaseMs / 4) await renew();
+    const view = await cluster.shutdown();
+    const missing = nodes.filter((node) => !view.nodes.includes(node));
+    if (missing.length > 0) return [`the master does not stop the tasks of ${missing.join(", ")}`];
+    const stopping = view.stopping.join(", ");
+    if (stopping !== "" && stopping !== told) site.tell(`stopping ${(told = stopping)}`);
+    return view.stopping;
+  });
+  await renew();
+}
+
+export function listed(lines: readonly string[]): string {
+  return lines.map((line) => `\n  ${line}`).join("");
+}
