@@ -2,8 +2,7 @@
 # Installs Ceph 20 of Debian unstable, because no release of Debian has a Ceph with keys of type aes256k.
 set -eu
 sed -i '/security\|updates/d; s/bookworm/sid/' /etc/apt/sources.list
-# The index of unstable expires after a week, and a cache may hold it for longer. Its signature is still checked.
-apt-get -o Acquire::Check-Valid-Until=false update
+apt-get update
 # The package ceph-mon calls systemctl even where no systemd runs.
 ln -s /bin/true /usr/local/bin/systemctl
 # Debian does not provide for an upgrade that skips a release, so some files change their package unannounced.
