@@ -298,7 +298,7 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<
       Omit<
         ServiceProps,
-        "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale" | "dependsOn"
+        "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale" | "dependsOn" | "system"
       >
     > = {
       ...workload(),

@@ -7,6 +7,10 @@ export interface StoredResource {
   readonly address: string;
   /** `CLUSTER/NAME`, or the name of a cluster. */
   readonly id: string;
+  /** The image of a service or a job. */
+  readonly image: string | undefined;
+  /** The next deploy creates it again. */
+  readonly isTainted: boolean;
 }
 
 interface LocalBackend {
@@ -22,7 +26,8 @@ interface State {
     readonly name: string;
     readonly instances: readonly {
       readonly index_key?: unknown;
-      readonly attributes?: { readonly id?: string | null };
+      readonly attributes?: { readonly id?: string | null; readonly image?: string };
+      readonly status?: string;
     }[];
   }[];
 }
@@ -32,9 +37,12 @@ export function storedResources(stack: TerraformStack): readonly StoredResource[
   const file = stateFileOf(stack);
   return (file === undefined ? [] : resourcesIn(file)).flatMap(
     ({ module, mode, type, name, instances: [first] }) => {
-      const id = first?.attributes?.id;
+      const { id, image } = first?.attributes ?? {};
+      const isTainted = first?.status === "tainted";
       const isPlain = module === undefined && mode === "managed" && first?.index_key === undefined;
-      return isPlain && type.startsWith("covey_") && id ? { address: `${type}.${name}`, id } : [];
+      return isPlain && type.startsWith("covey_") && id
+        ? { address: `${type}.${name}`, id, image, isTainted }
+        : [];
     },
   );
 }

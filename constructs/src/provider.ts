@@ -3,6 +3,7 @@ import type { IConstruct } from "./engine";
 import { bringProvider } from "./bring-provider";
 import { CoveyProvider } from "./generated/provider";
 import { declareMoves } from "./moves";
+import { keepRenamedImages } from "./renamed-images";
 
 const prepared = new WeakSet<TerraformStack>();
 
@@ -22,6 +23,7 @@ export function declareProvider(scope: IConstruct): void {
       if (node !== stack) return;
       if (!isDeclared(stack)) new CoveyProvider(stack, "covey");
       declareMoves(stack);
+      keepRenamedImages(stack);
     },
   });
   bringProvider(stack);

@@ -49,7 +49,23 @@ export interface StopCommand {
   readonly timeoutMs?: number;
 }
 
+/** The system that a service is a part of. Plans check its renames and its removal by this. */
+export interface SystemPart {
+  /** In messages, such as `HDFS`. */
+  readonly kind: string;
+  /** The service's name begins with it. */
+  readonly name: string;
+  /** The system's former name. @default none */
+  readonly renamedFrom?: string;
+  /** The name that the system's data contains. The plan refuses to change it. @default none */
+  readonly createdAs?: string;
+  /** Whether the service keeps data of the system. @default false */
+  readonly hasData?: boolean;
+}
+
 export interface ServiceProps extends WorkloadProps {
+  /** For a system's services besides its `MemberSet`: plans then name the system. @default none */
+  readonly system?: SystemPart;
   /**
    * For a system's default `image`: its earlier defaults. A service that runs one of them keeps it, so
    * that its data stays on its version. With `volumes`, the plan says how to upgrade.
@@ -262,8 +278,9 @@ export class Service extends Workload implements Linkable {
 
   /** The props that systems with several members need. */
   private ofSystems(props: ServiceProps): Partial<ServiceResourceConfig> {
-    const { mayStop, beforeStop, dnsNames, problems, near, nodeEnv } = props;
+    const { mayStop, beforeStop, dnsNames, problems, near, nodeEnv, system } = props;
     return {
+      ...(system && { systemAttribute: system }),
       ...(mayStop && { mayStop: stopConfig(mayStop) }),
       ...(beforeStop && { beforeStop: stopConfig(beforeStop) }),
       ...(dnsNames && { dnsNames: this.namedChecks(dnsNames) }),

@@ -31,3 +31,8 @@ export function synthesized(
     return found;
   };
 }
+
+/** The service without `system`, which only plans read, and whose change restarts nothing. */
+export function running(service: object): object {
+  return { ...service, system: undefined };
+}

@@ -2,6 +2,7 @@ import type { Image } from "../image";
 import type { ServiceProps } from "../service";
 import type { Size } from "../size";
 import type { DataVolumeProps } from "../volume";
+import type { RenameProps } from "./renames";
 
 /** The props that a `MemberSet` hands to its volume unchanged. */
 export const volumeProps = ["form", "replaceAfter", "onDestroy", "deleteAfter"] as const;
@@ -9,6 +10,7 @@ export const volumeProps = ["form", "replaceAfter", "onDestroy", "deleteAfter"] 
 /** The props that users give to every system whose members each keep their data in a volume. */
 export interface MemberProps
   extends
+    RenameProps,
     Pick<DataVolumeProps, (typeof volumeProps)[number]>,
     Pick<ServiceProps, "constraints" | "registryAuth"> {
   /** How many members run, each on a node of its own. @default the system's */

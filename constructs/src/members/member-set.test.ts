@@ -40,6 +40,18 @@ it("gives each member a volume, the node's network, its scratch space and the su
   expect(service.depends_on).toContainEqual(expect.stringContaining("service-first"));
 });
 
+it("runs afterRename before start, and only with renamedFrom", () => {
+  const more = { afterRename: join(__dirname, "program/supervise") };
+  expect(built({}, more).service).toEqual(built({}).service);
+  const { service, volume } = built({ renamedFrom: "old" }, more);
+  expect([volume["renamed_from"], service.env["RENAMED_FROM"]]).toEqual(["old", "old"]);
+  const first = ["sh", "-c", 'sh /program/after-rename.sh && exec "$@"', "sh"];
+  expect(service).toMatchObject({
+    container: { entrypoint: [...first, "sh", "/program/start.sh"] },
+    files: [{ path: "/program/after-rename.sh" }, { path: "/program/supervise" }],
+  });
+});
+
 it("lets the user's props override the system's", () => {
   const own = { members: 5, image: "mine", size: Size.gibibytes(2), onDestroy: "keep" } as const;
   const { service, volume } = built({ ...own, readOnlyRoot: true });

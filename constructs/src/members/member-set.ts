@@ -8,6 +8,7 @@ import type { Size } from "../size";
 import type { DataVolume, DataVolumeProps } from "../volume";
 import { type BasicGround, nameForClients } from "./ground";
 import { type MemberProps, volumeProps } from "./member-props";
+import { type FirstNameProps, type Renaming, systemPartOf } from "./renames";
 
 const programPath = "/program";
 
@@ -24,10 +25,13 @@ export interface MemberCount {
 }
 
 /** Describes the members of one system. The user's `MemberProps` override its defaults. */
-export interface MemberDefinition extends Omit<
-  ServiceProps,
-  "instances" | "volumes" | "network" | "everywhere" | "exclusive"
-> {
+export interface MemberDefinition
+  extends
+    Renaming,
+    Omit<
+      ServiceProps,
+      "instances" | "volumes" | "network" | "everywhere" | "exclusive" | "system"
+    > {
   /** The system's name in lower case. Generated passwords depend on it, so it must never change. */
   readonly kind: string;
   /** The system's name in messages. @default `kind` */
@@ -73,10 +77,13 @@ export class MemberSet {
   constructor(
     cluster: BasicGround,
     name: string,
-    props: MemberProps,
+    props: MemberProps & FirstNameProps,
     definition: MemberDefinition,
   ) {
-    const { kind, title = kind, members, volume, after = [] } = definition;
+    const { kind, title = kind, members, volume, after = [], partOf = name } = definition;
+    const system = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
+    const { renamedFrom } = props;
+    const takesOver = renamedFrom !== undefined && !definition.disposable;
     this.title = `${title} '${name}'`;
     this.members = checkedMembers(this.title, props.members ?? members.default, members);
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
@@ -84,9 +91,11 @@ export class MemberSet {
     this.volume = cluster.addVolume(name, {
       ...volume,
       ...given(props, "size", ...volumeProps),
+      ...(takesOver && { renamedFrom: renamedFrom + name.slice(partOf.length) }),
       members: this.members,
     });
-    this.service = cluster.addService(name, this.#serviceProps(props, definition));
+    const service = this.#serviceProps(props, withRename(this.title, props, definition));
+    this.service = cluster.addService(name, { ...service, system });
     // Members pull their image one after the other, and each may have to copy the data. An apply
     // that makes no progress fails much sooner.
     this.service.resource.putTimeouts({ create: "30m", update: "2h" });
@@ -153,6 +162,21 @@ export class MemberSet {
       },
     };
   }
+}
+
+/** The definition without its parts of `Renaming`, and with the script before its `start`. */
+function withRename(title: string, props: MemberProps, all: MemberDefinition): MemberDefinition {
+  const { partOf: _of, disposable: _left, keepsFirstName: _kept, ...more } = all;
+  const { refusesRename: _why, afterRename, ...rest } = more;
+  if (afterRename === undefined || props.renamedFrom === undefined) return rest;
+  if (!rest.start) throw new Error(`${title}: afterRename runs before start, so set start too`);
+  const script = `${programPath}/after-rename.sh`;
+  return {
+    ...rest,
+    start: ["sh", "-c", `sh ${script} && exec "$@"`, "sh", ...rest.start],
+    env: { ...rest.env, RENAMED_FROM: props.renamedFrom },
+    files: { ...rest.files, [script]: File.program(afterRename) },
+  };
 }
 
 function hostName(service: string, member: number | string | undefined): string {

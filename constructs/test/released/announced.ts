@@ -1,5 +1,8 @@
 import type { ReleasedVersion } from "../../../scripts/released";
 
+/** Each service of a system names it for the plan. */
+const system = /^covey_service\.[\w-]+\.system\b/;
+
 /**
  * The attributes, as `TYPE.ID.ATTRIBUTE`, in which today's constructs differ from a release on
  * purpose. The changelog says for each whether it restarts containers.
@@ -10,6 +13,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_node\.shop_boxed_.*\.depends_on$/,
   ],
   "0.2.0": [
+    system,
     /^covey_node\.shop_node-4_.*\.depends_on$/,
     // The default images of RabbitMQ and PostgreSQL. Existing systems keep theirs.
     /^covey_service\.shop_service-(bus(-coordinator)?|db)_\w+\.(image|former_images)$/,
@@ -36,6 +40,8 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
   ],
   "0.3.0": [
+    system,
+    /^covey_service\.lake_service-ceph-client_\w+\.labels\.storage\.needs$/,
     /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
     /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.(image|former_images|files)$/,

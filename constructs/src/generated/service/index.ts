@@ -193,6 +193,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly sharedPorts?: number[];
   /**
+  * The system that the service is a part of. Plans check its renames and its removal by it. A change restarts nothing.
+  */
+  readonly systemAttribute?: ServiceSystem;
+  /**
   * Tags of the service in Consul, such as `traefik.enable=true`. By a tag that is a DNS label (1 to 63 of a-z, 0-9 and '-') the service is also found as `TAG.NAME.service.consul`.
   */
   readonly tags?: string[];
@@ -5766,6 +5770,226 @@ export class ServiceSecretAccessOutputReference extends cdktf.ComplexObject {
     return this._owner;
   }
 }
+export interface ServiceSystem {
+  /**
+  * The name that its data contains. The plan refuses to change it.
+  */
+  readonly createdAs?: string;
+  /**
+  * The service keeps data of the system.
+  */
+  readonly hasData?: boolean | cdktf.IResolvable;
+  /**
+  * Its kind in messages, such as `HDFS`.
+  */
+  readonly kind: string;
+  /**
+  * Its name, with which the service's begins.
+  */
+  readonly name: string;
+  /**
+  * Its former name.
+  */
+  readonly renamedFrom?: string;
+}
+
+export function serviceSystemToTerraform(struct?: ServiceSystem | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    created_as: cdktf.stringToTerraform(struct!.createdAs),
+    has_data: cdktf.booleanToTerraform(struct!.hasData),
+    kind: cdktf.stringToTerraform(struct!.kind),
+    name: cdktf.stringToTerraform(struct!.name),
+    renamed_from: cdktf.stringToTerraform(struct!.renamedFrom),
+  }
+}
+
+
+export function serviceSystemToHclTerraform(struct?: ServiceSystem | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    created_as: {
+      value: cdktf.stringToHclTerraform(struct!.createdAs),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    has_data: {
+      value: cdktf.booleanToHclTerraform(struct!.hasData),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    kind: {
+      value: cdktf.stringToHclTerraform(struct!.kind),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    name: {
+      value: cdktf.stringToHclTerraform(struct!.name),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    renamed_from: {
+      value: cdktf.stringToHclTerraform(struct!.renamedFrom),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class ServiceSystemOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): ServiceSystem | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._createdAs !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.createdAs = this._createdAs;
+    }
+    if (this._hasData !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.hasData = this._hasData;
+    }
+    if (this._kind !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.kind = this._kind;
+    }
+    if (this._name !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.name = this._name;
+    }
+    if (this._renamedFrom !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.renamedFrom = this._renamedFrom;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: ServiceSystem | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._createdAs = undefined;
+      this._hasData = undefined;
+      this._kind = undefined;
+      this._name = undefined;
+      this._renamedFrom = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._createdAs = value.createdAs;
+      this._hasData = value.hasData;
+      this._kind = value.kind;
+      this._name = value.name;
+      this._renamedFrom = value.renamedFrom;
+    }
+  }
+
+  // created_as - computed: false, optional: true, required: false
+  private _createdAs?: string;
+  public get createdAs() {
+    return this.getStringAttribute('created_as');
+  }
+  public set createdAs(value: string) {
+    this._createdAs = value;
+  }
+  public resetCreatedAs() {
+    this._createdAs = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get createdAsInput() {
+    return this._createdAs;
+  }
+
+  // has_data - computed: false, optional: true, required: false
+  private _hasData?: boolean | cdktf.IResolvable;
+  public get hasData() {
+    return this.getBooleanAttribute('has_data');
+  }
+  public set hasData(value: boolean | cdktf.IResolvable) {
+    this._hasData = value;
+  }
+  public resetHasData() {
+    this._hasData = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get hasDataInput() {
+    return this._hasData;
+  }
+
+  // kind - computed: false, optional: false, required: true
+  private _kind?: string;
+  public get kind() {
+    return this.getStringAttribute('kind');
+  }
+  public set kind(value: string) {
+    this._kind = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get kindInput() {
+    return this._kind;
+  }
+
+  // name - computed: false, optional: false, required: true
+  private _name?: string;
+  public get name() {
+    return this.getStringAttribute('name');
+  }
+  public set name(value: string) {
+    this._name = value;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get nameInput() {
+    return this._name;
+  }
+
+  // renamed_from - computed: false, optional: true, required: false
+  private _renamedFrom?: string;
+  public get renamedFrom() {
+    return this.getStringAttribute('renamed_from');
+  }
+  public set renamedFrom(value: string) {
+    this._renamedFrom = value;
+  }
+  public resetRenamedFrom() {
+    this._renamedFrom = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get renamedFromInput() {
+    return this._renamedFrom;
+  }
+}
 export interface ServiceTimeouts {
   /**
   * How long create may take, such as "90s" or "5m". Default "5m".
@@ -6459,6 +6683,7 @@ export class Service extends cdktf.TerraformResource {
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
     this._sharedPorts = config.sharedPorts;
+    this._system.internalValue = config.systemAttribute;
     this._tags = config.tags;
     this._timeouts.internalValue = config.timeouts;
     this._update.internalValue = config.update;
@@ -7212,6 +7437,22 @@ export class Service extends cdktf.TerraformResource {
     return this._sharedPorts;
   }
 
+  // system - computed: false, optional: true, required: false
+  private _system = new ServiceSystemOutputReference(this, "system");
+  public get systemAttribute() {
+    return this._system;
+  }
+  public putSystemAttribute(value: ServiceSystem) {
+    this._system.internalValue = value;
+  }
+  public resetSystemAttribute() {
+    this._system.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get systemAttributeInput() {
+    return this._system.internalValue;
+  }
+
   // tags - computed: false, optional: true, required: false
   private _tags?: string[];
   public get tags() {
@@ -7349,6 +7590,7 @@ export class Service extends cdktf.TerraformResource {
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
       shared_ports: cdktf.listMapper(cdktf.numberToTerraform, false)(this._sharedPorts),
+      system: serviceSystemToTerraform(this._system.internalValue),
       tags: cdktf.listMapper(cdktf.stringToTerraform, false)(this._tags),
       timeouts: serviceTimeoutsToTerraform(this._timeouts.internalValue),
       update: serviceUpdateToTerraform(this._update.internalValue),
@@ -7634,6 +7876,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "list",
         storageClassType: "numberList",
+      },
+      system: {
+        value: serviceSystemToHclTerraform(this._system.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "ServiceSystem",
       },
       tags: {
         value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(this._tags),

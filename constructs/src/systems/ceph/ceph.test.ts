@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { synthesized } from "../../../test/synthesized";
+import { running, synthesized } from "../../../test/synthesized";
 import { type Ceph, type CephProps, type Cluster, Constraint, Size } from "../../index";
 
 const disks = { a: ["/dev/sdb", "/dev/sdc"], b: ["/dev/sdb"], c: ["/dev/sdb"], d: [] };
@@ -133,13 +133,15 @@ describe("Ceph", () => {
     const find = withCeph({}, (ceph) => ceph.addBucket("backups"));
     const digests = ["", "-client", "-coordinator", "-mon", "-mgr", "-osd", "-mds", "-s3"].map(
       (part) => {
-        const hash = createHash("sha256").update(JSON.stringify(find("service", `store${part}`)));
+        const hash = createHash("sha256").update(
+          JSON.stringify(running(find("service", `store${part}`))),
+        );
         return `store${part} ${hash.digest("hex").slice(0, 12)}`;
       },
     );
     expect(digests).toEqual([
       "store 84c722718f32",
-      "store-client 5b460fd35f93",
+      "store-client 29a2495678b8",
       "store-coordinator 7dd48010d559",
       "store-mon 29c84324d0b5",
       "store-mgr 23635805e386",

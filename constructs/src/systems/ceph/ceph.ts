@@ -27,11 +27,14 @@ export class Ceph extends CephStorage {
   /** @throws Error if the props cannot work */
   constructor(cluster: Ground, name: string, props: CephProps) {
     const layout = new Layout(cluster, name, props);
-    super(cluster, layout.ceph, {
+    const logins = {
       ofVolumes: layout.ofVolumes,
       ofPeople: layout.admin,
       warnsOfKeys: props.allowOldKeys !== true,
-    });
+    };
+    // The OSDs of one node with disks may leave, and wait until Ceph can spare them.
+    const needs = ["mon", "mgr", "mds", "osd"].map((part) => `${name}-${part}`);
+    super(cluster, layout.ceph, logins, needs);
     this.#cluster = cluster;
     this.#layout = layout;
     this.coordinators = addCoordinators(cluster, layout);

@@ -82,6 +82,7 @@ function member(layout: Layout, files: readonly string[], door: number, settings
     ...own,
     kind: "ceph",
     title: "Ceph",
+    partOf: layout.ceph.name,
     dataAt: "/data",
     env: { ...own.env, DOOR_PORT: `${door}` },
     secrets: { ...own.secrets, "ceph-door": layout.doorKey },
@@ -132,6 +133,7 @@ export function addOsds(
       : { ...given(layout.props, "form"), constraints: [Constraint.cluster("node", node)] };
   return new MemberSet(cluster, name, props, {
     ...own,
+    disposable: devices !== undefined,
     members: { default: members, most: osdsMost },
     cpus: 0.5 * count,
     memory: Size.mebibytes(mib * count),
@@ -191,6 +193,8 @@ export function addGateways(cluster: Ground, layout: Layout, buckets: string): M
     ...own,
     kind: "ceph",
     title: "Ceph",
+    partOf: layout.ceph.name,
+    disposable: true,
     members: { default: 3, most: 3 },
     dataAt: "/data",
     volume: placeholder,

@@ -138,6 +138,7 @@ export class RabbitMQ {
       ...common,
       kind: "rabbitmq",
       title: "RabbitMQ",
+      refusesRename: "its queues know their brokers by names that contain its own",
       members: { default: 3, most: membersMost, odd: true },
       cpus: 1,
       memory,

@@ -87,6 +87,9 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     ...master,
     kind: "spark",
     title: "Spark",
+    disposable: true,
+    // Event logs lie in a folder of HDFS.
+    keepsFirstName: spark.eventLogs !== undefined,
     members: { default: 1, most: mastersMost },
     cpus: 0.25,
     memory: masterMemory,
@@ -136,6 +139,7 @@ export function addWorkers(cluster: BasicGround, spark: Installation, masters: S
   const worker = spark.withStorage(spark.container(files, daemonSettings));
   const service = cluster.addService(`${name}-worker`, {
     ...worker,
+    system: { kind: "Spark", name },
     ...(props.storage && { near: props.storage.dataNodes.volume }),
     ...given(props, "constraints"),
     ...numberOfWorkers(spark),
@@ -200,6 +204,7 @@ export function addHistory(cluster: BasicGround, spark: Installation, eventLogs:
   const history = spark.withStorage(own, superUser);
   const service = cluster.addService(`${name}-history`, {
     ...history,
+    system: { kind: "Spark", name },
     cpus: 0.25,
     memory,
     constraints: props.masterConstraints ?? props.constraints ?? [],

@@ -1,5 +1,5 @@
 import { TerraformVariable, type TerraformStack } from "cdktf";
-import { synthesized, type Resource } from "../../../test/synthesized";
+import { running, synthesized, type Resource } from "../../../test/synthesized";
 import { Constraint, Schedule, Size } from "../../index";
 import type { Cluster, SparkApplication, SparkProps } from "../../index";
 
@@ -278,7 +278,7 @@ describe("Spark with storage", () => {
       expect(client.env).toMatchObject({ HADOOP_CONF_DIR: "/etc/hadoop" });
       expect(pathsOf(client)).toContain("/etc/hadoop/hdfs-site.xml");
     }
-    expect(masters).toEqual(withJob({}).masters);
+    expect(running(masters)).toEqual(running(withJob({}).masters));
   });
 
   it("lets the history server read the event logs of any user, behind the login", () => {

@@ -46,6 +46,8 @@ export function addNimbuses(cluster: Ground, storm: Installation): MemberSet {
     ...nimbus,
     kind: "storm",
     title: "Storm",
+    // Topologies and Trident keep their state below paths in ZooKeeper.
+    keepsFirstName: true,
     members: { default: 2, most: nimbusesMost },
     cpus: 0.25,
     memory: nimbusMemory,
@@ -84,6 +86,7 @@ export function addSupervisors(cluster: Ground, storm: Installation, nimbuses: S
   const slotNames = Array.from({ length: slots.count }, (_, slot) => `slot-${slot}`);
   const service = cluster.addService(`${name}-supervisor`, {
     ...supervisor,
+    system: { kind: "Storm", name },
     ...numberOfSupervisors(storm),
     ...given(props, "constraints"),
     cpus: props.cpus ?? 1,

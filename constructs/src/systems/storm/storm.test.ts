@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { TerraformVariable, type TerraformStack } from "cdktf";
-import { synthesized, type Resource } from "../../../test/synthesized";
+import { running, synthesized, type Resource } from "../../../test/synthesized";
 import { Size } from "../../index";
 import type { Storm, StormProps, TopologyProps } from "../../index";
 
@@ -93,7 +93,7 @@ describe("Storm", () => {
   it("synthesizes what is pinned here: a change restarts containers, and needs a changeset", () => {
     const find = withStorm({ ui: true }, (storm) => storm.addTopology("clicks", clicks));
     const digests = ["", "-supervisor", "-keeper", "-ui", "-clicks"].map((part) => {
-      const hash = createHash("sha256").update(JSON.stringify(find(`storm${part}`)));
+      const hash = createHash("sha256").update(JSON.stringify(running(find(`storm${part}`))));
       return `storm${part} ${hash.digest("hex").slice(0, 12)}`;
     });
     expect(digests).toEqual([

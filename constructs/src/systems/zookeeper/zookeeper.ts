@@ -170,6 +170,7 @@ export class ZooKeeper {
     return new MemberSet(this.#cluster, this.#name, props, {
       kind: "zookeeper",
       title: "ZooKeeper",
+      refusesRename: "its stored list of servers contains its name",
       members: memberCount,
       ...defaultImages.zookeeper,
       cpus: 1,

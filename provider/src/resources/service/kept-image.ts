@@ -3,6 +3,7 @@
  * a provider plan an attribute's prior value in place of the configured one, which needs no record.
  */
 import { isDeepStrictEqual } from "node:util";
+import type { CoveyClient } from "../../client";
 import { isUnknown } from "../../plugin";
 import type { DeferrableContext } from "../../plugin";
 import { accessOf, withCluster } from "../cluster-client";
@@ -13,6 +14,7 @@ import { deadlineIn } from "../waiting";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
+type Key = ServicePlan["cluster"];
 
 /** How long a plan waits for an agent that accepts a connection and then does not answer. */
 const withinMs = 1500;
@@ -55,7 +57,9 @@ export async function warnOfEarlierData(
 ): Promise<void> {
   const known = { name, image, former, volumes };
   if (prior || !allKnown(known) || !known.former?.length) return;
+  if (known.former.includes(known.image)) return;
   for (const { volume } of known.volumes ?? []) {
+    if (await hasWriter(context, cluster, volume)) continue;
     if (getsData(context, volume) || (await hasData(context, cluster, volume)))
       context.diagnostics.warn(
         `Service '${known.name}' starts ${known.image} on existing data`,
@@ -69,19 +73,32 @@ function getsData(context: Context, volume: string): boolean {
   return Boolean(plan?.renamed_from ?? plan?.restore_from ?? plan?.adopt);
 }
 
+/** While a service mounts the data, the check of the whole plan knows its image. */
+async function hasWriter(context: Context, cluster: Key, volume: string): Promise<boolean> {
+  const former = plansOf(context).declared.get(volume)?.takes;
+  if (former === undefined) return false;
+  const services = await asked(context, cluster, (client, call) => client.services(call));
+  return (services ?? []).some(({ spec }) => spec.volumes?.some((one) => one.volume === former));
+}
+
 /** A destroy leaves the data in the cluster. false also if the cluster does not tell. */
-async function hasData(
+async function hasData(context: Context, cluster: Key, volume: string): Promise<boolean> {
+  const view = await asked(context, cluster, (client, call) => client.findVolume(volume, call));
+  return view?.members.some(({ node, storage }) => (storage ?? node) !== undefined) ?? false;
+}
+
+/** undefined: the cluster does not tell. */
+async function asked<T>(
   context: Context,
-  cluster: ServicePlan["cluster"],
-  volume: string,
-): Promise<boolean> {
-  if (isUnknown(cluster)) return false;
+  cluster: Key,
+  ask: (client: CoveyClient, call: { readonly signal: AbortSignal }) => Promise<T>,
+): Promise<T | undefined> {
+  if (isUnknown(cluster)) return undefined;
   const access = accessOf(cluster);
   const agent = await context.providerData.contacts.with(access);
-  if (agent === undefined) return false;
+  if (agent === undefined) return undefined;
   const signal = deadlineIn(withinMs, context.signal).signal;
-  const view = await withCluster({ ...access, endpoints: [agent, ...access.endpoints] }, (client) =>
-    client.findVolume(volume, { signal }),
+  return withCluster({ ...access, endpoints: [agent, ...access.endpoints] }, (client) =>
+    ask(client, { signal }),
   ).catch(() => undefined);
-  return view?.members.some(({ node, storage }) => (storage ?? node) !== undefined) ?? false;
 }

@@ -13,7 +13,7 @@ import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
 import { awaitService, leftToDo } from "./await-service";
-import { makeRoomFor } from "./retire";
+import { awaitsPredecessor, makeRoomFor } from "./retire";
 import type { ServiceModel } from "./schema";
 import { serviceInput } from "./service-input";
 
@@ -60,7 +60,9 @@ export function settleService(
     const tell = progressOf({ log }, `service '${name}' waits:`);
     // Without an answer, the wait ends with the service's own reason.
     const makeRoom = (): Promise<boolean> =>
-      makeRoomFor(client, serviceInput(model), { diagnostics }).catch(() => false);
+      awaitsPredecessor(client, model)
+        .then((waits) => waits || makeRoomFor(client, serviceInput(model), { diagnostics }))
+        .catch(() => false);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
       awaitService(client, put, deadline.extendedBy(waitMs), { tell, makeRoom }),
     );

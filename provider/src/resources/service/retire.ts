@@ -3,12 +3,15 @@ import type { DryRunView, ServiceInput, ServiceView } from "@covey/agent/contrac
 import { ApiError, type CoveyClient, isMissing } from "../../client";
 import type { OperationContext } from "../../plugin";
 import { type Declared, type Place, takeBack } from "../declared";
-import type { Deadline } from "../waiting";
+import { type Deadline, pause } from "../waiting";
+import type { ServiceModel } from "./schema";
 
 /** Refusals that the end of another service can lift. */
 const forLackOfRoom = ["resources", "port", "gpus", "quota-limit"];
 /** Sums of fractions of processors are not exact. */
 const rounding = 1e-6;
+/** Terraform may destroy a volume at the same time as the storage that it has left in the program. */
+const inUseForMs = 120_000;
 
 export async function retire(
   service: Declared<ServiceView>,
@@ -20,7 +23,7 @@ export async function retire(
   const retiring: Declared<ServiceView> = {
     ...service,
     async remove(client, name) {
-      users = await usersAfterRetiring(client, name);
+      users = await onceUnused(() => usersAfterRetiring(client, name), deadline);
     },
     tasks: (client, name, call) =>
       users.length > 0 ? Promise.resolve([]) : client.tasks(name, call),
@@ -31,6 +34,38 @@ export async function retire(
       `Service '${state.name}' runs until nothing leads to it`,
       `When this deploy removed it, it was still used by ${users.join(", ")}. The cluster removes it as soon as they have changed over, unless a program declares it again. To remove it at once, use ${service.undo(state.name)}.`,
     );
+}
+
+/** Repeats a removal for a while, as long as the cluster says that volumes need the service. */
+async function onceUnused<T>(remove: () => Promise<T>, deadline: Deadline): Promise<T> {
+  const untilMs = performance.now() + inUseForMs;
+  for (;;) {
+    try {
+      return await remove();
+    } catch (error) {
+      const isInUse = error instanceof ApiError && error.problem.code === "conflict";
+      if (!isInUse || deadline.signal.aborted || performance.now() >= untilMs) throw error;
+    }
+    await pause(1000, deadline);
+  }
+}
+
+/**
+ * Whether the service's predecessor in a renamed system still has its ports and its room. Terraform
+ * destroys a system's parts one after the other, so that may take minutes.
+ */
+export async function awaitsPredecessor(
+  client: CoveyClient,
+  { name, system }: ServiceModel,
+): Promise<boolean> {
+  if (!system?.renamed_from) return false;
+  const former = system.renamed_from + name.slice(system.name.length);
+  const view = await client.findService(former);
+  return view ? !view.retired : (await client.tasks(former)).some(isLeaving);
+}
+
+function isLeaving({ state }: { readonly state: string }): boolean {
+  return ["TASK_RUNNING", "TASK_KILLING"].includes(state);
 }
 
 async function usersAfterRetiring(client: CoveyClient, name: string): Promise<readonly string[]> {

@@ -13,7 +13,7 @@ import {
   secretsAndFilesFit,
 } from "./rules";
 
-const { list, number, string } = attributes;
+const { bool, list, number, single, string } = attributes;
 
 /** Attributes with the same form as in the API. The others have their own form here. */
 const { name, health, readiness, provision, ...same } = serviceInputFields;
@@ -21,6 +21,24 @@ export const sameFields = same;
 
 const defined = attributesOf(sameFields);
 const provided = attributesOf(provisionInputFields);
+
+const systemAttribute = single(
+  {
+    kind: string({ required: true, description: "Its kind in messages, such as `HDFS`." }),
+    name: string({ required: true, description: "Its name, with which the service's begins." }),
+    renamed_from: string({ optional: true, description: "Its former name." }),
+    created_as: string({
+      optional: true,
+      description: "The name that its data contains. The plan refuses to change it.",
+    }),
+    has_data: bool({ optional: true, description: "The service keeps data of the system." }),
+  },
+  {
+    optional: true,
+    description:
+      "The system that the service is a part of. Plans check its renames and its removal by it. A change restarts nothing.",
+  },
+);
 
 export const serviceSchema = {
   description:
@@ -45,6 +63,7 @@ export const serviceSchema = {
       description:
         "Earlier defaults of `image`. A service that has one of them keeps it, and only a new service gets `image`. Leave it out to upgrade.",
     }),
+    system: systemAttribute,
     health: healthAttribute,
     readiness: readinessAttribute,
     timeouts: serviceTimeouts,

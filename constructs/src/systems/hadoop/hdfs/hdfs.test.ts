@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { TerraformVariable, type TerraformStack } from "cdktf";
-import { synthesized } from "../../../../test/synthesized";
+import { running, synthesized } from "../../../../test/synthesized";
 import { Duration, type Hdfs, type HdfsProps, Size } from "../../../index";
 
 type Props = HdfsProps | ((stack: TerraformStack) => HdfsProps);
@@ -139,7 +139,10 @@ describe("HDFS", () => {
   it("synthesizes what is pinned here: a change restarts members, and needs a changeset", () => {
     const digestOf = (form: "small" | "failover", kind: string): string => {
       const service = declared({ rackAttribute: "rack" }, form).find("service", `data-${kind}`);
-      return createHash("sha256").update(JSON.stringify(service)).digest("hex").slice(0, 12);
+      return createHash("sha256")
+        .update(JSON.stringify(running(service)))
+        .digest("hex")
+        .slice(0, 12);
     };
     expect({
       small: ["namenode", "datanode"].map((kind) => digestOf("small", kind)),

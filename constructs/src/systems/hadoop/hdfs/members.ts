@@ -149,6 +149,7 @@ function addMembers(cluster: Ground, layout: Layout, kind: Kind, parts: Definiti
   return new MemberSet(cluster, layout.nameOf(kind), props, {
     kind: "hdfs",
     title: "HDFS",
+    partOf: name,
     ...defaultImages.hadoop,
     dataAt: "/data",
     program: join(program, kind),

@@ -22,11 +22,11 @@ export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number
   /** Hadoop 3.4 or later in the official image's layout. @default "ghcr.io/apache/hadoop:3.4.3" */
   readonly image?: string | Image;
   /** They hold the blocks. @default 3 members, each with 1 processor, 1 GiB and a volume of 20 GiB */
-  readonly dataNodes?: MemberProps;
+  readonly dataNodes?: Omit<MemberProps, "renamedFrom">;
   /** They hold the names of files, and are not replaced without a person. @default each has 1 processor, 2 GiB and a volume of 5 GiB */
-  readonly nameNodes?: Omit<MemberProps, "members">;
+  readonly nameNodes?: Omit<MemberProps, "members" | "renamedFrom">;
   /** They hold the NameNodes' log. @default each has 0.5 processors, 512 MiB and a volume of 2 GiB */
-  readonly journalNodes?: Omit<MemberProps, "members">;
+  readonly journalNodes?: Omit<MemberProps, "members" | "renamedFrom">;
   /** How many DataNodes hold each block of a new file. @default 3, or all DataNodes if they are fewer */
   readonly replication?: number;
   /**

@@ -56,6 +56,9 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
   return new MemberSet(cluster, name, members, {
     kind: "yarn",
     title: "YARN",
+    disposable: true,
+    // History and logs lie in a folder of HDFS.
+    keepsFirstName: true,
     members: { default: resourceManagers.length, most: 2 },
     image: layout.image,
     cpus: 0.5,
@@ -120,6 +123,7 @@ export function addNodeManagers(cluster: Ground, layout: Layout, masters: Servic
     );
   const service = cluster.addService(`${name}-nodemanager`, {
     image: layout.image,
+    system: { kind: "YARN", name },
     ...numberOfNodeManagers(layout),
     ...layout.nodeManagerSize,
     ...given(props, "constraints", "registryAuth"),

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { TerraformVariable, type TerraformStack } from "cdktf";
-import { type Resource, synthesized } from "../../../../test/synthesized";
+import { type Resource, running, synthesized } from "../../../../test/synthesized";
 import { Duration, Size, type YarnApplication, type YarnProps } from "../../../index";
 
 type Given<T> = T | ((stack: TerraformStack) => T);
@@ -114,7 +114,10 @@ describe("YARN", () => {
     const digestsOf = (form: "small" | "failover"): string[] => {
       const { masters, workers } = declared({}, jar, form);
       return [masters, workers].map((service) =>
-        createHash("sha256").update(JSON.stringify(service)).digest("hex").slice(0, 12),
+        createHash("sha256")
+          .update(JSON.stringify(running(service)))
+          .digest("hex")
+          .slice(0, 12),
       );
     };
     expect([...digestsOf("small"), ...digestsOf("failover")]).toEqual([
