@@ -210,7 +210,10 @@ export const subjects: readonly Subject[] = [
     sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
     tests: "own-system",
   },
-  { sources: system("spark"), tests: "spark spark-recovery spark-hdfs spark-upgrade" },
+  {
+    sources: system("spark"),
+    tests: "spark spark-recovery spark-hdfs spark-unknown spark-upgrade",
+  },
   {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
     tests: "data-platform",

@@ -35,7 +35,8 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_\w+\.shop_\w+-(own-)?zk(-resize)?_\w+\.(command|readiness\.command|update|env\.(EXPORTER|MEMBERS_MOST))\b/,
     /^covey_\w+\.shop_\w+-((own-)?spark(-worker)?|report)_\w+\.(health\.command|env\.SPARK_WEB_USER)$/,
     /^covey_service\.shop_service-(own-)?spark_\w+\.kill_grace_ms$/,
-    // Spark: the settings for its recovery, and the ports of drivers and executors.
+    // Spark: the settings and the check for its recovery, and the ports of drivers and executors.
+    /^covey_service\.shop_service-(own-)?spark(-worker)?_\w+\.problems$/,
     /^covey_\w+\.shop_\w+-((own-)?spark|report)_\w+\.env\.SPARK_SETTINGS$/,
     /^covey_\w+\.shop_\w+-((own-)?spark-worker|report)_\w+\.ports$/,
   ],
@@ -45,11 +46,12 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
     /^covey_\w+\.lake_\w+-(data-\w+node|yarn(-nodemanager)?|count)_\w+\.(image|former_images|files)$/,
-    /^covey_service\.lake_service-spark-(history|worker)_\w+\.files$/,
     // Ceph's programs, its default image, which an existing Ceph keeps, and the problem `keys`.
     /^covey_service\.lake_service-(ceph|outer)(-\w+)?_resource_\w+\.(image|former_images|files)$/,
     /^covey_service\.lake_service-(ceph|outer)-client_\w+\.env\.CEPH_MOUNT$/,
     /^covey_service\.lake_service-ceph_\w+\.problems\b/,
+    // Spark: also the programs' fallback for an unknown Spark, and its check.
+    /^covey_\w+\.\w+-((own-)?spark(-history|-worker)?|report)_\w+\.(files|problems)$/,
     // The program of PostgreSQL's members.
     /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],

@@ -40,6 +40,11 @@ const timeoutMs = 8000;
 /** A new master or worker may have to wait for a failover. */
 const patient = { timeoutMs, graceMs: 360_000, maxFailures: 12 };
 
+/** The verdict falls at the container's start. */
+const problems = {
+  "slow-recovery": Health.command(run("known-spark.sh"), { intervalMs: 30_000, minFailures: 1 }),
+};
+
 /** Where a leader keeps its list of workers and applications for the next leader. */
 interface Recovery {
   readonly settings: Settings;
@@ -114,6 +119,7 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     container: { cpuHardLimit: false },
     health: Health.command(run("health.sh"), { ...patient, intervalMs: 5000 }),
     dnsNames: { leader: Health.command(run("leads.sh"), { timeoutMs, intervalMs: 2000 }) },
+    problems,
     mayStop: { command: run("may-stop.sh") },
     last: "leader",
     ...(isRange(props.workers) && { loadCommand: run("load.sh") }),
@@ -155,6 +161,7 @@ export function addWorkers(cluster: BasicGround, spark: Installation, masters: S
     // Masters that get or lose their ZooKeeper forget all workers, so new ones must register.
     revision: props.zookeeper ? "with-zookeeper" : "without-zookeeper",
     health: Health.command(run("worker-health.sh"), { ...patient, intervalMs: 10_000 }),
+    problems,
     killGraceMs: decommissionWithin.toMilliseconds(),
     update: { atOnce: 1 },
     // A move would end the worker's executors.

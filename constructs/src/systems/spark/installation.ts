@@ -13,7 +13,7 @@ export const webUser = "spark";
 export const programFolder = join(__dirname, "program");
 
 /** Every container reads these files of `programFolder`. */
-const commonFiles = ["common.sh", "prepare.sh", "WebLogin.java"];
+const commonFiles = ["common.sh", "prepare.sh", "known-spark.sh", "WebLogin.java"];
 
 /** Drivers and workers read these, too. */
 export const applicationFiles = ["find-masters.sh", "DeadHosts.java", "ApplicationWatch.java"];

@@ -119,7 +119,7 @@ describe("Spark", () => {
 
   it("gives each container only the programs that it runs", () => {
     const { masters, workers, job } = withJob({});
-    const common = ["DeadHosts.java", "WebLogin.java", "common.sh", "prepare.sh"];
+    const common = ["DeadHosts.java", "WebLogin.java", "common.sh", "prepare.sh", "known-spark.sh"];
     const only = (...own: string[]) => [...common, ...own].map((name) => `/program/${name}`).sort();
     expect(pathsOf(masters)).toEqual(
       only(

@@ -20,7 +20,11 @@ public class ApplicationWatch implements Source {
 
   public ApplicationWatch() {
     if (isDriver()) exitUnlessRegistered();
-    if (!STARTED.getAndSet(true)) new Watch().start();
+    try {
+      if (!STARTED.getAndSet(true)) new Watch().start();
+    } catch (Exception failure) {
+      DeadHosts.LOG.warn("Covey does not know this Java, so Spark waits for dead hosts: " + failure);
+    }
   }
 
   // An executor loads its sources of metrics before it has a SparkEnv.
@@ -83,6 +87,8 @@ public class ApplicationWatch implements Source {
     // Executors get the property, and the driver has the variable.
     private final String driverPort =
         System.getProperty("spark.driver.port", "" + System.getenv("PORT_DRIVER"));
+
+    Watch() throws Exception {}
 
     // No master would name these executors if the leader has died with them.
     void look() throws Exception {

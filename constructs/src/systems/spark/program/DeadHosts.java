@@ -33,9 +33,20 @@ abstract class DeadHosts extends Thread {
   private final Map<String, Long> silentAtNanos = new HashMap<String, Long>();
   private final Set<String> spared = new HashSet<String>();
 
-  DeadHosts() {
+  private final Method shutdown;
+  private final Method localEnd;
+  private final Method remoteEnd;
+  private final Field descriptorNumber;
+
+  // Fails in a Java whose private classes differ.
+  DeadHosts() throws Exception {
     super("covey-dead-hosts");
     setDaemon(true);
+    shutdown = ofNet("shutdown", new Class<?>[] {FileDescriptor.class, int.class});
+    localEnd = ofNet("localAddress", new Class<?>[] {FileDescriptor.class});
+    remoteEnd = ofNet("remoteAddress", new Class<?>[] {FileDescriptor.class});
+    descriptorNumber = FileDescriptor.class.getDeclaredField("fd");
+    descriptorNumber.setAccessible(true);
   }
 
   abstract void look() throws Exception;
@@ -162,7 +173,6 @@ abstract class DeadHosts extends Thread {
     Set<String> dead = deadAmong(peers);
     if (dead.isEmpty()) return;
     LOG.warn("Covey has lost " + dead + ", which does not answer: ending the connections to it");
-    Method shutdown = ofNet("shutdown", new Class<?>[] {FileDescriptor.class, int.class});
     int bothWays = 2;
     for (String number : new File("/proc/self/fd").list()) {
       FileDescriptor socket = descriptor(number);
@@ -174,17 +184,16 @@ abstract class DeadHosts extends Thread {
   // The address at the other end, or null unless this is a connection that may be cut.
   private String peerOf(FileDescriptor socket) throws Exception {
     try {
-      InetSocketAddress remote = endOf(socket, "remoteAddress");
+      InetSocketAddress remote = endOf(socket, remoteEnd);
       String host = remote.getAddress().getHostAddress();
-      return mayCut(endOf(socket, "localAddress").getPort(), host, remote.getPort()) ? host : null;
+      return mayCut(endOf(socket, localEnd).getPort(), host, remote.getPort()) ? host : null;
     } catch (InvocationTargetException noConnection) {
       return null;
     }
   }
 
-  private static InetSocketAddress endOf(FileDescriptor socket, String end) throws Exception {
-    Method method = ofNet(end, new Class<?>[] {FileDescriptor.class});
-    return (InetSocketAddress) method.invoke(null, new Object[] {socket});
+  private static InetSocketAddress endOf(FileDescriptor socket, Method end) throws Exception {
+    return (InetSocketAddress) end.invoke(null, new Object[] {socket});
   }
 
   // Spark opens java.io and sun.nio.ch for reflection in all of its processes.
@@ -194,11 +203,9 @@ abstract class DeadHosts extends Thread {
     return method;
   }
 
-  private static FileDescriptor descriptor(String number) throws Exception {
+  private FileDescriptor descriptor(String number) throws Exception {
     FileDescriptor descriptor = new FileDescriptor();
-    Field field = FileDescriptor.class.getDeclaredField("fd");
-    field.setAccessible(true);
-    field.setInt(descriptor, Integer.parseInt(number));
+    descriptorNumber.setInt(descriptor, Integer.parseInt(number));
     return descriptor;
   }
 }

@@ -20,17 +20,13 @@ class EarlyRegistrations extends AbstractPartialFunction<Object, Object>
   }
 
   // Spark has no hook for a master's messages, so a proxy takes the master's place in its inbox.
-  static void ignoreIn(Master master) {
+  static void ignoreIn(Master master) throws Exception {
     Class<?>[] types = {ThreadSafeRpcEndpoint.class};
     Object proxy =
         Proxy.newProxyInstance(Master.class.getClassLoader(), types, new EarlyRegistrations(master));
-    try {
-      Object dispatcher = field(master.rpcEnv(), "dispatcher").get(master.rpcEnv());
-      Object inbox = mastersEntryIn(mastersEntryIn(dispatcher));
-      field(inbox, "endpoint").set(inbox, proxy);
-    } catch (Exception failure) {
-      DeadHosts.LOG.warn("With this Spark, a change of leader may end executors: " + failure);
-    }
+    Object dispatcher = field(master.rpcEnv(), "dispatcher").get(master.rpcEnv());
+    Object inbox = mastersEntryIn(mastersEntryIn(dispatcher));
+    field(inbox, "endpoint").set(inbox, proxy);
   }
 
   // The dispatcher has a message loop for each endpoint's name, and a loop has an inbox for it.

@@ -1,5 +1,6 @@
 // Spark's own recovery, in ZooKeeper or in a folder, with a master that acts on Covey's knowledge: it
 // waits neither for the session of a dead leader nor for the heartbeats of a dead worker.
+import java.io.*;
 import java.util.*;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.*;
@@ -32,9 +33,8 @@ public class Recovery extends StandaloneRecoveryModeFactory {
   }
 
   public LeaderElectionAgent createLeaderElectionAgent(LeaderElectable master) {
-    EarlyRegistrations.ignoreIn((Master) master);
-    new WorkerWatch((Master) master).start();
-    if (!conf.contains(ZOOKEEPER_URL)) return ofSpark.createLeaderElectionAgent(master);
+    if (!watch(master) || !conf.contains(ZOOKEEPER_URL))
+      return ofSpark.createLeaderElectionAgent(master);
     try {
       return new Election(master, conf);
     } catch (Exception failure) {
@@ -42,12 +42,43 @@ public class Recovery extends StandaloneRecoveryModeFactory {
     }
   }
 
+  // Every lookup by reflection comes before the first change, so an unknown Spark stays as it is.
+  private static boolean watch(LeaderElectable master) {
+    try {
+      WorkerWatch watch = new WorkerWatch((Master) master);
+      EarlyRegistrations.ignoreIn((Master) master);
+      watch.start();
+      return true;
+    } catch (Throwable failure) {
+      DeadHosts.LOG.warn("Covey does not know this Spark, which uses its own recovery", failure);
+      report("reflection fails: " + failure);
+      return false;
+    }
+  }
+
+  // known-spark.sh makes a standing problem of this file.
+  private static void report(String reason) {
+    try {
+      PrintWriter file = new PrintWriter(new File(System.getenv("SPARK_CONF_DIR"), "unknown-spark"));
+      file.println(reason);
+      file.close();
+    } catch (IOException failure) {
+      DeadHosts.LOG.warn("Cannot report that as a problem: " + failure);
+    }
+  }
+
   // Removes the workers of dead hosts, which tells the applications and starts other executors.
   static class WorkerWatch extends DeadHosts {
     private final Master master;
+    private final Object question;
+    private final Object completeRecovery;
+    private final Object checkTimeouts;
 
-    WorkerWatch(Master master) {
+    WorkerWatch(Master master) throws Exception {
       this.master = master;
+      question = message("DeployMessages$RequestMasterState");
+      completeRecovery = message("master.MasterMessages$CompleteRecovery");
+      checkTimeouts = message("master.MasterMessages$CheckForWorkerTimeOut");
     }
 
     // ZooKeeper's client would wait 40 s for a dead server.
@@ -56,7 +87,6 @@ public class Recovery extends StandaloneRecoveryModeFactory {
     }
 
     void look() throws Exception {
-      Object question = message("DeployMessages$RequestMasterState");
       // The master may be waiting for a dead ZooKeeper, and this thread must end that connection.
       RpcTimeout patience = new RpcTimeout(new FiniteDuration(3L, TimeUnit.SECONDS), "Covey's watch");
       Object answer = master.self().askSync(question, patience, ClassTag$.MODULE$.Any());
@@ -74,7 +104,7 @@ public class Recovery extends StandaloneRecoveryModeFactory {
           awaited.add(addressOf(application.driver().address().host()));
       if (awaited.isEmpty() || !deadAmong(awaited).equals(awaited)) return;
       LOG.warn("Covey has lost " + awaited + ", which does not answer: recovering without it");
-      master.self().send(message("master.MasterMessages$CompleteRecovery"));
+      master.self().send(completeRecovery);
     }
 
     private void removeDeadWorkers(WorkerInfo[] workers) throws Exception {
@@ -89,7 +119,7 @@ public class Recovery extends StandaloneRecoveryModeFactory {
       for (WorkerInfo worker : workers)
         if (dead.contains(addressOf(worker.host())))
           worker.lastHeartbeat_$eq(System.currentTimeMillis() - overdueMs);
-      master.self().send(message("master.MasterMessages$CheckForWorkerTimeOut"));
+      master.self().send(checkTimeouts);
     }
 
     // Janino cannot name an object of Scala that lies in another one.
