@@ -41,6 +41,7 @@ function entriesOf(checker: ts.TypeChecker, exported: ts.Symbol): (readonly [str
   if (symbol.flags & ts.SymbolFlags.Class) {
     const constructors = value
       .getConstructSignatures()
+      .filter(isCallable)
       .map((one) => checker.signatureToString(one, undefined, whole));
     return [
       [name, "class"],
@@ -55,6 +56,12 @@ function entriesOf(checker: ts.TypeChecker, exported: ts.Symbol): (readonly [str
     [name, fields.length > 0 ? "object" : text(declared, ts.TypeFormatFlags.InTypeAlias)],
     ...fields,
   ];
+}
+
+/** A program cannot call a protected or private constructor by `new`. */
+function isCallable({ declaration }: ts.Signature): boolean {
+  const flags = declaration ? ts.getCombinedModifierFlags(declaration) : ts.ModifierFlags.None;
+  return (flags & ts.ModifierFlags.NonPublicAccessibilityModifier) === 0;
 }
 
 /** Members that come from the engine or from JavaScript are not Covey's promise. */
