@@ -8,7 +8,17 @@ describeWith("Python", pythonProbe, "the program of PostgreSQL's members", () =>
   it("loads, and passes its own tests", async () => {
     const { code, stderr } = await attempt(
       "python3",
-      ["-B", "-m", "unittest", "start", "stop", "rules_test", "health_test", "handover_test"],
+      [
+        "-B",
+        "-m",
+        "unittest",
+        "start",
+        "stop",
+        "rules_test",
+        "health_test",
+        "handover_test",
+        "succession_test",
+      ],
       { cwd },
     );
     expect(stderr).toMatch(/^Ran [1-9]\d* tests.*\n\nOK$/m);

@@ -124,6 +124,25 @@ describe.each([
     await expectRows();
   });
 
+  it("serves without the member that stopped last, and copies that one anew", async () => {
+    const [primary, first] = [await db.primary(), await aReplica()];
+    const last = 3 - primary - first;
+    await db.stop(first);
+    await write();
+    // Patroni records its synchronous replica some seconds after the server has got it.
+    await eventually("Patroni's record", async () => (await db.ask(last, "/sync", "api")) === "ok");
+    await db.stop(primary);
+    expect(await db.primary()).toBe(last);
+    await db.stop(last);
+    for (const member of [first, primary]) await db.start(member, defined());
+    await db.ready(first, primary);
+    await write();
+    await db.start(last, defined());
+    await db.ready(last);
+    await expectRows();
+    expect(await db.log(last)).toContain("copied anew from the primary");
+  });
+
   it("starts from a replica's backup that was taken in a pause, on an older timeline", async () => {
     const patronictl = ["patronictl", "-c", "/dev/shm/patroni.yml"];
     const source = await aReplica();

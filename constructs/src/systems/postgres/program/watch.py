@@ -10,6 +10,7 @@ import data
 import handover
 import rules
 from store import Keys, call, status_at
+from succession import Succession
 
 
 class Watch:
@@ -25,13 +26,17 @@ class Watch:
         # None while Patroni does not answer.
         self.avoids_sync = None
         self.restart = rules.SecondRestart(settings.name)
+        self.succession = Succession(settings, store)
+        self.has_branched = False
 
     def look(self):
         now = time.monotonic()
         # While Consul elects a leader, the last keys are the best guess.
         with contextlib.suppress(OSError):
             self.keys = self.store.read()
+            self.has_branched = self.succession.has_branched(self.keys)
             self.steer()
+            self.succession.look(self.keys)
         leads = self.keys.leader == self.settings.name
         primary = {} if leads else self.primary()
         own = status_at(f"http://{self.settings.api}/patroni")
@@ -39,6 +44,8 @@ class Watch:
         self.avoids_sync = roles.avoids_sync(handover.is_leaving(), primary) if own else None
         segment = "" if rules.is_running(own) else data.segment_in_recovery()
         self.replication.look(now, primary, own, segment)
+        if primary and self.has_branched:
+            self.replication.is_stuck = True
         if self.restart.is_due(primary, own):
             self.restart_server()
         if leads and self.restart.is_owed:
