@@ -2,7 +2,6 @@
  * The mounts of a copy on a shared storage. A mount is stored before a task may use it, and it counts
  * as a writer until its node has ended it, or the storage has locked it out.
  */
-import { shutsDown } from "../../model/node/maintenance";
 import { advanced, type Copy, isMountedOn, type NodeMount, roams } from "../../model/volume/record";
 import { explainNode } from "../kit/constraints";
 import { readsSnapshot, waitingTasks } from "./claims";
@@ -118,7 +117,7 @@ export const follow = step((pass, copy) => {
 /** Ends the mounts that no task needs. */
 export const detach = step((pass, copy) => {
   const isNeeded = (node: string): boolean =>
-    (node === copy.node && !pass.isClosing && !isShuttingDown(pass, node)) ||
+    (node === copy.node && !pass.isClosing && !pass.isShuttingDown(node)) ||
     !pass.idleMounts.has(node) ||
     pass.tasks.some((task) => task.node === node);
   const idle = liveMounts(copy).find(({ node, ending }) => !ending && !isNeeded(node));
@@ -194,10 +193,6 @@ function openNodes({ registry, volume }: Pass): string[] {
     .map(({ node }) => node)
     .filter((node) => registry.master.isAttached(node))
     .sort();
-}
-
-export function isShuttingDown({ registry: { host, master } }: Pass, node: string): boolean {
-  return shutsDown(host.desired().maintenance, node, master.infoOf(node));
 }
 
 function isDraining({ registry }: Pass, node: string): boolean {

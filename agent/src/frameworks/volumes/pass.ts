@@ -1,3 +1,4 @@
+import { shutsDown } from "../../model/node/maintenance";
 import { taskLabels } from "../../model/task/task-labels";
 import type { CopyOrder, CopyReport, MakeOrder } from "../../model/volume/order";
 import {
@@ -82,6 +83,11 @@ export class Pass {
   store(next: Volume): Promise<void> {
     const { registry, volume } = this;
     return registry.update(() => (registry.volumes.get(volume.name) === volume ? [next] : []));
+  }
+
+  isShuttingDown(node: string): boolean {
+    const { host, master } = this.registry;
+    return shutsDown(host.desired().maintenance, node, master.infoOf(node));
   }
 
   isThere({ node }: Copy): boolean {

@@ -12,7 +12,6 @@ import {
 } from "../../model/volume/record";
 import type { LiveTask } from "../../ports/master-access";
 import { explainHome } from "../kit/volume-places";
-import { isShuttingDown } from "./mounts";
 import type { Pass, Step } from "./pass";
 import { isInstance, withMember } from "./registry";
 import { restoredInPlace } from "./restore";
@@ -38,7 +37,7 @@ export const replace: Step = (pass) => {
 
 /** A node that `covey reboot` has taken down will return. */
 function isAwaited(pass: Pass): boolean {
-  return pass.member.copy !== undefined && isShuttingDown(pass, pass.member.copy.node);
+  return pass.member.copy !== undefined && pass.isShuttingDown(pass.member.copy.node);
 }
 
 function lacksNode(pass: Pass): boolean {
