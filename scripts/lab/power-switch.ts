@@ -46,7 +46,8 @@ export class PowerSwitch {
   }
 
   async #watch(host: LabHost): Promise<void> {
-    for (; this.#isWatching; await sleep(500)) {
+    while (this.#isWatching) {
+      await sleep(500);
       const order = orderOf(host);
       if (order === "") continue;
       this.orders.push(`${host.name} ${order}`);

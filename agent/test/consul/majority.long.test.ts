@@ -62,7 +62,7 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   }
 
   /** Checks the last value, and writes the next. */
-  async function serves(node: number): Promise<void> {
+  async function expectService(node: number): Promise<void> {
     if (written > 0) {
       const read = () => ask<number>(node, "/v1/kv/kept?raw&consistent");
       expect(await slowly(`a read at n${node}`, read)).toBe(written);
@@ -85,7 +85,7 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
     return Servers.map(({ Address, Voter }) => (Voter ? Address : `no vote: ${Address}`)).sort();
   }
 
-  const vote = (nodes: readonly number[], at: number) =>
+  const expectVotes = (nodes: readonly number[], at: number) =>
     slowly(`the votes of ${nodes.join(", ")}`, async () => {
       expect(await serversAt(at)).toEqual(nodes.map((node) => `${hostOf(node)}:8300`).sort());
       return true;
@@ -93,7 +93,7 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
 
   beforeAll(async () => {
     await boot(1, 2, 3);
-    await serves(1);
+    await expectService(1);
   });
   afterAll(() => servers.close());
 
@@ -114,14 +114,14 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
     // Autopilot removes dead servers in the round in which it promotes a new one.
     await start(6, [2, 3, 6]);
     running.get(6)?.detach();
-    await vote([1, 2, 3, 6], 2);
+    await expectVotes([1, 2, 3, 6], 2);
     await running.get(6)?.stop({ leave: true });
-    await vote([1, 2, 3], 2);
-    await serves(2);
+    await expectVotes([1, 2, 3], 2);
+    await expectService(2);
     await shutDown(2);
     await shutDown(3);
     await boot(1, 3);
-    await serves(1);
+    await expectService(1);
   });
 
   test.each([
@@ -132,8 +132,8 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
     async (one, other) => {
       await cutPower();
       await boot(one, other);
-      await serves(other);
-      await vote([1, 2, 3], one);
+      await expectService(other);
+      await expectVotes([1, 2, 3], one);
     },
   );
 
@@ -142,40 +142,40 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
     await boot(1);
     await slowly("its copy", async () => (await ask(1, "/v1/kv/kept?raw&stale")) === written);
     await shutDown(2);
-    await serves(1);
+    await expectService(1);
   });
 
   test("take one back at a new address", async () => {
     await cutPower();
     hosts.set(2, `${net}.29`);
     await boot(1, 2, 3);
-    await vote([1, 2, 3], 1);
+    await expectVotes([1, 2, 3], 1);
     await shutDown(3);
-    await serves(2);
+    await expectService(2);
   });
 
   test("remove a dead one when its successor votes", async () => {
     await isDead(3, 1);
     declared = [1, 2, 4];
     await boot(1, 2, 4);
-    await vote(declared, 1);
+    await expectVotes(declared, 1);
   });
 
   test("remove those that have become clients", async () => {
     declared = [1, 2, 4, 5, 6];
     rmSync((await servers.options(5, { address: hostOf(6) })).dataDir, { recursive: true });
     await boot(...declared);
-    await vote(declared, 1);
+    await expectVotes(declared, 1);
     declared = [1, 2, 4];
     await boot(5, 6);
-    await vote(declared, 1);
+    await expectVotes(declared, 1);
     await boot(...declared);
   });
 
   test("forget a dead client and a replaced server after three days, but never a dead voter", async () => {
     await Promise.all([shutDown(4), shutDown(6)]);
     await Promise.all([isDead(4, 1), isDead(6, 1)]);
-    await serves(1);
+    await expectService(1);
     let hours = 0;
     const clock = { ...systemClock, nowMs: () => hours * 3_600_000 };
     const options = { address: "n1", voters: votersOf(declared), clock, log: servers.recorded.log };
@@ -186,6 +186,6 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
     await members.sweep();
     const statuses = await Promise.all([3, 4, 5, 6].map((node) => statusOf(node, 1)));
     expect(statuses).toEqual([3, 4, 1, 3]);
-    await vote(declared, 1);
+    await expectVotes(declared, 1);
   });
 });

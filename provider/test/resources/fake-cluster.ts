@@ -91,7 +91,10 @@ export class FakeCluster {
     if (dryRun !== undefined) return this.#dryRun(dryRun, body);
     if (this.nodes && asked.url === "/v1/nodes") return [200, this.nodes];
     const problem = this.problems.shift();
-    if (problem) return [Number(problem["status"]), problem];
+    return problem ? [Number(problem["status"]), problem] : this.#route(asked, body);
+  }
+
+  #route(asked: IncomingMessage, body: string): [number, unknown] {
     const question = [asked.method, asked.url ?? "", body] as const;
     return (
       this.#fakeRoles.answer(...question) ??
@@ -109,13 +112,15 @@ export class FakeCluster {
       : [404, { code: "not-found", detail: "no such path" }];
   }
 
+  #tasks({ url = "" }: IncomingMessage): Json[] {
+    const [tasks = []] = this.tasks.length > 1 ? this.tasks.splice(0, 1) : this.tasks;
+    const service = new URL(url, "https://fake").searchParams.get("service");
+    return this.tasksOf.get(service ?? "") ?? tasks;
+  }
+
   #rest(asked: IncomingMessage, body: string): [number, unknown] {
     const path = (asked.url ?? "").split("?")[0] ?? "";
-    if (path === "/v1/tasks") {
-      const [tasks = []] = this.tasks.length > 1 ? this.tasks.splice(0, 1) : this.tasks;
-      const service = new URL(asked.url ?? "", "https://fake").searchParams.get("service");
-      return [200, this.tasksOf.get(service ?? "") ?? tasks];
-    }
+    if (path === "/v1/tasks") return [200, this.#tasks(asked)];
     const name = /^\/v1\/services\/([^/]+)/.exec(path)?.[1] ?? "";
     if (path.endsWith("/why")) return [200, { service: name, ...this.why }];
     if (path.endsWith("/retire")) return this.#retire(name);

@@ -56,10 +56,9 @@ describeWith("a lab", missingForLab, "a machine over SSH", () => {
   });
 
   it("is left alone without consent, or if it lacks a program", async () => {
-    expect(await covey("shutdown")).toMatchObject({
-      code: 2,
-      error: expect.stringContaining("add --yes"),
-    });
+    const unasked = await covey("shutdown");
+    expect(unasked.code).toBe(2);
+    expect(unasked.error).toContain("add --yes");
     await lab.host("h1").shell("mv /usr/sbin/poweroff /usr/sbin/poweroff.away");
     const { error } = await covey("shutdown", "--yes");
     await lab.host("h1").shell("mv /usr/sbin/poweroff.away /usr/sbin/poweroff");

@@ -116,6 +116,7 @@ it(
     site.monitors = ["m0"];
     await site.mount("mount@n2", images.ceph, await found(images.ceph));
     await site.shell("mount@n2", `echo kept | dd conv=fsync of=${note}`);
+    expect(await site.shell("mount@n2", `cat ${note}`)).toBe("kept\n");
     await says(watch, "keys", /login bypass/);
     await site.stop("mgr@n1");
     await eventually("the coordinator's order", async () =>

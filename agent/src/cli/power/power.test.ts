@@ -115,7 +115,10 @@ class Room {
     return {
       isBehindJump: name === "n3",
       isRebooted: () => reached(() => host.mark === "rebooted"),
-      forgetReboot: () => reached(() => void delete host.mark),
+      forgetReboot: () =>
+        reached(() => {
+          delete host.mark;
+        }),
       goDown: (how) =>
         reached(() => {
           this.deeds.push(`${how} ${name}`);

@@ -77,7 +77,9 @@ export async function waitUntil(
   everyMs = lookEveryMs,
 ): Promise<void> {
   const fromMs = site.nowMs();
-  for (let told = ""; ; await site.pause(everyMs)) {
+  let told = "";
+  for (let round = 0; ; round++) {
+    if (round > 0) await site.pause(everyMs);
     const reasons = await look().catch((error: unknown) => [errorMessage(error)]);
     const [first] = reasons;
     if (first === undefined) return;
