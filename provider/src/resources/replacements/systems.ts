@@ -124,22 +124,31 @@ function ofUser(
   successors: readonly Planned[],
   empty: readonly Planned[],
 ): Finding[] {
-  if (!user.prior || !uses(user.prior, former.name)) return [];
+  if (!usedBefore(user, former)) return [];
   const [from, title] = [ownerOf(former), ownerOf(user)];
   // A load balancer holds no data, and a system's parts may leave one by one.
   if (user.type === "covey_load_balancer" || from === title) return [];
   const backsUp = ["covey_volume", "covey_backup"].includes(user.type);
-  if (uses(user, former.name))
-    return backsUp || systemOf(former)?.has_data ? [stillUsed(from, title, former.name)] : [];
+  if (!backsUp && !hasData(former)) return [];
+  if (uses(user, former.name)) return [stillUsed(from, title, former.name)];
   const next = empty.find(({ name }) => uses(user, name));
-  if (backsUp && (next ?? successors.length === 0))
-    return [
-      warning(
-        `${capitalized(title)} loses its earlier backups`,
-        `They lie in ${from}, which this plan removes. Keep that until the new repository has the backups that you need.`,
-      ),
-    ];
-  return next && systemOf(former)?.has_data ? [getsEmpty(former, title, next)] : [];
+  if (backsUp) return (next ?? successors.length === 0) ? [losesBackups(from, title)] : [];
+  return next ? [getsEmpty(former, title, next)] : [];
+}
+
+function usedBefore({ prior }: Declared, service: Planned): boolean {
+  return prior !== undefined && uses(prior, service.name);
+}
+
+function hasData(service: Planned): boolean {
+  return systemOf(service)?.has_data === true;
+}
+
+function losesBackups(from: string, user: string): Finding {
+  return warning(
+    `${capitalized(user)} loses its earlier backups`,
+    `They lie in ${from}, which this plan removes. Keep that until the new repository has the backups that you need.`,
+  );
 }
 
 function stillUsed(from: string, user: string, service = ""): Finding {

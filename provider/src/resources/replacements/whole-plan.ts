@@ -51,7 +51,7 @@ const targets = new WeakMap<Planned["model"], ReadonlySet<string>>();
 /** Whether the resource has a link to the service, or one of its names in DNS. */
 export function uses({ model }: Planned, service: string | undefined): boolean {
   if (!targets.has(model)) {
-    const links = isUnknown(model["links"]) ? {} : ((model["links"] ?? {}) as object);
+    const links = isUnknown(model["links"]) ? {} : (model["links"] ?? {});
     const all = [
       ...leadsTo({ ...model, links: undefined }),
       ...(Object.values(links) as unknown[]),
