@@ -21,6 +21,7 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "services.ports[].front": "0.3.0",
   "services.container.network=none": "0.3.0",
   "principals.sealedToken": "0.3.0",
+  "maintenance.shutdowns": "0.4.0",
   ...definedSince("alerts", notifyFields),
   ...definedSince("jobs", jobFields),
   "jobs.container.network=none": "0.3.0",
