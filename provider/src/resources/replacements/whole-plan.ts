@@ -23,9 +23,12 @@ export interface Finding {
 
 /** The part of the plan that is in the same cluster as `former`. */
 export function around(former: Planned, { destroyed, declared }: WholePlan): WholePlan {
+  // A node has a join key in the place of an access key, and uses no service.
+  const isNear = (one: Planned): boolean =>
+    one.type !== "covey_node" && isInSameCluster(former, one);
   return {
-    destroyed: destroyed.filter((one) => isInSameCluster(former, one)),
-    declared: declared.filter((one) => isInSameCluster(former, one.prior ?? one)),
+    destroyed: destroyed.filter(isNear),
+    declared: declared.filter((one) => isNear(one.prior ?? one)),
   };
 }
 
