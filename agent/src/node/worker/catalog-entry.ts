@@ -109,8 +109,8 @@ export function isSentRequests(task: Task, onNode: Iterable<Task>): boolean {
   );
 }
 
-/** Two of a load balancer's rounds of DNS. */
-const overlapMs = 1000;
+/** A load balancer's round of DNS, and the time that a busy Consul may take to show the successor. */
+const overlapMs = 2500;
 
 /**
  * The time until which a task must stay in DNS beside its successor on this node. If one answer swaps

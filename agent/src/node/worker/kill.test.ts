@@ -50,10 +50,10 @@ describe("kill", () => {
     }
 
     it.each([
-      ["a successor without a check", {}, 700],
-      ["a successor with a check", { health: benchHealth }, 700],
+      ["a successor without a check", {}, 2200],
+      ["a successor with a check", { health: benchHealth }, 2200],
       ["another service", { catalogName: "other" }, 0],
-    ])("shares DNS for a second with a successor on its node: %s", async (_, next, staysMs) => {
+    ])("shares DNS for 2.5 s with a successor on its node: %s", async (_, next, staysMs) => {
       const bench = await running("t1");
       bench.launch(benchTask("t2", { ports: [portOf(1)], ...next }));
       await bench.clock.advanceSettled(300);
