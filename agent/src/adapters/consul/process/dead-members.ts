@@ -56,7 +56,7 @@ export function formerServers(
 }
 
 export interface DeadMembersOptions {
-  /** Of this node's Consul, for messages. */
+  /** The address of this node's Consul, for messages. */
   readonly address: string;
   readonly voters: Voters;
   readonly clock: Clock;
