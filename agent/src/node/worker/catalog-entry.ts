@@ -100,30 +100,28 @@ export function isSentRequests(task: Task, onNode: Iterable<Task>): boolean {
   const port = foundAt(spec);
   if (spec.catalogName === undefined || port === undefined || !isServing(task)) return false;
   return ![...onNode].some(
-    (other) =>
-      other !== task &&
-      sharedPortsOf(other.spec.labels).includes(port) &&
-      other.reported === "TASK_RUNNING" &&
-      other.ending === undefined &&
-      isServing(other),
+    (other) => other !== task && sharedPortsOf(other.spec.labels).includes(port) && stays(other),
   );
 }
 
-/** A load balancer's round of DNS, and the time that a busy Consul may take to show the successor. */
-const overlapMs = 2500;
-
 /**
- * The time until which a task must stay in DNS beside its successor on this node. If one answer swaps
- * two instances at one address, HAProxy drops the old one a round before it uses the new one.
+ * The arrival in DNS that a task must wait for before it leaves, if all its successors on this node
+ * are new. When one answer swaps two instances at one address, HAProxy drops the old one a round
+ * before it uses the new one.
  */
-export function overlapsUntilMs(task: Task, onNode: readonly Task[]): number {
-  if (!isSentRequests(task, onNode)) return -Infinity;
-  const { spec, inDnsSinceMs: ownMs = Infinity } = task;
-  const newer = onNode
-    .filter((other) => other.spec.catalogName === spec.catalogName && other.ending === undefined)
-    .map(({ inDnsSinceMs = -Infinity }) => inDnsSinceMs)
-    .filter((sinceMs) => sinceMs > ownMs);
-  return newer.length > 0 ? Math.min(...newer) + overlapMs : -Infinity;
+export function awaitedSuccessor(task: Task, onNode: readonly Task[]): Promise<void> | undefined {
+  if (!isSentRequests(task, onNode)) return undefined;
+  const others = onNode.filter(
+    (other) => other !== task && other.spec.catalogName === task.spec.catalogName && stays(other),
+  );
+  const arrivals = others.flatMap(({ arriving }) => (arriving ? [arriving] : []));
+  return others.length > 0 && arrivals.length === others.length
+    ? Promise.race(arrivals)
+    : undefined;
+}
+
+function stays(task: Task): boolean {
+  return task.reported === "TASK_RUNNING" && task.ending === undefined && isServing(task);
 }
 
 function isServing({ spec, healthy }: Task): boolean {

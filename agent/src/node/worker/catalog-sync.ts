@@ -142,6 +142,12 @@ export class CatalogSync {
     await item.settling;
   }
 
+  /** Resolves when the catalog has the entry as it is wanted, or an attempt has failed. */
+  async settled(id: string): Promise<void> {
+    const item = this.items.get(id);
+    while (item?.settling) await item.settling;
+  }
+
   /** Resolves when no call is in progress. */
   async idle(): Promise<void> {
     for (const item of [...this.items.values()]) await item.settling;

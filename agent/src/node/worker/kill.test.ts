@@ -49,20 +49,60 @@ describe("kill", () => {
       return bench;
     }
 
-    it.each([
-      ["a successor without a check", {}, 2200],
-      ["a successor with a check", { health: benchHealth }, 2200],
-      ["another service", { catalogName: "other" }, 0],
-    ])("shares DNS for 2.5 s with a successor on its node: %s", async (_, next, staysMs) => {
-      const bench = await running("t1");
-      bench.launch(benchTask("t2", { ports: [portOf(1)], ...next }));
-      await bench.clock.advanceSettled(300);
-      expect(bench.catalog.journal).toContain("passing covey-task-t2");
-      bench.kill("t1");
-      await bench.clock.advanceSettled(Math.max(0, staysMs - 20));
-      expect(bench.catalog.entry("covey-task-t1") !== undefined).toBe(staysMs > 0);
-      await bench.clock.advanceSettled(40);
-      expect(bench.catalog.entry("covey-task-t1")).toBeUndefined();
+    describe("beside others on its node", () => {
+      async function established(...ids: string[]): Promise<WorkerBench> {
+        const bench = new WorkerBench({}, 0, drainMs);
+        await bench.start();
+        ids.forEach((id, at) => bench.launch(benchTask(id, { ports: [portOf(at)] })));
+        await bench.clock.advanceSettled(2 * drainMs);
+        return bench;
+      }
+      const inDns = (bench: WorkerBench, id: string): boolean =>
+        bench.catalog.entry(`covey-task-${id}`) !== undefined;
+
+      it.each([
+        ["without a check", {}, 0],
+        ["with a check", { health: benchHealth }, 0],
+        ["without a check", {}, 4000],
+        ["with a check", { health: benchHealth }, 4000],
+      ])(
+        "shares DNS for 1.5 s with a successor %s, however late Consul is (%#)",
+        async (_, next, lateMs) => {
+          const bench = await established("t1");
+          const setHealth = bench.catalog.setHealth.bind(bench.catalog);
+          jest.spyOn(bench.catalog, "setHealth").mockImplementation(async (...told) => {
+            await new Promise<void>((resolve) => bench.clock.after(lateMs, resolve));
+            await setHealth(...told);
+          });
+          bench.launch(benchTask("t2", { ports: [portOf(1)], ...next }));
+          await bench.clock.advanceSettled(300);
+          bench.kill("t1");
+          await bench.clock.advanceSettled(lateMs + drainMs - 320);
+          expect(bench.catalog.journal).toContain("passing covey-task-t2");
+          expect(inDns(bench, "t1")).toBe(true);
+          await bench.clock.advanceSettled(40);
+          expect(inDns(bench, "t1")).toBe(false);
+        },
+      );
+
+      it("does not wait for another service", async () => {
+        const bench = await established("t1");
+        bench.launch(benchTask("t2", { ports: [portOf(1)], catalogName: "other" }));
+        await bench.clock.advanceSettled(300);
+        bench.kill("t1");
+        await bench.clock.advanceSettled(10);
+        expect(inDns(bench, "t1")).toBe(false);
+      });
+
+      it("waits only if it is the last instance that load balancers know", async () => {
+        const bench = await established("t1", "t2");
+        bench.launch(benchTask("t3", { ports: [portOf(2)] }));
+        await bench.clock.advanceSettled(300);
+        bench.kill("t1");
+        bench.kill("t2");
+        await bench.clock.advanceSettled(10);
+        expect([inDns(bench, "t1"), inDns(bench, "t2")]).toEqual([false, true]);
+      });
     });
 
     it("leaves it time to answer those who have found it already", async () => {
@@ -87,7 +127,10 @@ describe("kill", () => {
 
     it.each([
       ["nobody is beside it", undefined],
-      ["the other serves another port", { labels: { "covey.shared-ports": "81" } }],
+      [
+        "the other serves another port",
+        { catalogName: "other", labels: { "covey.shared-ports": "81" } },
+      ],
       ["the other is not healthy yet", { ...sharing, health: { ...benchHealth, minSuccesses: 3 } }],
     ])("waits for requests if the task shares its ports, but %s", async (_, beside) => {
       const bench = await killed({ ...sharing, ports: [] }, beside);

@@ -24,8 +24,9 @@ export interface WorkerOptions {
    */
   readonly removeAfterMs?: number | undefined;
   /**
-   * How long a task runs on after it has left the catalog. Load balancers ask the catalog every
-   * half second, and finish requests that they have begun. Default 1.5 s.
+   * How long load balancers take to follow the catalog: they ask it every half second, and finish
+   * requests that they have begun. A task runs on for this long after it has left the catalog.
+   * Default 1.5 s.
    */
   readonly drainMs?: number | undefined;
   /** The most tasks, including ended ones that await their acknowledgement. Default 2000. */

@@ -103,9 +103,23 @@ export class TaskReporter {
     const checked = spec.health !== undefined || spec.readiness !== undefined;
     for (const entry of catalogEntriesOf(spec, this.options.place))
       this.deps.catalog.want(entry, checked ? undefined : { passing: true, note: "running" });
-    if (!checked) task.inDnsSinceMs = this.deps.clock.nowMs();
+    if (!checked) this.arrive(task);
     this.watchAll(task);
     this.watchNames(task);
+  }
+
+  /** The time counts from Consul's answer, because a busy Consul may take seconds to show a task. */
+  private arrive(task: Task): void {
+    const { catalog, clock } = this.deps;
+    const [id] = catalogIdsOf(task.spec);
+    if (id === undefined) return;
+    const found = async (): Promise<void> => {
+      await catalog.settled(id);
+      await new Promise<void>((resolve) => clock.after(this.options.drainMs, resolve));
+      if (task.arriving === arriving) task.arriving = undefined;
+    };
+    const arriving = found();
+    task.arriving = arriving;
   }
 
   private watchNames(task: Task): void {
@@ -183,7 +197,7 @@ export class TaskReporter {
     const note = name === "readiness" && !passing ? `not ready: ${said}` : said;
     for (const id of catalogIdsOf(task.spec)) this.deps.catalog.setHealth(id, healthy, note);
     task.healthy = healthy;
-    if (healthy) task.inDnsSinceMs = this.deps.clock.nowMs();
+    if (healthy) this.arrive(task);
     const report: TaskReport = {
       state: "TASK_RUNNING",
       reason: undefined,

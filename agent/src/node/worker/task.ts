@@ -25,8 +25,8 @@ export class Task implements TaskAim {
   containerId: string | undefined;
   startedAtMs: number | undefined;
   healthy: boolean | undefined;
-  /** When it last entered DNS, monotonic. */
-  inDnsSinceMs: number | undefined;
+  /** Set while the task enters DNS. Resolves when load balancers have had time to find it. */
+  arriving: Promise<void> | undefined;
   /**
    * When the task may be stopped because no requests reach it any more, monotonic. undefined: it
    * does not end yet.

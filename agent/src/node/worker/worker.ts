@@ -15,7 +15,7 @@ import type { Prober } from "../../ports/prober";
 import type { Random } from "../../ports/random";
 import type { TaskVolumes } from "../../ports/volumes";
 import { decideStrays } from "../reconcile/decide";
-import { isStrayEntry, overlapsUntilMs } from "./catalog-entry";
+import { awaitedSuccessor, isStrayEntry } from "./catalog-entry";
 import { CatalogSync } from "./catalog-sync";
 import { EngineWatch } from "./engine-watch";
 import { withinMs } from "../../ports/clock";
@@ -266,13 +266,12 @@ export class Worker {
       this.deps.log.warn("ignored a kill: the task is not on this node", { task: taskId });
       return;
     }
-    const { clock } = this.deps;
     const end = (): void => {
       task.end(killedFor(reason), graceMs);
       if (this.tasks.has(taskId)) this.loop.kick(task);
     };
-    const waitMs = overlapsUntilMs(task, [...this.tasks.values()]) - clock.nowMs();
-    if (waitMs > 0) clock.after(waitMs, end);
+    const successor = awaitedSuccessor(task, [...this.tasks.values()]);
+    if (successor) void successor.then(end);
     else end();
   }
 
