@@ -129,6 +129,13 @@ describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
   const renamed = named("two", { renamedFrom: "one" });
   const keepsFirstName = kind === "bound";
 
+  it("may fail requests without renamedFrom too, and the plan says so once", async () => {
+    const text = await said(named("one"), named("two"));
+    expect(text.match(/^warning: .* may fail requests/gm)).toEqual([
+      `warning: Replacing ${kind} 'one' with ${kind} 'two' may fail requests`,
+    ]);
+  });
+
   it("starts empty without renamedFrom, and the plan says so once", async () => {
     const text = await said(named("one"), named("two"));
     expect(text.match(/^.*empty.*$/gm)).toEqual([

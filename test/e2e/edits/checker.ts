@@ -124,9 +124,12 @@ function unannouncedFailures(seen: Observation): string[] {
     });
 }
 
+/** The plan speaks of a system as a whole, and of a service by its volume. */
+const emptyWarnings = { database: "starts empty", files: "gets an empty volume" } as const;
+
 function unannouncedLosses(seen: Observation): string[] {
   return (["database", "files"] as const)
-    .filter((part) => seen.missing[part].length > 0 && !warns("gets an empty volume", part, seen))
+    .filter((part) => seen.missing[part].length > 0 && !warns(emptyWarnings[part], part, seen))
     .map(
       (part) =>
         `'${seen.after.names[part]}' lacks ${seen.missing[part].length} confirmed writes without a warning: ${some(seen.missing[part])}`,

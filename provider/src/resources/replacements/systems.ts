@@ -21,6 +21,7 @@ export function ofDestroyedData(former: Planned, plan: WholePlan): Finding[] {
   return [
     ...otherImages(former, plan),
     ...successors.flatMap((next) => ofSuccessor(former, next, empty.includes(next))),
+    ...successors.flatMap((next) => interruption(former, next)),
     ...plan.declared.flatMap((user) => ofUser(former, user, successors, empty)),
   ];
 }
@@ -31,6 +32,18 @@ function takesPlaceOf(former: Planned, next: Declared, { declared }: WholePlan):
   if (!old || old.kind !== made?.kind || next.prior) return false;
   const isSamePart = former.name?.slice(old.name.length) === next.name?.slice(made.name.length);
   return isSamePart && !declared.some(({ prior }) => prior && ownerOf(prior) === ownerOf(next));
+}
+
+/** A system that takes over the data has a warning of its own. */
+function interruption(former: Planned, next: Planned): Finding[] {
+  const old = systemOf(former);
+  if (old?.has_data && systemOf(next)?.renamed_from === old.name) return [];
+  return [
+    warning(
+      `Replacing ${ownerOf(former)} with ${ownerOf(next)} may fail requests`,
+      `Its members stop at once, before the new ones are ready. To avoid that, keep the name '${old?.name}'.`,
+    ),
+  ];
 }
 
 function volumesOf(service: Planned, { declared }: WholePlan): Planned["model"][] {

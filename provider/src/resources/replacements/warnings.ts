@@ -41,8 +41,8 @@ const twoDeploys = "add the new one in one deploy, and remove the old one in the
 
 function ofService(context: Context, former: Planned, next: Planned): Warning[] {
   const [old, made] = [former.model as ServiceModel, next.model as ServicePlan];
-  // A system has its own warnings, which name its props.
-  if (old.system && made.system) return [];
+  // A system has its own warnings, and shares its image with services that do not replace it.
+  if (old.system && (made.system || !sharesVolume(old, made))) return [];
   const isRenamed = mayBeSame(old.image, made.image) || sharesVolume(old, made);
   if (isRenamed && endsAtOnce({ ...old, consulToken: old.consul_token })) {
     const why =
