@@ -40,6 +40,7 @@ export function addJournalNodes(cluster: Ground, layout: Layout): MemberSet {
     memory,
     volume: { size: Size.gibibytes(2), names: true },
     sharedPorts: [ports.journalNodeWeb, ports.journalNode],
+    afterRename: join(program, "after-rename.sh"),
     env: daemonEnv(heapMib),
     mayStop: { command: step("may_stop") },
   });
@@ -144,7 +145,7 @@ interface Definition extends Omit<MemberDefinition, "kind" | "image" | "dataAt">
 
 function addMembers(cluster: Ground, layout: Layout, kind: Kind, parts: Definition): MemberSet {
   const { own, settings, env, files, ...definition } = parts;
-  const props = { ...given(layout.props, ...commonProps), ...own };
+  const props = { ...given(layout.props, ...commonProps, "renamedFrom"), ...own };
   const { name, nameNodes, journalNodes, ports } = layout;
   return new MemberSet(cluster, layout.nameOf(kind), props, {
     kind: "hdfs",

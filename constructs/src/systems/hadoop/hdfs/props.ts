@@ -13,7 +13,7 @@ export const commonProps = [
   "deleteAfter",
 ] as const;
 
-export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number]> {
+export interface HdfsProps extends Pick<MemberProps, (typeof commonProps)[number] | "renamedFrom"> {
   /**
    * With a ZooKeeper, two NameNodes and three JournalNodes run, and the standby takes over by itself.
    * @default the small form: one NameNode
