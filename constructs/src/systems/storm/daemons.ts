@@ -39,6 +39,7 @@ export function addNimbuses(cluster: Ground, storm: Installation): MemberSet {
   const check = { port: "checks", intervalMs: 2000, timeoutMs: checkTimeoutMs };
   const own = {
     ...given(props, "size", "form", "replaceAfter", "onDestroy", "deleteAfter"),
+    ...given(props, "renamedFrom", "createdAs"),
     members,
     constraints: props.nimbusConstraints ?? props.constraints ?? [],
   };
@@ -86,7 +87,7 @@ export function addSupervisors(cluster: Ground, storm: Installation, nimbuses: S
   const slotNames = Array.from({ length: slots.count }, (_, slot) => `slot-${slot}`);
   const service = cluster.addService(`${name}-supervisor`, {
     ...supervisor,
-    system: { kind: "Storm", name },
+    system: { kind: "Storm", name, ...given(props, "renamedFrom") },
     ...numberOfSupervisors(storm),
     ...given(props, "constraints"),
     cpus: props.cpus ?? 1,

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { File, given, Size } from "../../kit";
+import { File, firstNameOf, given, Size } from "../../kit";
 import type { Service, ServiceProps } from "../../kit";
 import { chosenImage, type ChosenImage, defaultImages } from "../default-images";
 import type { StormProps } from "./props";
@@ -44,8 +44,8 @@ export class Installation {
     this.slots = slotsOf(this.title, memory, workerMemory);
     this.#settings = jsonOf({
       ...defaultSettings,
-      "storm.zookeeper.root": `/storm/${name}`,
-      "transactional.zookeeper.root": `/storm-transactional/${name}`,
+      "storm.zookeeper.root": `/storm/${firstNameOf(name, props)}`,
+      "transactional.zookeeper.root": `/storm-transactional/${firstNameOf(name, props)}`,
       ...checkedConf(this.title, props.conf),
     });
   }

@@ -1,8 +1,8 @@
-import type { Image, MemberProps, Range, ServiceProps, Size } from "../../kit";
+import type { FirstNameProps, Image, MemberProps, Range, ServiceProps, Size } from "../../kit";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { StormSettings } from "./settings";
 
-export interface StormProps extends Omit<MemberProps, "members" | "renamedFrom"> {
+export interface StormProps extends Omit<MemberProps, "members">, FirstNameProps {
   /** Nimbuses elect their leader there, and keep the state of all topologies. */
   readonly zookeeper: ZooKeeper;
   /** 1 to 5. Each has the code of all topologies, so two survive the loss of one. @default 2 */
