@@ -22,12 +22,12 @@ export class CephStorage implements VolumeStorage {
   readonly clients: Service;
   readonly #constraints: readonly Constraint[];
 
-  /** @param needs the services without which it has no data */
+  /** @param labels further labels of the storage, which the agents read */
   protected constructor(
     cluster: Ground,
     ceph: Installation,
     { ofVolumes, ofPeople, warnsOfKeys }: Logins,
-    needs: readonly string[] = [],
+    labels: Readonly<Record<string, string>> = {},
   ) {
     const { name, props } = ceph;
     this.#constraints = props.clientConstraints ?? [];
@@ -51,10 +51,7 @@ export class CephStorage implements VolumeStorage {
       env: { ...client.env, ...(props.mount && { CEPH_MOUNT: props.mount }) },
       files: { ...client.files, "/program/storage": programFile("storage.py", "755") },
       container: { ...client.container, entrypoint: ["sleep", "infinity"] },
-      labels: {
-        "storage.health": name,
-        ...(needs.length > 0 && { "storage.needs": needs.join(" ") }),
-      },
+      labels: { "storage.health": name, ...labels },
     });
     dependOn(this.clients.resource, this.service);
     // Nodes pull a large image.

@@ -34,7 +34,10 @@ export class Ceph extends CephStorage {
     };
     // The OSDs of one node with disks may leave, and wait until Ceph can spare them.
     const needs = ["mon", "mgr", "mds", "osd"].map((part) => `${name}-${part}`);
-    super(cluster, layout.ceph, logins, needs);
+    super(cluster, layout.ceph, logins, {
+      "storage.needs": needs.join(" "),
+      ...(props.renamedFrom && { "storage.renamed-from": `${props.renamedFrom}-client` }),
+    });
     this.#cluster = cluster;
     this.#layout = layout;
     this.coordinators = addCoordinators(cluster, layout);

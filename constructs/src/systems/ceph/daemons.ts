@@ -93,7 +93,7 @@ function member(layout: Layout, files: readonly string[], door: number, settings
 
 export function addMonitors(cluster: Ground, layout: Layout, coordinators: Service): MemberSet {
   const own = member(layout, ["monitor.py"], ports.monitorDoor);
-  const props = { ...given(layout.props, ...keptProps), members: layout.monitors };
+  const props = { ...given(layout.props, ...keptProps, "renamedFrom"), members: layout.monitors };
   return new MemberSet(cluster, `${layout.ceph.name}-mon`, props, {
     ...own,
     members: { default: 3, most: 5 },
@@ -131,7 +131,8 @@ export function addOsds(
     node === undefined
       ? given(layout.props, ...keptProps, "size")
       : { ...given(layout.props, "form"), constraints: [Constraint.cluster("node", node)] };
-  return new MemberSet(cluster, name, props, {
+  const all = { ...props, ...given(layout.props, "renamedFrom") };
+  return new MemberSet(cluster, name, all, {
     ...own,
     disposable: devices !== undefined,
     members: { default: members, most: osdsMost },
@@ -188,7 +189,7 @@ export function addServers(
  */
 export function addGateways(cluster: Ground, layout: Layout, buckets: string): MemberSet {
   const own = layout.ceph.container(layout.admin, ["gateway.py"]);
-  const props = given(layout.props, "constraints", "form", "replaceAfter");
+  const props = given(layout.props, "constraints", "form", "replaceAfter", "renamedFrom");
   return new MemberSet(cluster, `${layout.ceph.name}-s3`, props, {
     ...own,
     kind: "ceph",

@@ -18,7 +18,9 @@ export interface CephClientProps extends Pick<ServiceProps, "registryAuth"> {
 }
 
 export interface CephProps
-  extends CephClientProps, Pick<MemberProps, "constraints" | "form" | "onDestroy" | "deleteAfter"> {
+  extends
+    CephClientProps,
+    Pick<MemberProps, "renamedFrom" | "constraints" | "form" | "onDestroy" | "deleteAfter"> {
   /**
    * By node, the empty block devices that become OSDs, on at least three nodes. An empty list moves a
    * node's data to the others.
