@@ -84,6 +84,7 @@ export function addMasters(cluster: BasicGround, spark: Installation): Service {
     ...recovery.settings,
   });
   const members = {
+    ...given(props, "renamedFrom", "createdAs"),
     members: numberOfMasters(spark),
     constraints: props.masterConstraints ?? props.constraints ?? [],
     ...(props.masterReadOnlyRoot !== undefined && { readOnlyRoot: props.masterReadOnlyRoot }),
@@ -145,7 +146,7 @@ export function addWorkers(cluster: BasicGround, spark: Installation, masters: S
   const worker = spark.withStorage(spark.container(files, daemonSettings));
   const service = cluster.addService(`${name}-worker`, {
     ...worker,
-    system: { kind: "Spark", name },
+    system: { kind: "Spark", name, ...given(props, "renamedFrom") },
     ...(props.storage && { near: props.storage.dataNodes.volume }),
     ...given(props, "constraints"),
     ...numberOfWorkers(spark),
@@ -211,7 +212,7 @@ export function addHistory(cluster: BasicGround, spark: Installation, eventLogs:
   const history = spark.withStorage(own, superUser);
   const service = cluster.addService(`${name}-history`, {
     ...history,
-    system: { kind: "Spark", name },
+    system: { kind: "Spark", name, ...given(props, "renamedFrom") },
     cpus: 0.25,
     memory,
     constraints: props.masterConstraints ?? props.constraints ?? [],

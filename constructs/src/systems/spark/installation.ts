@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { checked, File, given, Size } from "../../kit";
+import { checked, File, firstNameOf, given, Size } from "../../kit";
 import type { Ground, WorkloadProps } from "../../kit";
 import { defaultImages } from "../default-images";
 import { Hdfs } from "../hadoop/hdfs/hdfs";
@@ -59,7 +59,8 @@ export class Installation {
       throw new Error(
         `${this.title}: storage must be the result of addHdfs; for another file system, set spark.hadoop.fs.defaultFS in conf`,
       );
-    this.eventLogs = props.storage && `${props.storage.uri}/spark-events/${name}`;
+    this.eventLogs =
+      props.storage && `${props.storage.uri}/spark-events/${firstNameOf(name, props)}`;
     this.#secret = cluster.secretFor(`spark/${name}`);
     this.#conf = checkedConf(this.title, props.conf);
   }

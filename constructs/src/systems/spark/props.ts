@@ -1,9 +1,19 @@
-import type { Constraint, Duration, Image, Interval, Range, ServiceProps, Size } from "../../kit";
+import type {
+  Constraint,
+  Duration,
+  FirstNameProps,
+  Image,
+  Interval,
+  Range,
+  ServiceProps,
+  Size,
+} from "../../kit";
 import type { Hdfs } from "../hadoop/hdfs/hdfs";
 import type { ZooKeeper } from "../zookeeper/zookeeper";
 import type { Settings } from "./settings";
 
-export interface SparkProps extends Pick<ServiceProps, "constraints" | "registryAuth"> {
+export interface SparkProps
+  extends FirstNameProps, Pick<ServiceProps, "constraints" | "registryAuth"> {
   /**
    * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
    * the pending tasks, a node has at most one, and those above `min` yield.

@@ -48,7 +48,7 @@ export function addResourceManagers(cluster: Ground, layout: Layout): Service {
   const { storage, masterMemory = Size.gibibytes(2), masterReadOnlyRoot } = props;
   const memoryMib = checkedMemory(title, "masterMemory", masterMemory, 1024);
   const members = {
-    ...given(props, "registryAuth"),
+    ...given(props, "registryAuth", "renamedFrom", "createdAs"),
     constraints: props.masterConstraints ?? props.constraints ?? [],
     ...(masterReadOnlyRoot !== undefined && { readOnlyRoot: masterReadOnlyRoot }),
   };
@@ -123,7 +123,7 @@ export function addNodeManagers(cluster: Ground, layout: Layout, masters: Servic
     );
   const service = cluster.addService(`${name}-nodemanager`, {
     image: layout.image,
-    system: { kind: "YARN", name },
+    system: { kind: "YARN", name, ...given(props, "renamedFrom") },
     ...numberOfNodeManagers(layout),
     ...layout.nodeManagerSize,
     ...given(props, "constraints", "registryAuth"),

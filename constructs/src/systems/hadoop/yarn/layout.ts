@@ -1,6 +1,6 @@
 /** The checked props of one YARN, and the names, ports and sizes that follow from them. */
 import { Fn, Op, Token } from "../../../engine";
-import { atLeast, type Image, isLate, isRange, type Range, Size } from "../../../kit";
+import { atLeast, firstNameOf, type Image, isLate, isRange, type Range, Size } from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import { checkedMemory } from "../installation";
 import { checkedSettings, type Settings } from "../site-files";
@@ -61,7 +61,7 @@ export class Layout {
     const members = this.zookeeper ? [0, 1] : [0];
     this.resourceManagers = members.map((member) => `${name}--at-${member}.service.consul`);
     this.active = `${name}--active`;
-    this.folder = `/yarn/${name}`;
+    this.folder = `/yarn/${firstNameOf(name, props)}`;
     this.nodeManagers = nodeManagersOf(title, props.nodeManagers ?? storage.dataNodes.members);
     this.nodeManagerSize = { cpus, memory };
     this.offer = {

@@ -1,4 +1,12 @@
-import type { Constraint, Duration, Image, Range, ServiceProps, Size } from "../../../kit";
+import type {
+  Constraint,
+  Duration,
+  FirstNameProps,
+  Image,
+  Range,
+  ServiceProps,
+  Size,
+} from "../../../kit";
 import type { ZooKeeper } from "../../zookeeper/zookeeper";
 import type { Hdfs } from "../hdfs/hdfs";
 
@@ -11,7 +19,7 @@ export interface ContainerSizes {
 }
 
 export interface YarnProps
-  extends ContainerSizes, Pick<ServiceProps, "constraints" | "registryAuth"> {
+  extends ContainerSizes, FirstNameProps, Pick<ServiceProps, "constraints" | "registryAuth"> {
   /** It holds the jobs' files, history and logs. */
   readonly storage: Hdfs;
   /** With it, two ResourceManagers run, and the standby takes over. @default that of `storage` */
