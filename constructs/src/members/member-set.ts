@@ -167,7 +167,7 @@ export class MemberSet {
 /** The definition without its parts of `Renaming`, and with the script before its `start`. */
 function withRename(title: string, props: MemberProps, all: MemberDefinition): MemberDefinition {
   const { partOf: _of, disposable: _left, keepsFirstName: _kept, ...more } = all;
-  const { refusesRename: _why, afterRename, ...rest } = more;
+  const { afterRename, ...rest } = more;
   if (afterRename === undefined || props.renamedFrom === undefined) return rest;
   if (!rest.start) throw new Error(`${title}: afterRename runs before start, so set start too`);
   const script = `${programPath}/after-rename.sh`;

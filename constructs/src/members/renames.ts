@@ -36,33 +36,23 @@ export interface Renaming {
    * @default the data opens under any name
    */
   readonly afterRename?: string;
-  /** Why the data cannot open under another name. `renamedFrom` is then refused. @default none */
-  readonly refusesRename?: string;
 }
 
 /** By cluster: the system that has each first name. */
 const firstNames = new WeakMap<object, Map<string, string>>();
-
-function checkFormerName(title: string, name: string, former: string, refusal?: string): void {
-  if (refusal !== undefined)
-    throw new Error(
-      `${title} cannot take over the data of '${former}', because ${refusal}; keep the former name, or leave out renamedFrom to start empty`,
-    );
-  if (former === name)
-    throw new Error(`${title}: renamedFrom is its own name; give the former one, or leave it out`);
-  checkedName(`${title}: renamedFrom`, former);
-}
 
 /** @throws Error if the names cannot work */
 export function systemPartOf(
   cluster: object,
   { kind, name }: Pick<SystemPart, "kind" | "name">,
   props: FirstNameProps,
-  { disposable = false, keepsFirstName = false, refusesRename }: Renaming,
+  { disposable = false, keepsFirstName = false }: Renaming,
 ): SystemPart {
   const { renamedFrom } = props;
   const title = `${kind} '${name}'`;
-  if (renamedFrom !== undefined) checkFormerName(title, name, renamedFrom, refusesRename);
+  if (renamedFrom === name)
+    throw new Error(`${title}: renamedFrom is its own name; give the former one, or leave it out`);
+  if (renamedFrom !== undefined) checkedName(`${title}: renamedFrom`, renamedFrom);
   const part = { kind, name, ...(renamedFrom !== undefined && { renamedFrom }) };
   if (!keepsFirstName) return { ...part, hasData: !disposable };
   const createdAs = checkedName(`${title}: createdAs`, firstNameOf(name, props));

@@ -1,6 +1,6 @@
 /** Edits of programs with systems, from the constructs to the provider's whole plan. */
 import { App, TerraformStack, Testing } from "cdktf";
-import { Cluster, firstNameOf, Host, MemberSet, Size } from "../../../constructs/src/index";
+import { Cluster, Host, MemberSet, Size } from "../../../constructs/src/index";
 import { accessKey, Driver, type Model, type Outcome, watching } from "./driver";
 import { FakeCluster } from "./fake-cluster";
 
@@ -104,22 +104,17 @@ const systems: Record<string, (cluster: Cluster, name: string, props: Names) => 
   PostgreSQL: (cluster, name, props) => cluster.addPostgres(name, props),
   ZooKeeper: (cluster, name, props) => cluster.addZooKeeper(name, props),
   RabbitMQ: (cluster, name, props) => cluster.addRabbitMQ(name, props),
-  Ceph: (cluster, name) => cluster.addCeph(name).addBucket("files"),
-  HDFS: (cluster, name) => cluster.addHdfs(name, { zookeeper: cluster.addZooKeeper("zk") }),
-  Storm: (cluster, name) => cluster.addStorm(name, { zookeeper: cluster.addZooKeeper("zk") }),
-  YARN: (cluster, name) => cluster.addYarn(name, { storage: cluster.addHdfs("data") }),
-  Spark: (cluster, name) => cluster.addSpark(name, { storage: cluster.addHdfs("data") }),
+  Ceph: (cluster, name, props) => cluster.addCeph(name, props).addBucket("files"),
+  HDFS: (cluster, name, props) =>
+    cluster.addHdfs(name, { ...props, zookeeper: cluster.addZooKeeper("zk") }),
+  Storm: (cluster, name, props) =>
+    cluster.addStorm(name, { ...props, zookeeper: cluster.addZooKeeper("zk") }),
+  YARN: (cluster, name, props) =>
+    cluster.addYarn(name, { ...props, storage: cluster.addHdfs("data") }),
+  Spark: (cluster, name, props) =>
+    cluster.addSpark(name, { ...props, storage: cluster.addHdfs("data") }),
   own: (cluster, name, props) => new MemberSet(cluster, name, props, { ...own, volume: { size } }),
-  bound: (cluster, name, props) =>
-    new MemberSet(cluster, name, props, {
-      ...own,
-      kind: "bound",
-      volume: { size },
-      keepsFirstName: true,
-      env: { NODE: firstNameOf(name, props) },
-    }),
 };
-const takingRenamedFrom = ["PostgreSQL", "own", "bound"];
 
 describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
   const named =
@@ -127,7 +122,7 @@ describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
     (cluster) =>
       add(cluster, name, props);
   const renamed = named("two", { renamedFrom: "one" });
-  const keepsFirstName = kind === "bound";
+  const keepsFirstName = ["RabbitMQ", "Storm", "YARN", "Spark"].includes(kind);
 
   it("may fail requests without renamedFrom too, and the plan says so once", async () => {
     const text = await said(named("one"), named("two"));
@@ -142,13 +137,6 @@ describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
       expect.stringMatching(`^warning: ${kind} 'two' starts empty: .*renamedFrom: "one"`),
     ]);
   });
-
-  if (["ZooKeeper", "RabbitMQ"].includes(kind))
-    it("refuses renamedFrom with the reason", () => {
-      expect(() => resourcesOf(renamed)).toThrow(/cannot take over the data of 'one', because/);
-    });
-
-  if (!takingRenamedFrom.includes(kind)) return;
 
   it("takes over each volume that a destroy would keep", async () => {
     const volumesOf = (program: Program): Model[] =>
@@ -256,6 +244,7 @@ describe("the users of a renamed system", () => {
 describe("a storage in use", () => {
   interface Site {
     readonly ceph?: string | undefined;
+    readonly names?: Names;
     readonly isExternal?: boolean;
     readonly volume?: { readonly name: string; readonly renamedFrom?: string } | undefined;
     readonly hasApp?: boolean;
@@ -264,14 +253,15 @@ describe("a storage in use", () => {
   const site =
     (edit: Site = {}): Program =>
     (cluster) => {
-      const { ceph, isExternal, volume, hasApp } = {
+      const { ceph, names, isExternal, volume, hasApp } = {
         ceph: "store",
         volume: { name: "site" },
         hasApp: true,
         ...edit,
       };
       const storage =
-        ceph && (isExternal ? cluster.addExternalCeph(ceph, external) : cluster.addCeph(ceph));
+        ceph &&
+        (isExternal ? cluster.addExternalCeph(ceph, external) : cluster.addCeph(ceph, names));
       const data =
         volume && cluster.addVolume(volume.name, { size, ...volume, ...(storage && { storage }) });
       if (hasApp)
@@ -281,6 +271,11 @@ describe("a storage in use", () => {
   it.each<[string, Site, string]>([
     ["removed", { ceph: undefined }, "covey volumes move site"],
     ["renamed", { ceph: "pool" }, "Keep the storage and its name"],
+    [
+      "renamed with its data",
+      { ceph: "pool", names: { renamedFrom: "store" } },
+      "To rename the storage with its data",
+    ],
     ["left without its daemons", { isExternal: true }, "still declares the volume"],
     [
       "removed under a renamed volume",

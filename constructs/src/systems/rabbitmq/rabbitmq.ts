@@ -1,8 +1,19 @@
 import { join } from "node:path";
-import { dependOn, File, given, Health, isLate, Load, MemberSet, Size } from "../../kit";
+import {
+  dependOn,
+  File,
+  firstNameOf,
+  given,
+  Health,
+  isLate,
+  Load,
+  MemberSet,
+  Size,
+} from "../../kit";
 import type {
   DataVolume,
   BasicGround,
+  FirstNameProps,
   Image,
   MemberDefinition,
   MemberProps,
@@ -13,7 +24,7 @@ import { chosenImage, defaultImages } from "../default-images";
 import { rabbitmqConf, tickSeconds } from "./settings";
 import type { Settings } from "./settings";
 
-export interface RabbitMQProps extends MemberProps {
+export interface RabbitMQProps extends MemberProps, FirstNameProps {
   /** An odd number up to 9. From three on, a lost member is replaced. @default 3 */
   readonly members?: number;
   /** The password of the user `admin`. @default generated from the cluster's seed */
@@ -132,13 +143,13 @@ export class RabbitMQ {
 
   #definition(name: string, erlang: Erlang, props: RabbitMQProps): MemberDefinition {
     const { memory = Size.gibibytes(1), settings = {}, plugins = [] } = props;
-    const { epmdPort, common } = erlang;
+    const { epmdPort, common, launcher } = erlang;
     const { port } = this;
     return {
       ...common,
       kind: "rabbitmq",
       title: "RabbitMQ",
-      refusesRename: "its queues know their brokers by names that contain its own",
+      keepsFirstName: true,
       members: { default: 3, most: membersMost, odd: true },
       cpus: 1,
       memory,
@@ -148,7 +159,7 @@ export class RabbitMQ {
       sharedPorts: [port, epmdPort],
       ports: ["management", "metrics", "peers"].map((one) => ({ name: one, port: 0 })),
       program: join(program, "member"),
-      start: ["sh", "/program/start.sh"],
+      start: [...launcher, "sh", "/program/start.sh"],
       env: {
         ...common.env,
         PLUGINS: ["rabbitmq_management", "rabbitmq_prometheus", ...plugins].join(","),
@@ -178,16 +189,22 @@ export class RabbitMQ {
 /** The settings by which brokers and coordinator find and trust each other. */
 interface Erlang {
   readonly epmdPort: number;
-  readonly common: Pick<ServiceProps, "image" | "formerImages" | "container" | "env" | "secrets">;
+  readonly common: Pick<
+    ServiceProps,
+    "image" | "formerImages" | "container" | "env" | "secrets" | "files"
+  >;
+  /** The words before a start command. */
+  readonly launcher: readonly string[];
 }
 
 function erlangOf(cluster: BasicGround, name: string, props: RabbitMQProps): Erlang {
   const { epmdPort = 4369 } = props;
+  const firstName = firstNameOf(name, props);
   const common = {
     ...chosenImage(props.image, defaultImages.rabbitmq),
     container: { user },
     env: {
-      BROKERS: name,
+      BROKERS: firstName,
       ERL_EPMD_PORT: `${epmdPort}`,
       MEMBERS_MOST: `${membersMost}`,
       READY_FILE: readyFile,
@@ -195,10 +212,20 @@ function erlangOf(cluster: BasicGround, name: string, props: RabbitMQProps): Erl
     },
     secrets: { cookie: props.cookie ?? cluster.secretFor(`rabbitmq/${name}/cookie`) },
   };
-  return { epmdPort, common };
+  if (firstName === name) return { epmdPort, common, launcher: [] };
+  const folder = "/program/first-name";
+  const renamed = {
+    env: { ...common.env, PRESENT_NAME: name, ERL_INETRC: `${folder}/inetrc` },
+    files: { [folder]: File.program(join(program, "first-name")) },
+  };
+  return { epmdPort, common: { ...common, ...renamed }, launcher: ["sh", `${folder}/start.sh`] };
 }
 
-function coordinatorOf({ common }: Erlang, members: number, props: RabbitMQProps): ServiceProps {
+function coordinatorOf(
+  { common, launcher }: Erlang,
+  members: number,
+  props: RabbitMQProps,
+): ServiceProps {
   const files = ["coordinator", "member/shared.hrl"].map(
     (path) => [`/program/${path}`, File.program(join(program, path))] as const,
   );
@@ -214,8 +241,8 @@ function coordinatorOf({ common }: Erlang, members: number, props: RabbitMQProps
       // It is idle but for its start, which would take ten times as long within its share.
       cpuHardLimit: false,
     },
-    files: Object.fromEntries(files),
-    command: ["sh", "/program/coordinator/start.sh"],
+    files: { ...common.files, ...Object.fromEntries(files) },
+    command: [...launcher, "sh", "/program/coordinator/start.sh"],
     env: { ...common.env, MEMBERS: `${members}` },
     readiness: Health.command(["test", "-e", readyFile], sparingly),
     rebalance: false,

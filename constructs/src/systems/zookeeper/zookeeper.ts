@@ -170,7 +170,6 @@ export class ZooKeeper {
     return new MemberSet(this.#cluster, this.#name, props, {
       kind: "zookeeper",
       title: "ZooKeeper",
-      refusesRename: "its stored list of servers contains its name",
       members: memberCount,
       ...defaultImages.zookeeper,
       cpus: 1,
@@ -180,6 +179,7 @@ export class ZooKeeper {
       program: join(program, "member"),
       // The image's entrypoint would write the server id 1 into every member's volume first.
       start: ["bash", "/program/start.sh"],
+      afterRename: join(program, "after-rename.sh"),
       scratch,
       sharedPorts: [this.port, quorumPort, electionPort],
       ports: [
