@@ -192,6 +192,17 @@ it("refuses a late renamedFrom for a system of several parts, and warns of a wro
   );
 });
 
+it("refuses to shrink a system while it is renamed, but lets it grow", async () => {
+  const hdfs =
+    (name: string, members: number, props: Names = {}): Program =>
+    (cluster) =>
+      cluster.addHdfs(name, { ...props, dataNodes: { members } });
+  expect(await said(hdfs("one", 3), hdfs("two", 2, { renamedFrom: "one" }))).toMatch(
+    /^error: HDFS 'two' cannot shrink while it is renamed: Service 'one-datanode' has 3 members/,
+  );
+  expect(await said(hdfs("one", 2), hdfs("two", 3, { renamedFrom: "one" }))).not.toMatch(/^error/);
+});
+
 it("refuses to start a newer default image on renamed data", async () => {
   const at =
     (name: string, props: Names & { image?: string }, images: object): Program =>

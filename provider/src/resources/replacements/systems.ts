@@ -75,10 +75,24 @@ function ofSuccessor(former: Planned, next: Planned, isEmpty: boolean): Finding[
     ];
   return [
     ...otherFirstName(former, next),
+    ...fewerMembers(former, next),
     warning(
       `Renaming ${from} to '${made.name}' may fail requests`,
       "All its members stop before the new ones start on their data. Its names in DNS and its generated passwords change, and its clients in this program are updated afterwards.",
     ),
+  ];
+}
+
+/** Surplus members hand their data and their votes over while they run, and in a rename they never do. */
+function fewerMembers(former: Planned, next: Planned): Finding[] {
+  const [before, after] = [former.model["instances"], next.model["instances"]];
+  if (typeof before !== "number" || typeof after !== "number" || after >= before) return [];
+  return [
+    {
+      refuses: true,
+      summary: `${ownerOf(next)} cannot shrink while it is renamed`,
+      detail: `${capitalized(former.title)} has ${before} members, and '${next.name}' would take over only ${after}, so the others could not hand over their data. Nothing was changed. Rename it in one deploy, and shrink it in the next.`,
+    },
   ];
 }
 
@@ -181,7 +195,7 @@ function getsEmpty(former: Planned, user: string, next: Planned): Finding {
 }
 
 function wayToKeep(name: string): string {
-  return `To keep the data, keep the name, or set renamedFrom: "${name}" if the system takes that prop (see docs/edits.md).`;
+  return `To keep the data, keep the name, or set renamedFrom: "${name}" (see docs/edits.md).`;
 }
 
 function warning(summary: string, detail: string): Finding {
