@@ -215,6 +215,18 @@ export const subjects: readonly Subject[] = [
     tests: "spark spark-recovery spark-hdfs spark-unknown spark-upgrade",
   },
   {
+    sources: below("constructs", "members/"),
+    tests: "renamed-members renamed-hdfs renamed-yarn-spark renamed-storm renamed-ceph",
+  },
+  {
+    sources: [...system("zookeeper/program"), ...system("rabbitmq/program")],
+    tests: "renamed-members",
+  },
+  { sources: system("hadoop/hdfs/program"), tests: "renamed-hdfs" },
+  { sources: system("ceph/program"), tests: "renamed-ceph" },
+  { sources: system("storm"), tests: "renamed-storm" },
+  { sources: [...system("hadoop/yarn"), ...system("spark")], tests: "renamed-yarn-spark" },
+  {
     sources: ["constructs/src/systems/", "examples/data-platform/", "scripts/images/"],
     tests: "data-platform",
   },
