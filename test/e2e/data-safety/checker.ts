@@ -65,12 +65,12 @@ export class Checker {
     }
   }
 
-  /** The primary must have all rows at once. Replicas may lag, but not for long. */
+  /** The app must find all rows on the primary at once. Replicas may lag, but not for long. */
   private async expectRows(): Promise<void> {
     const { site } = this;
     const rows = [...this.written.db].sort();
     const select = "select id from rows";
-    const found = await eventually("the primary to answer", () => site.onPrimary(select));
+    const found = await eventually("the primary to answer", () => site.asShop(select));
     expect(found.sort()).toEqual(rows);
     await eventually("each replica to be in DNS with all rows", async () => {
       const replicas = await site.databaseHosts("replica");

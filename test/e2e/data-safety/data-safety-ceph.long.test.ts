@@ -1,4 +1,4 @@
-/** 98 steps of operators try to lose data, with the files on Ceph and their backups in its bucket. */
+/** 101 steps of operators try to lose data, with the files on Ceph and their backups in its bucket. */
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { ensureCephImages } from "../systems/ceph-lab";

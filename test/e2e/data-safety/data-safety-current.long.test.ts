@@ -1,4 +1,4 @@
-/** 100 steps of operators try to lose data, with current restic, PostgreSQL and Patroni, and both versions of rsync. */
+/** 103 steps of operators try to lose data, with current restic, PostgreSQL and Patroni, and both versions of rsync. */
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { OrdinaryDays } from "./ordinary-days";

@@ -1,4 +1,4 @@
-/** 100 steps of operators try to lose data, with rsync 3.2.7, restic 0.14, PostgreSQL 15 and Patroni 3. */
+/** 103 steps of operators try to lose data, with rsync 3.2.7, restic 0.14, PostgreSQL 15 and Patroni 3. */
 import { ensureOldPostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureOldResticImage } from "../../../scripts/images/restic-image";
 import { OrdinaryDays } from "./ordinary-days";

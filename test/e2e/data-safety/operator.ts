@@ -8,7 +8,7 @@ import { type Change, mebibyte, randomChange, replaced, zeroedEnd } from "./awkw
 import type { Checker, Subject } from "./checker";
 import { eventually, keptBackups, repositories, type Site } from "./site";
 
-const createTable = "create table rows (id text primary key)";
+const createTable = "create table rows (id citext primary key)";
 
 /** Each public method is a step. It throws CommandFailed where Covey refuses or fails loudly. */
 export class Operator {
@@ -21,7 +21,8 @@ export class Operator {
   ) {}
 
   async begin(): Promise<void> {
-    await eventually("the table", () => this.site.onPrimary(createTable));
+    // The deploy has waited for the database, so the first try must succeed.
+    await this.site.asShop(createTable);
     await this.change([replaced("first", "first", 5000)]);
     await this.writeRows();
     for (const subject of ["files", "db"] as const) await this.backUp(subject);
@@ -35,7 +36,7 @@ export class Operator {
   async writeRows(): Promise<void> {
     const ids = Array.from({ length: 20 }, () => this.random.hex(8));
     const insert = `insert into rows values ('${ids.join("'), ('")}') on conflict do nothing`;
-    await eventually("a commit", () => this.site.onPrimary(insert));
+    await eventually("a commit", () => this.site.asShop(insert));
     const { written } = this.checker;
     this.checker.written = { ...written, db: [...written.db, ...ids] };
   }
@@ -171,6 +172,38 @@ export class Operator {
     await this.site.deploy();
   }
 
+  /** The next restore brings back the former password, which must not stay. */
+  async changePasswordAndRestore(): Promise<void> {
+    const { program } = this.site;
+    const own = `it's a "p@ss/word": +%41 ü ${this.random.hex(4)}`;
+    await this.deployWithoutRestart({ shopPassword: program.shopPassword ? undefined : own });
+    await this.checker.expectAll();
+    await this.restore("db");
+  }
+
+  async removeAndDeclareDatabase(): Promise<void> {
+    for (const hasShop of [false, true]) await this.deployWithoutRestart({ hasShop });
+  }
+
+  /** PostgreSQL gets its name back, because the other steps know its backups by it. */
+  async renamePostgres(): Promise<void> {
+    const { program } = this.site;
+    for (const postgres of ["orders", "db"]) {
+      Object.assign(program, { postgresWas: program.postgres, postgres });
+      await this.site.deploy();
+      await this.checker.expectAll();
+    }
+  }
+
+  private async deployWithoutRestart(change: Partial<Site["program"]>): Promise<void> {
+    const ids = async () => (await this.site.members()).map(({ id }) => id);
+    await this.site.whole();
+    const before = await ids();
+    Object.assign(this.site.program, change);
+    await this.site.deploy();
+    expect(await ids()).toEqual(before);
+  }
+
   /** A power cut on the host of the files or of the primary. */
   async killHost(subject: Subject): Promise<void> {
     const { site } = this;
@@ -191,7 +224,7 @@ export class Operator {
     await this.covey("drain", name, "--deadline", "1");
     await eventually(
       "the replica to stop",
-      async () => (await site.containers("db.")).length === 2 || undefined,
+      async () => (await site.members()).length === 2 || undefined,
     );
     await this.writeRows();
     const recycle =
@@ -219,7 +252,11 @@ export class Operator {
     const [files, db] = [checker.promised("files").at(-1)!, checker.promised("db").at(-1)!];
     expectDone(await site.place.project.destroy());
     for (const host of site.hosts) await host.shell("rm -rf /var/lib/covey/lab/*.volumes");
-    Object.assign(site.program, { databaseFrom: db.id, renamedFrom: undefined });
+    Object.assign(site.program, {
+      databaseFrom: db.id,
+      renamedFrom: undefined,
+      postgresWas: undefined,
+    });
     await site.deploy();
     checker.line += 1;
     checker.written = { files: [], db: db.holds.db };

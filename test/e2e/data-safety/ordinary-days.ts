@@ -1,5 +1,5 @@
 /**
- * Plays 100 steps in a seeded order, and checks all data after each. `COVEY_SEED` chooses the seed.
+ * Plays 103 steps in a seeded order, and checks all data after each. `COVEY_SEED` chooses the seed.
  * `COVEY_STEPS` lists the steps to play instead, such as `write files,move`.
  */
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
@@ -58,6 +58,9 @@ const steps: Readonly<Record<string, Step>> = {
   "leave a replica behind": { times: 1, play: (operator) => operator.leaveReplicaBehind() },
   "destroy and deploy": { times: 1, play: (operator) => operator.destroyAndDeploy() },
   "lose all disks": { times: 1, play: (operator) => operator.rebuild() },
+  "restore an old password": { times: 1, play: (operator) => operator.changePasswordAndRestore() },
+  "remove the database": { times: 1, play: (operator) => operator.removeAndDeclareDatabase() },
+  "rename PostgreSQL": { times: 1, play: (operator) => operator.renamePostgres() },
 };
 
 /** A bucket cannot be unplugged, and is lost with the disks of its own cluster. */

@@ -1,6 +1,7 @@
 /** The cluster under test: its program, and ways to its data that go around Covey. */
 import { Resolver } from "node:dns/promises";
-import { type Backup, Duration, Health, Schedule, Size } from "@covey/constructs";
+import { Duration, Health, Schedule, Size } from "@covey/constructs";
+import type { Backup, Cluster, Postgres } from "@covey/constructs";
 import { run } from "../../../scripts/command";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import type { LabHost } from "../../../scripts/lab/lab-host";
@@ -52,6 +53,12 @@ export class Site {
     members: 3,
     /** The backup from which a new database starts. */
     databaseFrom: undefined as string | undefined,
+    postgres: "db",
+    postgresWas: undefined as string | undefined,
+    /** The database of `addDatabase`, which has the rows, and its app. */
+    hasShop: true,
+    /** undefined: generated, so each new cluster has another. */
+    shopPassword: undefined as string | undefined,
   };
 
   constructor(readonly programs: Programs) {
@@ -71,6 +78,7 @@ export class Site {
 
   async deploy(): Promise<void> {
     const { volume, renamedFrom, sizeMiB, members, databaseFrom } = this.program;
+    const { postgres, postgresWas, hasShop } = this.program;
     this.place.write((cluster) => {
       const images = this.programs.ceph;
       const storage =
@@ -90,7 +98,7 @@ export class Site {
         volumes: [files.at("/data")],
       });
       const { every, keep, ...repository } = this.backup("db");
-      cluster.addPostgres("db", {
+      const db = cluster.addPostgres(postgres, {
         image: this.place.image(this.programs.postgres),
         size: Size.mebibytes(900),
         memory: Size.mebibytes(512),
@@ -101,9 +109,26 @@ export class Site {
         replaceAfter: Duration.hours(1),
         backup: this.backup("db"),
         ...(databaseFrom !== undefined && { restoreFrom: { ...repository, backup: databaseFrom } }),
+        ...(postgresWas !== undefined && { renamedFrom: postgresWas }),
       });
+      if (hasShop) this.addShop(cluster, db);
     });
     expectDone(await this.place.project.start("apply", "-auto-approve").ended);
+  }
+
+  private addShop(cluster: Cluster, db: Postgres): void {
+    const { shopPassword } = this.program;
+    const shop = db.addDatabase("shop", {
+      extensions: ["citext"],
+      ...(shopPassword !== undefined && { password: shopPassword }),
+    });
+    cluster.addService("shop", {
+      image: this.place.image(this.programs.postgres),
+      container: { entrypoint: ["sleep", "infinity"], init: true },
+      env: { PGCONNECT_TIMEOUT: "3" },
+      secretEnv: { DATABASE_URL: shop.url },
+      update: { pauseMs: 0 },
+    });
   }
 
   /** Only the test starts backups, so it knows what each one must hold. */
@@ -164,20 +189,29 @@ export class Site {
     const resolver = new Resolver({ timeout: 1000, tries: 1 });
     resolver.setServers(this.hosts.map(({ address }) => address));
     const addresses = await resolver
-      .resolve4(`db--${role}.service.consul`)
+      .resolve4(`${this.program.postgres}--${role}.service.consul`)
       .catch((): string[] => []);
     return this.hosts.filter(({ address }) => addresses.includes(address));
   }
 
-  /** Runs statements in the member on this host, and returns the lines of their result. */
+  /** The containers of PostgreSQL's members. */
+  members(): Promise<Container[]> {
+    return this.containers(`${this.program.postgres}.`);
+  }
+
+  /** Runs statements as the superuser in the member on this host, and returns the lines of their result. */
   async sql(host: LabHost | undefined, statements: string): Promise<string[]> {
-    const member = (await this.containers("db.")).find((one) => one.host.name === host?.name);
+    const member = (await this.members()).find((one) => one.host.name === host?.name);
     if (!member)
       throw new Error(`no member of the database runs on ${host?.name ?? "any such host"}`);
-    const psql = ["docker", "exec", "-i", member.id, "psql", "-qAt", "-v", "ON_ERROR_STOP=1"];
-    const [program, ...args] = member.host.enterCommand(psql);
-    const output = await run(program, args, { input: Buffer.from(statements) });
-    return output.split("\n").filter((line) => line !== "");
+    return psql(member, "shop", statements);
+  }
+
+  /** Runs statements as the app does: in its container, by its URL. */
+  async asShop(statements: string): Promise<string[]> {
+    const [app] = await this.containers("shop.");
+    if (!app) throw new Error("the shop does not run");
+    return psql(app, '"$DATABASE_URL"', statements);
   }
 
   async onPrimary(statements: string): Promise<string[]> {
@@ -187,7 +221,8 @@ export class Site {
 
   /** The cluster's own account of a failure, because the lab is removed afterwards. */
   async evidence(): Promise<string> {
-    const commands = ["problems", "volumes", "tasks", "logs db --tail 60"];
+    const logs = ["db", "db-database-shop"].map((name) => `logs ${name} --tail 60`);
+    const commands = ["problems", "volumes", "tasks", ...logs];
     const outputs = commands.map((one) => this.place.covey(...one.split(" ")).catch(String));
     return `\n${(await Promise.all(outputs)).join("\n")}`;
   }
@@ -205,6 +240,14 @@ export class Site {
       return services.every(({ phase }) => phase === "running") || undefined;
     });
   }
+}
+
+/** @param target a word of the container's shell */
+async function psql({ host, id }: Container, target: string, text: string): Promise<string[]> {
+  const script = `psql -qAt -v ON_ERROR_STOP=1 ${target}`;
+  const [program, ...args] = host.enterCommand(["docker", "exec", "-i", id, "sh", "-c", script]);
+  const output = await run(program, args, { input: Buffer.from(text) });
+  return output.split("\n").filter((line) => line !== "");
 }
 
 interface Listed {
