@@ -384,6 +384,7 @@ describe("whatever Terraform knows only later", () => {
       adopt: "old",
       owner: "999:999",
       names: false,
+      essential: true,
       renamedFrom: "former",
       replaceAfter: hour,
       deleteAfter: hour,

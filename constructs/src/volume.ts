@@ -79,6 +79,11 @@ export interface DataVolumeProps {
   readonly access?: "single" | "shared" | "read_only";
   /** Numbered volumes on different nodes, only for programs that replicate their data. @default 1 */
   readonly members?: number;
+  /**
+   * Whether its program cannot work without any one member. `covey status` then names their nodes.
+   * @default true if it has one member
+   */
+  readonly essential?: boolean;
   /** When a lost member starts empty on another node. @default 10 minutes */
   readonly replaceAfter?: Interval;
   /** Which nodes may hold it. @default all; its first task decides */
@@ -138,7 +143,7 @@ export class DataVolume extends Construct {
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
-      ...given(config, "renamedFrom", "names"),
+      ...given(config, "renamedFrom", "names", "essential"),
       ...(storage && { storage: storage.storageName }),
       ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),

@@ -2,6 +2,8 @@ import { CommandLine } from "../../test/benches/command-line";
 import { sampleNode, sampleService } from "../../test/samples/views";
 import { serviceSchema, toServiceSpec, type VolumeView } from "../contract/index";
 import { builtInFrameworks } from "../frameworks/built-in";
+import { readStored } from "../model/definition/read";
+import { volumeFields } from "../model/volume/volume";
 import { ControlError, stillRecovering } from "../ports/control";
 import { problemSamples } from "../master/problems/metrics";
 
@@ -68,18 +70,37 @@ test("status --check tells the worst problem by its exit code, and status alone 
   });
 });
 
-test("status names the nodes that hold the only copy of a volume, and calls that no problem", async () => {
-  const volume = (name: string, places: object[], declared = true): VolumeView =>
-    ({
-      spec: { name, members: places.length, sizeMiB: 100 },
-      declared,
-      members: places.map((place) => ({ state: "claimed", oldCopies: [], ...place })),
-    }) as unknown as VolumeView;
+test("status names the nodes without which a volume's program cannot work, and calls that no problem", async () => {
+  const claimed: VolumeView["members"][number] = {
+    member: 0,
+    state: "claimed",
+    summary: "",
+    node: undefined,
+    epoch: 1,
+    form: undefined,
+    usedMiB: undefined,
+    tasks: [],
+    move: undefined,
+    problem: undefined,
+    givenUp: undefined,
+    snapshots: [],
+    oldCopies: [],
+  };
+  const volume = (name: string, places: object[], declared = true, more = {}): VolumeView => ({
+    spec: readStored(volumeFields, { name, members: places.length, sizeMiB: 100, ...more }),
+    uid: name,
+    declared,
+    members: places.map((place, member) => ({ ...claimed, member, ...place })),
+    lastBackupMs: undefined,
+    backupError: undefined,
+  });
   line.fake.volumes = () => [
     volume("yarn", [{ node: "n2" }]),
     volume("orders", [{ node: "n1" }]),
     volume("data-namenode", [{ node: "n2" }]),
     volume("pair", [{ node: "n1" }, { node: "n3" }]),
+    volume("zk", [{ node: "n1" }, { node: "n2" }], true, { essential: true }),
+    volume("store-osd-n3", [{ node: "n3" }], true, { essential: false }),
     volume("uploads", [{ node: "n3", storage: "store" }]),
     volume("destroyed", [{ node: "n3" }], false),
     volume("unused", [{}]),
@@ -87,7 +108,10 @@ test("status names the nodes that hold the only copy of a volume, and calls that
   const { code, out } = await line.run("status", "--check");
   expect([code, out.split("\n").filter((row) => row.startsWith("NEEDS"))]).toEqual([
     0,
-    ["NEEDS    node n1 is needed by orders", "NEEDS    node n2 is needed by data-namenode, yarn"],
+    [
+      "NEEDS    node n1 is needed by orders, zk",
+      "NEEDS    node n2 is needed by data-namenode, yarn, zk",
+    ],
   ]);
 });
 

@@ -1,12 +1,13 @@
 import type { VolumeView } from "../../contract/index";
 
-/** The rows of `covey status` for nodes that hold the only copy of a volume. That is no problem. */
+/** The rows of `covey status` for nodes without which a volume's program cannot work. That is no problem. */
 export function neededRows(volumes: readonly VolumeView[]): string {
   const byNode = new Map<string, string[]>();
   for (const { spec, declared, members } of volumes) {
-    const { node, storage } = members[0] ?? {};
-    if (declared && spec.members === 1 && storage === undefined && node !== undefined)
-      byNode.set(node, [...(byNode.get(node) ?? []), spec.name]);
+    if (!declared || !(spec.essential ?? spec.members === 1)) continue;
+    for (const { node, storage } of members.slice(0, spec.members))
+      if (storage === undefined && node !== undefined)
+        byNode.set(node, [...(byNode.get(node) ?? []), spec.name]);
   }
   return [...byNode]
     .map(([node, names]) => `NEEDS    node ${node} is needed by ${names.sort().join(", ")}\n`)

@@ -139,6 +139,12 @@ export const volumeFields = {
     since: "0.3.0",
     says: "`NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers while no task runs there, and while that node is dead. Default: false.",
   }),
+  essential: flag({
+    optional: true,
+    since: "0.4.0",
+    withoutIt: "'covey status' names only the nodes of volumes with one member",
+    says: "Whether its program cannot work without any one member. `covey status` then names their nodes. Default: true if it has one member.",
+  }),
   replaceAfterMs: whole({
     default: 600_000,
     min: 1000,

@@ -33,6 +33,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly deleteAfterMs?: number;
   /**
+  * Whether its program cannot work without any one member. `covey status` then names their nodes. Default: true if it has one member.
+  */
+  readonly essential?: boolean | cdktf.IResolvable;
+  /**
   * `image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`. A change applies from the next move.
   */
   readonly form?: string;
@@ -1301,6 +1305,7 @@ export class Volume extends cdktf.TerraformResource {
     this._cluster = config.cluster;
     this._constraints.internalValue = config.constraints;
     this._deleteAfterMs = config.deleteAfterMs;
+    this._essential = config.essential;
     this._form = config.form;
     this._members = config.members;
     this._name = config.name;
@@ -1411,6 +1416,22 @@ export class Volume extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get deleteAfterMsInput() {
     return this._deleteAfterMs;
+  }
+
+  // essential - computed: false, optional: true, required: false
+  private _essential?: boolean | cdktf.IResolvable;
+  public get essential() {
+    return this.getBooleanAttribute('essential');
+  }
+  public set essential(value: boolean | cdktf.IResolvable) {
+    this._essential = value;
+  }
+  public resetEssential() {
+    this._essential = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get essentialInput() {
+    return this._essential;
   }
 
   // form - computed: true, optional: true, required: false
@@ -1642,6 +1663,7 @@ export class Volume extends cdktf.TerraformResource {
       cluster: cdktf.stringToTerraform(this._cluster),
       constraints: cdktf.listMapper(volumeConstraintsToTerraform, false)(this._constraints.internalValue),
       delete_after_ms: cdktf.numberToTerraform(this._deleteAfterMs),
+      essential: cdktf.booleanToTerraform(this._essential),
       form: cdktf.stringToTerraform(this._form),
       members: cdktf.numberToTerraform(this._members),
       name: cdktf.stringToTerraform(this._name),
@@ -1695,6 +1717,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      essential: {
+        value: cdktf.booleanToHclTerraform(this._essential),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       form: {
         value: cdktf.stringToHclTerraform(this._form),

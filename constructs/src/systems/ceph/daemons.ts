@@ -138,7 +138,11 @@ export function addOsds(
     members: { default: members, most: osdsMost },
     cpus: 0.5 * count,
     memory: Size.mebibytes(mib * count),
-    volume: { names: true, ...(devices ? placeholder : { size: Size.gibibytes(20) }) },
+    volume: {
+      names: true,
+      // Each node with disks is a set of its own, but the other sets have copies of its data.
+      ...(devices ? { ...placeholder, essential: false } : { size: Size.gibibytes(20) }),
+    },
     sharedPorts: [ports.osdDoor],
     env: { ...own.env, ...(devices && { DISKS: JSON.stringify(devices) }) },
     container: { ...own.container, pidsLimit: 32_768, ...(devices?.length && { devices }) },

@@ -126,6 +126,8 @@ function membersOf(props: PostgresProps, port: number): MemberDefinition {
     volume: {
       size: Size.gibibytes(10),
       ...given(props, ...ofData),
+      // After both were off, only the last primary may have all commits.
+      ...(props.members === 2 && { essential: true }),
       ...(backup && { backup: { check, ...backup } }),
     },
     scratch: { "/tmp": Size.mebibytes(64) },

@@ -175,7 +175,8 @@ export class ZooKeeper {
       cpus: 1,
       memory,
       dataAt: "/data",
-      volume: { size: Size.gibibytes(5) },
+      // One of two is no majority.
+      volume: { size: Size.gibibytes(5), ...(this.#members === 2 && { essential: true }) },
       program: join(program, "member"),
       // The image's entrypoint would write the server id 1 into every member's volume first.
       start: ["bash", "/program/start.sh"],

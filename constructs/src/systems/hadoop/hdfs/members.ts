@@ -125,7 +125,11 @@ export function addDataNodes(cluster: Ground, layout: Layout, nameNodes: MemberS
     members: { default: layout.dataNodeCount, most: 100 },
     cpus: 1,
     memory,
-    volume: { size: Size.gibibytes(20), names: true },
+    volume: {
+      size: Size.gibibytes(20),
+      names: true,
+      ...(layout.replication === 1 && { essential: true }),
+    },
     sharedPorts: [ports.dataNodeWeb, ports.dataNode, ports.dataNodeAdmin],
     env: daemonEnv(heapMib),
     ...(props.rackAttribute !== undefined && { nodeEnv: { RACK: props.rackAttribute } }),
