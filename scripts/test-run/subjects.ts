@@ -195,6 +195,13 @@ export const subjects: readonly Subject[] = [
     sources: system("postgres"),
     tests: "postgres postgres-members postgres-databases data-safety-current",
   },
+  {
+    sources: [
+      ...agent("frameworks/volumes/ node/volume-keeper/ adapters/consul/process/"),
+      "constructs/src/members/",
+    ],
+    tests: "cold-start-postgres-rabbitmq cold-start-hadoop cold-start-spark-storm cold-start-ceph",
+  },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   {
     sources: [...system("ceph"), "scripts/images/ceph"],

@@ -1,0 +1,11 @@
+/** ZooKeeper, HDFS and YARN serve on any two of three hosts after all were off, and get all copies back. */
+import { HdfsDriver } from "./drivers/hdfs";
+import { YarnDriver } from "./drivers/yarn";
+import { ZooKeeperDriver } from "./drivers/zookeeper";
+import { testColdStart } from "./story";
+
+testColdStart((site) => {
+  const zookeeper = new ZooKeeperDriver(site);
+  const hdfs = new HdfsDriver(site, zookeeper);
+  return [zookeeper, hdfs, new YarnDriver(site, hdfs)];
+});

@@ -1,0 +1,116 @@
+/** Three hosts that all vote, and ways to their containers that go around Covey. */
+import { Resolver } from "node:dns/promises";
+import { appendFileSync } from "node:fs";
+import { join } from "node:path";
+import { Duration, Size } from "@covey/constructs";
+import { attempt, type CommandResult, run } from "../../../scripts/command";
+import type { LabHost } from "../../../scripts/lab/lab-host";
+import { coveyDir } from "../../../scripts/paths";
+import { projectEnvironment } from "../../../scripts/project-environment";
+import { LabCluster } from "../lab-cluster";
+
+const diskMib = 24_576;
+
+export const replaceAfter = Duration.seconds(20);
+
+/** The props that the members of all systems get. */
+export const members = { form: "directory", replaceAfter } as const;
+
+interface Container {
+  readonly host: LabHost;
+  readonly id: string;
+}
+
+export class Site extends LabCluster {
+  constructor() {
+    super({ cpus: 8, memory: Size.gibibytes(12), diskMib });
+  }
+
+  async start(): Promise<void> {
+    await this.up(3, []);
+    this.options = { ...this.options, firewall: { allow: [this.lab.plan.machine] } };
+  }
+
+  /** Puts a stand-in image into the lab's registry, and returns its name there. */
+  async bring(ensure: (say: () => void) => Promise<string>): Promise<string> {
+    const image = await ensure(() => undefined);
+    await this.lab.push(image);
+    return this.image(image);
+  }
+
+  /** Gives a host that is off a new, empty disk. It keeps its address and its SSH key. */
+  eraseDisk(name: string): Promise<void> {
+    return this.lab.host(name).disk.create(diskMib);
+  }
+
+  get livingHosts(): LabHost[] {
+    return this.lab.hosts.filter(({ isUp }) => isUp);
+  }
+
+  /** Asks the living nodes' name servers. */
+  get dns(): Resolver {
+    const resolver = new Resolver({ timeout: 1000, tries: 1 });
+    resolver.setServers(this.livingHosts.map(({ address }) => address));
+    return resolver;
+  }
+
+  /** Runs a script of `sh` in one container of the service. */
+  async shell(service: string, script: string): Promise<string> {
+    const [first] = await this.#containers(service);
+    if (!first) throw new Error(`no container of '${service}' runs`);
+    return shellIn(first, script);
+  }
+
+  /** Runs a script of `sh` in each container of the service. */
+  async shellInEach(service: string, script: string): Promise<string[]> {
+    return Promise.all((await this.#containers(service)).map((one) => shellIn(one, script)));
+  }
+
+  /** Unlike `covey`, it resolves with any exit code. */
+  ask(...words: string[]): Promise<CommandResult> {
+    const options = { cwd: this.project.dir, env: projectEnvironment(), deadlineMs: 400_000 };
+    return attempt("covey", words, options);
+  }
+
+  /** @throws Error if the run fails */
+  async runJob(job: string): Promise<CommandResult> {
+    const result = await this.ask("run", job);
+    if (result.code === 0) return result;
+    throw new Error(`the job '${job}' has failed: ${(result.stdout + result.stderr).slice(-2000)}`);
+  }
+
+  /** Appends the cluster's own account and the end of each log to a file, and returns its path. */
+  async saveEvidence(name: string, heading: string): Promise<string> {
+    const file = join(coveyDir, `${name}-${process.pid}.log`);
+    for (const command of ["status", "volumes", "tasks"]) {
+      const { stdout, stderr } = await this.ask(command);
+      appendFileSync(file, `=== ${heading}: covey ${command}\n${stdout}${stderr}\n`);
+    }
+    const logs = `tail -n 200 /var/lib/covey/lab/*/*.log /var/lib/covey/lab/*/consul/*.log
+      for one in $(docker ps --all --format '{{.Names}}'); do echo "--- $one"; docker logs --tail 200 "$one" 2>&1; done`;
+    for (const host of this.livingHosts) {
+      const { stdout } = await host.exec(["sh", "-c", logs]);
+      appendFileSync(file, `=== ${heading}: ${host.name}\n${stdout}\n`);
+    }
+    return file;
+  }
+
+  async #containers(service: string): Promise<Container[]> {
+    const ofHosts = this.livingHosts.map(async (host) => {
+      const all = (await host.engine("GET", "/containers/json")) as Listed[];
+      const own = all.filter(({ Labels }) => Labels["covey.task"]?.startsWith(`${service}.`));
+      return own.map(({ Id: id }) => ({ host, id }));
+    });
+    return (await Promise.all(ofHosts)).flat();
+  }
+}
+
+interface Listed {
+  readonly Id: string;
+  readonly Labels: Readonly<Record<string, string>>;
+}
+
+function shellIn({ host, id }: Container, script: string): Promise<string> {
+  const [program, ...args] = host.enterCommand(["docker", "exec", id, "sh", "-ec", script]);
+  return run(program, args, { deadlineMs: 120_000 });
+}
