@@ -15,6 +15,13 @@ export interface LongTest {
 const ending = ".long.test.ts";
 const folders = ["agent/test", "provider/src", "provider/test", "constructs/test", "test/e2e"];
 
+/** It needs public registries, so only `--official` runs it. */
+export const officialTestFile = join(repository, "test/e2e/official/official.long.test.ts");
+
+export function longTestArgs(file: string): string[] {
+  return ["--selectProjects", "long", "--runInBand", "--runTestsByPath", file];
+}
+
 /** Tests that `npm test` also runs, but with fewer seeds, examples and rounds. */
 const withAllCounts: readonly LongTest[] = [
   {
@@ -48,13 +55,14 @@ export function longTests(): readonly LongTest[] {
     readdirSync(join(repository, folder), { recursive: true, encoding: "utf8" })
       .filter((path) => path.endsWith(ending))
       .map((path) => join(repository, folder, path))
+      .filter((file) => file !== officialTestFile)
       .sort(),
   );
   const inFiles = files.map((file) => ({
     name: basename(file, ending),
     group: basename(dirname(file)),
     what: firstComment(readFileSync(file, "utf8")),
-    args: ["--selectProjects", "long", "--runInBand", "--runTestsByPath", file],
+    args: longTestArgs(file),
   }));
   return [...inFiles, ...withAllCounts];
 }

@@ -252,6 +252,10 @@ export const subjects: readonly Subject[] = [
   },
   { sources: ["scripts/demo/", "examples/hello/"], tests: "demo demo-kept" },
   { sources: ["scripts/test-run/"], tests: "interrupted-tests" },
+  {
+    sources: ["scripts/test-long.ts", "scripts/test-run/official-", "test/e2e/cold-start/"],
+    tests: "official-switch",
+  },
   { sources: ["scripts/bench/swarm"], tests: "swarm-managers" },
 ];
 
