@@ -6,17 +6,7 @@ import { run } from "../command";
 import type { Lab } from "./lab";
 import type { LabHost } from "./lab-host";
 
-/** The last loop proves that no folder of root's PATH still has the machine's own program. */
-const install = `set -e
-test -e /etc/ssh/lab_sshd_config
-for name in reboot poweroff halt shutdown; do
-  rm -f /sbin/$name /usr/sbin/$name
-  printf %s "$0" >/usr/sbin/$name
-  chmod 755 /usr/sbin/$name
-  for folder in /usr/local/sbin /usr/local/bin /usr/bin /sbin /bin; do
-    [ ! -e $folder/$name ] || cmp $folder/$name /usr/sbin/$name
-  done
-done`;
+const script = (name: string): string => readFileSync(join(__dirname, name), "utf8");
 
 export class PowerSwitch {
   /** The orders in the form `h1 reboot`, the oldest first. */
@@ -30,9 +20,9 @@ export class PowerSwitch {
 
   /** The stand-ins are written to each host's own disk, so they last through its boots. */
   async start(): Promise<void> {
-    const text = readFileSync(join(__dirname, "power-switch.sh"), "utf8");
+    const [install, standIn] = [script("install-power-switch.sh"), script("power-switch.sh")];
     for (const host of this.lab.hosts) {
-      const [program, ...args] = host.enterCommand(["sh", "-c", install, text]);
+      const [program, ...args] = host.enterCommand(["sh", "-c", install, "sh", standIn]);
       await run(program, args);
     }
     this.#watches = this.lab.hosts.map((host) => this.#watch(host));
