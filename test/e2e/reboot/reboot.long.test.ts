@@ -37,6 +37,7 @@ function ofTutorial(name: string): string {
 function shopOf(image: string, balancerImage: string): Program {
   return (cluster, { File, Health, Size }) => {
     const db = cluster.addPostgres("db", { image, size: Size.mebibytes(600), form: "directory" });
+    const database = db.addDatabase("shop");
     const shop = {
       image,
       cpus: 0.5,
@@ -46,9 +47,8 @@ function shopOf(image: string, balancerImage: string): Program {
         "/app/migrate.py": ofTutorial("app/migrate.py"),
         "/app/till.py": File.from(join(__dirname, "till.py")),
       },
-      links: { db },
-      env: { PGHOST: "db", PGUSER: "postgres", DATABASE_URL: "postgresql://db/postgres" },
-      secretEnv: { PGPASSWORD: db.password },
+      links: { db: database },
+      secretEnv: { DATABASE_URL: database.urlAt("db") },
     };
     const web = cluster.addService("web", {
       ...shop,

@@ -12,7 +12,7 @@ if sys.argv[1:] != ["list"]:
     signal.sigwait([signal.SIGTERM])
     time.sleep(3)
 
-with psycopg2.connect("", connect_timeout=5) as db, db.cursor() as cursor:
+with psycopg2.connect(os.environ["DATABASE_URL"], connect_timeout=5) as db, db.cursor() as cursor:
     cursor.execute("create table if not exists saves (task text)")
     if sys.argv[1:] == ["list"]:
         cursor.execute("select task from saves union all select id::text from orders")
