@@ -26,6 +26,8 @@ export class CephDriver implements Driver {
     const storage = cluster.addCeph("store", {
       ...members,
       ...this.#images,
+      // The stand-in is Ceph 18.
+      allowOldKeys: true,
       size: Size.gibibytes(2),
       osdMemory: Size.mebibytes(768),
       metadataMemory: Size.mebibytes(512),
