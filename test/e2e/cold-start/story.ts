@@ -54,6 +54,8 @@ class Story {
     await this.site.start();
     for (const driver of this.drivers) await driver.prepare();
     await this.#deploy();
+    // These forms do without any one host, and only a form that does not may say so.
+    expect(await this.site.covey("status")).not.toContain("NEEDS");
     await this.#serve("serves after the deploy");
     await this.#expectWhole();
   }

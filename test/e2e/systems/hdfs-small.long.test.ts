@@ -62,6 +62,7 @@ it(
     await killNameNode();
     expectDone(await deployed);
     expectDone(await place.project.plan());
+    expect(await place.covey("status")).toMatch(/^NEEDS +node h\d is needed by data-namenode/m);
     await probes.shell("echo one | hdfs dfs -put - /first");
   }),
 );
