@@ -241,6 +241,8 @@ export interface ServiceView {
    * `isLasting`: for longer than a deploy takes. undefined: it is declared.
    */
   readonly retired?: { readonly users: readonly string[]; readonly isLasting: boolean } | undefined;
+  /** An instance stays on a draining node, because no other node takes its successor. */
+  readonly cannotMove?: true | undefined;
   /** undefined: no member refuses to stop. */
   readonly stopRefused?: StopRefusal | undefined;
   /** The output of the failing checks in `problems`. undefined: none fails. */

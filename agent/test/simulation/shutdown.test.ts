@@ -2,6 +2,7 @@ import { reboot } from "../../src/cli/power/reboot";
 import { shutdown } from "../../src/cli/power/shutdown";
 import { shutdownLeaseMs } from "../../src/contract/maintenance";
 import { maintenanceFramework } from "../../src/frameworks/maintenance/commands";
+import type { ServiceSpec } from "../../src/model/service";
 import { serviceSpec } from "../samples/specs";
 import type { ClusterWorld } from "./cluster-world";
 import { replicated, ReplicatedSystem } from "./replicated-system";
@@ -15,6 +16,7 @@ let cluster: VolumeCluster;
 let world: ClusterWorld;
 let system: ReplicatedSystem;
 
+const onlyN2 = { attribute: "node", operator: "CLUSTER", value: "n2" } as const;
 const commands = () => world.masterControl().commandsOf(maintenanceFramework);
 const running = (): string[] =>
   world.names.flatMap((name) =>
@@ -130,4 +132,26 @@ it("lets `covey reboot` take each machine without harm to a member, and `covey s
   expect([homes(), cluster.rules.storage.fenced.size]).toEqual([before, 0]);
   await shutdown(site);
   expect(orders.slice(4)).toEqual(world.names.map((name) => `poweroff ${name} with 0 tasks`));
+});
+
+it.each<[string, Partial<ServiceSpec>]>([
+  [
+    "has one on each node",
+    { instances: 4, constraints: [{ attribute: "node", operator: "UNIQUE" }] },
+  ],
+  ["is bound to the node", { constraints: [onlyN2] }],
+  ["is exclusive and bound to the node", { exclusive: true, constraints: [onlyN2] }],
+])("lets `covey reboot` stop an instance that cannot move, as its service %s", async (_, more) => {
+  await deploy(5);
+  await world.put(serviceSpec("bound", more));
+  await cluster.settled();
+  await cluster.pass(20_000);
+  const orders: string[] = [];
+  await reboot(siteOf(cluster, orders), {
+    nodes: ["n2"],
+    ignored: [],
+    again: false,
+    deadlineMs: 1,
+  });
+  expect(orders).toEqual(["reboot n2 with 0 tasks"]);
 });

@@ -96,10 +96,9 @@ export function drainWaits(
     });
 }
 
-function waitFor({ spec, phase, problem, stopRefused }: ServiceView): string[] {
+function waitFor({ spec, phase, problem, stopRefused, cannotMove }: ServiceView): string[] {
   const title = `service '${spec.name}'`;
   if (isAsked(spec)) return [`${title}: ${stopRefused?.message ?? "its member has not stopped"}`];
-  const hasNoRoom = phase === "unplaceable" || (spec.exclusive === true && problem !== undefined);
-  if (spec.volumes?.length || hasNoRoom) return [];
+  if (spec.volumes?.length || cannotMove || phase === "unplaceable") return [];
   return [`${title}: ${problem ?? "its instance has not moved"}`];
 }

@@ -70,6 +70,7 @@ export function viewService(input: ViewInput): ServiceView {
         step: { ...service.step, job: service.spec.beforeUpdate ?? "" },
       }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
+    ...(cannotMove(input) && { cannotMove: true }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
     nodes: input.everywhere?.nodes.length,
@@ -160,6 +161,11 @@ function phaseOf(input: ViewInput): ServicePhase {
 function lacksPlace({ service, counts }: ViewInput): boolean {
   const hasMembers = service.spec.volumes !== undefined;
   return lacksRoom(service) && (hasMembers || counts.good === counts.goodReady);
+}
+
+function cannotMove(input: ViewInput): boolean {
+  const { service, counts, recovering } = input;
+  return !recovering && (service.stays !== undefined || (counts.moving > 0 && lacksPlace(input)));
 }
 
 function canarySentence({ spec }: ServiceState, { ready, wanted, state }: CanaryView): string {
