@@ -91,7 +91,7 @@ export const subjects: readonly Subject[] = [
     tests: "own-images",
   },
   { sources: provider("resources/image/"), tests: "image-files" },
-  { sources: agent("cli/power/ frameworks/maintenance/"), tests: "reboot reboot-ssh" },
+  { sources: agent("cli/power/ frameworks/maintenance/"), tests: "reboot-shop reboot-ssh" },
   {
     sources: [
       ...agent("frameworks/backups/ adapters/backups/ model/backup/ cli/backup/"),
