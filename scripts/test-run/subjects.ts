@@ -200,7 +200,8 @@ export const subjects: readonly Subject[] = [
       ...agent("frameworks/volumes/ node/volume-keeper/ adapters/consul/process/"),
       "constructs/src/members/",
     ],
-    tests: "cold-start-postgres-rabbitmq cold-start-hadoop cold-start-spark-storm cold-start-ceph",
+    tests:
+      "cold-start-postgres-rabbitmq cold-start-hadoop cold-start-spark cold-start-storm cold-start-ceph",
   },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   {

@@ -1,0 +1,9 @@
+/** ZooKeeper and Spark serve on any two of three hosts after all were off, and get all copies back. */
+import { SparkDriver } from "./drivers/spark";
+import { ZooKeeperDriver } from "./drivers/zookeeper";
+import { testColdStart } from "./story";
+
+testColdStart((site) => {
+  const zookeeper = new ZooKeeperDriver(site);
+  return [zookeeper, new SparkDriver(site, zookeeper)];
+});
