@@ -1,6 +1,7 @@
 /**
  * Outages of all nodes. Any majority of the voters boots, and the rest returns after `replaceAfter`,
- * intact or with an empty disk. All copies must return with no command.
+ * intact or with an empty disk. A volume on a shared storage must serve without the late nodes, and all
+ * copies must return with no command.
  */
 import type { SeededRandom } from "../fakes/seeded-random";
 import type { ChaosOutcome } from "./chaos-run";
@@ -29,6 +30,8 @@ export async function runVolumeOutages(
       await cluster.declare(name, { ...more, replaceAfterMs });
       await world.put(mounting(name, [name], { instances: more.members }));
     }
+    await cluster.declare("site", { storage: "store" });
+    await world.put(mounting("site", ["site"]));
     await cluster.settled();
     cluster.repeated = 0.1;
     for (let round = 0; round < rounds; round++)
@@ -56,6 +59,9 @@ async function outage(cluster: VolumeCluster, random: SeededRandom): Promise<voi
     await cluster.pass(random.between(0, 5000));
   }
   await cluster.until("the volumes", () => cluster.volumes.volumes());
+  const hasWriter = (): boolean =>
+    cluster.rules.uses().some(({ task }) => task.startsWith("site."));
+  await cluster.until("the volume on the shared storage", hasWriter, 120_000);
   // Some hosts return just while another node takes their member.
   await cluster.pass(replaceAfterMs + random.between(0, random.pick([3000, 30_000])));
   // With two empty hosts a set may lack its majority, and then it waits for a person.
@@ -67,7 +73,7 @@ async function outage(cluster: VolumeCluster, random: SeededRandom): Promise<voi
     await cluster.pass(random.between(0, 5000));
   }
   await cluster.settled();
-  const all = sets.reduce((sum, { members }) => sum + members, 0);
+  const all = sets.reduce((sum, { members }) => sum + members, 1);
   await cluster.until("all copies", () => cluster.rules.uses().length === all);
 }
 

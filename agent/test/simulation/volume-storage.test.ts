@@ -45,6 +45,17 @@ describe("a volume on a shared storage", () => {
     expect(fenced()).toBe(1);
   });
 
+  it.each(seeds(5))("follows its task when all but its host boot, seed %i", async (seed) => {
+    await deploy(seed);
+    const { world } = cluster;
+    const [node = ""] = writers();
+    for (const name of world.names) world.powerOff(name);
+    await cluster.pass(30_000);
+    for (const name of world.names) if (name !== node) world.powerOn(name);
+    await movedFrom(node);
+    expect(fenced()).toBe(1);
+  });
+
   it.each(seeds(5))("follows its task when Docker stops and stays away, seed %i", async (seed) => {
     await deploy(seed);
     const [node = ""] = writers();

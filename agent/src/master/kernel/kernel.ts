@@ -23,7 +23,7 @@ import type { Hold } from "./pool/holds";
 import type { PoolMembers } from "./pool/kept";
 import type { RoomWant } from "../../model/sharing/room-want";
 import * as recovery from "./recovery";
-import { reconcile, reconcileOperations } from "./reconciliation";
+import { isLost, reconcile, reconcileOperations } from "./reconciliation";
 import { changeFreeReservations, reconcileReserved, reservedStored } from "./reservation-changes";
 import { roleViews, setRoles } from "./roles";
 import type { HeldOffer, KernelFramework, KernelNode, KernelTask } from "./state";
@@ -188,6 +188,10 @@ export class Kernel {
 
   isDeactivated(name: string): boolean {
     return this.state.deactivated.has(name);
+  }
+
+  isLost(node: string): boolean {
+    return isLost(this.state, node);
   }
 
   isGone(name: string): boolean {

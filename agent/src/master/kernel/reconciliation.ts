@@ -113,6 +113,15 @@ function awaitsAgents(state: KernelState): boolean {
   return false;
 }
 
+/**
+ * Whether the master has given up waiting for the node's agent. After all machines were off, the mesh
+ * has no verdict on one that stays off, and frameworks hear of it only after `returnMs`.
+ */
+export function isLost(state: KernelState, name: string): boolean {
+  const { attached = false, lostAtMs, info } = state.nodes.get(name) ?? {};
+  return !attached && (lostAtMs === undefined || (!info && !mayCome(state, name)));
+}
+
 /** For a node that is not attached. */
 function mayReturn(state: KernelState, name: string): boolean {
   const node = state.nodes.get(name);

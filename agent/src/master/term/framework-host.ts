@@ -82,10 +82,7 @@ function accessOf(term: Term): MasterAccess {
         .map(({ spec }) => spec),
     infoOf: (name) => kernel.nodes().get(name)?.info,
     isAttached: (name) => kernel.nodes().get(name)?.attached === true,
-    isLost: (name) => {
-      const node = kernel.nodes().get(name);
-      return !node?.attached && node?.lostAtMs === undefined;
-    },
+    isLost: (name) => kernel.isLost(name),
     reserve: (node, change) => term.reservations.change(node, change),
   };
 }
