@@ -2,10 +2,15 @@
 import { HdfsDriver } from "./drivers/hdfs";
 import { YarnDriver } from "./drivers/yarn";
 import { ZooKeeperDriver } from "./drivers/zookeeper";
-import { testColdStart } from "./story";
+import { coldStartOf, stepWithinMs } from "./story";
 
-testColdStart((site) => {
+const { steps, end } = coldStartOf((site) => {
   const zookeeper = new ZooKeeperDriver(site);
   const hdfs = new HdfsDriver(site, zookeeper);
   return [zookeeper, hdfs, new YarnDriver(site, hdfs)];
 });
+
+jest.setTimeout(stepWithinMs);
+afterAll(end);
+
+it.each(steps)("%s", (_, expectStep) => expectStep());

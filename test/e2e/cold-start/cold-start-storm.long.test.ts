@@ -1,9 +1,14 @@
 /** ZooKeeper and Storm serve on any two of three hosts after all were off, and get all copies back. */
 import { StormDriver } from "./drivers/storm";
 import { ZooKeeperDriver } from "./drivers/zookeeper";
-import { testColdStart } from "./story";
+import { coldStartOf, stepWithinMs } from "./story";
 
-testColdStart((site) => {
+const { steps, end } = coldStartOf((site) => {
   const zookeeper = new ZooKeeperDriver(site);
   return [zookeeper, new StormDriver(site, zookeeper)];
 });
+
+jest.setTimeout(stepWithinMs);
+afterAll(end);
+
+it.each(steps)("%s", (_, expectStep) => expectStep());

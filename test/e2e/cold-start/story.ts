@@ -16,24 +16,32 @@ const servesWithinMs = 180_000;
 /** The story waits longer than the promise, so that it can tell a slow system from a stuck one. */
 const patience = { deadlineMs: 420_000, everyMs: 3000 };
 
-/** Declares the tests of one lab, whose systems go through the outages together. */
-export function testColdStart(driversOf: (site: Site) => readonly Driver[]): void {
+export const stepWithinMs = 1_800_000;
+
+type Step = readonly [title: string, expectDone: () => Promise<void>];
+
+interface ColdStart {
+  /** Each is a test, and they run in this order. */
+  readonly steps: readonly Step[];
+  readonly end: () => Promise<void>;
+}
+
+/** The systems of one lab go through the outages together. */
+export function coldStartOf(driversOf: (site: Site) => readonly Driver[]): ColdStart {
   const site = new Site();
   const story = new Story(site, driversOf(site));
-  jest.setTimeout(1_800_000);
-  afterAll(() => story.end());
-
-  it("is deployed, and has all copies of its first data", () => story.step(() => story.begin()));
-
-  describe.each(outagesOf(seed).map((one) => [titleOf(one), one] as const))("%s", (_, outage) => {
-    it("reads and writes on two hosts", () => story.step(() => story.bootTwo(outage)));
-
-    it("has all copies again on three", () => story.step(() => story.bootThird(outage)));
-
-    it("has served within 3 minutes of the boot", () => {
-      expect(story.slowSystems()).toEqual([]);
-    });
-  });
+  const step = (title: string, body: () => Promise<void>): Step => [title, () => story.step(body)];
+  const wasInTime = (): Promise<void> => {
+    expect(story.slowSystems()).toEqual([]);
+    return Promise.resolve();
+  };
+  const steps = outagesOf(seed).flatMap((outage): Step[] => [
+    step(`reads and writes on two hosts after ${titleOf(outage)}`, () => story.bootTwo(outage)),
+    step(`has all copies again with the ${outage.lateDisk} disk`, () => story.bootThird(outage)),
+    [`has served within 3 minutes of the boot after the ${outage.way}`, wasInTime],
+  ]);
+  const first = step("is deployed, and has all copies of its first data", () => story.begin());
+  return { steps: [first, ...steps], end: () => story.end() };
 }
 
 class Story {

@@ -84,7 +84,7 @@ async function runningImages(): Promise<string[]> {
   return ofHosts.flatMap((text) => text.trim().split("\n"));
 }
 
-async function story(): Promise<void> {
+async function expectDataKept(): Promise<void> {
   await site.start();
   for (const driver of drivers) await driver.prepare();
   site.write((cluster) => {
@@ -106,7 +106,7 @@ afterAll(async () => {
 }, 300_000);
 
 it(`${system} runs on the pulled images, and keeps its data when a host dies`, async () => {
-  await story().catch(async (error: unknown) => {
+  await expectDataKept().catch(async (error: unknown) => {
     const file = await site.saveEvidence("official", system).catch(errorMessage);
     process.stderr.write(`The containers' logs: ${file}\n`);
     throw error;

@@ -14,7 +14,7 @@ import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { PowerSwitch } from "../../../scripts/lab/power-switch";
-import { repository } from "../../../scripts/paths";
+import { binDir, repository } from "../../../scripts/paths";
 import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster, type Program } from "../lab-cluster";
@@ -89,7 +89,10 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
 
   /** Shows the progress, tells the visitors which host goes down, and presses Ctrl-C if that is broken. */
   async function covey(...words: string[]): Promise<{ code: number; said: string }> {
-    const child = spawn("covey", words, { cwd: place.project.dir, env: projectEnvironment() });
+    const child = spawn(join(binDir, "covey"), words, {
+      cwd: place.project.dir,
+      env: projectEnvironment(),
+    });
     let said = "";
     for (const input of [child.stdout, child.stderr])
       createInterface({ input }).on("line", (line) => {
@@ -121,12 +124,15 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
   it("touches nothing without consent, or if one machine cannot be switched off", async () => {
     expect(await covey("shutdown")).toEqual({
       code: 2,
-      said: expect.stringContaining("add --yes"),
+      said: expect.stringContaining("add --yes") as string,
     });
     await lab.host("h3").shell("mv /usr/sbin/poweroff /usr/sbin/poweroff.away");
     const refused = await covey("shutdown", "--yes");
     await lab.host("h3").shell("mv /usr/sbin/poweroff.away /usr/sbin/poweroff");
-    expect(refused).toEqual({ code: 1, said: expect.stringMatching(/'h3'.*'poweroff' is not/) });
+    expect(refused).toEqual({
+      code: 1,
+      said: expect.stringMatching(/'h3'.*'poweroff' is not/) as string,
+    });
     expect(power.orders).toEqual([]);
   });
 
@@ -142,7 +148,10 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
     await eventually("orders", () => Promise.resolve(visits.orders.at(10)));
     power.broken.add(first);
     const stopped = await covey("reboot", "--yes");
-    expect(stopped).toEqual({ code: 1, said: expect.stringContaining(`covey forget ${first}`) });
+    expect(stopped).toEqual({
+      code: 1,
+      said: expect.stringContaining(`covey forget ${first}`) as string,
+    });
     await eventually("the host to be off", () =>
       Promise.resolve(!lab.host(first).isUp || undefined),
     );
