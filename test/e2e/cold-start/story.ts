@@ -1,6 +1,5 @@
 /** The cold start that every system must survive. `COVEY_SEED` chooses the outages. */
 import { loadavg } from "node:os";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { StandingProblem, VolumeView } from "../../../agent/src/contract/index";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
@@ -9,7 +8,7 @@ import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
 import type { Driver } from "./driver";
 import { type Outage, outagesOf, titleOf } from "./outages";
-import { replaceAfter, Site } from "./site";
+import { Site } from "./site";
 
 const { COVEY_SEED: seed = "1" } = process.env;
 const servesWithinMs = 180_000;
@@ -85,8 +84,7 @@ class Story {
   async bootThird({ late, lateDisk }: Outage): Promise<void> {
     const { site } = this;
     if (site.livingHosts.length !== 2) throw new Error("the step before has not booted two hosts");
-    // The master counts from its election at the latest, and nothing shows that the time is over.
-    await sleep(replaceAfter.toMilliseconds() + 5000);
+    await this.#awaitReplaceAfter(late);
     if (lateDisk === "empty") await site.eraseDisk(late);
     await site.lab.boot(late);
     if (lateDisk === "empty") await this.#deploy();
@@ -141,6 +139,18 @@ class Story {
       await off(name);
       if (name === offOrder[0]) await this.#serve(`serves without ${name}`);
     }
+  }
+
+  /** Smaller sets have no majority without the host, so `replaceAfter` changes nothing for them. */
+  #awaitReplaceAfter(host: string): Promise<void> {
+    return eventually(`replaceAfter to pass for the members on ${host}`, async () => {
+      const summaries = (await this.#json<VolumeView[]>("volumes"))
+        .flatMap(({ members }) => (members.length >= 3 ? members : []))
+        .filter(({ node }) => node === host)
+        .map(({ summary }) => summary);
+      expect(summaries).not.toEqual([]);
+      expect(summaries.filter((one) => !one.includes("let another node take it"))).toEqual([]);
+    });
   }
 
   /** Each system takes a new batch, and then shows all that it has confirmed. */
