@@ -4,7 +4,7 @@ import { nameSchema } from "./service";
 /** `POST /v1/nodes/NAME/drain`; `DELETE` of the same path ends the drain. */
 export const drainSchema = z.strictObject({
   /** After this time the node's remaining tasks are killed. */
-  deadlineMs: z.number().int().min(0).max(3_600_000).default(30_000),
+  deadlineMs: z.number().int().min(0).max(7_200_000).default(30_000),
   /** For a machine that shuts down: the drain ends when the node's agent restarts. */
   untilRestart: z.boolean().default(false),
 });

@@ -155,3 +155,27 @@ it.each<[string, Partial<ServiceSpec>]>([
   });
   expect(orders).toEqual(["reboot n2 with 0 tasks"]);
 });
+
+it("lets `covey reboot` move a user before it stops the only member, without which no successor gets ready", async () => {
+  cluster = await new VolumeCluster("only member", 3).start();
+  ({ world } = cluster);
+  const hasMember = () => running().some((id) => id.startsWith("db."));
+  for (const name of world.names)
+    world.machine(name).engine.program = () =>
+      Promise.resolve({ exitCode: Number(!hasMember()), output: "" });
+  const check = { kind: "command", command: ["ready"], port: "", path: "" } as const;
+  const readiness = { ...check, intervalMs: 5000, timeoutMs: 1000, graceMs: 0, maxFailures: 1 };
+  await cluster.declare("data");
+  await world.put(replicated(1));
+  await world.put(serviceSpec("web", { instances: 3, readiness }));
+  await cluster.settled();
+  const { node = "" } = cluster.member("data");
+  const orders: string[] = [];
+  await reboot(siteOf(cluster, orders), {
+    nodes: [node],
+    ignored: [],
+    again: false,
+    deadlineMs: 1,
+  });
+  expect(orders).toEqual([`reboot ${node} with 0 tasks`]);
+});

@@ -73,6 +73,8 @@ export function objectionFaults(objections: readonly Objection[], ignored: Ignor
 
 interface Drain {
   readonly node: string;
+  /** Runs of jobs and tasks of frameworks leave with the instances. */
+  readonly leaving: "instances" | "members";
   readonly ignored: Ignored;
   /** The time for runs of jobs and tasks of frameworks is over. */
   readonly isOverdue: boolean;
@@ -84,21 +86,25 @@ interface Drain {
  */
 export function drainWaits(
   { tasks, services }: { tasks: readonly TaskView[]; services: readonly ServiceView[] },
-  { node, ignored, isOverdue }: Drain,
+  { node, leaving, ignored, isOverdue }: Drain,
 ): string[] {
   return tasks
     .filter((task) => task.node === node && !isTerminal(task.state))
     .flatMap(({ id, service: name }) => {
-      if (name === undefined) return isOverdue ? [] : `task ${id} still runs`;
+      if (name === undefined)
+        return isOverdue || leaving === "members" ? [] : `task ${id} still runs`;
       const service = services.find(({ spec }) => spec.name === name);
       if (!service || ignored.includes(name)) return [];
-      return waitFor(service);
+      return leaving === "members" ? waitForMember(service) : waitForInstance(service);
     });
 }
 
-function waitFor({ spec, phase, problem, stopRefused, cannotMove }: ServiceView): string[] {
-  const title = `service '${spec.name}'`;
-  if (isAsked(spec)) return [`${title}: ${stopRefused?.message ?? "its member has not stopped"}`];
-  if (spec.volumes?.length || cannotMove || phase === "unplaceable") return [];
-  return [`${title}: ${problem ?? "its instance has not moved"}`];
+function waitForMember({ spec, stopRefused }: ServiceView): string[] {
+  if (!isAsked(spec)) return [];
+  return [`service '${spec.name}': ${stopRefused?.message ?? "its member has not stopped"}`];
+}
+
+function waitForInstance({ spec, phase, problem, cannotMove }: ServiceView): string[] {
+  if (isAsked(spec) || spec.volumes?.length || cannotMove || phase === "unplaceable") return [];
+  return [`service '${spec.name}': ${problem ?? "its instance has not moved"}`];
 }

@@ -220,7 +220,7 @@ describe("reboot", () => {
     ],
   ] as const)("waits only for what can leave: %s", (_, change, waits) => {
     const services = [{ ...sampleService(serviceSpec("db")), ...change }];
-    const drain = { node: "n1", ignored: [], isOverdue: true };
+    const drain = { node: "n1", leaving: "instances", ignored: [], isOverdue: true } as const;
     expect(drainWaits({ tasks: [sampleTask("a", "db")], services }, drain)).toHaveLength(waits);
   });
 });

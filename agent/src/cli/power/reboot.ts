@@ -24,8 +24,14 @@ export interface RebootWish {
   readonly deadlineMs: number;
 }
 
-/** At its deadline a drain kills members without asking them, so the command must give up sooner. */
-const drainMs = 3_500_000;
+/**
+ * Instances move first, because a successor may need the node's member to get ready. A drain asks
+ * members only in its last hour. At its deadline it kills them, so the command must give up sooner.
+ */
+const drainSteps = [
+  { leaving: "instances", drainMs: 7_200_000 },
+  { leaving: "members", drainMs: 3_500_000 },
+] as const;
 export const maxWaitMostMs = 3_000_000;
 
 const toContinue = "Run the same command again to continue";
@@ -162,15 +168,17 @@ class Reboot {
     // Without another node nothing can move, and a drain would stop members before their users.
     if (!others.some(takesTasks)) return;
     if (node.master) await handOver(cluster, site.patiently());
-    if (!isDrainedByPerson(node))
-      await cluster.drain(name, drainMs, { ...site.patiently(), untilRestart: true });
-    const dueMs = site.nowMs() + wish.deadlineMs;
-    await waitUntil(site, `the tasks to leave ${name}`, async () =>
-      drainWaits(
-        { tasks: await cluster.tasks(), services: await cluster.services() },
-        { node: name, ignored: wish.ignored, isOverdue: site.nowMs() >= dueMs },
-      ),
-    );
+    for (const { leaving, drainMs } of drainSteps) {
+      if (!isDrainedByPerson(node))
+        await cluster.drain(name, drainMs, { ...site.patiently(), untilRestart: true });
+      const dueMs = site.nowMs() + wish.deadlineMs;
+      await waitUntil(site, `the ${leaving} to leave ${name}`, async () =>
+        drainWaits(
+          { tasks: await cluster.tasks(), services: await cluster.services() },
+          { node: name, leaving, ignored: wish.ignored, isOverdue: site.nowMs() >= dueMs },
+        ),
+      );
+    }
   }
 
   /** Resolves to the state in which the node is left. */
