@@ -8,6 +8,7 @@ import { remembering } from "../kit/node-facts";
 import { leavingRefusal } from "../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../kit/offer-pass";
 import { Placing, type PlacingTerms, type Room } from "../kit/placement";
+import { fixedPort } from "../kit/ports";
 import type { VolumeNeed } from "../kit/volume-places";
 import { launched } from "./instance";
 import type { Rebalancer } from "./rebalance";
@@ -76,14 +77,20 @@ function launchByTier(
   pass.withhold(kept);
 }
 
-/** Services that may want to launch instances. Volumes tie an instance to a node, so it chooses first. */
+/** Services that may want to launch instances. Those with the least choice of nodes choose first. */
 function seekers(state: SchedulerState, at: Instant): ServiceState[] {
   const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs)]);
-  const isFree = ({ spec }: ServiceState): number => Number(spec.volumes === undefined);
   return [...names]
     .sort()
     .flatMap((name) => state.services.get(name) ?? [])
-    .sort((a, b) => isFree(a) - isFree(b));
+    .sort((a, b) => freedomOf(a) - freedomOf(b));
+}
+
+function freedomOf({ spec }: ServiceState): number {
+  const { volumes, everywhere, constraints, sharedPorts, ports, network } = spec;
+  if (volumes) return 0;
+  const ties = [everywhere, constraints.length, sharedPorts?.length];
+  return ties.some(Boolean) || ports.some((port) => fixedPort(port, network)) ? 1 : 2;
 }
 
 function fewestExtrasFirst(state: SchedulerState, growing: ServiceState[]): ServiceState[] {
