@@ -8,8 +8,11 @@ import { maxWaitMostMs, reboot } from "./reboot";
 import { shutdown } from "./shutdown";
 import type { Site } from "./site";
 
-interface RebootOptions extends SiteOptions {
+interface PowerOptions extends SiteOptions {
   readonly ignore?: readonly string[];
+}
+
+interface RebootOptions extends PowerOptions {
   readonly again?: true;
   readonly deadline: number;
 }
@@ -22,7 +25,7 @@ export function registerPower(add: (name: string, text: string) => Command, worl
     .option(
       "--ignore <name>",
       "do not wait for this service, volume or node; repeatable",
-      (name, before?: string[]) => [...(before ?? []), name],
+      collected,
     )
     .option("--again", "also reboot the machines that an unfinished run has rebooted")
     .action((nodes: string[], options: RebootOptions) => {
@@ -32,7 +35,15 @@ export function registerPower(add: (name: string, text: string) => Command, worl
     });
   withOptions(
     add("shutdown", "stop all tasks, users before their storage, and switch all machines off"),
-  ).action((options: SiteOptions) => run(options, world, shutdown));
+  )
+    .option("--ignore <node>", "leave out this node, which is down; repeatable", collected)
+    .action((options: PowerOptions) =>
+      run(options, world, (site) => shutdown(site, options.ignore)),
+    );
+}
+
+function collected(name: string, before?: string[]): string[] {
+  return [...(before ?? []), name];
 }
 
 function withOptions(command: Command): Command {

@@ -241,6 +241,27 @@ describe("shutdown", () => {
   });
 });
 
+describe("with a machine that is down", () => {
+  beforeEach(() => {
+    room.host("n3").bootsAtMs = Infinity;
+    room.change("n3", { attached: false, status: "dead", voter: true });
+  });
+
+  it("shutdown leaves it out if it is ignored, but no machine that runs", async () => {
+    await expect(shutdown(room.site())).rejects.toThrow("--ignore NODE");
+    await shutdown(room.site(), ["n2", "n3"]);
+    expect(room.deeds).toEqual(["poweroff n1", "poweroff n2"]);
+  });
+
+  it("reboot leaves it out if it is ignored and no voter", async () => {
+    const wish = { ...all, ignored: ["n3"] };
+    await expect(reboot(room.site(), wish)).rejects.toThrow("node 'n3' is not attached");
+    room.change("n3", { voter: false });
+    await reboot(room.site(), wish);
+    expect(room.deeds).toEqual(["reboot n2", "transfer", "reboot n1"]);
+  });
+});
+
 it.each([
   ["a node without SSH", { machineOf: () => "it is local" }, "node 'n3': it is local"],
   ["a no", { confirm: () => Promise.reject(new Error("no")) }, "no"],

@@ -12,6 +12,7 @@ import {
   type Target,
   targetsOf,
   waitUntil,
+  withoutIgnored,
 } from "./site";
 
 export interface RebootWish {
@@ -41,7 +42,10 @@ export async function reboot(site: Site, wish: RebootWish): Promise<void> {
   const unknown = wish.nodes.find((name) => !nodes.some((one) => one.name === name));
   if (unknown !== undefined)
     throw new UsageError(`there is no node '${unknown}': 'covey nodes' lists them`);
-  const chosen = nodes.filter(({ name }) => wish.nodes.length === 0 || wish.nodes.includes(name));
+  const chosen =
+    wish.nodes.length === 0
+      ? withoutIgnored(nodes, wish.ignored)
+      : nodes.filter(({ name }) => wish.nodes.includes(name));
   await new Reboot(site, wish, chosen).run(await targetsOf(site, chosen));
 }
 

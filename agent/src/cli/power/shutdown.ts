@@ -10,13 +10,15 @@ import {
   type Target,
   targetsOf,
   waitUntil,
+  withoutIgnored,
 } from "./site";
 
 const returns = `The machines that still run take tasks again within ${shutdownLeaseMs / 60_000} minutes`;
 
-export async function shutdown(site: Site): Promise<void> {
+export async function shutdown(site: Site, ignored: readonly string[] = []): Promise<void> {
   const { cluster } = site;
-  const targets = await targetsOf(site, presentNodes(await cluster.nodes()));
+  const nodes = withoutIgnored(presentNodes(await cluster.nodes()), ignored);
+  const targets = await targetsOf(site, nodes);
   const names = targets.map(({ name }) => name);
   await site.confirm(`Stop all tasks, and switch off ${names.join(", ")}?`);
   try {

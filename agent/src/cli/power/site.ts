@@ -45,6 +45,13 @@ const lookEveryMs = 1000;
 /** A wait that ends sooner is not worth a word. */
 const quietMs = 10_000;
 
+/** Leaves out the ignored nodes that are down. One that runs would get the others' tasks. */
+export function withoutIgnored(nodes: readonly NodeView[], ignored: readonly string[]): NodeView[] {
+  return nodes.filter(
+    ({ name, attached, status }) => !ignored.includes(name) || (attached && status === "alive"),
+  );
+}
+
 /** Logs in to all machines. Throws with every node that cannot go down, before anything is touched. */
 export async function targetsOf(site: Site, nodes: readonly NodeView[]): Promise<Target[]> {
   const found = await Promise.all(
@@ -60,7 +67,7 @@ export async function targetsOf(site: Site, nodes: readonly NodeView[]): Promise
   const refusals = found.filter((one) => typeof one === "string");
   if (refusals.length === 0) return found.filter((one) => typeof one !== "string");
   throw new Error(
-    `nothing was changed, because each machine must be reached over SSH:${listed(refusals)}\nIf a machine is gone for good, run 'covey forget NODE'`,
+    `nothing was changed, because each machine must be reached over SSH:${listed(refusals)}\nIf a machine is down, leave it out with --ignore NODE. If it is gone for good, run 'covey forget NODE'`,
   );
 }
 
