@@ -110,6 +110,22 @@ describe.each([
     expect(await db.sql(0, created)).toBe("0");
   });
 
+  it.each([
+    ["postgres", "drop database reset", "was dropped or renamed"],
+    ["postgres", "alter database reset owner to postgres", "has another owner"],
+    ["reset", "drop schema public cascade", "lacks the extension 'pg_trgm'"],
+  ])(
+    "report it when a session in %s runs '%s', until a restart",
+    async (database, statement, fault) => {
+      await declare("reset", { extensions: ["pg_trgm"] });
+      await db.exec(0, "psql", "-d", database, "-c", statement);
+      expect(await db.problemOfKeeper()).toContain(`${fault}: 'covey restart db-database-reset'`);
+      expect(await declare("reset", { extensions: ["pg_trgm"] })).toContain("is ready");
+      expect(await db.problemOfKeeper()).toBe("none");
+      expect(await asOwner("reset", "select similarity('a', 'a')")).toBe("1");
+    },
+  );
+
   it("get their present password and extensions back after a restore", async () => {
     await db.backUp(0);
     await declare("Shop", { password: "newer", extensions: ["citext"] });

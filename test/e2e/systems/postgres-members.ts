@@ -17,6 +17,7 @@ type Texts = Record<string, string>;
 
 /** The parts of a `covey_service` that make a member's container. */
 export interface Definition {
+  readonly name: string;
   readonly image: string;
   readonly env: Texts;
   readonly secrets: Texts;
@@ -146,7 +147,7 @@ export class PostgresMembers {
       path: `/run/secrets/${file}`,
       text,
     }));
-    const env = { ...keeper.env, PGHOST: `${network}.1` };
+    const env = { ...keeper.env, COVEY_SERVICE: keeper.name, PGHOST: `${network}.1` };
     const [program = "", ...words] = keeper.container.entrypoint;
     await run("docker", [
       ...["run", "--detach", "--init", "--network", "host", "--name", name, "--read-only"],
@@ -161,6 +162,13 @@ export class PostgresMembers {
       return true;
     });
     return this.log(id);
+  }
+
+  /** What the newest service of a database reports as its problem. */
+  async problemOfKeeper(): Promise<string> {
+    const words = ["exec", this.#keepers.at(-1) ?? "", "sh", "/program/check.sh"];
+    const { code, stdout, stderr } = await attempt("docker", words);
+    return code === 0 ? "none" : stdout + stderr;
   }
 
   /** Logs in to member 0 over the network, as an app does. */

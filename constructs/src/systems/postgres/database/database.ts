@@ -120,6 +120,13 @@ function addKeeper(
       intervalMs: 5000,
       timeoutMs: 5000,
     }),
+    problems: {
+      database: Health.command(["sh", "/program/check.sh"], {
+        intervalMs: 30_000,
+        timeoutMs: 20_000,
+        minFailures: 2,
+      }),
+    },
   });
 }
 

@@ -59,6 +59,10 @@ from pg_database where datname = :'name' \gset
   \include_relative take-over.sql
 \endif
 
+-- The owner may have dropped this schema. It returns only for an extension that is missing.
+select format('create schema if not exists public authorization %I', :'name')
+where not string_to_array(:'extensions', ',') <@ array(select extname::text from pg_extension) \gexec
+
 -- With `cascade`, an extension that needs a schema of its own gets that one.
 select format('create extension if not exists %I schema public cascade', one)
 from unnest(string_to_array(:'extensions', ',')) one \gexec
