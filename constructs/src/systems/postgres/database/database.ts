@@ -123,7 +123,8 @@ function addKeeper(
     problems: {
       database: Health.command(["sh", "/program/check.sh"], {
         intervalMs: 30_000,
-        timeoutMs: 20_000,
+        // On a busy node, this small share of the processors may have to wait for long.
+        timeoutMs: 60_000,
         minFailures: 2,
       }),
     },
