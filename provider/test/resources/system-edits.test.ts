@@ -19,6 +19,7 @@ beforeAll(async () => {
   fake = await FakeCluster.make();
   key = accessKey([await fake.listen()]);
 });
+afterEach(() => void (fake.dryRun = undefined));
 afterAll(() => fake.close());
 
 /** The volumes, jobs and services by their addresses, with references resolved as Terraform does. */
@@ -115,6 +116,17 @@ const systems: Record<string, (cluster: Cluster, name: string, props: Names) => 
     cluster.addSpark(name, { ...props, storage: cluster.addHdfs("data") }),
   own: (cluster, name, props) => new MemberSet(cluster, name, props, { ...own, volume: { size } }),
 };
+
+it("does not count the place of a renamed system as taken", async () => {
+  fake.dryRun = { wanted: 3, placed: 0, nodes: {}, summary: "port 5432 is held", refusals: [] };
+  const plan = (props: Names) =>
+    said(
+      (cluster) => cluster.addPostgres("one"),
+      (cluster) => cluster.addPostgres("two", props),
+    );
+  expect(await plan({})).toContain("'two' does not fit");
+  expect(await plan({ renamedFrom: "one" })).not.toContain("does not fit");
+});
 
 describe.each(Object.entries(systems))("a renamed %s", (kind, add) => {
   const named =

@@ -42,6 +42,7 @@ export async function warnWhereNoPlace(
   prior: ServiceModel | undefined,
 ): Promise<void> {
   if (!allKnown(needsOf(planned))) return;
+  if (!prior && takesOverPlace(planned)) return;
   if (prior && footprint.every((name) => same(planned[name], prior[name]))) return;
   const { view, access } = (await dryRunOf(context, planned)) ?? {};
   if (!view || !access || view.placed >= view.wanted) return;
@@ -78,6 +79,11 @@ export async function warnWhereNoSuccessor(
       `Updating ${title} may fail requests`,
       "The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, add a node, or free as much room as one instance needs.",
     );
+}
+
+/** A renamed system gets the ports and the room of its former self, which a dry run counts as taken. */
+function takesOverPlace({ system }: ServicePlan): boolean {
+  return allKnown(system) && typeof system?.renamed_from === "string";
 }
 
 function needsOf(plan: ServicePlan): object {
