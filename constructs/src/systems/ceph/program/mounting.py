@@ -36,7 +36,9 @@ def mount_by_kernel(path, ceph):
 def mount_by_fuse(path, user):
     allow_open_files()
     # ceph-fuse cannot see the groups of a process in another container, so the kernel checks permissions.
-    options = ["--fuse-default-permissions=true", "--client-permissions=false", "--default-log-to-stderr=true"]
+    options = ["--fuse-default-permissions=true", "--client-permissions=false"]
+    # Otherwise it looks for those groups at each operation, and logs that it has failed.
+    options += ["--fuse-set-user-groups=false", "--default-log-to-stderr=true"]
     words = ["ceph-fuse", "-f", "--client-fs", FILE_SYSTEM, "-r", path, *options, POINT]
     return subprocess.Popen(words, env={**os.environ, "CEPH_ARGS": f"--name {user}"})
 
