@@ -4,7 +4,7 @@ import { defaultImages } from "../default-images";
 import { Installation, type Login, programFile, said } from "./installation";
 import type { ExternalCephProps } from "./props";
 
-/** The functions of health.py. */
+/** `SUBJECTS` of health.py. */
 const subjects = ["daemons", "copies", "space", "other"];
 
 interface Logins {

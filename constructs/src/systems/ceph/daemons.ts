@@ -92,7 +92,7 @@ function member(layout: Layout, files: readonly string[], door: number, settings
 }
 
 export function addMonitors(cluster: Ground, layout: Layout, coordinators: Service): MemberSet {
-  const own = member(layout, ["monitor.py"], ports.monitorDoor);
+  const own = member(layout, ["monitor.py", "health.py"], ports.monitorDoor);
   const props = { ...given(layout.props, ...keptProps, "renamedFrom"), members: layout.monitors };
   return new MemberSet(cluster, `${layout.ceph.name}-mon`, props, {
     ...own,

@@ -122,6 +122,10 @@ class Health(unittest.TestCase):
         self.assertRegex("; ".join(said), "^1 disk is missing on n1.*2 of 3 monitors run")
         self.assertFalse(is_error)
 
+    def test_an_election_does_not_count_as_the_loss_of_all_monitors(self):
+        electing = {**status("MON_DOWN"), "quorum_names": []}
+        self.assertEqual(health.daemons(electing, tree("up")), (["the monitors elect a leader"], False))
+
     def test_data_out_of_reach_is_an_error(self):
         said, is_error = health.copies(status("PG_AVAILABILITY", states=("undersized+peered", "active+clean")), [])
         self.assertIn("4 of 8 parts", said[0])

@@ -1,5 +1,6 @@
 """The configuration, commands and reports that all of Ceph's containers share."""
 
+import contextlib
 import functools
 import json
 import os
@@ -190,6 +191,18 @@ def need(holds, reason):
 def get_ready(check):
     """A task stays ready after this, because an update stops those that are not without asking them."""
     threading.Thread(target=lambda: (persist(check), report("ready")), daemon=True).start()
+
+
+def try_for(seconds, work):
+    """For a last step that needs a quorum, which may be gone. Returns after `seconds` at the latest."""
+
+    def quietly():
+        with contextlib.suppress(*FAILURES):
+            work()
+
+    thread = threading.Thread(target=quietly, daemon=True)
+    thread.start()
+    thread.join(seconds)
 
 
 def end_on_term(before=lambda: None, after_seconds=0):

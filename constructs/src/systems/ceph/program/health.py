@@ -1,4 +1,4 @@
-"""Says in words how Ceph is. Each function returns its sentences, and whether data is out of reach."""
+"""Says in words how Ceph is. Each of SUBJECTS returns its sentences, and whether data is out of reach."""
 
 SPACE = {"OSD_FULL", "POOL_FULL", "OSD_NEARFULL", "POOL_NEARFULL", "OSD_BACKFILLFULL", "POOL_BACKFILLFULL"}
 SPACE |= {"PG_BACKFILL_FULL", "PG_RECOVERY_FULL"}
@@ -17,18 +17,24 @@ def checks_of(status):
     return {name: one for name, one in status["health"]["checks"].items() if not one.get("muted")}
 
 
+def lacks_metadata(status):
+    return bool({"MDS_ALL_DOWN", "FS_DEGRADED", "FS_WITH_FAILED_MDS"} & set(checks_of(status)))
+
+
 def daemons(status, tree):
     checks, said = checks_of(status), []
     down = {one["id"] for one in tree if one["type"] == "osd" and one["status"] == "down"}
     if hosts := sorted(one["name"] for one in tree if one["type"] == "host" and down & set(one["children"])):
         disks = "1 disk is" if len(down) == 1 else f"{len(down)} disks are"
         said.append(f"{disks} missing on {', '.join(hosts)}: bring that back, or name another in the program")
-    if "MON_DOWN" in checks:
+    if "MON_DOWN" in checks and not status["quorum_names"]:
+        said.append("the monitors elect a leader")
+    elif "MON_DOWN" in checks:
         present, wanted = len(status["quorum_names"]), status["monmap"]["num_mons"]
         said.append(f"{present} of {wanted} monitors run, and Ceph stops without a majority: bring their nodes back")
     if "MGR_DOWN" in checks:
         said.append("no manager runs, so no volume can be made or saved")
-    is_down = bool({"MDS_ALL_DOWN", "FS_DEGRADED", "FS_WITH_FAILED_MDS"} & set(checks))
+    is_down = lacks_metadata(status)
     if is_down:
         said.append("no metadata server is active, so tasks wait for their files")
     elif "MDS_INSUFFICIENT_STANDBY" in checks:

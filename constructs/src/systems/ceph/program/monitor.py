@@ -6,13 +6,15 @@ import re
 import shutil
 import sys
 import threading
+import time
 import uuid
 from pathlib import Path
 
 import door
+import health
 import keys
 from common import OWNER, RUN, Ceph, Daemon, Refused, configure, end_on_term, get_ready
-from common import need, persist, run, say, secret, write
+from common import need, persist, run, say, secret, try_for, write
 
 NAME = "m" + os.environ["COVEY_MEMBER"]
 HOST = os.environ["HOST"]
@@ -20,6 +22,8 @@ STORE = Path("/data/monitor")
 ORDERS = {"osd down", "osd out", "osd in", "mds fail", "mgr fail", "mon remove"}
 # Docker stops all containers at once when it stops itself. The node's other daemons sign off meanwhile.
 LINGER_SECONDS = 3
+# An election would delay a metadata server's failover until Docker has killed the node's tasks, after 10 s.
+FAILOVER_SECONDS = 5
 
 ceph = Ceph(timeout=3)
 patient = Ceph(timeout=30)
@@ -117,6 +121,15 @@ def stop():
         daemon.stop()
 
 
+def stop_after_failover():
+    def wait():
+        while health.lacks_metadata(ceph.ask("status")):
+            time.sleep(0.2)
+
+    try_for(FAILOVER_SECONDS, wait)
+    stop()
+
+
 def join():
     need(daemon, "it waits for the coordinator to admit it; its standing problems say why")
     status = json.loads(run("ceph", "daemon", RUN / f"ceph-mon.{NAME}.asok", "mon_status"))
@@ -175,7 +188,7 @@ if sys.argv[1:] == ["may-stop"]:
     except Refused as error:
         sys.exit(str(error))
     sys.exit()
-end_on_term(stop, LINGER_SECONDS)
+end_on_term(stop_after_failover, LINGER_SECONDS)
 persist(configure)
 if state()["state"] in ("joining", "member"):
     start()

@@ -4,7 +4,7 @@ import os
 import signal
 import sys
 
-from common import FILE_SYSTEM, NODE, OWNER, RUN, Ceph, Daemon, end_on_term, get_ready, need, persist, write
+from common import FILE_SYSTEM, NODE, OWNER, RUN, Ceph, Daemon, end_on_term, get_ready, need, persist, try_for, write
 
 # Ceph refuses the name of a metadata server that begins with a digit.
 NAME = f"at-{NODE}"
@@ -42,12 +42,19 @@ def check_metadata():
     need(any(one["name"] == NAME for one in [*ranked, *dump["standbys"]]), "it has not registered yet")
 
 
+def stop():
+    daemon.stop()
+    # A metadata server signs off by itself. A manager does not, and a new metadata server would wait for its mounts.
+    if kind == "mgr":
+        try_for(3, lambda: ceph.ask("mgr fail", who=NAME))
+
+
 kind = sys.argv[1]
 prepare, check = {"mgr": (prepare_manager, check_manager), "mds": (prepare_metadata, check_metadata)}[kind]
 end_on_term()
 write(RUN / "own-key", persist(prepare), OWNER)
 options = [f"--{kind}-data", RUN, "--keyring", RUN / "own-key", "--public-addr", os.environ["HOST"]]
 daemon = Daemon(f"ceph-{kind}", "--id", NAME, *options)
-end_on_term(daemon.stop)
+end_on_term(stop)
 get_ready(check)
 signal.pause()
