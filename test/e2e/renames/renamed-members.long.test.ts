@@ -2,6 +2,8 @@
  * In plain containers, three members of ZooKeeper and of RabbitMQ open their data under another name,
  * and then replace a lost member.
  */
+import { renameSync } from "node:fs";
+import { join } from "node:path";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { connectTo, receive, withChannel } from "../systems/rabbitmq-clients";
@@ -29,7 +31,12 @@ it("ZooKeeper keeps its nodes, also when the prop is removed later", async () =>
     await site.stop(first);
 
     declare("locks", { renamedFrom: "zk" });
-    await site.start(site.placeAll("locks", 3, 10));
+    await site.start(site.placeAll("locks", 2, 10));
+    // The third member has missed an earlier rename, as a surplus one does.
+    declare("locks", { renamedFrom: "between" });
+    renameSync(join(site.folder, "zk@12"), join(site.folder, "locks@12"));
+    site.place("locks--2", 12);
+    await site.start(["locks--2"]);
     await site.stop(["locks--2"]);
     site.place("locks--2", 13);
     await site.start(["locks--2"]);
