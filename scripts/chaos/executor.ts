@@ -18,9 +18,6 @@ const find = {
   supervisor: findSupervisors,
 } as const;
 
-/** dockerd also ends its containerd if it ends in order. */
-const stopEngine = "pkill -TERM -x dockerd; while pgrep -x dockerd >/dev/null; do sleep 0.1; done";
-
 /** Applies faults to a lab's hosts and heals them. */
 export class Executor {
   /** Hosts whose engine was stopped. */
@@ -62,7 +59,7 @@ export class Executor {
         return host.freeze();
       case "dockerd restart":
         this.#withoutEngine.add(host.name);
-        return host.shell(stopEngine);
+        return host.stopEngine();
       case "full disk":
         this.#full.add(host.name);
         return host.fillDisk();

@@ -207,6 +207,13 @@ export class LabHost {
     if (code !== 0) throw new Error(`the clock of ${this.name} stays as it is: ${stderr.trim()}`);
   }
 
+  /** Stops dockerd in order, which also ends its containers and its containerd. */
+  async stopEngine(): Promise<void> {
+    await this.shell(
+      "pkill -TERM -x dockerd; while pgrep -x dockerd >/dev/null; do sleep 0.1; done",
+    );
+  }
+
   /** Starts dockerd again after it has ended. */
   async startEngine(): Promise<void> {
     await this.shell(

@@ -206,7 +206,7 @@ export const subjects: readonly Subject[] = [
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   {
     sources: [...system("ceph"), "scripts/images/ceph"],
-    tests: "ceph ceph-care ceph-programs data-safety-ceph",
+    tests: "ceph ceph-care ceph-small ceph-programs data-safety-ceph",
   },
   { sources: system("storm"), tests: "storm" },
   { sources: system("zookeeper"), tests: "zookeeper" },

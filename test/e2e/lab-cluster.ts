@@ -114,7 +114,7 @@ export class LabCluster {
     return run("covey", words, {
       cwd: this.project.dir,
       env: projectEnvironment(),
-      deadlineMs: 300_000,
+      deadlineMs: words[0] === "reboot" ? 900_000 : 300_000,
     });
   }
 

@@ -100,7 +100,7 @@ async function attach(files: Record<string, string>): Promise<void> {
 
 beforeAll(async () => {
   restic = await ensureResticImage(() => undefined);
-  images = await setUp(restic);
+  images = await setUp(5, restic);
   for (const host of ["h1", "h2", "h3"]) wanted.disks[host] = [await newDisk()];
   wanted.disks["h4"] = [await newDisk(), await newDisk()];
   await deploy();

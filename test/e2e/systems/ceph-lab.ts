@@ -16,14 +16,13 @@ export async function ensureCephImages(): Promise<CephImages> {
   return { ceph: await ensureCephImage(quiet), nodeJs: await ensureNodeJsImage(quiet) };
 }
 
-/** Adds `store`. */
 export function addSmallCeph(
   place: LabCluster,
   images: CephImages,
   cluster: Cluster,
-  props: CephProps,
+  { name = "store", ...props }: CephProps & { readonly name?: string },
 ): Ceph {
-  return cluster.addCeph("store", {
+  return cluster.addCeph(name, {
     image: place.image(images.ceph),
     coordinatorImage: place.image(images.nodeJs),
     readOnlyRoot: true,

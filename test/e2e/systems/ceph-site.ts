@@ -1,4 +1,4 @@
-/** Five hosts with a Ceph on block devices and a writing task, and the checks that the tests of Ceph share. */
+/** Hosts with a Ceph and a writing task, and the checks that the tests of Ceph share. */
 import { join } from "node:path";
 import { Duration, File, type ServiceProps, Size } from "@covey/constructs";
 import type { StandingProblem } from "../../../agent/src/contract/index";
@@ -16,9 +16,9 @@ export const ledger = new Ledger();
 export const disposable = { onDestroy: "delete", deleteAfter: Duration.seconds(0) } as const;
 const loops: string[] = [];
 
-export async function setUp(...others: string[]): Promise<CephImages> {
+export async function setUp(hosts: number, ...others: string[]): Promise<CephImages> {
   const images = await ensureCephImages();
-  await place.up(5, [images.ceph, images.nodeJs, ...others]);
+  await place.up(hosts, [images.ceph, images.nodeJs, ...others]);
   place.options = { ...place.options, firewall: { allow: [lab.plan.machine] } };
   await ledger.listen(lab.plan.machine);
   return images;

@@ -83,7 +83,7 @@ function apply(changes: Partial<typeof wanted> = {}): Promise<Outcome> {
 const deploy = async (changes?: Partial<typeof wanted>) => expectDone(await apply(changes));
 
 beforeAll(async () => {
-  images = await setUp();
+  images = await setUp(hosts.length);
   for (const host of hosts) wanted.disks[host] = [await newDisk()];
 });
 afterAll(tearDown);
