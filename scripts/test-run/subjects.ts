@@ -91,7 +91,10 @@ export const subjects: readonly Subject[] = [
     tests: "own-images",
   },
   { sources: provider("resources/image/"), tests: "image-files" },
-  { sources: agent("cli/power/ frameworks/maintenance/"), tests: "reboot-shop reboot-ssh" },
+  {
+    sources: agent("cli/power/ frameworks/maintenance/"),
+    tests: "reboot-shop reboot-ssh ceph-small",
+  },
   {
     sources: [
       ...agent("frameworks/backups/ adapters/backups/ model/backup/ cli/backup/"),
