@@ -164,7 +164,7 @@ export class PostgresMembers {
     return this.log(id);
   }
 
-  /** What the newest service of a database reports as its problem. */
+  /** The problem that the newest service of a database reports. */
   async problemOfKeeper(): Promise<string> {
     const words = ["exec", this.#keepers.at(-1) ?? "", "sh", "/program/check.sh"];
     const { code, stdout, stderr } = await attempt("docker", words);

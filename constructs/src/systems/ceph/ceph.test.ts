@@ -140,14 +140,14 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 84c722718f32",
-      "store-client 29a2495678b8",
+      "store 7cea811c0f75",
+      "store-client 048d94e3985b",
       "store-coordinator 7dd48010d559",
-      "store-mon 29c84324d0b5",
-      "store-mgr 23635805e386",
-      "store-osd aa43a11c310f",
-      "store-mds 324368e0ff5a",
-      "store-s3 f409388df137",
+      "store-mon d1818e55185b",
+      "store-mgr d0271f36c9d3",
+      "store-osd 706a0d9999f3",
+      "store-mds c8b791e86468",
+      "store-s3 9aa2a7db4351",
     ]);
   });
 });
