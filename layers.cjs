@@ -3,7 +3,7 @@ const preact = ["preact", "@preact/signals"];
 /**
  * What each folder may import: `may` other folders (same package by short name, another package by its own),
  * `npm` packages, `node` builtins. Nothing else. If a rule is in your way, the design is asking a question.
- * Enforced by `.dependency-cruiser.cjs`; `docs/architecture.md` shows the graph it draws.
+ * Enforced by `.dependency-cruiser.cjs`; `docs/internals/architecture.md` shows the graph it draws.
  */
 module.exports = {
   agent: {

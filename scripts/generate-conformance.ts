@@ -1,5 +1,5 @@
 /**
- * Writes the tables of docs/mesos-compatibility.md from the declarations in tests (`@mesos`, see
+ * Writes the tables of docs/reference/mesos.md from the declarations in tests (`@mesos`, see
  * conformance/test-file.ts). With `--check` it writes nothing, and fails where the page is not
  * current. In both cases it fails where a call, event, state or status code has no test.
  */
@@ -12,7 +12,7 @@ import { readTestFile } from "./conformance/test-file";
 import { repository } from "./paths";
 import { runScript } from "./script";
 
-const pagePath = "docs/mesos-compatibility.md";
+const pagePath = "docs/reference/mesos.md";
 const folders = ["agent/src", "agent/test", "test/e2e"];
 const read = (path: string): string => readFileSync(join(repository, path), "utf8");
 

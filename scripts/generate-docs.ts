@@ -15,7 +15,7 @@ import { runScript } from "./script";
 
 const docs = join(repository, "docs");
 /** Folders that contain only generated pages. */
-const generatedFolders = ["resources", "reference"];
+const generatedFolders = ["resources", "reference/constructs"];
 
 /**
  * Absolute paths of pages that are missing, outdated, or describe something that no longer exists.

@@ -1,5 +1,5 @@
 /**
- * Draws into docs/architecture.md, between its two markers, which folder imports which. With
+ * Draws into docs/internals/architecture.md, between its two markers, which folder imports which. With
  * --check it only reports whether that picture is current. `model`, `ports` and `contract` are left
  * out, because every folder may use them, and so is `wiring`, which may use every folder.
  */
@@ -13,7 +13,7 @@ interface Cruise {
   }[];
 }
 
-const page = "docs/architecture.md";
+const page = "docs/internals/architecture.md";
 const begin = "<!-- graph: drawn by `tsx scripts/graph.ts` -->";
 const end = "<!-- /graph -->";
 const everywhere = ["model", "ports", "contract"];

@@ -19,7 +19,7 @@ it("imports only the public API", () => {
 });
 
 it("has all the code that its page shows", () => {
-  const page = readFileSync(join(__dirname, "../../docs/own-system.md"), "utf8");
+  const page = readFileSync(join(__dirname, "../../docs/systems/own-system.md"), "utf8");
   const excerpts = [...page.matchAll(/^```\w+\n([^]*?)^```$/gm)].flatMap(([, code = ""]) =>
     unindented(code).split(/^(?:\/\/|#) \.\.\.\n/m),
   );

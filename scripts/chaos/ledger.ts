@@ -13,7 +13,7 @@ interface Write {
 }
 
 /**
- * A write without an answer may still be in progress: the API answers within 30 s (docs/api.md),
+ * A write without an answer may still be in progress: the API answers within 30 s (docs/reference/api.md),
  * and the request may wait in queues for as long again.
  */
 export const underWayMs = 60_000;

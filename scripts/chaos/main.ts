@@ -1,7 +1,7 @@
 /**
  * `npm run chaos -- [--minutes N] [--seed S] [--round R] [--hosts 5] [--folder DIR] [--json]
  * [--verbose]`: applies random faults to a cluster in a lab under load and checks its invariants.
- * Exits with 0 only if none was broken. See docs/lab.md
+ * Exits with 0 only if none was broken. See docs/internals/lab.md
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";

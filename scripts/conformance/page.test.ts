@@ -60,7 +60,7 @@ it("the page has them between its markers, and is the same when written again", 
   const { files, ...tables } = tablesOf(test("call REVIVE works", "call KILL works"));
   const page = writePage(marked, tables, files);
   expect(page).toContain("| REVIVE | works | [t0]  |  |");
-  expect(page).toContain("\n[t0]: ../a/t0.test.ts\n");
+  expect(page).toContain("\n[t0]: ../../a/t0.test.ts\n");
   expect(page).not.toContain("old");
   expect(page.match(/by hand/g)).toHaveLength(kinds.length);
   expect(writePage(page, tables, files)).toBe(page);

@@ -1,5 +1,5 @@
 /**
- * Writes docs/mesos-compatibility.md. Its text is written by hand; its tables and links to tests
+ * Writes docs/reference/mesos.md. Its text is written by hand; its tables and links to tests
  * come from declarations in the tests.
  */
 import { referenceOf, type Tables } from "./tables";
@@ -33,7 +33,7 @@ function linksTo(files: TestFiles): string {
   }
   return [...paths]
     .sort()
-    .map(([name, path]) => `[${name}]: ../${path}`)
+    .map(([name, path]) => `[${name}]: ../../${path}`)
     .join("\n");
 }
 

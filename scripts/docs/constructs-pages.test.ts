@@ -55,7 +55,7 @@ afterAll(() => {
 });
 
 const sectionIn = (page: string, name: string) =>
-  pages.get(`reference/${page}`)?.split(`## ${name}\n\n`)[1]?.split("\n");
+  pages.get(`reference/constructs/${page}`)?.split(`## ${name}\n\n`)[1]?.split("\n");
 
 it("lists props with type and default, and links to an exported base in place of its props", () => {
   expect(sectionIn("services.md", "Props")).toEqual([

@@ -16,7 +16,7 @@ const topics = [
 const rest = { page: "services.md", title: "services, jobs and values" };
 
 /** Types that the manual explains. */
-const explained = { Late: "../constructs.md#values-that-are-known-later" };
+const explained = { Late: "../../start/constructs.md#values-that-are-known-later" };
 
 /** The pages by their path below `docs/`. `sources` is the folder with the constructs' `index.ts`. */
 export function constructsPages(sources: string): ReadonlyMap<string, string> {
@@ -40,11 +40,11 @@ export function constructsPages(sources: string): ReadonlyMap<string, string> {
   );
   return new Map([
     [
-      "reference/README.md",
+      "reference/constructs/README.md",
       document("Reference of the constructs", [introduction, contents.join("\n")]),
     ],
     ...pages.map(({ page, title, exports }): [string, string] => [
-      `reference/${page}`,
+      `reference/constructs/${page}`,
       document(`Reference: ${title}`, [
         `${names(exports)}. [All pages](README.md).`,
         ...exports.flatMap((one) => section(one, links)),
@@ -53,9 +53,9 @@ export function constructsPages(sources: string): ReadonlyMap<string, string> {
   ]);
 }
 
-const introduction = `What the package \`covey\` exports. [Constructs](../constructs.md) shows how the parts fit together.
+const introduction = `What the package \`covey\` exports. [Constructs](../../start/constructs.md) shows how the parts fit together.
 
-Props are read-only. A construct's \`resource\` is its Terraform resource, whose [attributes](../resources) also list the limits of each value.`;
+Props are read-only. A construct's \`resource\` is its Terraform resource, whose [attributes](../../resources) also list the limits of each value.`;
 
 type Links = ReadonlyMap<string, string>;
 

@@ -6,7 +6,7 @@ import { repository } from "../paths";
 const sources = ["*/src/*", "docs", "examples", "README.md", "test/e2e/tutorial-reader.ts"];
 const exempt = ["*.test.ts", "docs/decisions"];
 /** Only these may name a former default. */
-const aboutUpgrades = /^(docs\/upgrade\.md|.*\/default-images\.(ts|md)):/;
+const aboutUpgrades = /^(docs\/operations\/upgrade\.md|.*\/default-images\.(ts|md)):/;
 
 /** Each is `FILE:IMAGE`. A tag has a dot or a hyphen, unlike the port in `zookeeper:2181`. */
 function mentionsOf(images: readonly string[]): string[] {

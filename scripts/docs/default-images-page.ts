@@ -12,7 +12,7 @@ export function defaultImagesPage(rows: readonly DefaultImage[]): string {
     "Covey runs these images unless your program sets `image`. Its tests run stand-ins with the same users and paths, which `npm run images` builds from packages.",
     table(["used by", "image", "processors", "version in the tests"], current),
     "## Former defaults",
-    "A system with data [keeps its image](../upgrade.md#default-images) until you set `image`.",
+    "A system with data [keeps its image](../operations/upgrade.md#default-images) until you set `image`.",
     table(["used by", "image", "processors", "when you upgrade"], former),
   ].join("\n\n");
 }

@@ -1,6 +1,6 @@
 /**
  * `npm run lab -- COMMAND`: hosts on this machine to deploy to, with faults to test the deployment.
- * docs/lab.md
+ * docs/internals/lab.md
  */
 import { spawn } from "node:child_process";
 import { mkdirSync } from "node:fs";

@@ -17,6 +17,6 @@ export function checkImageReviews(rows: readonly DefaultImage[], day: string): v
   if (due.length === 0) return;
   const names = due.map(({ image, reviewed }) => `${image} (reviewed ${reviewed})`).join(", ");
   throw new Error(
-    `a release of ${day} needs a review of each default image from the ${validForDays} days before, which these lack: ${names}. Review them as docs/release.md says, then set 'reviewed' in constructs/src/systems/default-images.ts`,
+    `a release of ${day} needs a review of each default image from the ${validForDays} days before, which these lack: ${names}. Review them as docs/internals/releases.md says, then set 'reviewed' in constructs/src/systems/default-images.ts`,
   );
 }

@@ -27,7 +27,11 @@ it("chooses the tests of a changed system, and not those of the others", () => {
 });
 
 it("chooses none for docs and unit tests", () => {
-  const changed = ["docs/jobs.md", "examples/hello/README.md", "agent/src/model/job.test.ts"];
+  const changed = [
+    "docs/guides/jobs.md",
+    "examples/hello/README.md",
+    "agent/src/model/job.test.ts",
+  ];
   expect(affected(changed)).toEqual([]);
 });
 

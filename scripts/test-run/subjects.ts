@@ -124,7 +124,7 @@ export const subjects: readonly Subject[] = [
   },
   { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
   { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
-  { sources: ["docs/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },
+  { sources: ["docs/start/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },
   {
     sources: [
       ...agent("client/ websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),

@@ -1,4 +1,4 @@
-/** The recipe "A dead server" of docs/recovery.md, for a voter with a member and a lone volume. */
+/** The recipe "A dead server" of docs/operations/disaster-recovery.md, for a voter with a member and a lone volume. */
 import { type Cluster, Constraint, Size } from "@covey/constructs";
 import type { VolumeView } from "../../agent/src/contract/index";
 import { ensureResticImage } from "../../scripts/images/restic-image";

@@ -28,7 +28,7 @@ const management = "6f2d1c1e-9a54-4f4b-8f0e-0c6a51f7d7aa";
 const folder = mkdtempSync(join(tmpdir(), "covey-e2e-consul-"));
 let consul: ChildProcess;
 
-/** Exactly the rights that docs/catalog.md lists. */
+/** Exactly the rights that docs/guides/service-discovery.md lists. */
 const rulesOfCovey = `
 key_prefix "covey/ext/" { policy = "write" }
 key_prefix "covey/ext.records/" { policy = "write" }

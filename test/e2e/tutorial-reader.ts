@@ -15,7 +15,7 @@ import { NewUser, npmOfMachine, programOnPath } from "./new-user";
 import { stepsOf, type PageStep } from "./page-steps";
 import { standInForImages } from "./stand-in-images";
 
-const page = readFileSync(join(repository, "docs/tutorial.md"), "utf8");
+const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
 const domain = "shop.example.test";
 const docker = ["-H", `unix://${dockerSocket}`];
 const base = { official: "debian:12-slim", local: "covey-system-base:1" };
@@ -23,7 +23,7 @@ const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
 export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
 
-/** A new user who follows docs/tutorial.md on three hosts of a lab. */
+/** A new user who follows docs/start/tutorial.md on three hosts of a lab. */
 export class TutorialReader {
   readonly lab: Lab;
   #steps: readonly PageStep[] = [];

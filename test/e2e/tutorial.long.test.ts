@@ -1,4 +1,4 @@
-/** A new user follows docs/tutorial.md on three hosts: its files, its commands and their output. */
+/** A new user follows docs/start/tutorial.md on three hosts: its files, its commands and their output. */
 import { TutorialReader } from "./tutorial-reader";
 
 jest.setTimeout(1_800_000);

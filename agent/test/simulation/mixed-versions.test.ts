@@ -70,7 +70,7 @@ const first: Release = {
   decode: (bytes) => (isReadByFirst(bytes) ? decodePacket(bytes) : undefined),
 };
 
-/** This code with one more field, added as docs/mesh.md says. */
+/** This code with one more field, added as docs/internals/mesh.md says. */
 function nextRelease(): Release {
   let next = today;
   jest.isolateModules(() => {

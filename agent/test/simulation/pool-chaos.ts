@@ -1,4 +1,4 @@
-/** The pool under all faults of the cluster's simulation, while loads swing and people deploy. The rules are in docs/pool.md. */
+/** The pool under all faults of the cluster's simulation, while loads swing and people deploy. The rules are in docs/guides/autoscaling.md. */
 import type { ServiceSpec } from "../../src/model/service";
 import { takenBackGraceMs } from "../../src/model/sharing/room-want";
 import type { SeededRandom } from "../fakes/seeded-random";

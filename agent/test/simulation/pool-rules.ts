@@ -1,5 +1,5 @@
 /**
- * The rules of docs/pool.md that concern a single decision. They are checked on what each kernel does,
+ * The rules of docs/guides/autoscaling.md that concern a single decision. They are checked on what each kernel does,
  * because agents hear of a decision late or never. `pool-chaos.ts` has the rules that take time.
  */
 import type { KernelEffect } from "../../src/master/kernel/events";

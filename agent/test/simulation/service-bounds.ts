@@ -11,7 +11,7 @@ interface Wrong {
   readonly sinceMs: number;
   /** A Docker engine hung in that time. */
   isHung: boolean;
-  /** The master counted on a task whose agent had announced a restart (docs/mesh.md). */
+  /** The master counted on a task whose agent had announced a restart (docs/internals/mesh.md). */
   isRestarting: boolean;
 }
 
@@ -22,13 +22,13 @@ interface Wrong {
 const serviceBounds = { tooManyMs: 10_000, tooFewMs: 20_000 };
 /**
  * An agent waits this much longer for an engine that hangs, before it returns the launch
- * (docs/task.md).
+ * (docs/guides/tasks.md).
  */
 const silentEngineMs = 30_000;
 
 /**
  * How long a service may have too many or too few instances while a master knows all tasks and may
- * act. Instances on nodes that the master cannot reach do not count: they run on (docs/service.md).
+ * act. Instances on nodes that the master cannot reach do not count: they run on (docs/guides/services.md).
  */
 export class ServiceBounds {
   private readonly wrong = new Map<string, Wrong>();

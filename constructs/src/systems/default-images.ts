@@ -42,7 +42,7 @@ const table = {
         image: "quay.io/ceph/ceph:v19.2.3",
         platforms: both,
         upgrade:
-          "Ceph 19.2.3 has a login bypass (CVE-2025-30156). Covey does not replace its keys in an upgrade, so read 'Versions and keys' in docs/ceph.md first.",
+          "Ceph 19.2.3 has a login bypass (CVE-2025-30156). Covey does not replace its keys in an upgrade, so read 'Versions and keys' in docs/systems/ceph.md first.",
       },
     ],
   },

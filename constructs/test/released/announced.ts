@@ -62,7 +62,7 @@ const reads = (prop: string, ...types: string[]): string[] =>
 
 /**
  * The uses of a release's types that cannot compile, because a later release promises the opposite.
- * docs/upgrade.md explains each.
+ * docs/operations/upgrade.md explains each.
  */
 export const conflicts: Readonly<Record<ReleasedVersion, readonly string[]>> = {
   "0.1.0": [

@@ -5,9 +5,9 @@ import { proveLifecycle, TerraformWorkspace } from "@covey/provider/plugin/testi
 import { bundleProvider } from "./bundle";
 import { describeWithTerraform } from "./toy/workspace";
 
-const page = readFileSync(join(__dirname, "../../../docs/plugin.md"), "utf8");
+const page = readFileSync(join(__dirname, "../../../docs/internals/plugin.md"), "utf8");
 
-describeWithTerraform("the provider in docs/plugin.md", () => {
+describeWithTerraform("the provider in docs/internals/plugin.md", () => {
   it("is whole: it runs as it stands there", async () => {
     const folder = mkdtempSync(join(tmpdir(), "notes-"));
     const source = join(folder, "main.ts");

@@ -29,7 +29,7 @@ const say = (line: string) =>
   process.stderr.write(`reboot ${new Date().toISOString().slice(11, 19)}: ${line}\n`);
 
 function ofTutorial(name: string): string {
-  const steps = stepsOf(readFileSync(join(repository, "docs/tutorial.md"), "utf8"));
+  const steps = stepsOf(readFileSync(join(repository, "docs/start/tutorial.md"), "utf8"));
   return steps.flatMap((one) => (one.kind === "write" && one.file === name ? one.text : []))[0]!;
 }
 

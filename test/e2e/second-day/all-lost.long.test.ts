@@ -1,5 +1,5 @@
 /**
- * All hosts and the state are destroyed. The commands of docs/recovery.md bring the shop back on new
+ * All hosts and the state are destroyed. The commands of docs/operations/disaster-recovery.md bring the shop back on new
  * hosts, from the program, the repository and its password. The cases build on each other.
  */
 import { loadavg } from "node:os";

@@ -307,7 +307,7 @@ it(
 );
 
 it(
-  "uses a Ceph that it does not run, with the rights that docs/ceph.md lists",
+  "uses a Ceph that it does not run, with the rights that docs/systems/ceph.md lists",
   watched(async () => {
     const rights = `mon 'allow r, allow command "osd blocklist"' mgr 'allow rw' mds 'allow *' osd 'allow rw tag cephfs *=covey'`;
     const [{ key }] = await ceph<[{ key: string }]>(`auth get-or-create client.guest ${rights}`);

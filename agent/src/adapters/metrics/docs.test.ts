@@ -20,7 +20,7 @@ import {
 import { problemMetric, problemSamples } from "../../master/problems/metrics";
 import { createMetrics } from "./metrics";
 
-const page = readFileSync(join(__dirname, "../../../../docs/metrics.md"), "utf8");
+const page = readFileSync(join(__dirname, "../../../../docs/reference/metrics.md"), "utf8");
 const jobs = new FakeJobs();
 jobs.views = [{ ...sampleJob("nightly"), nextMs: [1000], lastSuccessMs: 1000 }];
 const volume = {
@@ -69,7 +69,7 @@ async function exposed(): Promise<string> {
   return (await metrics.exposition()).text;
 }
 
-describe("docs/metrics.md", () => {
+describe("docs/reference/metrics.md", () => {
   test("describes the metrics there are, each once and of its kind", async () => {
     const found = [...(await exposed()).matchAll(/^# TYPE (\w+) (\w+)$/gm)];
     const there = found.map(([, name = "", kind = ""]) => `${name} ${kind}`).sort();

@@ -34,7 +34,7 @@ export interface ElectionOptions extends ElectionTiming {
   readonly abstainsThrough?: number;
 }
 
-/** docs/election.md gives the reasons; `npm run bench -- election` measures other values. */
+/** docs/internals/election.md gives the reasons; `npm run bench -- election` measures other values. */
 export const defaultElection: ElectionTiming = {
   heartbeatMs: 100,
   timeoutMinMs: 700,

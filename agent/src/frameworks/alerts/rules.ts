@@ -1,4 +1,4 @@
-/** Which problems are one alert, and how long each must last. docs/alerts.md has the same in tables. */
+/** Which problems are one alert, and how long each must last. docs/operations/alerts.md has the same in tables. */
 import type { StandingProblem } from "../../contract/index";
 import { problemKey } from "../../contract/standing-problem";
 import { jobsOf } from "../../model/volume/volume";

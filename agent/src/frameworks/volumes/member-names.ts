@@ -48,7 +48,7 @@ export class MemberNames {
     this.problem = await this.enter(wanted).then(
       () => undefined,
       (error: unknown) =>
-        `its name is not in DNS (${errorMessage(error)}): an external Consul's token needs the rules in docs/catalog.md`,
+        `its name is not in DNS (${errorMessage(error)}): an external Consul's token needs the rules in docs/guides/service-discovery.md`,
     );
     const pauseMs = this.problem ? retryMs : wanted.size > 0 ? againMs : undefined;
     this.isWriting = false;

@@ -51,7 +51,7 @@ export interface Holder {
 
 /**
  * Decides who is offered what: weighted dominant resource fairness over a tree of roles and
- * frameworks, with quota, reservations, filters and maintenance (docs/allocation.md). Each event
+ * frameworks, with quota, reservations, filters and maintenance (docs/internals/allocation.md). Each event
  * costs the same whatever the size of the cluster. `allocate` then looks at the affected nodes, so
  * several events together cost one cycle. All times are monotonic milliseconds. A call that
  * contradicts the state throws AllocationError.

@@ -16,7 +16,7 @@ function world(): KernelBench {
 // Mesos' six cases, in the same order as there.
 it.each([
   [
-    /** @mesos call RECONCILE also: has Mesos' [six cases](framework.md#reconciliation) */
+    /** @mesos call RECONCILE also: has Mesos' [six cases](frameworks.md#reconciliation) */
     "is known, with its latest state",
     { taskId: "t1", node: "n1" },
     ["update t1 TASK_RUNNING reconciliation"],

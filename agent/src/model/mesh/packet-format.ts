@@ -1,6 +1,6 @@
 /**
  * The format of the mesh's packets: which field stands where, and since which version. Positions
- * are the format, so append and never reorder. docs/mesh.md says how to add a field.
+ * are the format, so append and never reorder. docs/internals/mesh.md says how to add a field.
  */
 import { type ElectorateClaim, type ElectorateId, maxVoters } from "./electorate";
 import type { Endpoint } from "./endpoint";

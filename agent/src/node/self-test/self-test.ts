@@ -1,4 +1,4 @@
-/** When a node tests itself, and which results it believes. docs/doctor.md has the same in a table. */
+/** When a node tests itself, and which results it believes. docs/operations/doctor.md has the same in a table. */
 import { errorMessage } from "../../model/error-message";
 import { type CheckResult, isFailure } from "../../model/node/self-test";
 import type { TaskStatus } from "../../model/task/task";

@@ -140,12 +140,12 @@ describe("Ceph", () => {
       },
     );
     expect(digests).toEqual([
-      "store 7cea811c0f75",
+      "store 629c5b9a60e2",
       "store-client 048d94e3985b",
       "store-coordinator 7dd48010d559",
       "store-mon d1818e55185b",
       "store-mgr d0271f36c9d3",
-      "store-osd 706a0d9999f3",
+      "store-osd 1052df02f962",
       "store-mds c8b791e86468",
       "store-s3 9aa2a7db4351",
     ]);

@@ -63,7 +63,7 @@ export class Layout {
     return this.osdSets.flatMap(({ node = "", devices = [] }) => {
       const changing = devices.filter((path) => /^\/dev\/[^/]+$/.test(path));
       if (changing.length === 0) return [];
-      return `${this.ceph.title}: at a reboot of node '${node}', ${changing.join(", ")} may become another disk; use the names in /dev/disk/by-id, as docs/ceph.md says`;
+      return `${this.ceph.title}: at a reboot of node '${node}', ${changing.join(", ")} may become another disk; use the names in /dev/disk/by-id, as docs/systems/ceph.md says`;
     });
   }
 

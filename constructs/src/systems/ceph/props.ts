@@ -50,7 +50,7 @@ export interface ExternalCephProps extends CephClientProps {
   readonly monitors: readonly string[];
   /** The name of its CephFS. @default "cephfs" */
   readonly fileSystem?: string;
-  /** A user of Ceph without `client.`, with the rights that docs/ceph.md lists. */
+  /** A user of Ceph without `client.`, with the rights that docs/systems/ceph.md lists. */
   readonly user: string;
   /** The user's key, as `ceph auth get-key` prints it. */
   readonly key: string;

@@ -13,7 +13,7 @@ export interface PinnedNode {
 
 const version = "24.24.0";
 
-/** The Node.js of nodes and of a release; docs/release.md explains the choice. */
+/** The Node.js of nodes and of a release; docs/internals/releases.md explains the choice. */
 export const pinnedNodes = {
   linux_amd64: {
     version,

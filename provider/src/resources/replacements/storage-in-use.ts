@@ -12,7 +12,7 @@ import { capitalized, type Finding, mountsOf, type WholePlan } from "./whole-pla
 const askWithinMs = 5000;
 
 const moveOff = (volume: string): string =>
-  `Keep the storage and its name. Or first deploy the volume without 'storage', and run 'covey volumes move ${volume}'. To rename the storage with its data, see "Storage in use" in docs/edits.md.`;
+  `Keep the storage and its name. Or first deploy the volume without 'storage', and run 'covey volumes move ${volume}'. To rename the storage with its data, see "Storage in use" in docs/guides/renaming.md.`;
 
 /** The names of all services that may be a part of a storage. */
 export function storageServicesIn({ destroyed, declared }: WholePlan): ReadonlySet<string> {

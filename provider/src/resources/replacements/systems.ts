@@ -195,7 +195,7 @@ function getsEmpty(former: Planned, user: string, next: Planned): Finding {
 }
 
 function wayToKeep(name: string): string {
-  return `To keep the data, keep the name, or set renamedFrom: "${name}" (see docs/edits.md).`;
+  return `To keep the data, keep the name, or set renamedFrom: "${name}" (see docs/guides/renaming.md).`;
 }
 
 function warning(summary: string, detail: string): Finding {

@@ -27,7 +27,7 @@ export async function warnOfOtherProcessors(context: Context, planned: ServicePl
   if (others.length > 0)
     context.diagnostics.warn(
       `The image of service '${name}' does not suit all nodes`,
-      `${image} runs only on ${platforms.join(" and ")}, so an instance on ${others.join(" or ")} cannot start without emulation. Upgrade its system; see 'Default images' in docs/upgrade.md. Or keep it off those nodes by constraints, and end this warning with image: "${image}".`,
+      `${image} runs only on ${platforms.join(" and ")}, so an instance on ${others.join(" or ")} cannot start without emulation. Upgrade its system; see 'Default images' in docs/operations/upgrade.md. Or keep it off those nodes by constraints, and end this warning with image: "${image}".`,
     );
 }
 

@@ -18,7 +18,7 @@ type Key = ServicePlan["cluster"];
 
 /** How long a plan waits for an agent that accepts a connection and then does not answer. */
 const withinMs = 1500;
-const manual = "see 'Default images' in docs/upgrade.md";
+const manual = "see 'Default images' in docs/operations/upgrade.md";
 
 /** The plan with the present image, if that is one of `former_images`. */
 export function withKeptImage(

@@ -267,7 +267,7 @@ export class ConsulProcess {
     const { binary, dataDir } = this.options;
     const said = this.disk.lastWords();
     const wayOut = said.includes("invalid config key")
-      ? "; this version refuses a setting: upgrade Covey, or use a Consul from docs/platforms.md"
+      ? "; this version refuses a setting: upgrade Covey, or use a Consul from docs/start/platforms.md"
       : "";
     const what =
       ended || said.includes("startup error")

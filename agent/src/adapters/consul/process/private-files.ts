@@ -54,7 +54,7 @@ export async function comparePrivateFiles(
     server && raftLogIn(dataDir) === undefined && "raft (for 'covey recover --consul')",
     ...(isComplete ? ofEntries : []),
   ].filter((one) => one !== false);
-  const mismatch = `Consul ${Config.Version} lacks files in ${files.data} that Covey needs, or writes them in an unknown form: ${unknown.join(", ")}. Upgrade Covey, or use a version of Consul from docs/platforms.md`;
+  const mismatch = `Consul ${Config.Version} lacks files in ${files.data} that Covey needs, or writes them in an unknown form: ${unknown.join(", ")}. Upgrade Covey, or use a version of Consul from docs/start/platforms.md`;
   return { mismatch: unknown.length > 0 ? mismatch : undefined, isComplete };
 }
 

@@ -1,4 +1,4 @@
-/** Compares a backup with the live store. docs/cluster-backup.md states the rules. */
+/** Compares a backup with the live store. docs/operations/cluster-backup.md states the rules. */
 import { below } from "../../../model/backup/contents";
 import { readStored } from "../../../model/definition/read";
 import type { DesiredChange } from "../../../model/desired-state";

@@ -1,4 +1,4 @@
-# Prints the id that "latest" means, "ambiguous", or nothing. docs/backups.md states the rule.
+# Prints the id that "latest" means, "ambiguous", or nothing. docs/guides/backups.md states the rule.
 $6 > 0 {
   if (!($4 in first)) first[$4] = NR
   if ($5 + 0 >= number[$4] + 0) { number[$4] = $5; id[$4] = $1; anew[$4] = $10 != "-" }

@@ -33,7 +33,7 @@ interface Filter {
 }
 
 /**
- * The rules of docs/allocation.md written down literally. Keeps a list of who holds what and
+ * The rules of docs/internals/allocation.md written down literally. Keeps a list of who holds what and
  * recomputes everything each time. Whole cpus and MiB only, no ports.
  */
 export class NaiveAllocator {

@@ -1,6 +1,6 @@
 /**
  * The pool's part of a round of offers. Tasks get room from those of later tiers, and yielding
- * workloads share what the ordinary offers leave (docs/pool.md).
+ * workloads share what the ordinary offers leave (docs/guides/autoscaling.md).
  */
 import type { Supply } from "../../../contract/index";
 import { choosePortions } from "../../../model/sharing/portion";

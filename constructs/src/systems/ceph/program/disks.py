@@ -43,13 +43,13 @@ def explain_refusal(path, taken, is_missed):
     rename = "name the disk by /dev/disk/by-id"
     if may_change(path) and is_missed and (taken or not is_cleared(path)):
         doubt = f"{taken or 'is empty'} while an OSD of this node is missing, so it is not formatted"
-        replace = "" if taken else ", or clear it as docs/ceph.md says if it replaces a lost disk"
+        replace = "" if taken else ", or clear it as docs/systems/ceph.md says if it replaces a lost disk"
         return f"{doubt}; its name may have passed to another disk at a reboot: {rename}{replace}"
     if not taken:
         return None
     if taken == IN_USE or taken.startswith(("has", "cannot")):
         return f"{taken}, so it is not formatted; name another disk"
-    clear = f"{rename} to be sure which it is" if may_change(path) else "clear it as docs/ceph.md says"
+    clear = f"{rename} to be sure which it is" if may_change(path) else "clear it as docs/systems/ceph.md says"
     return f"{taken}, so it is not formatted; name an empty disk, or {clear}"
 
 

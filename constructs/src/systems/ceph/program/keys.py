@@ -7,7 +7,7 @@ OLD, NEW = "aes", "aes256k"
 # By type, its number and the bytes of its secret.
 FORMATS = {OLD: (1, 16), NEW: (2, 32)}
 ALL = {"mon": "allow *", "mgr": "allow *", "osd": "allow *", "mds": "allow *"}
-# docs/ceph.md asks these of a Ceph that Covey does not run.
+# docs/systems/ceph.md asks these of a Ceph that Covey does not run.
 OF_VOLUMES = {
     "mon": 'allow r, allow command \\"osd blocklist\\"',
     "mgr": "allow rw",

@@ -8,7 +8,7 @@ from common import FAILURES, FILE_SYSTEM, Ceph, end_on_term, get_ready, report
 
 BYPASS = (
     "this version of Ceph has a login bypass (CVE-2025-30156), by which any key can gain all rights: "
-    "see 'Versions and keys' in docs/ceph.md"
+    "see 'Versions and keys' in docs/systems/ceph.md"
 )
 ceph = Ceph()
 end_on_term()

@@ -22,7 +22,7 @@ function whyNot(name: string, most: number): string | undefined {
   if (!pattern.test(name))
     return "must have only A-Z, a-z, 0-9, '_' and '-', begin with a letter, and end with a letter or digit; it needs no quotes";
   if (name === "postgres")
-    return "belongs to the superuser; choose another name, and copy the tables as docs/postgres.md shows";
+    return "belongs to the superuser; choose another name, and copy the tables as docs/systems/postgres.md shows";
   if (taken.test(name)) return "belongs to PostgreSQL or Patroni; choose another name";
   if (name.length > most)
     return `has ${name.length} characters, but beside this PostgreSQL's name ${most} is the most`;
