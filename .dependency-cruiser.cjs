@@ -86,6 +86,19 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true },
     },
+    {
+      name: "the core works without compat",
+      severity: "error",
+      comment: "Only the wiring and the lists of routes and of commands import agent/src/compat.",
+      from: {
+        pathNot: [
+          "^agent/src/(compat/|wiring/|api/http/api\\.ts$|cli/commands\\.ts$)",
+          "^[a-z]+/test/",
+          "\\.test\\.ts$",
+        ],
+      },
+      to: { path: "^agent/src/compat/" },
+    },
     ...Object.entries(layers).flatMap(([package_, rows]) =>
       Object.entries(rows).flatMap(([folder, row]) => rulesOf(package_, folder, row, rows)),
     ),

@@ -106,6 +106,7 @@ module.exports = {
         "api/access",
         "master/problems",
         "websocket",
+        "compat/routes",
       ],
       npm: ["fastify", "ws", "zod"],
       node: true,
@@ -131,19 +132,43 @@ module.exports = {
       npm: ["@grpc/grpc-js"],
       node: true,
     },
-    "api/mesos": {
+    // Of the core, only the lists of routes and of commands import these (.dependency-cruiser.cjs).
+    "compat/mesos": {
       may: ["model", "contract", "ports", "client/sender.ts", "api/metrics"],
       npm: ["zod", "protobufjs", "re2js"],
       node: true,
     },
-    "api/chronos": {
-      may: ["model", "contract", "ports", "frameworks/jobs", "api/mesos"],
+    "compat/chronos": {
+      may: ["model", "contract", "ports", "frameworks/jobs", "compat/mesos"],
       npm: ["zod"],
       node: true,
     },
-    "api/marathon": {
-      may: ["model", "contract", "ports", "frameworks/services", "api/mesos"],
+    "compat/marathon": {
+      may: ["model", "contract", "ports", "frameworks/services", "compat/mesos"],
       npm: ["zod"],
+      node: true,
+    },
+    "compat/routes": {
+      may: [
+        "model",
+        "contract",
+        "ports",
+        "client/sender.ts",
+        "api/http",
+        "api/access",
+        "api/metrics",
+      ],
+      npm: ["fastify", "zod"],
+      node: true,
+    },
+    "compat/mesos-door": {
+      may: ["model", "contract", "client", "cli"],
+      npm: ["commander"],
+      node: true,
+    },
+    "compat/import": {
+      may: ["model", "contract", "calendar", "cli", "compat/chronos", "compat/marathon"],
+      npm: ["commander", "json5", "yaml"],
       node: true,
     },
     "adapters/acme": { may: ["ports"], npm: ["acme-client"], node: true },
@@ -178,11 +203,11 @@ module.exports = {
         "files",
         "websocket",
         "calendar",
-        "api/chronos",
-        "api/marathon",
+        "compat/import",
+        "compat/mesos-door",
         "frameworks/volumes/restic",
       ],
-      npm: ["commander", "json5", "yaml"],
+      npm: ["commander", "json5"],
       node: true,
     },
     "wiring/agent.ts": { may: ["*"], node: true },

@@ -18,7 +18,7 @@ const begin = "<!-- graph: drawn by `tsx scripts/graph.ts` -->";
 const end = "<!-- /graph -->";
 const everywhere = ["model", "ports", "contract"];
 /** Folders whose sub-folders are drawn separately. */
-const deep = ["adapters", "api", "cluster", "frameworks", "master", "node"];
+const deep = ["adapters", "api", "cluster", "compat", "frameworks", "master", "node"];
 
 function roomOf(file: string): string | undefined {
   const path = /^agent\/src\/(.+)$/.exec(file)?.[1];

@@ -1,16 +1,16 @@
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
-import type { MediaType } from "../../agent/src/api/mesos/codec";
+import type { MediaType } from "../../agent/src/compat/mesos/codec";
 import type {
   MesosCall,
   MesosEvent,
   MesosOffer,
   TaskInfo,
-} from "../../agent/src/api/mesos/messages";
-import { readBinary } from "../../agent/src/api/mesos/wire/binary-reader";
-import { writeBinary } from "../../agent/src/api/mesos/wire/binary-writer";
-import { shapes } from "../../agent/src/api/mesos/wire/shapes";
+} from "../../agent/src/compat/mesos/messages";
+import { readBinary } from "../../agent/src/compat/mesos/wire/binary-reader";
+import { writeBinary } from "../../agent/src/compat/mesos/wire/binary-writer";
+import { shapes } from "../../agent/src/compat/mesos/wire/shapes";
 
 /** The scheduler API's address, and the number of tasks to launch. */
 export interface SchedulerWork {

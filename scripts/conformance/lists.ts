@@ -1,6 +1,9 @@
 /** All parts of Mesos' API, in its order. Each needs a row in the tables. */
-import { readDeclarations, type Declarations } from "../../agent/src/api/mesos/wire/declarations";
-import { protoFiles } from "../../agent/src/api/mesos/wire/proto-files";
+import {
+  readDeclarations,
+  type Declarations,
+} from "../../agent/src/compat/mesos/wire/declarations";
+import { protoFiles } from "../../agent/src/compat/mesos/wire/proto-files";
 import type { Kind } from "./test-file";
 
 /**

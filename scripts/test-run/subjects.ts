@@ -22,7 +22,7 @@ const system = (name: string) => below("constructs", `systems/${name}/`);
 export const subjects: readonly Subject[] = [
   { sources: ["agent/src/"], tests: "simulations" },
   { sources: ["agent/src/", "provider/src/", "constructs/src/"], tests: "properties" },
-  { sources: agent("cli/import/ contract/text/"), tests: "compose-agrees" },
+  { sources: agent("compat/import/ contract/text/"), tests: "compose-agrees" },
   {
     sources: agent("cluster/ runtime/ master/operations/ adapters/udp/"),
     tests:
@@ -119,7 +119,7 @@ export const subjects: readonly Subject[] = [
     tests: "broken-hosts",
   },
   {
-    sources: [...agent("cli/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
+    sources: [...agent("compat/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
     tests: "compose-shop compose-programs",
   },
   { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
@@ -153,10 +153,10 @@ export const subjects: readonly Subject[] = [
     tests: "pool pool-reports pool-sources",
   },
   { sources: agent("frameworks/certificates/ adapters/acme/"), tests: "https" },
-  { sources: agent("api/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
-  { sources: agent("api/chronos/"), tests: "chronos mesos-clients" },
-  { sources: agent("cli/import/ contract/text/ api/marathon/"), tests: "marathon-import" },
-  { sources: agent("api/marathon/"), tests: "marathon-apps marathon-reports marathon-clients" },
+  { sources: agent("compat/mesos/"), tests: "mesos-framework mesos-clients outside-services" },
+  { sources: agent("compat/chronos/"), tests: "chronos mesos-clients" },
+  { sources: agent("compat/import/ contract/text/ compat/marathon/"), tests: "marathon-import" },
+  { sources: agent("compat/marathon/"), tests: "marathon-apps marathon-reports marathon-clients" },
   {
     sources: ["console/src/", ...agent("api/console/")],
     tests: "console console-views console-streams",

@@ -5,10 +5,10 @@
  */
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { importCompose } from "../../agent/src/cli/import/compose/import-compose";
-import { diskFiles } from "../../agent/src/cli/import/compose/load/disk-files";
-import { findComposeFiles } from "../../agent/src/cli/import/compose/load/find-files";
-import { loadProject } from "../../agent/src/cli/import/compose/load/load";
+import { importCompose } from "../../agent/src/compat/import/compose/import-compose";
+import { diskFiles } from "../../agent/src/compat/import/compose/load/disk-files";
+import { findComposeFiles } from "../../agent/src/compat/import/compose/load/find-files";
+import { loadProject } from "../../agent/src/compat/import/compose/load/load";
 import { processTerminal } from "../../agent/src/cli/terminal";
 import { UsageError } from "../../agent/src/cli/usage-error";
 import { type CheckedProgram, checkPrograms } from "./imported-programs";

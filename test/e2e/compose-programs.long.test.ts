@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { importCompose } from "../../agent/src/cli/import/compose/import-compose";
+import { importCompose } from "../../agent/src/compat/import/compose/import-compose";
 import { processTerminal } from "../../agent/src/cli/terminal";
 import { checkPrograms } from "./imported-programs";
 

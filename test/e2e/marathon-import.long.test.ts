@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import fc from "fast-check";
-import { marathonProgram } from "../../agent/src/cli/import/marathon/marathon-program";
+import { marathonProgram } from "../../agent/src/compat/import/marathon/marathon-program";
 import { checkPrograms, type ProgramToCheck } from "./imported-programs";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { attempt } from "../../scripts/command";

@@ -17,7 +17,7 @@ import { registerFrameworks } from "./frameworks";
 import { registerHelp } from "./help";
 import { addLogsOptions, logsQuestion } from "./logs";
 import { imagesQuestion } from "./images";
-import { registerImport } from "./import/import";
+import { composeImporter, registerImport } from "../compat/import/import";
 import { registerInit } from "./init/init";
 import { registerJobs } from "./jobs/jobs";
 import { registerRun } from "./jobs/run";
@@ -25,7 +25,7 @@ import { processWorkbench, type Workbench } from "./init/workbench";
 import { registerKeys } from "./keys";
 import { registerNotify } from "./notify";
 import type { Question } from "./question";
-import { registerMesosDoor } from "./mesos-door";
+import { registerMesosDoor } from "../compat/mesos-door/command";
 import { registerPower } from "./power/commands";
 import { registerPrincipals } from "./principals";
 import { problemsQuestion, statusQuestion } from "./problems";
@@ -77,7 +77,7 @@ export function registerCommands(
 
   registerInit(
     add("init [host...]", "make a project here that describes a cluster of these hosts"),
-    { terminal, workbench, fail },
+    { terminal, workbench, fail, importCompose: composeImporter(terminal) },
   );
   addStatus(add, inquire);
   registerDoctor(add("doctor [node]", "test this machine and the nodes"), world, workbench);

@@ -13,6 +13,9 @@ export const mesosLists = [
   "/metrics/snapshot",
 ] as const;
 
+/** Mesos' scheduler API and operator API. */
+export const mesosPaths = ["/api/v1/scheduler", "/api/v1"] as const;
+
 /** Below it is Chronos' REST API, which accepts HTTP Basic too. */
 export const chronosPath = "/v1/scheduler/";
 

@@ -37,7 +37,7 @@ import { createMasterDialer } from "../api/grpc/dialer";
 import { type GrpcServer, startGrpc } from "../api/grpc/gate";
 import { type ApiOptions, createApi } from "../api/http/api";
 import type { LoadConsole } from "../api/http/console-routes";
-import type { MesosApis } from "../api/http/scheduler-route";
+import type { MesosApis } from "../compat/routes/scheduler-route";
 import { loadConfig } from "../config/config";
 import { reservedByNode } from "../config/reserved";
 import type { AgentConfig } from "../contract/index";
@@ -267,11 +267,11 @@ function mesosApis({ mesos }: AgentConfig, log: RootLog, output: TaskOutput): Me
   const world = { clock: systemClock, log, output };
   return {
     "/api/v1/scheduler": async () => {
-      const { createSchedulerApi } = await import("../api/mesos/scheduler/scheduler-api.js");
+      const { createSchedulerApi } = await import("../compat/mesos/scheduler/scheduler-api.js");
       return createSchedulerApi({ ...world, ...mesos });
     },
     "/api/v1": async () => {
-      const { createOperatorApi } = await import("../api/mesos/operator/operator-api.js");
+      const { createOperatorApi } = await import("../compat/mesos/operator/operator-api.js");
       return createOperatorApi(world);
     },
   };
@@ -281,7 +281,7 @@ function mesosApis({ mesos }: AgentConfig, log: RootLog, output: TaskOutput): Me
 function restApis({ mesos }: AgentConfig): Pick<ApiOptions, "chronos" | "marathon"> {
   return {
     chronos: async () => {
-      const { createChronosApi } = await import("../api/chronos/chronos-api.js");
+      const { createChronosApi } = await import("../compat/chronos/chronos-api.js");
       return createChronosApi({
         jobs: jobsFramework,
         wallMs: () => systemClock.wallMs(),
@@ -289,7 +289,7 @@ function restApis({ mesos }: AgentConfig): Pick<ApiOptions, "chronos" | "maratho
       });
     },
     marathon: async () => {
-      const { createMarathonApi } = await import("../api/marathon/marathon-api.js");
+      const { createMarathonApi } = await import("../compat/marathon/marathon-api.js");
       return createMarathonApi({ services: servicesFramework, clock: systemClock, ...mesos });
     },
   };

@@ -6,7 +6,7 @@ import { createHmac } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
-import type { OutsideFramework } from "../api/mesos/client/outside-framework";
+import type { OutsideFramework } from "../compat/mesos/client/outside-framework";
 import { addConnectionOptions, connect, reachOf, type ConnectionOptions } from "../cli/connection";
 import { processTerminal } from "../cli/terminal";
 import { digestedText, serviceSchema, toServiceSpec, type ServiceView } from "../contract/index";
@@ -49,9 +49,9 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
   const { createLog } = await import("../adapters/log/log.js");
   const { systemClock: clock } = await import("../adapters/system/clock.js");
   const { systemRandom: random } = await import("../adapters/system/random.js");
-  const { OutsideFramework } = await import("../api/mesos/client/outside-framework.js");
-  const { SchedulerHttp } = await import("../api/mesos/client/scheduler-http.js");
-  const { frameworkInfo, SchedulerLink } = await import("../api/mesos/client/scheduler-link.js");
+  const { OutsideFramework } = await import("../compat/mesos/client/outside-framework.js");
+  const { SchedulerHttp } = await import("../compat/mesos/client/scheduler-http.js");
+  const { frameworkInfo, SchedulerLink } = await import("../compat/mesos/client/scheduler-link.js");
   const { ServicesFramework, servicesFramework } =
     await import("../frameworks/services/services.js");
   const log = createLog({ level: "info", name: options.name });

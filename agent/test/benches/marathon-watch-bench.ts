@@ -1,9 +1,9 @@
 import { guardedMaster } from "../../src/api/access/guarded-master";
 import { principalAccess } from "../../src/api/access/access";
-import { createMarathonApi } from "../../src/api/marathon/marathon-api";
-import type { Deployed } from "../../src/api/marathon/deployment-id";
-import type { MarathonEvent } from "../../src/api/marathon/watch/events/event";
-import type { Task } from "../../src/api/marathon/watch/tasks";
+import { createMarathonApi } from "../../src/compat/marathon/marathon-api";
+import type { Deployed } from "../../src/compat/marathon/deployment-id";
+import type { MarathonEvent } from "../../src/compat/marathon/watch/events/event";
+import type { Task } from "../../src/compat/marathon/watch/tasks";
 import { servicesFramework } from "../../src/frameworks/services/services";
 import type { Principal } from "../../src/model/principal";
 import type { AgentControl, MasterControl } from "../../src/ports/control";

@@ -1,11 +1,11 @@
 import { once } from "node:events";
 import { request as httpRequest, type ClientRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
-import type { MediaType } from "../../src/api/mesos/codec";
-import type { MesosCall, MesosEvent, MesosFrameworkInfo } from "../../src/api/mesos/messages";
-import { readBinary } from "../../src/api/mesos/wire/binary-reader";
-import { writeBinary } from "../../src/api/mesos/wire/binary-writer";
-import { shapes } from "../../src/api/mesos/wire/shapes";
+import type { MediaType } from "../../src/compat/mesos/codec";
+import type { MesosCall, MesosEvent, MesosFrameworkInfo } from "../../src/compat/mesos/messages";
+import { readBinary } from "../../src/compat/mesos/wire/binary-reader";
+import { writeBinary } from "../../src/compat/mesos/wire/binary-writer";
+import { shapes } from "../../src/compat/mesos/wire/shapes";
 
 export interface MesosServer {
   readonly host: string;

@@ -1,6 +1,6 @@
-import { readBinary } from "../../src/api/mesos/wire/binary-reader";
-import { writeBinary } from "../../src/api/mesos/wire/binary-writer";
-import { operatorShapes } from "../../src/api/mesos/wire/shapes";
+import { readBinary } from "../../src/compat/mesos/wire/binary-reader";
+import { writeBinary } from "../../src/compat/mesos/wire/binary-writer";
+import { operatorShapes } from "../../src/compat/mesos/wire/shapes";
 import type { CallAnswer } from "./mesos-client";
 import type { SchedulerBench } from "./scheduler-bench";
 

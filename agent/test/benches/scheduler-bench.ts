@@ -1,8 +1,8 @@
 import { createApi, type Api } from "../../src/api/http/api";
-import { createOperatorApi } from "../../src/api/mesos/operator/operator-api";
-import { createSchedulerApi } from "../../src/api/mesos/scheduler/scheduler-api";
-import type { MediaType } from "../../src/api/mesos/codec";
-import type { MesosOffer, TaskInfo } from "../../src/api/mesos/messages";
+import { createOperatorApi } from "../../src/compat/mesos/operator/operator-api";
+import { createSchedulerApi } from "../../src/compat/mesos/scheduler/scheduler-api";
+import type { MediaType } from "../../src/compat/mesos/codec";
+import type { MesosOffer, TaskInfo } from "../../src/compat/mesos/messages";
 import type { Master } from "../../src/master/master";
 import type { Control } from "../../src/ports/control";
 import { builtInFrameworks } from "../../src/frameworks/built-in";

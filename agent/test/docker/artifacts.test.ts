@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { uriArtifacts } from "../../src/api/mesos/tasks/task-uris";
+import { uriArtifacts } from "../../src/compat/mesos/tasks/task-uris";
 import type { Artifact } from "../../src/model/task/provision";
 import { describeWith } from "../needs";
 import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";

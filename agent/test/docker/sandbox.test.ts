@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { CommandInfo, ContainerInfo } from "../../src/api/mesos/messages";
-import { toTaskSpec } from "../../src/api/mesos/tasks/task-info";
+import type { CommandInfo, ContainerInfo } from "../../src/compat/mesos/messages";
+import { toTaskSpec } from "../../src/compat/mesos/tasks/task-info";
 import { dockerTask } from "../benches/scheduler-bench";
 import { describeWith } from "../needs";
 import { TestEngine, buildTestImage, docker, engineProbe, eventually, testImage } from "./engine";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import type { Content, Field, Message, ScalarType, Shape } from "../../src/api/mesos/wire/shape";
+import type { Content, Field, Message, ScalarType, Shape } from "../../src/compat/mesos/wire/shape";
 
 /** Any complete message of a shape, as JSON. The deeper it is, the fewer optional fields it has. */
 export function messageOf(shape: Shape, depth = 0): fc.Arbitrary<Message> {

@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { labelOf } from "../../../agent/src/cli/import/compose/names";
+import { labelOf } from "../../../agent/src/compat/import/compose/names";
 import type { CheckedProgram } from "../imported-programs";
 import type { Config, ConfigService } from "./real-compose";
 

@@ -1,5 +1,5 @@
 /** The loader's model and the output of `docker compose config`, each reduced to the same form. */
-import type { Project, Service, Text } from "../../../agent/src/cli/import/compose/load/model";
+import type { Project, Service, Text } from "../../../agent/src/compat/import/compose/load/model";
 import type { Config, ConfigService } from "./real-compose";
 
 const texts = (map: ReadonlyMap<string, Text | null>) =>

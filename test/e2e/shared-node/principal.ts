@@ -4,7 +4,7 @@ import { httpsExchange } from "../../../agent/src/client/index";
 import { ApiClient } from "../../../agent/src/contract/index";
 import { docker } from "../../../agent/test/docker/engine";
 import { MesosClient, type CallAnswer } from "../../../agent/test/benches/mesos-client";
-import type { MesosCall, MesosOffer, Resource } from "../../../agent/src/api/mesos/messages";
+import type { MesosCall, MesosOffer, Resource } from "../../../agent/src/compat/mesos/messages";
 import { decodeAccessKey, type AccessKey } from "../../../provider/src/resources/keys/access-key";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";

@@ -4,7 +4,7 @@
  */
 import type { Server } from "node:https";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { chronosPath, limits, marathonPath, mesosLists } from "../../contract/index";
+import { chronosPath, limits, marathonPath, mesosPaths, mesosLists } from "../../contract/index";
 import { api } from "../../contract/routes";
 import type { Log } from "../../ports/log";
 import { isConsolePath } from "./console-routes";
@@ -12,7 +12,6 @@ import type { Guard } from "./guard";
 import { isNestedDeeper } from "./nesting";
 import { metricsPath } from "./poll-routes";
 import { clip, internalProblem, refuse, toProblem, type ProblemError } from "./problems";
-import { mesosPaths } from "./scheduler-route";
 
 const problemType = "application/problem+json; charset=utf-8";
 

@@ -6,11 +6,11 @@ import {
   pingPath,
   knownPath,
   mesosDoorHeader,
+  mesosPaths,
   mesosReads,
 } from "../../contract/index";
 import { credentialsOf } from "./credentials";
 import { metricsPath } from "./poll-routes";
-import { mesosPaths } from "./scheduler-route";
 
 const known: ReadonlySet<string> = new Set([pingPath, ...mesosReads, ...mesosPaths]);
 

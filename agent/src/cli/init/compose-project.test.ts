@@ -1,7 +1,7 @@
 import { ProjectFolder } from "../../../test/benches/project-folder";
 
 jest.mock(
-  "../import/compose/import-compose.js",
+  "../../compat/import/compose/import-compose.js",
   () => ({
     importCompose: ([from]: string[]) => ({ program: `services of ${from}`, builds: [from] }),
     offerSecrets: () => ({ summary: ["web: a remark"] }),

@@ -1,4 +1,3 @@
-import { DEFAULT_NAMES } from "../import/compose/load/find-files";
 import { UsageError } from "../usage-error";
 import { planIgnoreFile } from "./docker-ignore";
 import type { Step, Surroundings } from "./surroundings";
@@ -9,6 +8,19 @@ export interface ComposeProject {
   /** The folders of its builds, from the project. */
   readonly builds: readonly string[];
 }
+
+/** Throws UsageError. `saveSecrets` writes the project's secrets, and returns the import's summary. */
+export type ImportCompose = (
+  folder: string,
+) => Promise<ComposeProject & { saveSecrets(): readonly string[] }>;
+
+/** The files that Compose looks for, in its order. */
+export const DEFAULT_NAMES = [
+  "compose.yaml",
+  "compose.yml",
+  "docker-compose.yml",
+  "docker-compose.yaml",
+];
 
 const file = "compose.ts";
 

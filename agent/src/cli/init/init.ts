@@ -6,7 +6,7 @@ import { upwards } from "../look";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
 import { findAddresses } from "./addresses/find-addresses";
-import { composeFolderOf } from "./compose-project";
+import { composeFolderOf, type ImportCompose } from "./compose-project";
 import { findMachine } from "./find-machine";
 import { refuseTwins } from "./machine";
 import { planProject, type Plan } from "./plan";
@@ -17,6 +17,7 @@ import type { Workbench } from "./workbench";
 interface World {
   readonly terminal: Terminal;
   readonly workbench: Workbench;
+  readonly importCompose: ImportCompose;
   readonly fail: (error: unknown, terminal: Terminal) => never;
 }
 
@@ -29,7 +30,7 @@ interface InitOptions {
 }
 
 /** `covey init`: turns the current folder into a project. */
-export function registerInit(command: Command, { terminal, workbench, fail }: World): void {
+export function registerInit(command: Command, world: World): void {
   command
     .addOption(
       new Option(
@@ -48,9 +49,9 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
     .option("--no-install", "do not install packages")
     .action(async (hosts: readonly string[], options: InitOptions) => {
       try {
-        await init(hosts, options, { terminal, workbench });
+        await init(hosts, options, world);
       } catch (error) {
-        fail(error, terminal);
+        world.fail(error, world.terminal);
       }
     });
 }
@@ -58,7 +59,7 @@ export function registerInit(command: Command, { terminal, workbench, fail }: Wo
 async function init(
   hosts: readonly string[],
   { engine, install: installs, domain, compose, acceptNewHostKeys = false }: InitOptions,
-  { terminal, workbench }: Omit<World, "fail">,
+  { terminal, workbench, importCompose }: World,
 ): Promise<void> {
   const { folder, out } = terminal;
   if (workbench.system === "win32")
@@ -71,9 +72,7 @@ async function init(
   const { machines, lines } = await findAddresses(logins, asking);
   refuseTwins(machines);
   const around = lookAround(terminal, workbench);
-  const importer =
-    compose === true ? await import("../import/compose/import-compose.js") : undefined;
-  const imported = importer?.importCompose([composeFolderOf(around)], {}, terminal);
+  const imported = compose === true ? await importCompose(composeFolderOf(around)) : undefined;
   const plan = planProject(around, {
     compose: imported,
     machines,
@@ -83,7 +82,7 @@ async function init(
     projectId: randomUUID(),
   });
   write(plan.files, folder, workbench);
-  const summary = imported ? importer?.offerSecrets(imported, true, folder).summary : undefined;
+  const summary = imported?.saveSecrets();
   out([...plan.lines, ...(summary ?? [])].map((line) => `${line}\n`).join(""));
   if (plan.install) await installPackages(plan.install, plan.next, { terminal, workbench });
   // After the output of the package manager, which would hide a warning.
@@ -141,7 +140,7 @@ function write(files: Plan["files"], folder: string, workbench: Workbench): void
 async function installPackages(
   words: readonly string[],
   next: readonly string[],
-  { terminal, workbench }: Omit<World, "fail">,
+  { terminal, workbench }: Pick<World, "terminal" | "workbench">,
 ): Promise<void> {
   const line = words.join(" ");
   terminal.out(`\n${line}\n`);

@@ -1,0 +1,60 @@
+import type { ExposedPort } from "../../../cli/init/dockerfile";
+import type { Service } from "./load/model";
+
+/** Servers that keep data and call no other service by themselves. */
+const stores: readonly (readonly [RegExp, ...number[]])[] = [
+  [/^(?:postgres(?:ql)?|postgis|pgvector|timescaledb)$/, 5432],
+  [/^(?:mysql(?:-server)?|mariadb|percona)$/, 3306],
+  [/^(?:redis(?:mod|-stack(?:-server)?)?|valkey|keydb)$/, 6379],
+  [/^mongo(?:db)?$/, 27017],
+  [/^memcached$/, 11211],
+  [/^rabbitmq$/, 5672],
+  [/^(?:azure-sql-edge|mssql-server)$/, 1433],
+  [/^influxdb$/, 8086],
+  [/^minio$/, 9000],
+];
+
+const servers: typeof stores = [
+  ...stores,
+  [/^(?:nginx|httpd)$/, 80],
+  [/^(?:caddy|traefik)$/, 80, 443],
+  [/^(?:elasticsearch|opensearch)$/, 9200, 9300],
+  [/^kibana$/, 5601],
+  [/^zookeeper$/, 2181],
+  [/^(?:kafka|redpanda)$/, 9092],
+  [/^nats$/, 4222],
+  [/^consul$/, 8500],
+  [/^grafana$/, 3000],
+  [/^prometheus$/, 9090],
+  [/^alertmanager$/, 9093],
+  [/^node-exporter$/, 9100],
+  [/^(?:cadvisor|adminer|tomcat)$/, 8080],
+  [/^(?:mailhog|mailpit)$/, 1025, 8025],
+];
+
+/** `docker.io/library/postgres:17` gives `postgres`. */
+function plainName(image: string): string {
+  const [path = ""] = image.split("@");
+  return path.slice(path.lastIndexOf("/") + 1).replace(/:.*/, "");
+}
+
+export function usualPorts(image: string): ExposedPort[] {
+  const [, ...ports] = servers.find(([name]) => name.test(plainName(image))) ?? [];
+  const php = /^(?:php|wordpress|nextcloud)$/.test(plainName(image));
+  const all = php ? [image.includes("fpm") ? 9000 : 80] : ports;
+  return all.map((port) => ({ port, protocol: "tcp" }));
+}
+
+/** Whether it runs the image's server, and not a client such as a backup. */
+export function runsStore({ image, entrypoint, command = [] }: Service): boolean {
+  const [first] = command;
+  return (
+    isStore(image?.text) &&
+    !entrypoint &&
+    /^(?:-|postgres$|m\w+d$|\w+-server$)/.test(first?.text ?? "-")
+  );
+}
+
+export function isStore(image: string | undefined): boolean {
+  return stores.some(([name]) => name.test(plainName(image ?? "")));
+}

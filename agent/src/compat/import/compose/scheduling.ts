@@ -1,0 +1,141 @@
+/** How many containers run, where, with which resources, and when they are ready. */
+import {
+  call,
+  type Fields,
+  filled,
+  named,
+  size,
+  type Value,
+} from "../../../contract/text/typescript";
+import type { ExposedPort } from "../../../cli/init/dockerfile";
+import type { Member } from "./member";
+import { type Context, isGlobal, mebibytesOf } from "./context";
+import { runsStore, usualPorts } from "./known-images";
+import type { Service } from "./load/model";
+
+/** Compose sets no limit, so a container reserves little and may take much. */
+const usual = { cpus: 0.1, memoryMiB: 256, memoryLimitMiB: 8192 };
+const composeStopMs = 10_000;
+const composeTimeoutMs = 30_000;
+/** Compose's 30 s would hold up each deploy. */
+const usualIntervalMs = 5000;
+
+export function resourceFields({ limits, reservations, stopGracePeriodMs }: Service): Fields {
+  const [reserved, limit] = [reservations, limits].map(({ memoryBytes }) =>
+    memoryBytes && memoryBytes > 0 ? Math.max(6, mebibytesOf(memoryBytes)) : undefined,
+  );
+  const memory = reserved ?? Math.min(usual.memoryMiB, limit ?? Infinity);
+  const memoryLimit = limit ?? usual.memoryLimitMiB;
+  const cpus = [limits.cpus, reservations.cpus].find(Boolean) ?? usual.cpus;
+  return {
+    cpus: Math.max(0.01, Math.round(cpus * 100) / 100),
+    memory: size(memory),
+    memoryLimit: memoryLimit > memory ? size(memoryLimit) : undefined,
+    killGraceMs: Math.round(stopGracePeriodMs ?? composeStopMs),
+  };
+}
+
+interface Ties {
+  /** With other services, or among its instances. */
+  readonly sharesVolume: boolean;
+  /** Why it must run on the same node as others. */
+  readonly together: string | undefined;
+}
+
+export function countFields(member: Member, { sharesVolume, together }: Ties): Fields {
+  const { service, isJob } = member;
+  const { replicas = 1, updateParallelism } = service.deploy;
+  const count = replicas === 1 || isGlobal(service) ? undefined : replicas;
+  const place = {
+    everywhere: isGlobal(service) || undefined,
+    constraints: constraintsOf(member, together),
+  };
+  noteRestarts(member);
+  if (isJob) return { ...jobFields(service, count), ...place };
+  return {
+    instances: count,
+    exclusive: (sharesVolume && replicas === 1 && !place.everywhere) || undefined,
+    update: updateParallelism ? { atOnce: updateParallelism } : undefined,
+    ...place,
+  };
+}
+
+function jobFields({ restart, deploy }: Service, count: number | undefined): Fields {
+  const [policy, most = 3] = (deploy.restartCondition ?? restart ?? "").split(":");
+  return {
+    runOnDeploy: count !== 0,
+    parallel: count === 0 ? undefined : count,
+    retries: policy === "on-failure" ? Number(most) : undefined,
+  };
+}
+
+function noteRestarts({ service: { deploy, restart }, isJob, notes }: Member): void {
+  if (!isJob && /^(?:no|on-failure)/.test(deploy.restartCondition ?? restart ?? ""))
+    notes.add("restart", "Covey replaces every instance that ends");
+  if (deploy.updateOrder === "stop-first")
+    notes.add(
+      "deploy.update_config.order",
+      "a new instance starts first, unless you set exclusive",
+    );
+}
+
+function constraintsOf({ service, notes }: Member, together: string | undefined): Value {
+  const { constraints, maxReplicasPerNode: most } = service.deploy;
+  const rules = constraints.flatMap(({ text }) => {
+    const [, key = "", operator, value = ""] = /^\s*([\w.-]+)\s*([=!]=)\s*(.*\S)/.exec(text) ?? [];
+    const attribute =
+      key === "node.hostname" ? "node" : /^(?:node|engine)\.labels\.(.+)/.exec(key)?.[1];
+    if (attribute === undefined) {
+      notes.add(
+        "deploy.placement",
+        `'${text}' is left out: constrain by an attribute of the nodes`,
+      );
+      return [];
+    }
+    return operator === "=="
+      ? call("Constraint.cluster", attribute, value)
+      : call("Constraint.unlike", attribute, value.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
+  });
+  const spread = most && !isGlobal(service) ? [call("Constraint.maxPer", "node", most)] : [];
+  if (together === undefined || isGlobal(service)) return filled([...rules, ...spread]);
+  notes.add("constraints", `it runs only on the first node, because ${together}`);
+  return [call("Constraint.cluster", "node", named("cluster.nodes[0]?.name")), ...rules, ...spread];
+}
+
+/** Compose never replaces an unhealthy container, so its check is `readiness`, not `health`. */
+export function readinessOf(
+  { texts }: Context,
+  member: Member,
+  ports: readonly ExposedPort[],
+): Value {
+  const { healthcheck } = member.service;
+  if (!healthcheck) return storeReadiness(member, ports);
+  if (healthcheck.disabled) return undefined;
+  const { test = [], intervalMs, timeoutMs, retries } = healthcheck;
+  const [kind, ...words] = test;
+  if (member.isJob || words.length === 0) {
+    const why = member.isJob ? "a job has no check" : "Covey does not run the image's own check";
+    member.notes.add("healthcheck", why);
+    return undefined;
+  }
+  const shell = kind?.text === "CMD-SHELL" ? ["/bin/sh", "-c"] : [];
+  return call("Health.command", [...shell, ...texts.words(member, "healthcheck", words)], {
+    intervalMs: between(100, intervalMs, 60_000) ?? usualIntervalMs,
+    timeoutMs: between(50, timeoutMs, 60_000) ?? composeTimeoutMs,
+    minFailures: retries === 3 ? undefined : between(1, retries, 100),
+  });
+}
+
+/** A new database listens only when it has made its files, and its clients must wait for that. */
+function storeReadiness({ service, isJob }: Member, ports: readonly ExposedPort[]): Value {
+  const [usualPort] = usualPorts(service.image?.text ?? "");
+  const isPlain = runsStore(service) && !isJob && ports.length === 1;
+  return isPlain && ports[0]?.port === usualPort?.port
+    ? call("Health.tcp", { intervalMs: usualIntervalMs })
+    : undefined;
+}
+
+/** In Compose, 0 means the default. */
+function between(least: number, value: number | undefined, most: number): number | undefined {
+  return value ? Math.min(most, Math.max(least, Math.round(value))) : undefined;
+}

@@ -1,0 +1,123 @@
+/** Decides which apps of a document become services, and under which names. */
+import type { AppDefinition } from "../../marathon/definition";
+import type { Finding } from "../../marathon/findings";
+import { flatten } from "../../marathon/groups";
+import { serviceNameOf } from "../../marathon/names";
+import { toService, type Translation } from "../../marathon/to-service";
+import { serviceSchema } from "../../../contract/index";
+import { addressPattern } from "./addresses";
+import { hasOtherTemplate } from "./placeholders";
+
+export interface ImportedApp extends Translation {
+  readonly app: AppDefinition;
+  /** The ids of the apps that it waits for. */
+  readonly after: readonly string[];
+  /** Its dependencies that name nothing in the document. */
+  readonly missing: readonly string[];
+}
+
+export interface ImportedApps {
+  /** Each after the apps that it waits for. */
+  readonly apps: readonly ImportedApp[];
+  /** Ids with the reason. */
+  readonly leftOut: readonly (readonly [string, string])[];
+  /** Paths of unknown keys, by the id of their group. */
+  readonly groups: readonly { readonly id: string; readonly unknown: readonly string[] }[];
+}
+
+const podReason =
+  "it is a pod, and Covey has no containers that share a network and a life cycle: write a service for each container, with links between them";
+
+/** Throws InvalidDefinition. */
+export function importApps(json: unknown): ImportedApps {
+  const { apps: all, pods, groups } = flatten(json);
+  const leftOut = pods.map((id) => [id, podReason] as readonly [string, string]);
+  const nameOf = distinctNames(all.map(({ app }) => app.id));
+  const apps = all.flatMap(({ app, after, missing }) => {
+    if (/(?:^|\/)marathon-lb(?::|@|$)/.test(app.container?.docker?.image ?? "")) {
+      leftOut.push([app.id, "it is marathon-lb, whose work Covey's load balancers do"]);
+      return [];
+    }
+    const made = toService(app, { commandImage: imageFor(app).image });
+    const service = { ...made.service, name: nameOf.get(app.id) ?? "" };
+    const [issue] = serviceSchema.safeParse(service).error?.issues ?? [];
+    const findings = [
+      ...made.findings.map((one) => sharpened(one, app)),
+      ...portLabels(app),
+      ...placeholders(app),
+    ];
+    if (!issue) return [{ ...made, findings, service, app, after, missing }];
+    leftOut.push([app.id, `its service's ${issue.path.join(".")} ${issue.message}`]);
+    return [];
+  });
+  return { apps, leftOut, groups };
+}
+
+/** No node's name has a dot, so a constraint on a host's domain name matches none. */
+function sharpened(finding: Finding, { constraints }: AppDefinition): Finding {
+  const [, index] = /^constraints\[(\d+)\]$/.exec(finding.path) ?? [];
+  const [field = "", operator = "", value = ""] = constraints[Number(index)] ?? [];
+  if (!/^@?hostname$/.test(field) || !/\w\\?\.\w/.test(value)) return finding;
+  if (finding.kind !== "refused" && addressPattern(operator, value) !== undefined)
+    return { ...finding, why: `it is compared with the addresses of the cluster's nodes` };
+  return { ...finding, kind: "refused", why: `write the node's name in place of ${value}` };
+}
+
+function placeholders({ container }: AppDefinition): Finding[] {
+  if (!hasOtherTemplate(container?.docker?.image ?? "")) return [];
+  const why = "it has a template, which nothing replaces: write the image's name";
+  return [{ path: "container.docker.image", why, kind: "refused" }];
+}
+
+/** The translation reports VIPs. Marathon's API keeps the other labels, but a program cannot. */
+function portLabels({ ports }: AppDefinition): Finding[] {
+  return ports.flatMap(({ path, labels }) =>
+    Object.keys(labels)
+      .filter((name) => !/^VIP_?\d+$/.test(name))
+      .map((name) => ({
+        path: `${path}.labels.${name}`,
+        why: "ports have no labels",
+        kind: "harmless" as const,
+      })),
+  );
+}
+
+/** `/a/b` and `/a-b` stay two. The order of the file does not decide which one gets the number. */
+function distinctNames(ids: readonly string[]): ReadonlyMap<string, string> {
+  const plain = new Set(ids.map(serviceNameOf));
+  const taken = new Set<string>();
+  const named = ids.toSorted().map((id) => {
+    const wanted = serviceNameOf(id);
+    let name = wanted;
+    for (let count = 2; taken.has(name) || (name !== wanted && plain.has(name)); count++)
+      name = `${wanted.slice(0, 56).replace(/-+$/, "")}-${count}`;
+    taken.add(name);
+    return [id, name] as const;
+  });
+  return new Map(named);
+}
+
+interface CommandImage {
+  /** Names the program's constant. */
+  readonly name: string;
+  readonly image: string;
+}
+
+const interpreters: readonly (CommandImage & { readonly calls: RegExp })[] = [
+  { name: "python2", image: "python:2.7", calls: /python2|python -m SimpleHTTPServer/ },
+  { name: "python", image: "python:3", calls: /python[\d.]*|pip3?/ },
+  { name: "java", image: "eclipse-temurin:8", calls: /java|-D\w+\.[\w.]+=\S*/ },
+  { name: "node", image: "node:22", calls: /node|npm/ },
+  { name: "ruby", image: "ruby:3", calls: /ruby|bundle/ },
+].map((one) => ({
+  ...one,
+  calls: new RegExp(`(?:^|[\\s;&|(]|/bin/)(?:${one.calls.source})(?:\\s|$)`),
+}));
+
+/** An app without an image ran with the programs of Mesos' agents. Its command says which. */
+export function imageFor({ cmd = "", args = [] }: AppDefinition): CommandImage {
+  const command = [cmd, ...args].join(" ");
+  return (
+    interpreters.find(({ calls }) => calls.test(command)) ?? { name: "command", image: "debian:12" }
+  );
+}
