@@ -258,3 +258,5 @@ export interface LogEvents {
   readonly end: Record<string, never>;
   readonly beat: Beat;
 }
+
+export { backOffMs } from "../model/back-off";

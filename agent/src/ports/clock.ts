@@ -39,14 +39,18 @@ export function untilRoundMs(clock: Clock, pauseMs: number, earlyMs = pauseMs): 
   return pauseMs - ((clock.nowMs() + pauseMs) % earlyMs);
 }
 
-export interface BackOff {
-  readonly firstMs: number;
-  readonly maxMs: number;
-}
-
-/** Doubles from `firstMs` to `maxMs`. `attempt` counts from 0. */
-export function backOffMs(backOff: BackOff, attempt: number): number {
-  return Math.min(backOff.maxMs, backOff.firstMs * 2 ** Math.min(attempt, 30));
+/** Resolves after the time, or as soon as the signal aborts. */
+export function sleep(clock: Clock, delayMs: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      timer.cancel();
+      signal?.removeEventListener("abort", done);
+      resolve();
+    };
+    const timer = clock.after(delayMs, done);
+    if (signal?.aborted) done();
+    else signal?.addEventListener("abort", done);
+  });
 }
 
 /** Resolves when `work` settles, or after `limitMs`. `work` continues. */

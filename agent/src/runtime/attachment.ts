@@ -1,3 +1,4 @@
+import { backOffMs } from "../model/back-off";
 import type { MasterRecord } from "../model/mesh/member";
 import type { NodeInfo } from "../model/node/node-info";
 import { slowestAttachMs } from "../model/node/slowest-attach";
@@ -15,8 +16,7 @@ import type { Random } from "../ports/random";
 import type { TaskRecord } from "../model/task/task";
 import { ReservedCopy } from "./reserved-copy";
 
-const firstRetryMs = 100;
-const longestRetryMs = 2000;
+const retries = { firstMs: 100, maxMs: 2000 };
 /**
  * Each agent that connects costs a new master some milliseconds of a core, and the master works on
  * all of them in turn. If thousands connected at once, all would time out. So each agent waits a
@@ -51,7 +51,7 @@ export class Attachment {
   private master: MasterRecord | undefined;
   private stream: AgentStream | undefined;
   private retry: Timer | undefined;
-  private retryMs = firstRetryMs;
+  private retried = 0;
   private attachedTerm: number | undefined;
   /** The description in the last `attach`. It may change before the master answers. */
   private told: NodeInfo | undefined;
@@ -103,7 +103,7 @@ export class Attachment {
     if (!same) this.isMasterNew = true;
     this.master = master;
     if (same && (this.stream || this.retry)) return;
-    this.retryMs = firstRetryMs;
+    this.retried = 0;
     this.connectSoon(0);
   }
 
@@ -142,7 +142,7 @@ export class Attachment {
     this.disconnect();
     if (!this.started || this.stopped || this.master?.name === undefined) return;
     const { clock, random } = this.world;
-    const spreadMs = this.source.members() * this.retryMs * spreadPerMember;
+    const spreadMs = this.source.members() * backOffMs(retries, this.retried) * spreadPerMember;
     const waitMs = pauseMs + random.next() * Math.min(spreadMs, longestSpreadMs);
     this.retry = clock.after(waitMs, () => this.connect());
   }
@@ -172,7 +172,7 @@ export class Attachment {
     if (message.kind === "attached") {
       this.attachedTerm = message.term;
       this.isMasterNew = false;
-      this.retryMs = firstRetryMs;
+      this.retried = 0;
       this.failure = undefined;
       this.world.log.info("attached to the master", {
         master: this.master?.name,
@@ -190,8 +190,8 @@ export class Attachment {
     this.stream = undefined;
     this.attachedTerm = undefined;
     this.failed(reason);
-    this.connectSoon(this.retryMs);
-    this.retryMs = Math.min(this.retryMs * 2, longestRetryMs);
+    this.connectSoon(backOffMs(retries, this.retried));
+    this.retried++;
   }
 
   private failed(reason: string): void {

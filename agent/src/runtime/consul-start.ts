@@ -1,6 +1,7 @@
+import { backOffMs } from "../model/back-off";
 import type { Clock, Timer } from "../ports/clock";
 import type { Log } from "../ports/log";
-import { backOffMs, withinMs } from "../ports/clock";
+import { withinMs } from "../ports/clock";
 
 /** The node must join the mesh soon, or the others declare it dead. */
 const patienceMs = 10_000;

@@ -7,7 +7,7 @@ import { formatEndpoint } from "../model/mesh/endpoint";
 import type { MasterRecord, Member, MemberStatus } from "../model/mesh/member";
 import type { ElectionMessage, MeshPacket, MeshPath } from "../model/mesh/mesh-message";
 import { firstVersion, packetFor } from "../model/mesh/packet-format";
-import type { Clock, Timer } from "../ports/clock";
+import { type Clock, type Timer, sleep } from "../ports/clock";
 import type { Log } from "../ports/log";
 import type { MeshTransport } from "../ports/mesh-transport";
 
@@ -54,9 +54,7 @@ export class Mesh {
   /** Resolves when `left` has been gossiped for a while. */
   leave(): Promise<void> {
     this.perform(this.membership.leave(this.world.clock.nowMs()));
-    return new Promise((resolve) => {
-      this.world.clock.after(leaveMs, resolve);
-    });
+    return sleep(this.world.clock, leaveMs);
   }
 
   members(): readonly Member[] {

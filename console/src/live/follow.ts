@@ -1,11 +1,12 @@
+import { backOffMs } from "../contract";
+import { sleep } from "./sleep";
 import { messageOf } from "../text/words";
 import { Refused, send } from "./api";
 import { eventsOf } from "./stream-text";
 
 /** The agent sends a beat every 10 s, so a stream that is silent for longer is dead. */
 const silenceMs = 25_000;
-const firstPauseMs = 500;
-const longestPauseMs = 5000;
+const retries = { firstMs: 500, maxMs: 5000 };
 /**
  * A browser opens six connections to one agent at most, for all its tabs together. So a hidden tab
  * gives up its streams.
@@ -26,9 +27,9 @@ export async function follow<Events>(
   follower: Follower<Events>,
   stop: AbortSignal,
 ): Promise<void> {
-  let pauseMs = firstPauseMs;
+  let failures = 0;
   const onOpen = (): void => {
-    pauseMs = firstPauseMs;
+    failures = 0;
     follower.onOpen();
   };
   for (;;) {
@@ -41,8 +42,7 @@ export async function follow<Events>(
     const isFinal = failure instanceof Refused && !failure.isPassing;
     follower.onBreak(failure instanceof Refused ? messageOf(failure) : lost, !isFinal);
     if (isFinal) return;
-    await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    pauseMs = Math.min(pauseMs * 2, longestPauseMs);
+    await sleep(backOffMs(retries, failures++));
   }
 }
 

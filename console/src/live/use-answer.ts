@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { sleep } from "./sleep";
 import { messageOf } from "../text/words";
 import { get, Refused } from "./api";
 
@@ -60,7 +61,7 @@ class Asker<Value> {
     while (this.isWanted && !this.stopped.signal.aborted) {
       this.isWanted = false;
       await this.askOnce();
-      await new Promise((resolve) => setTimeout(resolve, distanceMs));
+      await sleep(distanceMs);
     }
     this.isBusy = false;
   }

@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type * as acmeClient from "acme-client";
 import type { Authorization, Client, Order } from "acme-client";
+import { backOffMs } from "../../model/back-off";
 import {
   AuthorityError,
   type CertificateOrder,
@@ -149,7 +150,7 @@ async function proveDomains(client: Client, order: Order, who: string): Promise<
     const objections = objectionsOf(open);
     if (objections.length > 0)
       throw new AuthorityError(objectionSentence(who, objections), { objections });
-    await sleep(Math.min(polls.backoffMin * 2 ** poll, polls.backoffMax));
+    await sleep(backOffMs({ firstMs: polls.backoffMin, maxMs: polls.backoffMax }, poll));
   }
   throw new AuthorityError(`${who} has not checked all domains within five minutes`);
 }

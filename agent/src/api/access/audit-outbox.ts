@@ -1,6 +1,7 @@
+import { backOffMs } from "../../model/back-off";
 import { auditReportsSchema } from "../../contract/audit";
 import { errorMessage } from "../../model/error-message";
-import { backOffMs, type Clock, type Timer, withinMs } from "../../ports/clock";
+import { type Clock, type Timer, withinMs, sleep } from "../../ports/clock";
 import { type AuditReport, byCluster, shortened } from "../../ports/control/watch";
 import type { Disk } from "../../ports/disk";
 import type { Log } from "../../ports/log";
@@ -96,7 +97,7 @@ export class AuditOutbox {
   /** Reports that fail together share a write. A full disk must not stop the command that mends it. */
   private save(): Promise<void> {
     const { clock, disk, log } = this.world;
-    this.saving ??= new Promise<void>((resolve) => clock.after(0, resolve))
+    this.saving ??= sleep(clock, 0)
       .then(() => {
         this.saving = undefined;
         return disk.writeBehind(file, { reports: [...this.waiting.values()] });

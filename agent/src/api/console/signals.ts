@@ -1,18 +1,3 @@
-import type { Clock } from "../../ports/clock";
-
-/** Resolves after the time, or as soon as the signal aborts. */
-export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      timer.cancel();
-      signal.removeEventListener("abort", done);
-      resolve();
-    };
-    const timer = clock.after(ms, done);
-    whenAborted(signal, done);
-  });
-}
-
 /** A controller that also aborts with `parent`. Once it has aborted, `parent` forgets it. */
 export function controllerWithin(parent: AbortSignal): AbortController {
   const controller = new AbortController();

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { backOffMs } from "../../model/back-off";
 import {
   errorMessage,
   type ApiClient,
@@ -71,19 +72,18 @@ export class RunFollower {
 
   /** Throws ApiError or UnreachableError. */
   async untilEnd(): Promise<RunView> {
-    const { firstLookMs, longestLookMs } = this.waits;
-    let pauseMs = firstLookMs;
+    const { firstLookMs: firstMs, longestLookMs: maxMs } = this.waits;
+    const looks = { firstMs, maxMs, factor: 1.5 };
+    let unchanged = 0;
     for (;;) {
       for (const attempt of this.run.attempts) this.#listen(attempt);
       if (endStates.has(this.run.state) || this.run.endedMs !== undefined) break;
+      const pauseMs = backOffMs(looks, unchanged);
       await this.#pause(pauseMs);
       const before = JSON.stringify(this.run);
       this.run = await this.#look();
-      if (JSON.stringify(this.run) !== before) pauseMs = firstLookMs;
-      else if (pauseMs < longestLookMs) {
-        pauseMs = Math.min(pauseMs * 1.5, longestLookMs);
-        if (pauseMs === longestLookMs) await this.#explain();
-      }
+      if (JSON.stringify(this.run) !== before) unchanged = 0;
+      else if (pauseMs < maxMs && backOffMs(looks, ++unchanged) === maxMs) await this.#explain();
     }
     await this.#lateOutput();
     this.leave();

@@ -1,3 +1,4 @@
+import { backOffMs } from "../../model/back-off";
 import type { ProblemCode } from "../problem";
 import { requestOnce, type Call } from "./attempt";
 import { Endpoints } from "./endpoints";
@@ -17,8 +18,7 @@ export interface RoundsOptions {
   readonly timeoutMs: number;
 }
 
-const firstPauseMs = 100;
-const longestPauseMs = 2000;
+const retries = { firstMs: 100, maxMs: 2000 };
 
 /** Temporary refusals, after which nothing was changed: worth another round. */
 const passing: ReadonlySet<ProblemCode> = new Set(["no-master", "recovering", "deposed"]);
@@ -35,9 +35,8 @@ export class Rounds {
 
   /** The answer's JSON; undefined if it has none. */
   async call(call: Call, deadline: AbortSignal | undefined): Promise<unknown> {
-    let pauseMs = firstPauseMs;
     let earlier: Error | undefined;
-    for (;;) {
+    for (let round = 0; ; round++) {
       const failed = await this.#round(call, deadline);
       if (failed.kind === "done") return failed.value;
       const error = failed.error;
@@ -45,8 +44,7 @@ export class Rounds {
       // A round that the deadline has cut short explains less than the whole one before it.
       if (deadline.aborted) throw error instanceof ApiError ? error : (earlier ?? error);
       earlier = error;
-      await this.#pause(Math.max(pauseMs, failed.retryAfterMs), deadline, error);
-      pauseMs = Math.min(pauseMs * 2, longestPauseMs);
+      await this.#pause(Math.max(backOffMs(retries, round), failed.retryAfterMs), deadline, error);
     }
   }
 
@@ -109,7 +107,7 @@ export class Rounds {
 
   async #pause(delayMs: number, deadline: AbortSignal, error: Error): Promise<void> {
     try {
-      await this.#options.exchange.pause(Math.min(delayMs, longestPauseMs), deadline);
+      await this.#options.exchange.pause(Math.min(delayMs, retries.maxMs), deadline);
     } catch {
       throw error;
     }

@@ -1,5 +1,5 @@
+import { type BackOff, backOffMs } from "../../model/back-off";
 import type { AuthorityError, IssuedCertificate, RenewalWindow } from "../../ports/authority";
-import { type BackOff, backOffMs } from "../../ports/clock";
 import type { StoredCertificate } from "./records";
 
 const minuteMs = 60_000;

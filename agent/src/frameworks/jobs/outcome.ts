@@ -1,3 +1,4 @@
+import { backOffMs } from "../../model/back-off";
 import type { JobSpec } from "../../model/job";
 import type { TaskState, TaskStatus } from "../../model/task/task";
 import type { Attempt, Part, Run } from "./run";
@@ -90,5 +91,5 @@ export function endAttempt(
 function pauseBefore(failures: number, spec: RetryTerms | undefined): number | undefined {
   const { retries = 0, retryDelayMs = firstDelayMs } = spec ?? {};
   if (failures > retries) return undefined;
-  return Math.min(longestDelayMs, retryDelayMs * 2 ** Math.min(failures - 1, 30));
+  return backOffMs({ firstMs: retryDelayMs, maxMs: longestDelayMs }, failures - 1);
 }

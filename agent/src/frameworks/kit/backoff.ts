@@ -1,8 +1,9 @@
+import { backOffMs } from "../../model/back-off";
+
 /** A task that was ready for this long has proven itself. */
 export const provenAfterMs = 10_000;
 
-const firstDelayMs = 1000;
-const longestDelayMs = 60_000;
+const retries = { firstMs: 1000, maxMs: 60_000 };
 
 /** When the next task may be launched after failures. */
 export interface Backoff {
@@ -32,6 +33,6 @@ export function afterFailure(
   const sameRound = ended.knownSinceMs < before.roundSinceMs;
   if (sameRound) return before;
   const rounds = proven ? 1 : before.rounds + 1;
-  const delayMs = rounds < 2 ? 0 : Math.min(longestDelayMs, firstDelayMs * 2 ** (rounds - 2));
+  const delayMs = rounds < 2 ? 0 : backOffMs(retries, rounds - 2);
   return { rounds, roundSinceMs: nowMs, untilMs: nowMs + delayMs };
 }

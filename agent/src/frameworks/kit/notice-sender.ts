@@ -1,5 +1,6 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
-import { backOffMs, type Timer } from "../../ports/clock";
+import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import { ThrottledError } from "../../ports/notifier";
 import type { WebhookRequest } from "./webhook-body";

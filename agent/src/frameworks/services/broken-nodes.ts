@@ -1,4 +1,5 @@
 /** An update does not stop a ready instance on a node that could not run its successor. */
+import { sleep } from "../../ports/clock";
 import { isFailure } from "../../model/node/self-test";
 import type { FrameworkHost } from "../../ports/framework";
 import type { AskSelfTest } from "../../ports/self-test";
@@ -82,7 +83,6 @@ export class Vouchers {
     let view;
     do view = await this.ask(node).catch(() => undefined);
     while (view?.running && clock.nowMs() < endMs);
-    if (view?.checks.some(isFailure))
-      await new Promise<void>((resolve) => clock.after(reportMs, resolve));
+    if (view?.checks.some(isFailure)) await sleep(clock, reportMs);
   }
 }

@@ -1,6 +1,7 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/volume/record";
-import { backOffMs, type Timer } from "../../ports/clock";
+import type { Timer } from "../../ports/clock";
 import { afterInTerm } from "../kit/term-timer";
 import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place } from "./copies";

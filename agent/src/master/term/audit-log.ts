@@ -1,7 +1,7 @@
 import type { AuditEntry, AuditQuery, AuditView } from "../../contract/audit";
 import type { StandingProblem } from "../../contract/index";
 import { everyRole } from "../../model/principal";
-import { type Clock, every, type Timer } from "../../ports/clock";
+import { type Clock, every, type Timer, sleep } from "../../ports/clock";
 import { ControlError, RecordsForbidden } from "../../ports/control";
 import { type AuditReport, byCluster, type Deed, shortened } from "../../ports/control/watch";
 import { recordLimits, type Records } from "../../ports/framework";
@@ -169,7 +169,7 @@ export class AuditLog {
   private async gather(): Promise<void> {
     const queue = this.writer.figures().waiting;
     if (queue < gathering.fromQueue) return;
-    await new Promise<void>((resolve) => this.clock.after(queue * gathering.perChangeMs, resolve));
+    await sleep(this.clock, queue * gathering.perChangeMs);
   }
 
   private failed(error: Error, batch: readonly Waiting[]): void {

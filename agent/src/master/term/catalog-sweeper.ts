@@ -1,10 +1,10 @@
+import { backOffMs } from "../../model/back-off";
 import type { Member } from "../../model/mesh/member";
 import type { Catalog } from "../../ports/catalog";
 import type { Clock, Timer } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 
-const firstRetryMs = 500;
-const longestRetryMs = 30_000;
+const retries = { firstMs: 500, maxMs: 30_000 };
 /**
  * If only a node's agent died, its Consul registers the entries again within about a minute, and
  * they pass until their TTL (2 min) expires.
@@ -47,7 +47,7 @@ export class CatalogSweeper {
     pending?.timer?.cancel();
     const job = { begunMs: this.world.clock.nowMs(), timer: undefined };
     this.pending.set(node, job);
-    void this.attempt(node, job, firstRetryMs);
+    void this.attempt(node, job, 0);
   }
 
   /**
@@ -58,7 +58,7 @@ export class CatalogSweeper {
   sweepUnknown(admitted: () => Iterable<string> | undefined, afterMs = unknownAfterMs): void {
     this.unknown = this.world.clock.after(afterMs, () => {
       void this.findUnknown(admitted).then((found) => {
-        if (!found && !this.stopped) this.sweepUnknown(admitted, longestRetryMs);
+        if (!found && !this.stopped) this.sweepUnknown(admitted, retries.maxMs);
       });
     });
   }
@@ -93,11 +93,11 @@ export class CatalogSweeper {
     }
   }
 
-  private async attempt(node: string, job: Job, retryMs: number): Promise<void> {
+  private async attempt(node: string, job: Job, failures: number): Promise<void> {
     const { catalog, clock, log } = this.world;
     // A master that wakes from a pause runs its timers before it hears that the node is back.
     if (!this.world.mayAct()) {
-      job.timer = clock.after(firstRetryMs, () => void this.attempt(node, job, retryMs));
+      job.timer = clock.after(retries.firstMs, () => void this.attempt(node, job, failures));
       return;
     }
     job.timer = undefined;
@@ -106,16 +106,16 @@ export class CatalogSweeper {
       if (removed > 0) log.info("removed the catalog entries of a lost node", { node, removed });
       if (this.pending.get(node) !== job) return;
       if (clock.nowMs() - job.begunMs >= looksForMs) this.pending.delete(node);
-      else job.timer = clock.after(lookAgainMs, () => void this.attempt(node, job, firstRetryMs));
+      else job.timer = clock.after(lookAgainMs, () => void this.attempt(node, job, 0));
     } catch (error) {
       if (this.pending.get(node) !== job) return;
+      const retryMs = backOffMs(retries, failures);
       log.warn("cannot remove the catalog entries of a lost node yet", {
         node,
         error: String(error),
         retryMs,
       });
-      const next = Math.min(retryMs * 2, longestRetryMs);
-      job.timer = clock.after(retryMs, () => void this.attempt(node, job, next));
+      job.timer = clock.after(retryMs, () => void this.attempt(node, job, failures + 1));
     }
   }
 }

@@ -1,3 +1,4 @@
+import { backOffMs } from "../../model/back-off";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import { applyChange } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
@@ -16,8 +17,7 @@ import { refuseForOlder, refuseUnread } from "./unread-values";
 const queueLimit = 256;
 /** After this time a write counts as unanswered. Reading the store again shows what was written. */
 const answerMs = 10_000;
-const firstRetryMs = 200;
-const longestRetryMs = 5000;
+const retries = { firstMs: 200, maxMs: 5000 };
 /**
  * The store of a new cluster has neither a leader nor this agent's token for a while. Early writes
  * wait for it, for less time than clients do.
@@ -86,7 +86,7 @@ export class DesiredWriter {
   start(): void {
     if (Object.keys(this.state.nodes).length === 0)
       this.beginsUntilMs = this.world.clock.nowMs() + beginningMs;
-    void this.claim(firstRetryMs);
+    void this.claim(0);
   }
 
   stop(reason: string): void {
@@ -114,7 +114,7 @@ export class DesiredWriter {
     if (this.hold !== "away" || !this.retry) return;
     this.retry.cancel();
     this.retry = undefined;
-    void this.claim(firstRetryMs);
+    void this.claim(0);
   }
 
   private isBeginning(): boolean {
@@ -207,11 +207,11 @@ export class DesiredWriter {
       throw new ControlError("deposed", deposedMessage(`term ${result.term} has the store`));
     }
     if (result.onlyRecords) throw new RecordsForbidden(result.reason);
-    this.becomeUnavailable(result.reason, firstRetryMs);
+    this.becomeUnavailable(result.reason, 0);
     throw new ControlError("store-unavailable", awayMessage(result.reason));
   }
 
-  private async claim(retryMs: number): Promise<void> {
+  private async claim(failures: number): Promise<void> {
     const result = await this.answer(() => this.claims.claim());
     if (this.hold === "over") return;
     switch (result.kind) {
@@ -226,18 +226,18 @@ export class DesiredWriter {
         this.events.fenced(result.term);
         break;
       case "unavailable":
-        this.becomeUnavailable(result.reason, retryMs);
+        this.becomeUnavailable(result.reason, failures);
     }
     this.wake();
   }
 
-  private becomeUnavailable(reason: string, retryMs: number): void {
+  private becomeUnavailable(reason: string, failures: number): void {
     const news = this.hold !== "away";
     this.hold = "away";
     this.reason = reason;
     this.retry?.cancel();
-    const next = this.isBeginning() ? firstRetryMs : Math.min(retryMs * 2, longestRetryMs);
-    this.retry = this.world.clock.after(retryMs, () => {
+    const next = this.isBeginning() ? 0 : failures + 1;
+    this.retry = this.world.clock.after(backOffMs(retries, failures), () => {
       this.retry = undefined;
       void this.claim(next);
     });

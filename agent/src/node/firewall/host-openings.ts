@@ -1,7 +1,8 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import type { Openings } from "../../model/node/host-firewall";
 import { isIpv4 } from "../../model/node/packet-rules";
-import { backOffMs, type Clock } from "../../ports/clock";
+import type { Clock } from "../../ports/clock";
 import type { HostFirewall } from "../../ports/firewall";
 import type { FirewallFacts } from "./rules";
 

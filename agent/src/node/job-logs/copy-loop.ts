@@ -1,5 +1,6 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
-import { backOffMs, type Clock } from "../../ports/clock";
+import { type Clock, sleep } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import type { CopyKeeper, CopyPiece, CopyState, OutputSource } from "../../ports/output-copies";
 import type { OutputLine } from "../../ports/task-output";
@@ -122,7 +123,7 @@ export class CopyLoop {
       reason: errorMessage(error),
     });
     const ms = backOffMs(retry, this.failures++);
-    await new Promise<void>((resolve) => clock.after(ms, resolve));
+    await sleep(clock, ms);
   }
 }
 

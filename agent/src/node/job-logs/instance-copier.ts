@@ -2,7 +2,7 @@ import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
 import { serviceOf } from "../../model/task/output-copies";
 import { isTerminal, type TaskRecord, type TaskStatus } from "../../model/task/task";
-import { type Clock, type Timer, withinMs } from "../../ports/clock";
+import { type Clock, type Timer, withinMs, sleep } from "../../ports/clock";
 import type { ContainerLog, InstanceCopy, Neighbours, OpenContainerLog } from "../../ports/history";
 import { dayMs } from "../../ports/history";
 import type { Log } from "../../ports/log";
@@ -107,7 +107,7 @@ export class InstanceCopier {
       if (to === undefined || !this.running.has(one.task)) return;
       const ms = one.log ? pauseMs.again : pauseMs.first;
       await this.copyRunning(one, to).catch((error: unknown) => this.failed(error));
-      await new Promise<void>((resolve) => clock.after(ms, resolve));
+      await sleep(clock, ms);
     };
     clock.after(gatherMs, () => void this.runningTurns.run(turn));
   }

@@ -1,6 +1,7 @@
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import { type CertificateEnds, dayMs, nodeCertificateDays } from "../../model/node/tls";
-import { backOffMs, type Clock, type Timer, untilRoundMs } from "../../ports/clock";
+import { type Clock, type Timer, untilRoundMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import type { Random } from "../../ports/random";
 import type { OwnCertificate, RenewedCertificate } from "../../ports/renewal";

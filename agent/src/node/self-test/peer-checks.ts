@@ -5,7 +5,7 @@
 import type { MemberRecord } from "../../model/mesh/member";
 import { type CheckResult, clockAheadMs, isFailure } from "../../model/node/self-test";
 import { clockGap, clockRemedy } from "../../contract/text/clock";
-import type { Clock } from "../../ports/clock";
+import { type Clock, sleep } from "../../ports/clock";
 import type { TcpTarget, TestedNetwork } from "../../ports/self-test";
 
 /** The number of peers that a node asks about a failure. A healthy node asks one at a time, in turn. */
@@ -53,7 +53,7 @@ export class PeerChecks {
     const known = this.results.filter(isFailure).map(({ check }) => check);
     let answers = await this.ask(always || known.length > 0 ? witnesses : 1);
     if (judge(answers).some((one) => isFailure(one) && !known.includes(one.check))) {
-      await new Promise<void>((resolve) => clock.after(confirmAfterMs, resolve));
+      await sleep(clock, confirmAfterMs);
       const first = answers;
       answers = (await this.ask(witnesses)).map((one) => confirmed(one, first));
     }

@@ -1,8 +1,9 @@
 /** When a node tests itself, and which results it believes. docs/operations/doctor.md has the same in a table. */
+import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import { type CheckResult, isFailure } from "../../model/node/self-test";
 import type { TaskStatus } from "../../model/task/task";
-import { backOffMs, type Clock, every, type Timer, withinMs } from "../../ports/clock";
+import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 
 const lookEveryMs = 15_000;

@@ -3,10 +3,10 @@
  * The wanted entries are compared with the catalog periodically. A catalog that lost its data
  * receives everything again.
  */
+import { type BackOff, backOffMs } from "../../model/back-off";
 import type { Catalog, CatalogEntry } from "../../ports/catalog";
-import type { Clock, Timer, BackOff } from "../../ports/clock";
+import type { Clock, Timer } from "../../ports/clock";
 import type { Log } from "../../ports/log";
-import { backOffMs } from "../../ports/clock";
 import { Semaphore } from "../../model/semaphore";
 
 export interface CatalogSyncOptions {

@@ -1,7 +1,7 @@
 import { savesCluster } from "../../model/backup/backup";
 import type { TaskReason, TaskSpec } from "../../model/task/task";
 import type { Catalog } from "../../ports/catalog";
-import { withinMs } from "../../ports/clock";
+import { withinMs, sleep } from "../../ports/clock";
 import type { Clock } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Containers, ImageWant, Mount, PulledImage } from "../../ports/containers";
@@ -175,7 +175,7 @@ function claimSame(one: TaskSpec, other: TaskSpec): boolean {
 async function drained(task: Task, { clock, drainMs, tasks }: TaskWorld): Promise<void> {
   task.drainedAtMs ??= clock.nowMs() + (isSentRequests(task, tasks()) ? drainMs : 0);
   const leftMs = task.drainedAtMs - clock.nowMs();
-  if (leftMs > 0) await new Promise<void>((resolve) => clock.after(leftMs, resolve));
+  if (leftMs > 0) await sleep(clock, leftMs);
 }
 
 const reasons: Partial<Record<ContainerError["fault"], TaskReason>> = {

@@ -1,4 +1,4 @@
-import type { BackOff } from "../../ports/clock";
+import type { BackOff } from "../../model/back-off";
 import type { CatalogPlace } from "./catalog-entry";
 import type { CatalogSyncOptions } from "./catalog-sync";
 import type { EngineWatchOptions } from "./engine-watch";

@@ -1,6 +1,6 @@
+import { type BackOff, backOffMs } from "../../model/back-off";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
-import type { Clock, Timer, BackOff } from "../../ports/clock";
-import { backOffMs } from "../../ports/clock";
+import type { Clock, Timer } from "../../ports/clock";
 
 interface Unacknowledged {
   readonly spec: TaskSpec;

@@ -1,10 +1,9 @@
+import { backOffMs, type BackOff } from "../../model/back-off";
 import { ContainerError, type ContainerEnd, type FoundContainer } from "../../ports/containers";
 import type { Log } from "../../ports/log";
 import { decideTask } from "../reconcile/decide";
 import type { StepName } from "../reconcile/step";
 import { isTerminal } from "../../model/task/task";
-import { backOffMs } from "../../ports/clock";
-import type { BackOff } from "../../ports/clock";
 import { perform } from "./executors";
 import type { TaskWorld } from "./executors";
 import { Semaphore } from "../../model/semaphore";

@@ -1,6 +1,6 @@
 import type { HealthCheck } from "../../model/task/health";
 import type { TaskSpec, TaskStatus } from "../../model/task/task";
-import type { Clock } from "../../ports/clock";
+import { type Clock, sleep } from "../../ports/clock";
 import type { Containers } from "../../ports/containers";
 import type { Log } from "../../ports/log";
 import type { Prober } from "../../ports/prober";
@@ -115,7 +115,7 @@ export class TaskReporter {
     if (id === undefined) return;
     const found = async (): Promise<void> => {
       await catalog.settled(id);
-      await new Promise<void>((resolve) => clock.after(this.options.drainMs, resolve));
+      await sleep(clock, this.options.drainMs);
       if (task.arriving === arriving) task.arriving = undefined;
     };
     const arriving = found();

@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
+import { backOffMs } from "../../../model/back-off";
 import { errorMessage } from "../../../model/error-message";
-import { backOffMs, type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
+import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { type ConsulCall, createConsulCall, oneLine, parseAnswer } from "../http";
 import type { Tls } from "../../../ports/tls";
@@ -54,8 +55,7 @@ const askIntervalMs = 5000;
 const eagerIntervalMs = 200;
 const killDeadlineMs = 5000;
 const pollMs = 20;
-const firstBackOffMs = 250;
-const maxBackOffMs = 30_000;
+const retries = { firstMs: 250, maxMs: 30_000 };
 /** After running this long, Consul's next death counts as a first one again. */
 const steadyAfterMs = 60_000;
 /** By then the agent has registered again what Consul may have lost with its data. */
@@ -99,7 +99,8 @@ export class ConsulProcess {
   private watching = false;
   private startedAtMs = 0;
   private answeredAtMs = 0;
-  private backOffMs = 0;
+  /** Since Consul last ran steadily. */
+  private restarts = 0;
   private slowStarts = 0;
 
   constructor(private readonly options: ConsulProcessOptions) {
@@ -168,7 +169,7 @@ export class ConsulProcess {
    */
   async recover(): Promise<string> {
     const { said, restart } = await takeOverAlone(this.options, this.local);
-    if (restart) this.backOffMs = 0;
+    if (restart) this.restarts = 0;
     if (restart && this.running) await terminate(this.running);
     return said;
   }
@@ -354,19 +355,22 @@ export class ConsulProcess {
       return await this.restart();
     } catch (error) {
       const reason = errorMessage(error);
-      log.error("Consul could not be restarted", { reason, againInMs: this.backOffMs });
-      return this.backOffMs;
+      log.error("Consul could not be restarted", { reason, againInMs: this.restartDelayMs });
+      return this.restartDelayMs;
     }
+  }
+
+  /** The first restart is immediate; the delay grows with each further one. */
+  private get restartDelayMs(): number {
+    return this.restarts === 0 ? 0 : backOffMs(retries, this.restarts - 1);
   }
 
   private async restart(): Promise<number> {
     const { clock, log } = this.options;
     const lastedMs = clock.nowMs() - this.startedAtMs;
-    // The first restart is immediate; the delay grows with each further one.
-    const dueInMs = lastedMs >= steadyAfterMs ? 0 : this.backOffMs - lastedMs;
+    const dueInMs = lastedMs >= steadyAfterMs ? 0 : this.restartDelayMs - lastedMs;
     if (dueInMs > 0) return dueInMs;
-    const longer = Math.min(maxBackOffMs, Math.max(firstBackOffMs, this.backOffMs * 2));
-    this.backOffMs = lastedMs >= steadyAfterMs ? firstBackOffMs : longer;
+    this.restarts = lastedMs >= steadyAfterMs ? 1 : this.restarts + 1;
     log.warn("Consul ended and is being restarted", { lastWords: this.disk.lastWords() });
     await this.launch();
     log.info("Consul runs again", { pid: this.pid });

@@ -1,4 +1,6 @@
-import { setTimeout as delay } from "node:timers/promises";
+import { systemClock } from "../../system/clock";
+import { sleep } from "../../../ports/clock";
+import { backOffMs } from "../../../model/back-off";
 import { errorMessage } from "../../../model/error-message";
 import type { Log } from "../../../ports/log";
 import type { ConsulAnswer, ConsulCall } from "../http";
@@ -27,8 +29,7 @@ export interface WatchHandlers {
  */
 const waitSeconds = 25;
 const deadlineMs = (waitSeconds + waitSeconds / 16 + 10) * 1000;
-const firstBackOffMs = 200;
-const maxBackOffMs = 5000;
+const retries = { firstMs: 200, maxMs: 5000 };
 /** Below this, an answer costs so little that the next one may follow at once. */
 const cheapMs = 20;
 const longestRestMs = 2000;
@@ -41,26 +42,26 @@ const longestRestMs = 2000;
 export async function watchPrefix(target: WatchTarget, handlers: WatchHandlers): Promise<void> {
   const { signal, log } = handlers;
   let index = 0;
-  let backOffMs = 0;
+  let failures = 0;
   for (;;) {
     if (isOver(signal)) return;
     try {
       const answer = await ask(target, index, signal);
-      if (backOffMs > 0) log.info("the store answers again", { address: target.address });
-      backOffMs = 0;
+      if (failures > 0) log.info("the store answers again", { address: target.address });
+      failures = 0;
       const beganMs = performance.now();
       if (answer.index !== index || index === 0) handlers.onAnswer(answer);
       index = answer.index < index ? 0 : answer.index;
-      await pause(restAfter(performance.now() - beganMs), signal);
+      const restMs = restAfter(performance.now() - beganMs);
+      if (restMs > 0) await sleep(systemClock, restMs, signal);
       // Without an index the next query would return at once.
-      if (answer.index === 0) await pause(maxBackOffMs, signal);
+      if (answer.index === 0) await sleep(systemClock, retries.maxMs, signal);
     } catch (error) {
       if (isOver(signal)) return;
       const reason = errorMessage(error);
-      if (backOffMs === 0) log.warn("the store cannot be watched; trying again", { reason });
+      if (failures === 0) log.warn("the store cannot be watched; trying again", { reason });
       index = 0;
-      backOffMs = Math.min(maxBackOffMs, Math.max(firstBackOffMs, backOffMs * 2));
-      await pause(backOffMs, signal);
+      await sleep(systemClock, backOffMs(retries, failures++), signal);
     }
   }
 }
@@ -87,15 +88,6 @@ async function ask(target: WatchTarget, index: number, signal: AbortSignal): Pro
   if (answer.status !== 200 && answer.status !== 404)
     throw new ConsulError("unreachable", explainAnswer(answer, target.address));
   return answer;
-}
-
-async function pause(ms: number, signal: AbortSignal): Promise<void> {
-  if (ms === 0) return;
-  try {
-    await delay(ms, undefined, { signal, ref: false });
-  } catch {
-    // Aborted: the loop checks the signal itself.
-  }
 }
 
 /** A function, because the compiler would assume that the first answer stays true. */

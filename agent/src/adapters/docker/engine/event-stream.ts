@@ -1,4 +1,7 @@
 import type Docker from "dockerode";
+import { systemClock } from "../../system/clock";
+import { sleep } from "../../../ports/clock";
+import { backOffMs } from "../../../model/back-off";
 import type { Log } from "../../../ports/log";
 import { splitLines } from "./split-lines";
 
@@ -52,9 +55,8 @@ export async function followEvents(
       if (isAborted(signal)) return;
       log.debug("Docker's event stream broke", { error: String(error) });
     }
-    const delayMs = Math.min(options.retryMaxMs, options.retryFirstMs * 2 ** failures);
-    failures = Math.min(failures + 1, 16);
-    await pause(delayMs, signal);
+    const retries = { firstMs: options.retryFirstMs, maxMs: options.retryMaxMs };
+    await sleep(systemClock, backOffMs(retries, failures++), signal);
   }
 }
 
@@ -81,17 +83,4 @@ function parseEvent(line: string, taskLabel: string): EngineEvent | undefined {
  */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
-}
-
-function pause(delayMs: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", done);
-      resolve();
-    };
-    const timer = setTimeout(done, delayMs);
-    timer.unref();
-    signal.addEventListener("abort", done, { once: true });
-  });
 }

@@ -1,11 +1,11 @@
 import { errorMessage } from "../../../model/error-message";
-import { every, type Clock } from "../../../ports/clock";
+import { every, type Clock, sleep } from "../../../ports/clock";
 import { refusalIn } from "../../http/ask-agent";
 import type { ConsoleWorld } from "../../http/console-routes";
 import { forwarded } from "../../http/ask-master";
 import { findMaster } from "../../http/to-master";
 import { readEvents } from "../event-stream";
-import { controllerWithin, pause } from "../signals";
+import { controllerWithin } from "../signals";
 import type { Feed } from "./feed";
 import type { Wish } from "./reader";
 
@@ -43,7 +43,7 @@ export async function followMaster(
       if (!attempt.signal.aborted) following.problem(errorMessage(error));
     }
     // Returns at once if the situation has changed.
-    await pause(world.clock, followMs, attempt.signal);
+    await sleep(world.clock, followMs, attempt.signal);
     watch.cancel();
     attempt.abort();
   }

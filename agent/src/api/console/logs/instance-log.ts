@@ -1,11 +1,11 @@
+import { sleep } from "../../../ports/clock";
+import { backOffMs } from "../../../model/back-off";
 import type { LiveTask, LogLine } from "../../../contract/console";
 import { errorMessage } from "../../../model/error-message";
-import { backOffMs } from "../../../ports/clock";
 import { refusalIn } from "../../http/ask-agent";
 import { ProblemError, refuse } from "../../http/problems";
 import { readEvents } from "../event-stream";
 import type { StreamWorld } from "../events/follow-master";
-import { pause } from "../signals";
 import type { LinesQuery } from "../../../contract/requests";
 
 const retries = { firstMs: 1000, maxMs: 15_000 } as const;
@@ -51,7 +51,7 @@ export class InstanceLog {
         this.become(errorMessage(error), isMissing);
         if (isMissing) return;
       }
-      await pause(this.world.clock, backOffMs(retries, attempt), signal);
+      await sleep(this.world.clock, backOffMs(retries, attempt), signal);
     }
   }
 

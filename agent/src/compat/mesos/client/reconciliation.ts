@@ -1,3 +1,4 @@
+import { backOffMs } from "../../../model/back-off";
 import type { Clock, Timer } from "../../../ports/clock";
 import type { MesosCall } from "../messages";
 
@@ -6,8 +7,7 @@ import type { MesosCall } from "../messages";
  * answered for real tasks.
  */
 const nobody = "nobody";
-const firstRetryMs = 500;
-const longestRetryMs = 10_000;
+const retries = { firstMs: 500, maxMs: 10_000 };
 /**
  * After this time, tasks on agents that are still away do not delay the others any longer; they are
  * still asked for.
@@ -42,7 +42,7 @@ export class Reconciliation {
     this.state = "asking";
     for (const id of [nobody, ...this.places.keys()]) this.waiting.add(id);
     this.sinceMs = this.world.clock.nowMs();
-    this.ask(firstRetryMs);
+    this.ask(0);
   }
 
   stop(): void {
@@ -63,15 +63,15 @@ export class Reconciliation {
     return taskId === nobody;
   }
 
-  private ask(retryMs: number): void {
+  private ask(attempt: number): void {
     const tasks = [...this.waiting].map((id) => {
       const node = this.places.get(id) ?? "";
       return { task_id: { value: id }, ...(node !== "" && { agent_id: { value: node } }) };
     });
     if (!this.done) this.world.send({ type: "RECONCILE", reconcile: { tasks: [] } });
     this.world.send({ type: "RECONCILE", reconcile: { tasks } });
-    this.timer = this.world.clock.after(retryMs, () => {
-      this.ask(Math.min(longestRetryMs, retryMs * 2));
+    this.timer = this.world.clock.after(backOffMs(retries, attempt), () => {
+      this.ask(attempt + 1);
       this.conclude();
     });
   }

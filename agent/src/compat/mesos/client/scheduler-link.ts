@@ -1,4 +1,5 @@
-import type { Clock, Timer } from "../../../ports/clock";
+import { backOffMs } from "../../../model/back-off";
+import { type Clock, type Timer, sleep } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import type { MesosCall, MesosEvent, MesosFrameworkInfo } from "../messages";
 import { readJson } from "../wire/json-reader";
@@ -26,8 +27,7 @@ export interface LinkListener {
   ended(reason: string): void;
 }
 
-const firstRetryMs = 200;
-const longestRetryMs = 10_000;
+const retries = { firstMs: 200, maxMs: 10_000 };
 /** After a stream has lasted this long, its end does not delay the next one. */
 const provenMs = 30_000;
 /**
@@ -45,7 +45,7 @@ export class SchedulerLink {
   private source: EventSource | undefined;
   private over = false;
   private asked = 0;
-  private retryMs = firstRetryMs;
+  private failures = 0;
   private sinceMs = 0;
   private heardMs = 0;
   private timer: Timer | undefined;
@@ -143,7 +143,7 @@ export class SchedulerLink {
       await this.world.http.call(source, { ...(framework_id && { framework_id }), ...call });
     } catch (error) {
       if (error instanceof CallTurnedDown && error.status === 429) {
-        await this.pause(error.retryMs ?? 1000);
+        await sleep(this.world.clock, error.retryMs ?? 1000);
         await this.post(source, call);
       } else if (isUnpromisedKill(call, error)) this.world.log.warn(String(error));
       else this.lose(source, `${call.type ?? ""} was not taken: ${String(error)}`);
@@ -156,25 +156,21 @@ export class SchedulerLink {
     source.close();
     this.timer?.cancel();
     this.listener.lost();
-    if (this.world.clock.nowMs() - this.sinceMs >= provenMs) this.retryMs = firstRetryMs;
+    if (this.world.clock.nowMs() - this.sinceMs >= provenMs) this.failures = 0;
     this.again(source.url.origin, reason);
   }
 
   private again(endpoint: string, error: unknown): void {
     if (this.over) return;
     const said = error instanceof CallTurnedDown ? error.retryMs : undefined;
-    const delayMs = said ?? this.retryMs;
-    this.retryMs = Math.min(longestRetryMs, this.retryMs * 2);
+    const delayMs = said ?? backOffMs(retries, this.failures);
+    this.failures++;
     this.world.log.warn("could not subscribe: trying again", {
       endpoint,
       reason: String(error),
       delayMs,
     });
     this.timer = this.world.clock.after(delayMs, () => void this.subscribe());
-  }
-
-  private pause(delayMs: number): Promise<void> {
-    return new Promise((resolve) => void this.world.clock.after(delayMs, resolve));
   }
 }
 

@@ -1,5 +1,5 @@
 /** `GET /v2/events`. Each reader looks at the cluster with its own rights, and at its own pace. */
-import type { Clock } from "../../../../ports/clock";
+import { type Clock, sleep } from "../../../../ports/clock";
 import type { MarathonAnswer } from "../../../../ports/control/marathon-door";
 import { MarathonRefusal } from "../../refusal";
 import type { Asked, Change } from "../../seam";
@@ -69,7 +69,7 @@ export class EventStreams {
           beatMs = nowMs + eventLimits.beatMs;
           yield "\n";
         }
-        await new Promise<void>((resolve) => this.clock.after(eventLimits.checkMs, resolve));
+        await sleep(this.clock, eventLimits.checkMs);
       }
     } finally {
       leave();
