@@ -61,6 +61,7 @@ module.exports = {
       "provider/test/{connection,resources}/**/*.test.ts",
     ]),
     realProject("e2e", ["test/e2e/*.test.ts"]),
+    realProject("smoke", ["test/e2e/smoke/*.test.ts"]),
     // `npm run test:long` runs them.
     realProject("long", ["{agent,provider,constructs,test}/**/*.long.test.ts"], {
       testPathIgnorePatterns: notOurs,

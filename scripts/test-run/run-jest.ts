@@ -5,6 +5,8 @@ import { coveyDir, repository } from "../paths";
 import { projectEnvironment } from "../project-environment";
 import { countsOf, type Counts, type JestReport } from "./counts";
 
+export const jestProgram = join(repository, "node_modules/jest/bin/jest.js");
+
 /** Restarts a large worker between two files, because hundreds of files can fill its heap. */
 export const workerMemoryLimit = "--workerIdleMemoryLimit=2GB";
 
@@ -22,15 +24,18 @@ export interface JestRun {
 export async function runJest({ name, args, env = {} }: JestRun): Promise<Counts> {
   const report = join(coveyDir, `test-${name}.json`);
   rmSync(report, { force: true });
-  const program = join(repository, "node_modules/jest/bin/jest.js");
   const code = await new Promise<number>((resolve) => {
-    const child = spawn(process.execPath, [program, "--json", `--outputFile=${report}`, ...args], {
-      cwd: repository,
-      env: { ...projectEnvironment(), ...env },
-      // TestRun handles Ctrl-C, because jest would end without cleaning up.
-      detached: true,
-      stdio: ["ignore", "ignore", "inherit"],
-    });
+    const child = spawn(
+      process.execPath,
+      [jestProgram, "--json", `--outputFile=${report}`, ...args],
+      {
+        cwd: repository,
+        env: { ...projectEnvironment(), ...env },
+        // TestRun handles Ctrl-C, because jest would end without cleaning up.
+        detached: true,
+        stdio: ["ignore", "ignore", "inherit"],
+      },
+    );
     child.on("error", (error) => {
       process.stderr.write(`test: jest was not started: ${error.message}\n`);
       resolve(1);
