@@ -1,4 +1,4 @@
-import { brokenReferences } from "./references";
+import { brokenReferences, missingPages } from "./references";
 
 function check(text: string, page = "docs/page.md"): string[] {
   return brokenReferences({
@@ -46,5 +46,23 @@ describe("references in pages", () => {
     expect(check("`agent/src/none.ts` [a](none.md)", page)).toEqual([
       `${page}: the link 'none.md' leads nowhere`,
     ]);
+  });
+});
+
+describe("pages that source files name", () => {
+  const missing = (text: string): string[] =>
+    missingPages(new Map([["a.ts", text]]), ["docs/guides/jobs.md"]);
+
+  test.each([
+    "See docs/guides/jobs.md.",
+    "Mesos' docs/quota.md",
+    "https://example.org/docs/other.md",
+    "docs/guides/NAME.md",
+  ])("accepts %s", (text) => {
+    expect(missing(text)).toEqual([]);
+  });
+
+  test.each(["(docs/jobs.md)", '"../../docs/jobs.md"'])("reports %s", (text) => {
+    expect(missing(text)).toEqual(["a.ts: there is no 'docs/jobs.md'"]);
   });
 });

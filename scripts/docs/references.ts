@@ -31,7 +31,23 @@ export function brokenReferences(repository: Repository): string[] {
   });
 }
 
-function withoutCode(text: string): string {
+/** The pages of Mesos and Marathon that comments cite. */
+const foreignPage =
+  /^docs\/(?:constraints|maintenance|monitoring|quota|reconciliation|recordio|reservation)\.md$/;
+
+/** Each missing page of the manual that a source file names, as in a message or a comment. */
+export function missingPages(
+  sources: ReadonlyMap<string, string>,
+  paths: readonly string[],
+): string[] {
+  return [...sources].flatMap(([source, text]) =>
+    [...new Set(text.match(/(?<!\w\/?)docs\/[\w/-]+\.md\b/g))]
+      .filter((page) => !paths.includes(page) && !foreignPage.test(page) && !placeholder.test(page))
+      .map((page) => `${source}: there is no '${page}'`),
+  );
+}
+
+export function withoutCode(text: string): string {
   return text.replace(/^( *)```[^]*?^\1```$/gm, "");
 }
 
@@ -40,7 +56,7 @@ function withFolders(path: string): string[] {
   return folder === "." ? [path] : [path, ...withFolders(folder)];
 }
 
-function linksIn(text: string): string[] {
+export function linksIn(text: string): string[] {
   const prose = text.replace(/`[^`]*`/g, "");
   const inline = [...prose.matchAll(/\]\(([^)\s]+)\)/g)];
   const definitions = [...prose.matchAll(/^\[[^\]]+\]: (\S+)$/gm)];
