@@ -1,10 +1,31 @@
+import type { DialerOptions } from "../api/grpc/dialer";
+import { PeerClient } from "../api/grpc/peer-client";
+import type { CallTypes, PeerService } from "../api/grpc/peer-service";
 import type { Member } from "../model/mesh/member";
 import type { CoveyNode } from "../runtime/node";
 
 /** The other agents, as this node's mesh knows them. */
 export class Peers {
+  private readonly clients: { close(): void }[] = [];
+
   /** @param node is made after its parts, so it is not called before the first use */
-  constructor(private readonly node: () => CoveyNode) {}
+  constructor(
+    private readonly options: DialerOptions,
+    private readonly node: () => CoveyNode,
+  ) {}
+
+  /** Each client has its own connections, so that no service waits behind the data of another. */
+  client<Calls extends CallTypes<Calls>, Streams>(
+    service: PeerService<Calls, Streams>,
+  ): PeerClient<Calls, Streams> {
+    const client = new PeerClient(service, this.options, (name) => this.endpointOf(name));
+    this.clients.push(client);
+    return client;
+  }
+
+  close(): void {
+    for (const client of this.clients) client.close();
+  }
 
   members(): readonly Member[] {
     return this.node().members();
@@ -18,15 +39,19 @@ export class Peers {
   }
 
   /** Where a node's agent takes the calls of other agents. */
-  endpointOf(name: string): [address: string, port: number] {
+  private endpointOf(name: string): [address: string, port: number] {
     const { record } = this.members().find((one) => one.record.name === name) ?? {};
     if (!record) throw new Error(`the mesh does not know node '${name}'`);
     return [record.host ?? record.mesh.address, record.grpcPort];
   }
 
-  /** Does the work only if `from` is the master. */
-  async forMaster<T>(from: string, work: () => Promise<T>): Promise<T> {
-    if (from === this.node().control().agent.master()?.view.name) return work();
-    throw new Error(`it does not know '${from}' as the master`);
+  /** A handler that refuses each caller but the master. */
+  onlyMaster<Request, Answer>(
+    work: (request: Request) => Promise<Answer>,
+  ): (request: Request, from: string) => Promise<Answer> {
+    return async (request, from) => {
+      if (from === this.node().control().agent.master()?.view.name) return work(request);
+      throw new Error(`it does not know '${from}' as the master`);
+    };
   }
 }

@@ -6,8 +6,11 @@ import { join } from "node:path";
 import { openShelf } from "../../src/adapters/disk/shelf";
 import { connectDockerSource } from "../../src/adapters/docker/tasks/output-source";
 import { systemClock } from "../../src/adapters/system/clock";
-import { CopyClient } from "../../src/api/grpc/copy-client";
+import { copyService } from "../../src/api/grpc/copy-service";
 import { startGrpc } from "../../src/api/grpc/gate";
+import { PeerClient } from "../../src/api/grpc/peer-client";
+import { serve } from "../../src/api/grpc/peer-server";
+import type { CopyKeeper } from "../../src/ports/output-copies";
 import type { TaskSpec } from "../../src/model/task/task";
 import { taskLabels } from "../../src/model/task/task-labels";
 import { OutputCopier } from "../../src/node/job-logs/output-copier";
@@ -31,23 +34,31 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
   const source = connectDockerSource(engine.options());
   const copiers: OutputCopier[] = [];
   let close: () => Promise<void>;
-  let client: CopyClient;
-  let port: number;
+  let remote: CopyKeeper;
 
   beforeAll(async () => {
     buildTestImage();
     const authority = await TestAuthority.make();
     const tls = await authority.issue("n2", keeping);
-    const server = await startGrpc({ address: keeping, port: 0, tls, log });
-    server.copies.serve(keeper);
-    ({ port } = server);
-    client = new CopyClient({ tls: await authority.issue("n1", address), log });
-    close = () => server.close();
+    const served = serve(copyService, {
+      Keep: (piece, from) => keeper.keep(from, piece),
+      Find: ({ task }) => keeper.find(task),
+    });
+    const server = await startGrpc({ address: keeping, port: 0, tls, log, services: [served] });
+    const caller = { tls: await authority.issue("n1", address), log };
+    const client = new PeerClient(copyService, caller, () => [keeping, server.port]);
+    remote = {
+      keep: (piece) => client.call("n2", "Keep", piece),
+      find: (task) => client.call("n2", "Find", { task }),
+    };
+    close = () => {
+      client.close();
+      return server.close();
+    };
   });
   afterAll(async () => {
     for (const copier of copiers) copier.stop();
     keeper.stop();
-    client.close();
     await close();
     engine.cleanUp();
     rmSync(root, { recursive: true });
@@ -55,7 +66,7 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
 
   /** The copying part of an agent's process. */
   function begin(): OutputCopier {
-    const keeperOn = () => client.dial(keeping, port);
+    const keeperOn = () => remote;
     const copier = new OutputCopier({ clock: systemClock, log, source, containers, keeperOn });
     copiers.push(copier);
     return copier;

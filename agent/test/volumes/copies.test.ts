@@ -4,14 +4,17 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import type { Duplex } from "node:stream";
 import { ensureOldRsync } from "../../../scripts/old-rsync";
 import { firstDifference } from "../../src/adapters/volumes/comparison";
 import { Tree } from "../../src/adapters/volumes/listing";
 import { LocalDriver } from "../../src/adapters/volumes/local-driver";
 import type * as Program from "../../src/adapters/volumes/program";
 import { type GrpcServer, startGrpc } from "../../src/api/grpc/gate";
-import { VolumeClient } from "../../src/api/grpc/volume-service";
-import type { LocalCopy, MakeOrder } from "../../src/model/volume/order";
+import { PeerClient } from "../../src/api/grpc/peer-client";
+import { serve } from "../../src/api/grpc/peer-server";
+import { volumeService } from "../../src/api/grpc/volume-service";
+import type { DataSource, LocalCopy, MakeOrder } from "../../src/model/volume/order";
 import { TestAuthority } from "../fakes/certificates";
 import { SeededRandom } from "../fakes/seeded-random";
 import { silentLog as log } from "../fakes/silent-log";
@@ -38,27 +41,28 @@ let made: Made[];
 let isSourceOld: boolean;
 
 let server: GrpcServer;
-let client: VolumeClient;
+let dial: (source: DataSource) => Duplex;
 
 beforeAll(async () => {
   const tls = await (await TestAuthority.make()).issue("n1", address);
-  server = await startGrpc({ address, port: 0, tls, log });
-  client = new VolumeClient({ tls, log });
-  server.volumes.serve({
-    obey: () => Promise.reject(new Error("no orders")),
-    answer: () => Promise.reject(new Error("no tasks")),
-    async send(request, peer) {
-      const heard = isSourceOld ? { ...request, question: undefined } : request;
-      for (const { copy } of made)
-        if (copy.id === request.copy) await driver.send(copy, heard, peer);
+  const refuse = () => Promise.reject(new Error("it only sends data"));
+  const served = serve(
+    volumeService,
+    { Order: refuse, Ask: refuse },
+    {
+      async Read(request, peer) {
+        const heard = isSourceOld ? { ...request, question: undefined } : request;
+        for (const { copy } of made)
+          if (copy.id === request.copy) await driver.send(copy, heard, peer);
+      },
     },
-  });
+  );
+  server = await startGrpc({ address, port: 0, tls, log, services: [served] });
+  const client = new PeerClient(volumeService, { tls, log }, () => [address, server.port]);
+  dial = (source) => client.stream("n1", "Read", source);
 });
 
-afterAll(async () => {
-  client.close();
-  await server.close();
-});
+afterAll(() => server.close());
 
 beforeEach(() => {
   root = fs.mkdtempSync(join(tmpdir(), "covey-copies-"));
@@ -68,7 +72,7 @@ beforeEach(() => {
     services: {} as never,
     root: join(root, "volumes"),
     findNamed: () => Promise.resolve(undefined),
-    dial: (request) => client.read(address, server.port, request),
+    dial,
   });
 });
 

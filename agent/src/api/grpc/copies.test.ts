@@ -1,8 +1,11 @@
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { silentLog } from "../../../test/fakes/silent-log";
 import type { CopyPiece, CopyState } from "../../ports/output-copies";
-import { CopyClient } from "./copy-client";
+import type { Tls } from "../../ports/tls";
+import { copyService } from "./copy-service";
 import { type GrpcServer, startGrpc } from "./gate";
+import { PeerClient } from "./peer-client";
+import { serve } from "./peer-server";
 
 const [keeping, sending] = ["127.79.1.30", "127.79.1.31"];
 
@@ -22,57 +25,58 @@ const state: CopyState = {
 
 describe("copies on their way to another node", () => {
   let server: GrpcServer;
-  let client: CopyClient;
+  const own = { Keep: jest.fn(), Find: jest.fn() };
+  const clientOf = (tls: Tls) =>
+    new PeerClient(copyService, { tls, log: silentLog }, () => [keeping, server.port]);
+  let client: ReturnType<typeof clientOf>;
   let authority: TestAuthority;
 
   beforeAll(async () => {
     authority = await TestAuthority.make();
     const tls = await authority.issue("n2", keeping);
-    server = await startGrpc({ address: keeping, port: 0, tls, log: silentLog });
-    client = new CopyClient({ tls: await authority.issue("n3", sending), log: silentLog });
+    server = await startGrpc({
+      address: keeping,
+      port: 0,
+      tls,
+      log: silentLog,
+      services: [serve(copyService, own)],
+    });
+    client = clientOf(await authority.issue("n3", sending));
   });
   afterAll(async () => {
     client.close();
     await server.close();
   });
 
-  const keeper = () => client.dial(keeping, server.port);
-
-  it("are refused while the other agent starts", async () => {
-    await expect(keeper().keep(piece)).rejects.toThrow(/still starting/);
-  });
-
   it("arrive as they were sent, with the name that the sender's certificate has", async () => {
     const received: unknown[] = [];
-    server.copies.serve({
-      keep: (from, given) => {
-        received.push([from, { ...given, data: Buffer.from(given.data) }]);
-        return Promise.resolve(state);
-      },
-      find: (task) => Promise.resolve(task === piece.task ? state : undefined),
+    own.Keep.mockImplementation((given: CopyPiece, from: string) => {
+      received.push([from, { ...given, data: Buffer.from(given.data) }]);
+      return state;
     });
-    expect(await keeper().keep(piece)).toEqual(state);
+    own.Find.mockImplementation(({ task }) => (task === piece.task ? state : undefined));
+    expect(await client.call("n2", "Keep", piece)).toEqual(state);
     const question = { ...piece, offset: undefined, data: Buffer.alloc(0) };
-    await keeper().keep(question);
+    await client.call("n2", "Keep", question);
     expect(received).toEqual([
       ["n3", piece],
       ["n3", question],
     ]);
-    expect(await keeper().find(piece.task)).toEqual(state);
-    expect(await keeper().find("other.r.0.1")).toBeUndefined();
+    expect(await client.call("n2", "Find", { task: piece.task })).toEqual(state);
+    expect(await client.call("n2", "Find", { task: "other.r.0.1" })).toBeUndefined();
   });
 
   it("that cannot be kept are refused with the reason", async () => {
     const full = () => Promise.reject(new Error("no space left on device"));
-    server.copies.serve({ keep: full, find: full });
-    await expect(keeper().keep(piece)).rejects.toThrow(/no space left/);
-    await expect(keeper().find(piece.task)).rejects.toThrow(/no space left/);
+    for (const handler of Object.values(own)) handler.mockImplementation(full);
+    await expect(client.call("n2", "Keep", piece)).rejects.toThrow(/no space left/);
+    await expect(client.call("n2", "Find", { task: piece.task })).rejects.toThrow(/no space left/);
   });
 
   it("are not taken from a machine of another cluster", async () => {
     const foreign = await (await TestAuthority.make("other")).issue("n3", sending);
-    const stranger = new CopyClient({ tls: { ...foreign, ca: authority.ca }, log: silentLog });
-    await expect(stranger.dial(keeping, server.port).keep(piece)).rejects.toThrow();
+    const stranger = clientOf({ ...foreign, ca: authority.ca });
+    await expect(stranger.call("n2", "Keep", piece)).rejects.toThrow();
     stranger.close();
   });
 });

@@ -1,8 +1,9 @@
 /** The protocol by which nodes keep copies of each other's output. */
-import type { MethodDefinition } from "@grpc/grpc-js";
+import { status } from "@grpc/grpc-js";
 import type { CopyPiece, CopyState } from "../../ports/output-copies";
 import { type Descriptor, methodOf } from "../../protobuf/method";
 import { message } from "./message-declaration";
+import type { PeerCall, PeerService } from "./peer-service";
 import { WireMessage } from "./wire";
 
 /** The rules for changes are those of `descriptor.ts`. */
@@ -52,32 +53,39 @@ const copyDescriptor: Descriptor = {
   },
 };
 
-const service = "covey.copies.v1.OutputCopies";
+const name = "covey.copies.v1.OutputCopies";
 
 /** Each side throws WireError for what it cannot read, and the call fails. */
-export const keepMethod = typed(
-  methodOf(copyDescriptor, service, "Keep"),
-  (value): CopyPiece => {
-    const piece = new WireMessage(value, "Piece");
-    return {
-      task: piece.filled("task"),
-      container: piece.filled("container"),
-      keepBytes: piece.integer("keepBytes"),
-      runs: piece.integer("runs"),
-      offset: piece.optional("offset", (field) => piece.integer(field)),
-      data: piece.bytes("data"),
-    };
+export const copyService: PeerService<{
+  Keep: [CopyPiece, CopyState];
+  Find: [{ readonly task: string }, CopyState | undefined];
+}> = {
+  name,
+  calls: {
+    Keep: protobufCall("Keep", decodePiece, decodeState),
+    Find: {
+      ...protobufCall<{ task: string }, CopyState | undefined>("Find", decodeQuestion, decodeState),
+      notFound: "no copy of this task is here",
+    },
   },
-  decodeState,
-);
+  failsWith: status.INTERNAL,
+};
 
-export const findMethod = typed(
-  methodOf(copyDescriptor, service, "Find"),
-  (value): { readonly task: string } => ({
-    task: new WireMessage(value, "Question").filled("task"),
-  }),
-  decodeState,
-);
+function decodePiece(value: unknown): CopyPiece {
+  const piece = new WireMessage(value, "Piece");
+  return {
+    task: piece.filled("task"),
+    container: piece.filled("container"),
+    keepBytes: piece.integer("keepBytes"),
+    runs: piece.integer("runs"),
+    offset: piece.optional("offset", (field) => piece.integer(field)),
+    data: piece.bytes("data"),
+  };
+}
+
+function decodeQuestion(value: unknown): { task: string } {
+  return { task: new WireMessage(value, "Question").filled("task") };
+}
 
 function decodeState(value: unknown): CopyState {
   const state = new WireMessage(value, "State");
@@ -90,14 +98,20 @@ function decodeState(value: unknown): CopyState {
   };
 }
 
-function typed<Request extends object, Response extends object>(
-  method: MethodDefinition<object, object>,
+function protobufCall<Request extends object, Answer extends object | undefined>(
+  call: string,
   request: (value: unknown) => Request,
-  response: (value: unknown) => Response,
-): MethodDefinition<Request, Response> {
+  answer: (value: unknown) => Answer,
+): PeerCall<Request, Answer> {
+  const method = methodOf(copyDescriptor, name, call);
   return {
-    ...method,
-    requestDeserialize: (bytes) => request(method.requestDeserialize(bytes)),
-    responseDeserialize: (bytes) => response(method.responseDeserialize(bytes)),
+    request: {
+      encode: method.requestSerialize,
+      decode: (bytes) => request(method.requestDeserialize(bytes)),
+    },
+    answer: {
+      encode: (value) => method.responseSerialize(value ?? {}),
+      decode: (bytes) => answer(method.responseDeserialize(bytes)),
+    },
   };
 }

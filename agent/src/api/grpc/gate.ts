@@ -18,14 +18,10 @@ import type {
 } from "../../ports/master-link";
 import type { Tls } from "../../ports/tls";
 import { ArrivedStream } from "./arrived-stream";
-import { BackupDoor } from "./backup-service";
-import { BlobDoor } from "./blob-service";
-import { CopyDoor } from "./copy-door";
-import { HistoryDoor } from "./history-service";
 import { channelOptions, linkService, maxQueuedMessages, type Received } from "./link-service";
 import { liveCertificates } from "./live-certificates";
+import type { Served } from "./peer-server";
 import { sendAhead } from "./send-ahead";
-import { VolumeDoor } from "./volume-service";
 
 export interface GrpcOptions {
   readonly address: string;
@@ -34,6 +30,7 @@ export interface GrpcOptions {
   /** Clients must show a certificate of a trusted authority. */
   readonly tls: Tls;
   readonly log: Log;
+  readonly services?: readonly Served[];
   readonly maxMessageBytes?: number;
   readonly keepaliveMs?: number;
   /** From the opening of a stream to its `attach`. */
@@ -44,11 +41,6 @@ export interface GrpcOptions {
 
 export interface GrpcServer {
   readonly gate: AgentGate;
-  readonly copies: CopyDoor;
-  readonly history: HistoryDoor;
-  readonly volumes: VolumeDoor;
-  readonly blobs: BlobDoor;
-  readonly backups: BackupDoor;
   readonly port: number;
   /** Ends all streams, then the server. */
   close(): Promise<void>;
@@ -82,19 +74,9 @@ export async function startGrpc(options: GrpcOptions): Promise<GrpcServer> {
     Attach: gate.handle as UntypedHandleCall,
     Keys: gate.answerKeys as UntypedHandleCall,
   });
-  const copies = new CopyDoor();
-  server.addService(copies.service, copies.handlers);
-  const history = new HistoryDoor();
-  server.addService(history.service, history.handlers);
-  const volumes = new VolumeDoor();
-  server.addService(volumes.service, volumes.handlers);
-  const blobs = new BlobDoor();
-  server.addService(blobs.service, blobs.handlers);
-  const backups = new BackupDoor();
-  server.addService(backups.service, backups.handlers);
+  for (const addTo of options.services ?? []) addTo(server);
   const port = await bind(server, options);
-  const doors = { gate, copies, history, volumes, blobs, backups };
-  return { ...doors, port, close: () => shutDown(server, gate) };
+  return { gate, port, close: () => shutDown(server, gate) };
 }
 
 class Gate implements AgentGate {

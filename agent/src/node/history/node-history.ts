@@ -57,7 +57,7 @@ export class NodeHistory {
   private readonly recorder: UsageRecorder;
   private readonly timers: Timer[] = [];
 
-  private readonly answers: Answers = {
+  readonly answers: Answers = {
     keepOutput: (copy, node) => this.output.keep({ ...copy, node }).then(() => ({})),
     listOutput: async ({ service }) => ({
       copies: await this.output.list(service),

@@ -24,9 +24,10 @@ describe("the nodes that keep copies", () => {
   function nodes(): OutputNodes {
     const shelf = new MemoryShelf(clock);
     const keeper = new OutputKeeper({ clock, log: silentLog, shelf });
-    const dial = (address: string): CopyKeeper => ({
+    const dial = (node: string): CopyKeeper => ({
       keep: () => Promise.resolve(upTo(0)),
       find: (of) => {
+        const address = addressOf(node);
         asked.push(address);
         const found = of === task ? copies.get(address) : undefined;
         return found ? Promise.resolve(found) : Promise.reject(new Error("no answer"));

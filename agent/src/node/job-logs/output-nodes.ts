@@ -9,7 +9,7 @@ interface NodesWorld {
   readonly self: string;
   readonly keeper: OutputKeeper;
   members(): readonly Member[];
-  dial(address: string, port: number): CopyKeeper;
+  dial(node: string): CopyKeeper;
 }
 
 /** The version that first kept copies. */
@@ -64,8 +64,7 @@ export class OutputNodes implements OutputArchive {
       throw new Error(
         `node ${node} is ${member ? member.status : "unknown"}, or too old for copies`,
       );
-    const { host, mesh, grpcPort } = member.record;
-    return this.world.dial(host ?? mesh.address, grpcPort);
+    return this.world.dial(node);
   }
 }
 

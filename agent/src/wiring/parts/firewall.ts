@@ -1,37 +1,34 @@
 /** Joins the firewall's core with `nft`, Docker and the agent's configuration. */
 import { isIPv4 } from "node:net";
-import { consulPortsOf } from "../adapters/consul/process/managed-consul";
-import { bridgesOf } from "../adapters/docker/bridges";
-import { hostFirewall } from "../adapters/firewall/host-firewall";
-import { knocker } from "../adapters/firewall/knock";
-import { nftTable } from "../adapters/firewall/nftables";
-import { systemClock } from "../adapters/system/clock";
-import { taskPorts } from "../adapters/system/machine";
-import { membershipPresets } from "../cluster/membership/options";
-import type { AgentConfig } from "../contract/index";
-import { firewallTable } from "../model/node/firewall";
-import { Firewall, type FirewallOptions } from "../node/firewall/firewall";
-import { HostOpenings } from "../node/firewall/host-openings";
-import { removeFormerRules } from "../node/firewall/kept-facts";
-import type { Disk } from "../ports/disk";
-import type { Log } from "../ports/log";
+import { consulPortsOf } from "../../adapters/consul/process/managed-consul";
+import { bridgesOf } from "../../adapters/docker/bridges";
+import { hostFirewall } from "../../adapters/firewall/host-firewall";
+import { hearKnocks, knocker } from "../../adapters/firewall/knock";
+import { nftTable } from "../../adapters/firewall/nftables";
+import { systemClock } from "../../adapters/system/clock";
+import { taskPorts } from "../../adapters/system/machine";
+import { membershipPresets } from "../../cluster/membership/options";
+import type { AgentConfig } from "../../contract/index";
+import { firewallTable } from "../../model/node/firewall";
+import { Firewall, type FirewallOptions } from "../../node/firewall/firewall";
+import { HostOpenings } from "../../node/firewall/host-openings";
+import { removeFormerRules } from "../../node/firewall/kept-facts";
+import type { NodePart, PartContext } from "../part";
 
 const usualSshPort = 22;
 
 /**
  * Sets the node's rules, or removes those of a firewall that was switched off. With `prepare` it also
  * opens the machine's own firewall.
- * @param config its `address` is the node's IPv4 address
  */
-export async function closePorts(
-  config: AgentConfig,
-  world: { readonly disk: Disk; readonly log: Log; readonly hasRunBefore: boolean },
-): Promise<Firewall | undefined> {
+export async function firewallPart(context: PartContext, hasRunBefore: boolean): Promise<NodePart> {
+  const { config, disk, log } = context;
+  const world = { disk, log };
   const { address, node, ports, tls, docker } = config;
   const name = firewallTable(config.cluster, node);
   const opens = config.opensHostFirewall === true;
   if (!config.firewall) await removeFormerRules(world, nftTable(name), { keepsFacts: opens });
-  if (!config.firewall && !opens) return undefined;
+  if (!config.firewall && !opens) return {};
   const table = config.firewall && nftTable(name);
   const terms = { address, apiPort: ports.api, ownPorts: ownPortsOf(config) };
   const openings = opens ? new HostOpenings(systemClock, hostFirewall(name), terms) : undefined;
@@ -39,10 +36,16 @@ export async function closePorts(
   const bridges = bridgesOf({ socket: docker.socket, node });
   const firewall = new Firewall(
     { ...world, clock: systemClock, table, openings, knock, bridges },
-    optionsOf(config, world.hasRunBefore),
+    optionsOf(config, hasRunBefore),
   );
   await firewall.close();
-  return firewall;
+  return {
+    api: { greeted: hearKnocks(tls, (from) => firewall.admit(from)) },
+    start: () => firewall.follow(context.node()),
+    stop: () => firewall.stop(),
+    beforeTaskStarts: (spec) => firewall.beforeStart(spec),
+    memberChanged: ({ mesh }) => firewall.seen(mesh.address),
+  };
 }
 
 function optionsOf(config: AgentConfig, hasRunBefore: boolean): FirewallOptions {

@@ -1,12 +1,12 @@
 /** The parts of backups that touch the disk and the store. An agent loads them at their first use. */
 import { join } from "node:path";
-import { decode, encode } from "../adapters/backups/format";
-import { Incoming } from "../adapters/backups/incoming";
-import { KeptFiles } from "../adapters/backups/kept-files";
-import { type NodeImages, Outgoing } from "../adapters/backups/outgoing";
-import { ConsulContents } from "../adapters/consul/store/contents";
-import type { ConsulStoreOptions } from "../adapters/consul/store/store";
-import type { BackupHolder, BackupWorks } from "../ports/backups";
+import { decode, encode } from "../../adapters/backups/format";
+import { Incoming } from "../../adapters/backups/incoming";
+import { KeptFiles } from "../../adapters/backups/kept-files";
+import { type NodeImages, Outgoing } from "../../adapters/backups/outgoing";
+import { ConsulContents } from "../../adapters/consul/store/contents";
+import type { ConsulStoreOptions } from "../../adapters/consul/store/store";
+import type { BackupHolder, BackupWorks } from "../../ports/backups";
 
 export interface NodeWorks extends BackupWorks {
   readonly files: KeptFiles;

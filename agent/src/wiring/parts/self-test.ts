@@ -1,34 +1,34 @@
 /** Joins the self-test's core with Docker, `nft` and the APIs of other agents. */
 import { createHash } from "node:crypto";
 import { resolve as absolute } from "node:path";
-import type { DockerOptions } from "../adapters/docker/docker";
-import { nftTable } from "../adapters/firewall/nftables";
-import { connect, hearGreeting, resolve } from "../adapters/self-test/attempts";
-import { DockerSettings, type Networks } from "../adapters/self-test/docker-settings";
-import * as host from "../adapters/self-test/machine";
-import { TestContainer, testLink } from "../adapters/self-test/test-container";
-import { systemClock as clock } from "../adapters/system/clock";
-import { taskPorts } from "../adapters/system/machine";
-import { AgentAsker } from "../api/http/ask-agent";
-import { askRoute } from "../api/http/self-test-routes";
-import type { AgentConfig } from "../contract/index";
-import type { Route } from "../contract/route";
-import { api } from "../contract/routes";
-import type { MemberRecord } from "../model/mesh/member";
-import { type CallBackView, selfTestName, type SelfTestView } from "../model/node/self-test";
-import { isOlder } from "../model/node/version-order";
-import type { TaskRecord, TaskSpec } from "../model/task/task";
-import { noFacts } from "../node/links/facts";
-import { rulesOf } from "../node/links/rules";
-import { ContainerTest } from "../node/self-test/container-test";
-import { lastingRules } from "../node/self-test/lasting-rules";
-import { apiOf, PeerChecks } from "../node/self-test/peer-checks";
-import { SelfTest } from "../node/self-test/self-test";
-import { withinMs } from "../ports/clock";
-import type { SecretsControl } from "../ports/control/secrets";
-import type { TaskFirewall } from "../ports/firewall";
-import type { SelfTestControl, TcpTarget, TestedMachine } from "../ports/self-test";
-import type { CoveyNode } from "../runtime/node";
+import type { DockerOptions } from "../../adapters/docker/docker";
+import { nftTable } from "../../adapters/firewall/nftables";
+import { connect, hearGreeting, resolve } from "../../adapters/self-test/attempts";
+import { DockerSettings, type Networks } from "../../adapters/self-test/docker-settings";
+import * as host from "../../adapters/self-test/machine";
+import { TestContainer, testLink } from "../../adapters/self-test/test-container";
+import { systemClock as clock } from "../../adapters/system/clock";
+import { taskPorts } from "../../adapters/system/machine";
+import type { ApiOptions } from "../../api/http/api";
+import { AgentAsker } from "../../api/http/ask-agent";
+import { askRoute } from "../../api/http/self-test-routes";
+import type { Route } from "../../contract/route";
+import { api } from "../../contract/routes";
+import type { MemberRecord } from "../../model/mesh/member";
+import { type CallBackView, selfTestName, type SelfTestView } from "../../model/node/self-test";
+import { isOlder } from "../../model/node/version-order";
+import type { TaskRecord, TaskSpec } from "../../model/task/task";
+import { noFacts } from "../../node/links/facts";
+import { rulesOf } from "../../node/links/rules";
+import { ContainerTest } from "../../node/self-test/container-test";
+import { lastingRules } from "../../node/self-test/lasting-rules";
+import { apiOf, PeerChecks } from "../../node/self-test/peer-checks";
+import { SelfTest } from "../../node/self-test/self-test";
+import { withinMs } from "../../ports/clock";
+import type { SelfTestControl, TcpTarget, TestedMachine } from "../../ports/self-test";
+import type { CoveyNode } from "../../runtime/node";
+import type { NodePart, PartContext } from "../part";
+import type { PlacedConfig } from "../settings";
 
 const firstVersion = "0.4.0";
 /** The ports of a managed Consul: its servers' RPC, and its gossip. */
@@ -37,7 +37,10 @@ const consulPorts = [8300, 8301];
 const cleansUpWithinMs = 4000;
 
 /** The self-test as one part of the agent. */
-export class NodeSelfTest implements SelfTestControl, TaskFirewall {
+export class NodeSelfTest implements NodePart, SelfTestControl {
+  readonly api: Partial<ApiOptions> = { selfTest: this };
+  private readonly config: PlacedConfig;
+  private readonly node: () => CoveyNode;
   private readonly over = new AbortController();
   private readonly asker: AgentAsker;
   private readonly settings: DockerSettings;
@@ -46,14 +49,13 @@ export class NodeSelfTest implements SelfTestControl, TaskFirewall {
   /** Docker is asked for its networks only after a change. */
   private seen: { raw: string; lasting: string; networks: Networks } | undefined;
 
-  /** @param config its `address` is the node's IPv4 address */
   constructor(
-    private readonly config: AgentConfig & { readonly secrets: SecretsControl },
-    docker: DockerOptions,
-    private readonly node: () => CoveyNode,
+    { config, docker, node }: PartContext,
     managed: { readonly mismatch: string | undefined } | undefined,
   ) {
     const { address, resources, consul } = config;
+    this.config = config;
+    this.node = node;
     this.asker = new AgentAsker(config.tls);
     this.settings = new DockerSettings(docker);
     const machine = this.machineOf(docker);
@@ -95,11 +97,11 @@ export class NodeSelfTest implements SelfTestControl, TaskFirewall {
     return withinMs(clock, cleansUpWithinMs, this.core.stop());
   }
 
-  heard({ status }: TaskRecord): void {
+  taskChanged({ status }: TaskRecord): void {
     this.core.heard(status);
   }
 
-  beforeStart(spec: TaskSpec): Promise<void> {
+  beforeTaskStarts(spec: TaskSpec): Promise<void> {
     return this.container.beforeStart(spec);
   }
 

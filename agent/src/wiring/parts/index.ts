@@ -1,0 +1,75 @@
+import { connectDocker } from "../../adapters/docker/docker";
+import { followExits } from "../../adapters/grpc/containerd-exits";
+import type { FrameworkAdapters } from "../../frameworks/built-in";
+import type { NodeWorld } from "../../runtime/node";
+import type { NodeOptions } from "../../runtime/options";
+import { NodeBackups } from "./backups";
+import { compatPart } from "./compat";
+import { consolePart } from "./console";
+import { consulPart } from "./consul";
+import { historyPart } from "./history";
+import { imagesPart } from "./images";
+import { linksPart } from "./links";
+import { metricsPart } from "./metrics";
+import { type NodePart, type PartContext, combine } from "../part";
+import { principalsPart } from "./principals";
+import { renewalPart } from "./renewal";
+import { NodeSelfTest } from "./self-test";
+import { taskAccessPart } from "./task-access";
+import { volumesPart } from "./volumes";
+
+export interface Parts {
+  readonly all: Required<NodePart>;
+  /** What the node's core and the built-in frameworks need from single parts. */
+  readonly world: Pick<NodeWorld, "containers" | "volumes">;
+  readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul">;
+  readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
+}
+
+/**
+ * The list of a node's parts. A part that needs another gets it as an argument.
+ * @param firewall is made earlier, because its rules must stand before the agent opens a port
+ */
+export function partsOf(context: PartContext, firewall: NodePart): Parts {
+  const consul = consulPart(context);
+  const images = imagesPart(context);
+  const containers = connectDocker({
+    ...context.docker,
+    exits: followExits,
+    openBlob: images.open,
+  });
+  const volumes = volumesPart(context, containers);
+  const backups = new NodeBackups(context, images);
+  const selfTest = new NodeSelfTest(context, consul.managed);
+  const renewal = renewalPart(context);
+  const taskAccess = taskAccessPart(context);
+  return {
+    all: combine([
+      images,
+      volumes,
+      historyPart(context, containers),
+      backups,
+      // A task's rules are set only after the self-test has released its port.
+      selfTest,
+      firewall,
+      linksPart(context),
+      // Consul can join only after the firewall has asked the voters to let this node in.
+      consul,
+      principalsPart(context),
+      renewal,
+      taskAccess,
+      metricsPart(context),
+      consolePart(context),
+      compatPart(context, taskAccess.output),
+    ]),
+    world: { containers, volumes: backups.around(volumes.tasks) },
+    options: { certificateEnds: renewal.ends, recoverConsul: consul.recover },
+    adapters: {
+      images,
+      backups,
+      orderVolume: volumes.orderVolume,
+      askMember: volumes.askMember,
+      askSelfTest: (node) => selfTest.askNode(node),
+    },
+  };
+}
