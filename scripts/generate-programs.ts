@@ -3,7 +3,7 @@
  * them, which esbuild, jest and tsx all load without a plugin.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join, parse } from "node:path";
 import { withoutComments } from "../constructs/src/program-text";
 import { quoted } from "../provider/src/connection/shell/quoting";
 import { repository } from "./paths";
@@ -12,9 +12,9 @@ import { repository } from "./paths";
 export function programsBelow(root: string): Map<string, Record<string, string>> {
   const programs = new Map<string, Record<string, string>>();
   for (const file of readdirSync(root, { recursive: true, encoding: "utf8" }).sort()) {
-    if (!file.endsWith(".sh")) continue;
+    if (!/\.(sh|zsh|fish)$/.test(file)) continue;
     const json = join(root, dirname(file), "generated.json");
-    programs.set(json, { ...programs.get(json), [basename(file, ".sh")]: whole(join(root, file)) });
+    programs.set(json, { ...programs.get(json), [parse(file).name]: whole(join(root, file)) });
   }
   return programs;
 }

@@ -21,6 +21,14 @@ const commandsByExtension: Readonly<Record<string, Commands>> = {
     const program = await fromCondaForge("shellcheck", "0.11.0");
     return [{ program, args: ["-x", "--source-path=SCRIPTDIR", "--format=gcc", ...files] }];
   },
+  ".zsh": async (files) => {
+    const program = await fromDebian("zsh", "zsh");
+    return files.map((file) => ({ program, args: ["-n", file] }));
+  },
+  ".fish": async (files) => {
+    const program = await fromDebian("fish", "fish");
+    return files.map((file) => ({ program, args: ["-n", file] }));
+  },
   ".py": async (files) => {
     const program = await fromCondaForge("ruff", "0.16.9");
     const options = ["--no-cache", "--quiet", "--config", join(repository, "ruff.toml")];

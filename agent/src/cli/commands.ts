@@ -6,6 +6,7 @@ import type { Command, CommanderError } from "commander";
 import { ApiError, UnreachableError } from "../contract/index";
 import { registerBackups } from "./backup/commands";
 import { addAuditOptions, auditQuestion } from "./audit";
+import { registerCompletion } from "./completion/completion";
 import { addConnectionOptions, connect, seconds, type ConnectionOptions } from "./connection";
 import { registerConsole } from "./console";
 import { registerDoctor } from "./doctor/doctor";
@@ -115,6 +116,7 @@ export function registerCommands(
   registerBackups(add, inquire, world);
   registerRecovery(add, world);
   addComingOver(add, terminal);
+  registerCompletion(program, terminal);
   registerHelp(program);
   endWithCodes(program, terminal);
 }
@@ -138,7 +140,7 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
     "show the cluster as one agent sees it: master, voters, Consul, Docker",
   ).option("--check", "exit with 3 if a standing problem is an error, with 4 if all are warnings");
   inquire(status, () => statusQuestion(status.opts()));
-  inquire(add("problems", "list all that is wrong in the cluster"), () => problemsQuestion);
+  inquire(add("problems", "list the standing problems: all that is wrong"), () => problemsQuestion);
   const audit = addAuditOptions(
     add("audit", "export who changed what, and who ran commands in tasks"),
   );
