@@ -2,6 +2,7 @@ import eslint from "@eslint/js";
 import jest from "eslint-plugin-jest";
 import { defineConfig, globalIgnores } from "eslint/config";
 import tseslint from "typescript-eslint";
+import oneWay from "./scripts/lint/one-way.cjs";
 
 const portInstead = (port) =>
   `Pure folders have no world of their own: take it through ports/${port}.`;
@@ -9,35 +10,6 @@ const portInstead = (port) =>
 const pureFolders = ["model", "contract", "cluster", "master", "frameworks", "node", "runtime"].map(
   (folder) => `agent/src/${folder}/**/*.ts`,
 );
-
-const collectedTimeout = {
-  selector: ["any", "timeout"]
-    .map((name) => `CallExpression[callee.object.name=AbortSignal][callee.property.name=${name}]`)
-    .join(" "),
-  message: "Node.js can collect this timeout before it fires: use timeLimit of agent/src/contract.",
-};
-
-const ownDurableWrite = [
-  "ImportDeclaration[source.value=/^(node:)?fs/] > ImportSpecifier[imported.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
-  "CallExpression[callee.object.name=/^(fs|promises)$/][callee.property.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
-  "CallExpression[callee.property.name=/^(data)?sync$/][arguments.length=0]",
-  "CallExpression[callee.name=/^(write|append)File(Sync)?$/] Property[key.name=flush]",
-].map((selector) => ({
-  selector,
-  message:
-    "Use replaceFile or moveIntoPlace of agent/src/files, which sync the file and its folder.",
-}));
-
-const ownRecordReader = [
-  "CallExpression[callee.object.name=JSON][callee.property.name=parse]",
-  "CallExpression[callee.property.name=read][callee.object.property.name=records][callee.object.object.property.name=host]",
-  "CallExpression[callee.property.name=read][callee.object.property.name=records][callee.object.object.name=host]",
-  "CallExpression[callee.property.name=read][callee.object.name=records][arguments.length=1]",
-].map((selector) => ({
-  selector,
-  message:
-    "Read records with RecordReader of frameworks/kit/record-reader.ts, which reports a damaged one.",
-}));
 
 export default defineConfig(
   globalIgnores([
@@ -70,7 +42,6 @@ export default defineConfig(
         { ignoreArrowShorthand: true, ignoreVoidOperator: true },
       ],
       "no-console": "error",
-      "no-restricted-syntax": ["error", collectedTimeout],
       "max-lines-per-function": ["error", { max: 60, skipComments: true, skipBlankLines: true }],
       "max-params": ["error", 4],
       complexity: ["error", 12],
@@ -95,37 +66,7 @@ export default defineConfig(
       ],
     },
   },
-  {
-    files: ["agent/src/**/*.ts", "provider/src/**/*.ts"],
-    ignores: ["**/*.test.ts", "agent/src/files/**"],
-    rules: { "no-restricted-syntax": ["error", collectedTimeout, ...ownDurableWrite] },
-  },
-  {
-    files: ["agent/src/frameworks/**/*.ts"],
-    ignores: [
-      "**/*.test.ts",
-      "agent/src/frameworks/kit/record-reader.ts",
-      // These parse no records: an image's configuration, a task's answer, and a stored service.
-      "agent/src/frameworks/{images/manifests,services/scale/figures,services/unread}.ts",
-    ],
-    rules: {
-      "no-restricted-syntax": ["error", collectedTimeout, ...ownDurableWrite, ...ownRecordReader],
-    },
-  },
-  {
-    files: ["console/**/*.ts", "console/**/*.tsx"],
-    rules: {
-      "no-restricted-syntax": [
-        "error",
-        collectedTimeout,
-        {
-          selector:
-            ":matches(Identifier, JSXIdentifier)[name=/^(dangerouslySetInner|inner|outer|insertAdjacent)HTML$/]",
-          message: "Users' text must stay text: build elements instead of markup.",
-        },
-      ],
-    },
-  },
+  oneWay,
   {
     files: ["agent/src/**/*.ts", "provider/src/**/*.ts"],
     // Adapters and downloads talk to other programs than Covey.
