@@ -17,7 +17,7 @@ const probe = (): string | undefined => missingForLab() ?? dockerProbe();
 const instances = 4;
 /**
  * Allows for Consul: if the dead host had its leader, another server waits for that host until TCP
- * gives up, which takes more than half a minute (docs/internals/lab.md).
+ * gives up, which takes more than half a minute (docs/internals/store.md).
  */
 const movedWithinMs = 100_000;
 

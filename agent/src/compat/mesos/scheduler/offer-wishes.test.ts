@@ -49,7 +49,7 @@ describe("a framework that says what it wants to be offered", () => {
   }
 
   /**
-   * @mesos call UPDATE_FRAMEWORK also: replaces all wishes for offers
+   * @mesos call UPDATE_FRAMEWORK also: replaces all offer constraints and filters
    * @mesos event OFFERS also: `domain` comes from the node's attributes `region` and `zone`
    */
   it("gets no other, until it says something else; offers name region and zone", async () => {
@@ -120,7 +120,7 @@ it.each<[object, string]>([
   );
 });
 
-/** @mesos call SUBSCRIBE also: [wishes for offers](#wishes-for-offers) have limits */
+/** @mesos call SUBSCRIBE also: [offer constraints and filters](#offer-constraints-and-filters) have limits */
 it("refuses constraints of a role that is not the framework's, and minimums that differ", () => {
   expect(() => toOfferWishes(sparkInfo, ["eng"], wanted(inWest))).toThrow("for role '*'");
   const offer_filters = { a: { min_allocatable_resources: { quantities: [] } } };
