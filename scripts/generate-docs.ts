@@ -1,6 +1,6 @@
 /**
  * Writes the provider's pages in the Terraform registry's layout to `docs/`, from its schemas and
- * `examples/`, and the reference of the constructs to `docs/reference`, from their types. With
+ * `examples/`, and the references of constructs, images and problems to `docs/reference`. With
  * `--check` it writes nothing, and fails if a page is not current.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,6 +10,7 @@ import { provider } from "../provider/src/main";
 import { constructsPages } from "./docs/constructs-pages";
 import { defaultImagesPage } from "./docs/default-images-page";
 import { registryPages } from "./docs/pages";
+import { problemsPage } from "./docs/problems-page";
 import { repository } from "./paths";
 import { runScript } from "./script";
 
@@ -26,6 +27,7 @@ async function staleFiles(): Promise<ReadonlyMap<string, string | undefined>> {
     ...registryPages(provider.definition, join(repository, "examples")),
     ...constructsPages(join(repository, "constructs/src")),
     ["reference/default-images.md", defaultImagesPage(Object.values(defaultImageTable))],
+    ["reference/problems.md", problemsPage()],
   ]);
   const stale = new Map<string, string | undefined>();
   for (const [path, markdown] of pages) {

@@ -1,6 +1,7 @@
 /** The reference of the constructs, as Markdown pages. */
 import { relative } from "node:path";
 import { type Export, type Member, PublicApi } from "./public-api";
+import { table } from "./markdown-table";
 
 /** An export goes to the first page that matches its file, and otherwise to `rest`. */
 const topics = [
@@ -106,11 +107,4 @@ function linked(type: string, links: Links): string {
     const target = links.get(word);
     return target === undefined ? word : `[${word}](${target})`;
   });
-}
-
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return "";
-  const line = (cells: readonly string[]) =>
-    `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
-  return [head, head.map(() => "-"), ...rows].map(line).join("\n");
 }

@@ -1,4 +1,5 @@
 import type { DefaultImage } from "../../constructs/src/systems/default-images";
+import { table } from "./markdown-table";
 
 /** The text of docs/reference/default-images.md. */
 export function defaultImagesPage(rows: readonly DefaultImage[]): string {
@@ -19,8 +20,4 @@ export function defaultImagesPage(rows: readonly DefaultImage[]): string {
 
 function published({ image, platforms }: Pick<DefaultImage, "image" | "platforms">): string[] {
   return [`\`${image}\``, platforms.map((one) => one.replace("linux/", "")).join(", ")];
-}
-
-function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [head, head.map(() => "-"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }

@@ -69,7 +69,7 @@ export type { OffersQuery, OffersView, OfferView } from "./offers";
 export { defaultPorts, isReachableName, limits } from "./limits";
 export { chronosPath, knownPath, mesosDoorHeader, mesosLists } from "./mesos-paths";
 export { marathonPath, mesosPaths, mesosReads, mesosVersion, pingPath } from "./mesos-paths";
-export type { StandingProblem } from "./standing-problem";
+export type { RaisedProblem, StandingProblem } from "./standing-problem";
 export { notifySchema } from "./notify";
 export type { NotifyView } from "./notify";
 export { notifyFields, notifyProblem } from "../model/notify";

@@ -1,3 +1,5 @@
+import type { Causes } from "./problem-table";
+
 /** `GET /v1/problems` (master): a fault that lasts until somebody or something mends it. */
 export interface StandingProblem {
   readonly kind:
@@ -15,6 +17,22 @@ export interface StandingProblem {
   readonly brief?: string | undefined;
   /** Reading the entry needs `read` in this role. undefined: everybody may read it. */
   readonly role?: string | undefined;
+}
+
+type Kind = StandingProblem["kind"];
+type ReportedCause = string & { readonly isReported: true };
+
+/** A problem that this master raises: its cause has a row in `problemTable`, or another program reported it. */
+export type RaisedProblem<Of extends Kind = Kind> = {
+  [One in Of]: Omit<StandingProblem, "kind" | "cause"> & {
+    readonly kind: One;
+    readonly cause: Causes[One] | ReportedCause;
+  };
+}[Of];
+
+/** Admits a cause that this code does not choose: the name of a service's check, or of another agent's. */
+export function reportedCause(cause: string): ReportedCause {
+  return cause as ReportedCause;
 }
 
 /** Stays the same while a problem stands, even if its message changes. */

@@ -1,4 +1,4 @@
-import type { RunOutputQuery, Schema, StandingProblem, Supply } from "../contract/index";
+import type { RunOutputQuery, Schema, RaisedProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { PoolMember, RoomWant } from "../model/sharing/room-want";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
@@ -30,7 +30,7 @@ export interface BuiltInFramework<
   readonly metrics?: FrameworkMetrics<Commands>;
   readonly outputs?: readonly OutputRoute<Commands>[];
   /** Its part of the cluster's standing problems. Throws ControlError. */
-  problems?(commands: Commands): readonly StandingProblem[];
+  problems?(commands: Commands): readonly RaisedProblem[];
 }
 
 /**
@@ -195,7 +195,7 @@ export interface FrameworkHost {
   /** Tells the activity log what the framework did by itself. Absent: there is no log. */
   note?(deed: Deed): void;
   /** Adds a source of standing problems about stored values. Absent: there is no list of problems. */
-  report?(problems: () => readonly StandingProblem[]): void;
+  report?(problems: () => readonly RaisedProblem[]): void;
   /** As `Notifier.post`. */
   notify(url: string, body: unknown): Promise<void>;
   /** As `Notifier.read`. */

@@ -10,7 +10,7 @@ import type {
   RecoveryView,
   ServiceVersionView,
   ServiceView,
-  StandingProblem,
+  RaisedProblem,
   StatusView,
   TaskView,
   VolumeView,
@@ -244,19 +244,19 @@ class FakeWatch extends FakeSharing {
     return { pausedJobs: [] };
   }
 
-  backupProblems(): StandingProblem[] {
+  backupProblems(): RaisedProblem[] {
     return [];
   }
 
-  receiverProblems(): StandingProblem[] {
+  receiverProblems(): RaisedProblem[] {
     return [];
   }
 
-  certificateProblems(): StandingProblem[] {
+  certificateProblems(): RaisedProblem[] {
     return [];
   }
 
-  imageProblems(): StandingProblem[] {
+  imageProblems(): RaisedProblem[] {
     return [];
   }
 
@@ -273,7 +273,7 @@ class FakeWatch extends FakeSharing {
     return search(index, () => Promise.resolve(this.noted.toReversed()), query);
   }
 
-  storeProblems(): StandingProblem[] {
+  storeProblems(): RaisedProblem[] {
     return [];
   }
 

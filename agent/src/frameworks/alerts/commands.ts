@@ -1,4 +1,4 @@
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { notifySchema, type NotifyView } from "../../contract/notify";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -14,7 +14,7 @@ export interface AlertsCommands {
   deleteNotify(): Promise<void>;
   /** Resolves when every URL has answered or failed. */
   testNotify(): Promise<NotifyView>;
-  receiverProblems(): StandingProblem[];
+  receiverProblems(): RaisedProblem[];
 }
 
 const what = "the receivers of alerts";

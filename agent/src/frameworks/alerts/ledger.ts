@@ -1,16 +1,7 @@
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem, StandingProblem } from "../../contract/index";
+import { alertRuleOf } from "../../contract/problem-table";
 import type { Instant } from "../../ports/framework";
-import {
-  alertKey,
-  beginsAfterMs,
-  distinct,
-  endsAfterMs,
-  isHidden,
-  isLostNode,
-  mayBeEffect,
-  rediscoveryMs,
-  timing,
-} from "./rules";
+import { alertKey, distinct, isHidden, isLostNode, mayBeEffect, timing } from "./rules";
 
 /** A problem that has lasted long enough to be told. Its times are calendar times. */
 export interface Alert {
@@ -28,7 +19,7 @@ export interface Alert {
 /** All alerts must fit into one value of the store. Other problems leave room for those of nodes. */
 const alertsMost = { ofNodes: 300, others: 200 } as const;
 
-const overflow: StandingProblem = {
+const overflow: RaisedProblem = {
   kind: "receiver",
   name: "all",
   cause: "too-many",
@@ -135,7 +126,8 @@ export class Ledger {
   private begin(key: string, problem: StandingProblem, at: Instant): void {
     const since = this.presentSince.get(key) ?? at;
     const effectOf = this.causeOf(problem, since);
-    if (effectOf === undefined && at.nowMs - since.nowMs < beginsAfterMs(problem)) return;
+    if (effectOf === undefined && at.nowMs - since.nowMs < alertRuleOf(problem).beginsAfterMs)
+      return;
     const flapping = this.alerts.has(key);
     if (!flapping && !this.makeRoom(problem)) return;
     const owed = effectOf === undefined ? this.audience(problem) : [];
@@ -150,7 +142,7 @@ export class Ledger {
     for (const [key, node] of this.alerts) {
       if (!isLostNode(node.problem)) continue;
       // The master may miss a node's tasks before the mesh misses the node.
-      if (since.wallMs < node.sinceMs - beginsAfterMs(node.problem)) continue;
+      if (since.wallMs < node.sinceMs - alertRuleOf(node.problem).beginsAfterMs) continue;
       if (since.wallMs - (node.untilMs ?? node.sinceMs) >= timing.effectsMs) continue;
       const isUntold = node.owed.length === this.audience(node.problem).length;
       if (mayBeEffect(problem, isUntold && node.untilMs === undefined)) return key;
@@ -187,7 +179,8 @@ export class Ledger {
   private quietMs(key: string, { problem, flapping, effectOf }: Alert): number {
     if (effectOf === undefined ? flapping : this.alerts.get(effectOf)?.flapping)
       return timing.calmMs;
-    return this.unconfirmed.has(key) ? rediscoveryMs(problem) : endsAfterMs(problem);
+    const { rediscoveryMs, endsAfterMs } = alertRuleOf(problem);
+    return this.unconfirmed.has(key) ? rediscoveryMs : endsAfterMs;
   }
 
   private set(key: string, alert: Alert | undefined): void {

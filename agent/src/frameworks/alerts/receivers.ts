@@ -1,4 +1,4 @@
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem, StandingProblem } from "../../contract/index";
 import type { NotifyView, ReceiverView } from "../../contract/notify";
 import type { NoticeQueues } from "../kit/notice-sender";
 import { webhookRequest } from "../kit/webhook-body";
@@ -71,7 +71,7 @@ export class Receivers implements NoticeQueues<readonly Alert[]> {
     return ids.length > 0 && ids.every(isStuck);
   }
 
-  problems(): StandingProblem[] {
+  problems(): RaisedProblem[] {
     return this.refusing().map(([target, answer]) => {
       const isHeartbeat = target === this.settings.heartbeat;
       return {

@@ -1,5 +1,5 @@
 import type { BackupView, DownloadView } from "../../contract/backup";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { backupIdPattern, backupLimits, backupsRole, putItem } from "../../model/backup/backup";
 import { Semaphore } from "../../model/semaphore";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
@@ -116,18 +116,18 @@ export class BackupsFramework implements Framework<BackupsCommands> {
     return [...pausedJobs];
   }
 
-  private problems(): StandingProblem[] {
+  private problems(): RaisedProblem[] {
     const { savedMs = Infinity, pausedJobs } = this.view();
     const { faults } = this.copies;
     const isOld = this.host.clock.wallMs() - savedMs > 2 * backupLimits.everyMs;
     // After a night without power or a jump of the clock, a backup ends the problem before anybody is alerted.
     if (isOld && faults.length === 0) this.roundIn(0);
     const lapse = this.repository.lapse();
-    const found: StandingProblem[] = [];
+    const found: RaisedProblem[] = [];
     const add = (
       name: string,
-      cause: string,
-      severity: StandingProblem["severity"],
+      cause: RaisedProblem<"backup">["cause"],
+      severity: RaisedProblem["severity"],
       message: string,
     ): void => void found.push({ kind: "backup", name, cause, severity, message });
     if (faults.length > 0)

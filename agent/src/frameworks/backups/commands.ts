@@ -6,7 +6,7 @@ import {
   restoreSchema,
   uploadSchema,
 } from "../../contract/backup";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import { backupIdPattern } from "../../model/backup/backup";
@@ -33,7 +33,7 @@ export interface BackupsCommands {
   /** Resolves when the restore is decided. The next term writes it. */
   restore(order: contract.RestoreOrder): Promise<void>;
   resumeJobs(): Promise<string[]>;
-  backupProblems(): StandingProblem[];
+  backupProblems(): RaisedProblem[];
 }
 
 /** A backup holds the secrets of all roles, and a restore changes principals. */

@@ -1,5 +1,5 @@
 /** Certificates that users give to a load balancer. Nothing renews them. */
-import { formatTime, type StandingProblem } from "../../contract/index";
+import { formatTime, type RaisedProblem } from "../../contract/index";
 import { balancerAttributesVariable } from "../../model/node/firewall";
 import type { ServiceSpec } from "../../model/service";
 import type { Authority } from "../../ports/authority";
@@ -14,7 +14,7 @@ export function broughtProblems(
   spec: ServiceSpec,
   authority: Pick<Authority, "expiryOf">,
   wallMs: number,
-): StandingProblem[] {
+): RaisedProblem[] {
   if (spec.env[balancerAttributesVariable] === undefined) return [];
   const brought = spec.provision?.secrets?.filter(({ name }) => secretName.test(name)) ?? [];
   const endMs =

@@ -1,11 +1,11 @@
-import type { CertificateView, StandingProblem } from "../../contract/index";
+import type { CertificateView, RaisedProblem } from "../../contract/index";
 import type { FrameworkMetrics } from "../../ports/framework";
 
 export interface CertificatesCommands {
   /** One for each service that wants one. Empty while a new master reads the store. */
   certificates(): (CertificateView & { readonly service: string })[];
   /** Of those that users have brought. Services report the others. */
-  certificateProblems(): StandingProblem[];
+  certificateProblems(): RaisedProblem[];
 }
 
 const metrics: readonly {

@@ -6,7 +6,7 @@ import {
   type ImageView,
   pieceSchema,
 } from "../../contract/image";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { LayerPiece, LayerUpload } from "../../model/image/blob";
@@ -25,7 +25,7 @@ export interface ImagesCommands {
   putPiece(piece: LayerPiece): Promise<LayerUpload>;
   /** Removes the name. Its versions stay while somebody needs them. */
   deleteImage(name: string): Promise<void>;
-  imageProblems(): StandingProblem[];
+  imageProblems(): RaisedProblem[];
 }
 
 export const rules: BuiltInFramework<ImagesCommands>["rules"] = {

@@ -1,5 +1,5 @@
 import type { ImageView } from "../../contract/image";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { bytesOf, imageLimits } from "../../model/image/blob";
 import { runsOn } from "../../model/image/platform";
 import { referenceOf, shortName } from "../../model/image/reference";
@@ -64,7 +64,7 @@ export class ImageViews {
     );
   }
 
-  problems(): StandingProblem[] {
+  problems(): RaisedProblem[] {
     const { host, copies } = this.sources;
     const longAgoMs = host.clock.nowMs() - shortForMs;
     const ofVersions = this.needed().flatMap((view) => {
@@ -89,13 +89,13 @@ function usersOf(reference: string, uses: readonly ImageUse[]): string[] {
   ].sort();
 }
 
-function lost({ name, reference }: ImageView): StandingProblem {
+function lost({ name, reference }: ImageView): RaisedProblem {
   const brief = "no available node has the image";
   const message = `no available node has all of ${shortName(reference)}, so it starts only where Docker has it: bring its nodes back, or deploy again to build it anew`;
   return { kind: "image", name, cause: "lost", severity: "error", message, brief };
 }
 
-function short({ name, reference, copies = [] }: ImageView, troubles: string[]): StandingProblem {
+function short({ name, reference, copies = [] }: ImageView, troubles: string[]): RaisedProblem {
   const brief = "the image has too few copies";
   const why =
     troubles.length > 0 ? troubles.slice(0, 4).join("; ") : "see the logs of the voters' agents";

@@ -2,7 +2,7 @@
  * The one way to read a framework's records. A record that is damaged, or that only a newer version
  * can read, costs no other record, stays in the store, and is a standing problem.
  */
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
@@ -23,7 +23,7 @@ export interface RecordKind<T> {
   /** Completes "the record cannot be read, so ...". Absent: the framework reports the record itself. */
   readonly effect?: string;
   /** The subject of the problem. Absent: the folder in the store. */
-  subject?(name: string): Pick<StandingProblem, "kind" | "name">;
+  subject?(name: string): Pick<RaisedProblem<"store" | "image">, "kind" | "name">;
 }
 
 /** Both maps are by name. */
@@ -83,7 +83,7 @@ export class RecordReader<T> {
     this.readAgainLater();
   }
 
-  private problems(): StandingProblem[] {
+  private problems(): RaisedProblem[] {
     const { kind, faults } = this;
     const [first] = faults.keys();
     if (first === undefined || kind.effect === undefined) return [];

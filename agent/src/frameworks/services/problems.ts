@@ -3,20 +3,21 @@ import type {
   CertificateView,
   ServicePhase,
   ServiceView,
-  StandingProblem,
+  RaisedProblem,
 } from "../../contract/index";
+import { reportedCause } from "../../contract/standing-problem";
 import { stopSentence } from "./leaving";
 
-type Problem = Omit<StandingProblem, "kind" | "name">;
+type Problem = Omit<RaisedProblem<"service">, "kind" | "name">;
 
-const causeByPhase: Partial<Record<ServicePhase, string>> = {
+const causeByPhase: Partial<Record<ServicePhase, Problem["cause"]>> = {
   failing: "failing",
   unplaceable: "no-place",
   unreadable: "unreadable",
 };
 
 /** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
-export function serviceProblems(service: ServiceView): StandingProblem[] {
+export function serviceProblems(service: ServiceView): RaisedProblem[] {
   const { spec, phase, problem = phase, brief, step, rolledBack, certificate } = service;
   const found: Problem[] = [];
   const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
@@ -35,7 +36,7 @@ export function serviceProblems(service: ServiceView): StandingProblem[] {
     ...crashProblems(service),
     ...scaleProblems(service),
     ...retiredProblems(service),
-    ...(service.reports ?? []),
+    ...(service.reports ?? []).map((one) => ({ ...one, cause: reportedCause(one.cause) })),
   );
   if (certificate) found.push(...certificateProblems(certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
@@ -55,11 +56,11 @@ function retiredProblems({ retired, spec }: ServiceView): Problem[] {
 
 function scaleProblems({ scale }: ServiceView): Problem[] {
   const { silent, short } = scale ?? {};
-  const said = {
-    "load-silent": silent && `its load is not known, so it does not shrink: ${silent}`,
-    short: short && `its load needs more instances, but ${short}`,
-  };
-  return Object.entries(said).flatMap(([cause, message]) =>
+  const said = [
+    ["load-silent", silent && `its load is not known, so it does not shrink: ${silent}`],
+    ["short", short && `its load needs more instances, but ${short}`],
+  ] as const;
+  return said.flatMap(([cause, message]) =>
     message ? [{ cause, severity: "warning", message } as const] : [],
   );
 }
@@ -72,7 +73,7 @@ function unreadyProblem({
   healthy,
   scale,
   crashing,
-}: ServiceView): Omit<StandingProblem, "kind" | "name">[] {
+}: ServiceView): Problem[] {
   const mayStart = phase === "deploying" || (phase === "running" && scale !== undefined);
   if (!mayStart || step || problem === undefined || problem === crashing) return [];
   return [{ cause: "not-ready", severity: healthy === 0 ? "error" : "warning", message: problem }];

@@ -1,12 +1,12 @@
-import type { StandingProblem, VolumeMemberView, VolumeView } from "../../contract/index";
+import type { RaisedProblem, VolumeMemberView, VolumeView } from "../../contract/index";
 import { formatTime, jobsOf } from "../../contract/index";
 
-type Found = Omit<StandingProblem, "kind" | "name">;
+type Found = Omit<RaisedProblem<"volume">, "kind" | "name">;
 
 const nearlyFull = 0.9;
 
 /** The standing problems of a volume and its members. */
-export function volumeProblems(volume: VolumeView): StandingProblem[] {
+export function volumeProblems(volume: VolumeView): RaisedProblem[] {
   const { spec, members, backupError } = volume;
   const found = members.flatMap((one) =>
     memberProblems(volume, one).map((problem): Found => {

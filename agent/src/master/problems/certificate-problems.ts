@@ -1,11 +1,11 @@
-import type { NodeView, StandingProblem } from "../../contract/index";
+import type { NodeView, RaisedProblem } from "../../contract/index";
 
 /** A node that comes this near has failed to renew for half a year. */
 const warnDays = 180;
 const errorDays = 30;
 
 /** A node that is not attached may have renewed since it last told the master. */
-export function certificateProblems(nodes: readonly NodeView[]): StandingProblem[] {
+export function certificateProblems(nodes: readonly NodeView[]): RaisedProblem[] {
   const attached = nodes.filter((node) => node.attached);
   const authorityDays = Math.min(...attached.map((node) => node.authorityDaysLeft ?? Infinity));
   return [
@@ -25,10 +25,10 @@ export function certificateProblems(nodes: readonly NodeView[]): StandingProblem
 }
 
 function nearEnd(
-  subject: Pick<StandingProblem, "kind" | "name">,
+  subject: Pick<RaisedProblem<"cluster" | "node">, "kind" | "name">,
   daysLeft: number,
   wayOut: string,
-): StandingProblem[] {
+): RaisedProblem[] {
   if (daysLeft >= warnDays) return [];
   const days = daysLeft === 1 ? "1 day" : `${daysLeft} days`;
   const brief = `its certificate ${daysLeft <= 0 ? "has ended" : `ends in ${days}`}`;

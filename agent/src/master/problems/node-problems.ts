@@ -1,10 +1,11 @@
-import type { NodeView, StandingProblem } from "../../contract/index";
+import type { NodeView, RaisedProblem } from "../../contract/index";
+import { reportedCause } from "../../contract/standing-problem";
 import { fullDiskVerdict } from "../../model/node/disk-use";
 
 /** A node that was drained, has left or was declared gone is as its operator wants it. */
-export function nodeProblems(node: NodeView): StandingProblem[] {
+export function nodeProblems(node: NodeView): RaisedProblem[] {
   const { name, gone, status, attached, unhealthy } = node;
-  const problem = (cause: string, message: string): StandingProblem[] => [
+  const problem = (cause: RaisedProblem<"node">["cause"], message: string): RaisedProblem[] => [
     { kind: "node", name, cause, severity: "error", message },
   ];
   if (gone || status === "left") return [];
@@ -23,18 +24,18 @@ export function nodeProblems(node: NodeView): StandingProblem[] {
   ];
 }
 
-function selfTestProblems({ name, failedChecks = [] }: NodeView): StandingProblem[] {
+function selfTestProblems({ name, failedChecks = [] }: NodeView): RaisedProblem[] {
   return failedChecks.map(({ check, status, message }) => ({
     kind: "node",
     name,
-    cause: `self-test-${check}`,
+    cause: reportedCause(`self-test-${check}`),
     severity: status === "warning" ? "warning" : "error",
     message,
     brief: message.split(/: | \(/, 1)[0],
   }));
 }
 
-function diskProblems({ name, fullDiskPercent: percent }: NodeView): StandingProblem[] {
+function diskProblems({ name, fullDiskPercent: percent }: NodeView): RaisedProblem[] {
   if (percent === undefined) return [];
   return [{ kind: "node", name, cause: "disk-full", ...fullDiskVerdict(percent) }];
 }

@@ -2,7 +2,7 @@
  * The one list that the API, the command line, the console, metrics and alerts show. It is derived from
  * the master's present state at each request, so an entry cannot outlive its cause.
  */
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { ControlError, type Control, type MasterControl } from "../../ports/control";
 import type { BuiltInFramework } from "../../ports/framework";
 import { certificateProblems } from "./certificate-problems";
@@ -15,7 +15,7 @@ interface Sources {
   readonly consul: string | undefined;
 }
 
-const causesFirst: readonly StandingProblem["kind"][] = [
+const causesFirst: readonly RaisedProblem["kind"][] = [
   "cluster",
   "store",
   "node",
@@ -31,7 +31,7 @@ const causesFirst: readonly StandingProblem["kind"][] = [
  * Lists errors before warnings, and causes such as a lost node before their effects. Throws
  * ControlError `recovering`, because a new master would take every node for lost.
  */
-export function standingProblems({ master, frameworks, consul }: Sources): StandingProblem[] {
+export function standingProblems({ master, frameworks, consul }: Sources): RaisedProblem[] {
   let storeFault = consul;
   const ofFrameworks = frameworks.flatMap((framework) => {
     try {
@@ -53,7 +53,7 @@ export function standingProblems({ master, frameworks, consul }: Sources): Stand
 export function knownProblems(
   { agent, master }: Control,
   frameworks: readonly BuiltInFramework[],
-): StandingProblem[] | undefined {
+): RaisedProblem[] | undefined {
   try {
     return master
       ? standingProblems({ master, frameworks, consul: agent.status().consul })
@@ -64,12 +64,12 @@ export function knownProblems(
   }
 }
 
-function storeProblem(reason: string): StandingProblem {
+function storeProblem(reason: string): RaisedProblem {
   const message = `running tasks continue, but no task with a volume starts, DNS is not updated, and nothing can be changed: ${reason}`;
   return { kind: "store", name: "Consul", cause: "down", severity: "error", message };
 }
 
-function byUrgency(a: StandingProblem, b: StandingProblem): number {
+function byUrgency(a: RaisedProblem, b: RaisedProblem): number {
   return (
     Number(a.severity === "warning") - Number(b.severity === "warning") ||
     causesFirst.indexOf(a.kind) - causesFirst.indexOf(b.kind)

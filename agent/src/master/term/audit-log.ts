@@ -1,5 +1,5 @@
 import type { AuditEntry, AuditQuery, AuditView } from "../../contract/audit";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { everyRole } from "../../model/principal";
 import { type Clock, every, type Timer, sleep } from "../../ports/clock";
 import { ControlError, RecordsForbidden } from "../../ports/control";
@@ -105,7 +105,7 @@ export class AuditLog {
     this.resume();
   }
 
-  problems(): StandingProblem[] {
+  problems(): RaisedProblem[] {
     const about = { kind: "store", name: "audit", severity: "warning", role: everyRole } as const;
     if (this.refusal instanceof RecordsForbidden) {
       const message = `the audit log cannot be written: ${this.refusal.message}`;

@@ -1,4 +1,4 @@
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import { agentsOf, type Member } from "../../model/mesh/member";
 import { isTerminal } from "../../model/task/task";
 import type { Deed } from "../../ports/control/watch";
@@ -17,7 +17,7 @@ interface Term {
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
   readonly reservations: ReservationRequests;
-  readonly reporters: (() => readonly StandingProblem[])[];
+  readonly reporters: (() => readonly RaisedProblem[])[];
   now(): Instant;
   note(deed: Deed): void;
   run(framework: string, work: (at: Instant) => SchedulerCall[]): void;

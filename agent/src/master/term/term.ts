@@ -1,4 +1,4 @@
-import { problemKey, type StandingProblem } from "../../contract/standing-problem";
+import { problemKey, type RaisedProblem } from "../../contract/standing-problem";
 import { isRestoring } from "../../model/backup/backup";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { Member } from "../../model/mesh/member";
@@ -75,7 +75,7 @@ export class Term {
   readonly links = new AgentLinks();
   readonly audit: AuditLog;
   /** As `FrameworkHost.report`. */
-  readonly reporters: (() => readonly StandingProblem[])[] = [];
+  readonly reporters: (() => readonly RaisedProblem[])[] = [];
   private readonly memberNews: MemberNews;
   private readonly kills: KillRequests;
   private readonly sweeper: CatalogSweeper;
@@ -181,7 +181,7 @@ export class Term {
     return this.loop.processed + this.audit.revision;
   }
 
-  storeProblems(): StandingProblem[] {
+  storeProblems(): RaisedProblem[] {
     const all = [
       ...this.audit.problems(),
       ...unreadProblems(this.writer.desired),

@@ -1,4 +1,4 @@
-import { newestPart, olderAgents, type StandingProblem, version } from "../../contract/index";
+import { newestPart, olderAgents, type RaisedProblem, version } from "../../contract/index";
 import type { DesiredChange, DesiredState } from "../../model/desired-state";
 import type { KnownFramework } from "../../model/sharing/framework";
 import { agentsOf, type Member } from "../../model/mesh/member";
@@ -43,7 +43,7 @@ export function refuseAdding({ unread }: DesiredState, place: string): void {
 const mostNamed = 5;
 
 /** The frameworks report their own services and items. */
-export function unreadProblems({ unread = {} }: DesiredState): StandingProblem[] {
+export function unreadProblems({ unread = {} }: DesiredState): RaisedProblem[] {
   const own = Object.entries(unread).filter(
     ([place]) => ![places.service(""), places.item("")].some((one) => place.startsWith(one)),
   );

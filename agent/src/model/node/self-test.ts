@@ -10,6 +10,23 @@ export interface CheckResult {
   readonly message: string;
 }
 
+export type NodeCheck =
+  | "start"
+  | "mount"
+  | "port"
+  | "dns"
+  | "link"
+  | "outbound"
+  | "inbound"
+  | "peers"
+  | "clock"
+  | "consul";
+
+/** A result of this agent's own self-test. The table of problems has a row for each check. */
+export interface NodeCheckResult extends CheckResult {
+  readonly check: NodeCheck;
+}
+
 export interface SelfTestView {
   readonly node: string;
   /** A test is under way, and `checks` are those of the one before. Ask again. */

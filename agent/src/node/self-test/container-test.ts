@@ -1,7 +1,7 @@
 /** One run of the test container: what it tries, and what its outcome means. */
 import { errorMessage } from "../../model/error-message";
 import type { MemberRecord } from "../../model/mesh/member";
-import type { CheckResult } from "../../model/node/self-test";
+import type { NodeCheckResult } from "../../model/node/self-test";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
 import type { TaskFirewall } from "../../ports/firewall";
 import type { MachineSettings, TcpTarget, TestedMachine } from "../../ports/self-test";
@@ -71,7 +71,7 @@ export class ContainerTest implements TaskFirewall {
       await this.running.over;
   }
 
-  run(): Promise<CheckResult[]> {
+  run(): Promise<NodeCheckResult[]> {
     const { machine } = this.world;
     const ports = this.unusedPorts();
     const results = machine.freePort(ports).then((port) => {
@@ -93,7 +93,7 @@ export class ContainerTest implements TaskFirewall {
     return ports;
   }
 
-  private async runAt(hostPort: number): Promise<CheckResult[]> {
+  private async runAt(hostPort: number): Promise<NodeCheckResult[]> {
     const { machine } = this.world;
     const peers = this.remotePeers().slice(0, witnesses);
     this.lacked.peer = peers.length === 0;
@@ -129,7 +129,7 @@ export class ContainerTest implements TaskFirewall {
   private judgeStart(
     { kind, said }: { readonly kind: "refused" | "crashed"; readonly said: string },
     settings: MachineSettings,
-  ): CheckResult {
+  ): NodeCheckResult {
     if (isMountFault(said, settings)) return diagnose("mount", said, settings);
     if (kind === "refused" || this.hasRun) return diagnose("start", said, settings);
     const message = `it cannot test itself, because its Node.js does not run in a container (${said}): if tasks run there, give the node an official build of Node.js as 'runtime'; otherwise look at /etc/docker/daemon.json`;
@@ -203,7 +203,7 @@ function addressOf({ mesh, apiPort }: MemberRecord): TcpTarget {
   return { address: mesh.address, port: apiPort };
 }
 
-function resultsOf({ faults, skipped }: Findings, settings: MachineSettings): CheckResult[] {
+function resultsOf({ faults, skipped }: Findings, settings: MachineSettings): NodeCheckResult[] {
   return (Object.keys(passed) as ContainerCheck[]).map((check) => {
     const needsPort = faults.port !== undefined && (check === "link" || check === "inbound");
     const why = needsPort ? "it needs the published port" : skipped[check];

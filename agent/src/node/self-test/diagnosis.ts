@@ -1,5 +1,5 @@
 /** The words for a failed check. A known culprit makes the remedy more exact. */
-import type { CheckResult } from "../../model/node/self-test";
+import type { NodeCheckResult } from "../../model/node/self-test";
 import type { MachineSettings } from "../../ports/self-test";
 
 const failed = {
@@ -113,7 +113,7 @@ export function diagnose(
   check: ContainerCheck,
   said: string,
   settings: MachineSettings,
-): CheckResult {
+): NodeCheckResult {
   const culprit = culprits.find(({ of, when }) => of.includes(check) && when(settings, said));
   const remedy = (culprit?.remedy ?? otherwise[check]).replace("BRIDGE", settings.bridge ?? "");
   // Without ids, the message stays the same from test to test.

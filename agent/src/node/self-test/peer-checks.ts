@@ -3,7 +3,7 @@
  * also carry their clocks.
  */
 import type { MemberRecord } from "../../model/mesh/member";
-import { type CheckResult, clockAheadMs, isFailure } from "../../model/node/self-test";
+import { type NodeCheckResult, clockAheadMs, isFailure } from "../../model/node/self-test";
 import { clockGap, clockRemedy } from "../../contract/text/clock";
 import { type Clock, sleep } from "../../ports/clock";
 import type { TcpTarget, TestedNetwork } from "../../ports/self-test";
@@ -37,7 +37,7 @@ export function apiOf({ host, mesh, apiPort }: MemberRecord): TcpTarget {
 }
 
 export class PeerChecks {
-  results: readonly CheckResult[] = [];
+  results: readonly NodeCheckResult[] = [];
   private turn = 0;
   private dueMs = -Infinity;
 
@@ -97,7 +97,7 @@ function confirmed(answer: Answer, first: readonly Answer[]): Answer {
   };
 }
 
-function judge(answers: readonly Answer[]): CheckResult[] {
+function judge(answers: readonly Answer[]): NodeCheckResult[] {
   const heard = answers.filter(({ aheadMs }) => aheadMs !== undefined);
   return [
     { check: "peers", ...judgePorts(answers, heard) },
@@ -105,7 +105,7 @@ function judge(answers: readonly Answer[]): CheckResult[] {
   ];
 }
 
-type Verdict = Omit<CheckResult, "check">;
+type Verdict = Omit<NodeCheckResult, "check">;
 
 const alone: Verdict = { status: "skipped", message: "no other node answers" };
 

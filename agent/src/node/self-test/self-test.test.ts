@@ -1,23 +1,23 @@
 import { silentLog } from "../../../test/fakes/silent-log";
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
 import { taskStatus } from "../../../test/samples/specs";
-import type { CheckResult } from "../../model/node/self-test";
+import type { NodeCheckResult } from "../../model/node/self-test";
 import type { TaskReason } from "../../model/task/task";
 import { SelfTest } from "./self-test";
 
 const minuteMs = 60_000;
 let clock: VirtualClock;
 let selfTest: SelfTest;
-let machine: { rules: string; runs: number; status: () => CheckResult["status"] };
+let machine: { rules: string; runs: number; status: () => NodeCheckResult["status"] };
 let reports: number[];
-let others: CheckResult[];
+let others: NodeCheckResult[];
 
 beforeEach(async () => {
   clock = new VirtualClock();
   machine = { rules: "", runs: 0, status: () => "ok" };
   reports = [];
   others = [];
-  const run = (): CheckResult[] => {
+  const run = (): NodeCheckResult[] => {
     machine.runs += 1;
     return [{ check: "dns", status: machine.status(), message: "" }];
   };

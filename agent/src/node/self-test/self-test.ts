@@ -1,7 +1,7 @@
 /** When a node tests itself, and which results it believes. docs/operations/doctor.md has the same in a table. */
 import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
-import { type CheckResult, isFailure } from "../../model/node/self-test";
+import { type NodeCheckResult, isFailure } from "../../model/node/self-test";
 import type { TaskStatus } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import type { Log } from "../../ports/log";
@@ -25,22 +25,22 @@ export interface SelfTestWorld {
   readonly fingerprint: () => Promise<string>;
   readonly container: {
     /** Rejects if there is no verdict. */
-    run(): Promise<readonly CheckResult[]>;
+    run(): Promise<readonly NodeCheckResult[]>;
     canTestMore(): boolean;
   };
   readonly peers: {
-    readonly results: readonly CheckResult[];
+    readonly results: readonly NodeCheckResult[];
     check(options: { readonly always: boolean }): Promise<void>;
   };
   /** Checks that other parts of the agent make by themselves. */
-  readonly others?: () => readonly CheckResult[];
+  readonly others?: () => readonly NodeCheckResult[];
   /** `failures` has changed. */
   readonly changed: () => void;
 }
 
 export class SelfTest {
-  failures: readonly CheckResult[] = [];
-  private results: readonly CheckResult[] = [];
+  failures: readonly NodeCheckResult[] = [];
+  private results: readonly NodeCheckResult[] = [];
   private tested: { readonly fingerprint: string; readonly atMs: number } | undefined;
   private dueMs = -Infinity;
   private failedRounds = 0;
@@ -89,7 +89,7 @@ export class SelfTest {
   }
 
   /** As `SelfTestControl.ask`. */
-  async ask(always: boolean): Promise<{ running: boolean; checks: CheckResult[] }> {
+  async ask(always: boolean): Promise<{ running: boolean; checks: NodeCheckResult[] }> {
     const { clock } = this.world;
     this.isAsked = true;
     this.mustTest ||= always;
@@ -102,7 +102,7 @@ export class SelfTest {
     return { running, checks: this.checks() };
   }
 
-  private checks(): CheckResult[] {
+  private checks(): NodeCheckResult[] {
     const { peers, others } = this.world;
     return [...this.results, ...peers.results, ...(others?.() ?? [])];
   }
@@ -187,6 +187,6 @@ const mayBeTheMachine: ReadonlySet<TaskStatus["reason"]> = new Set([
   "unhealthy",
 ] as const);
 
-function isNew(result: CheckResult, before: readonly CheckResult[]): boolean {
+function isNew(result: NodeCheckResult, before: readonly NodeCheckResult[]): boolean {
   return isFailure(result) && !before.some((one) => one.check === result.check && isFailure(one));
 }

@@ -1,5 +1,5 @@
 import type { AuditEntry, AuditQuery, AuditView } from "../../contract/audit";
-import type { StandingProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import type { ActivityView } from "../../contract/console";
 import type { ListedTask } from "./figures";
 
@@ -65,7 +65,7 @@ export interface WatchControl {
   /** Searches the audit log. Throws like `activity`. */
   audit(query: AuditQuery): Promise<AuditView>;
   /** The problems of the audit log, and of stored values and records that cannot be read. */
-  storeProblems(): StandingProblem[];
+  storeProblems(): RaisedProblem[];
   /** Resolves when the report is in the store. Throws `store-unavailable` or `deposed`. */
   record(report: AuditReport): Promise<void>;
 }

@@ -1,0 +1,380 @@
+/**
+ * Every standing problem that Covey itself raises. `RaisedProblem` admits no other, the alerts take
+ * their rules from here, and `npm run generate` makes docs/reference/problems.md of it.
+ */
+import type { NodeCheck } from "../model/node/self-test";
+
+export interface AlertRule<Cause = string> {
+  /** Longer than the same state lasts in a deploy, which restarts agents, Consul and instances. */
+  readonly beginsAfterMs: number;
+  /** The problem must be absent for this time. A restarted agent needs a minute to measure its disk. */
+  readonly endsAfterMs: number;
+  /** A new master needs minutes to see again that instances crash or stay unready, or that copies lack. */
+  readonly rediscoveryMs: number;
+  /** Whether a lost node explains the problem. `maybe`: an error may as well be news. */
+  readonly ofLostNode: "always" | "maybe" | "never";
+  /** The two causes turn into each other while the trouble goes on, so they share one alert. */
+  readonly sameAs?: Cause;
+}
+
+/** `meaning` and `remedy` are Markdown. */
+export interface ProblemRow<Cause = string> {
+  readonly meaning: string;
+  readonly remedy: string;
+  /** The page that says more: its path below `docs`, without the extension. */
+  readonly page: string;
+  /** Where it differs from the rule of its kind. */
+  readonly alert?: Partial<AlertRule<Cause>>;
+}
+
+const usualRule: AlertRule = {
+  beginsAfterMs: 30_000,
+  endsAfterMs: 30_000,
+  rediscoveryMs: 360_000,
+  ofLostNode: "never",
+};
+
+const rulesOfKinds: Readonly<Record<string, Partial<AlertRule>>> = {
+  store: { endsAfterMs: 10_000, rediscoveryMs: 10_000 },
+  node: { endsAfterMs: 90_000, rediscoveryMs: 90_000 },
+  image: { rediscoveryMs: 1_200_000 },
+  service: { beginsAfterMs: 60_000, endsAfterMs: 90_000, ofLostNode: "maybe" },
+  job: { beginsAfterMs: 60_000 },
+} satisfies Partial<Record<keyof Causes, Partial<AlertRule>>>;
+
+function selfTest(meaning: string): ProblemRow<never> {
+  const remedy = "Apply the remedy in the message. `covey doctor NODE` tests again at once.";
+  return { meaning, remedy, page: "operations/doctor" };
+}
+
+const rows = {
+  cluster: {
+    "certificate-ends": {
+      meaning:
+        "The cluster's certificate authority expires in less than 180 days. It is an error below 30.",
+      remedy: "Rotate the secrets: raise the cluster's `secretsVersion`, and deploy.",
+      page: "operations/secret-rotation",
+    },
+  },
+  store: {
+    down: {
+      meaning:
+        "Consul does not answer the master. Tasks keep running, but nothing can be changed, DNS is not updated, and no task with a volume starts.",
+      remedy:
+        "Restore Consul's quorum: start the voters that `covey status` misses, or repair your external Consul.",
+      page: "operations/troubleshooting",
+    },
+    unreadable: {
+      meaning:
+        "A stored value or record is damaged, or a newer Covey wrote it. The message names the key and the effect.",
+      remedy: "If a newer Covey wrote it, upgrade the agents. Otherwise repair the key in Consul.",
+      page: "internals/store",
+    },
+    "audit-forbidden": {
+      meaning: "The policy of an external Consul forbids writing the audit log.",
+      remedy: "Add the rule that the message names to the policy.",
+      page: "operations/audit",
+    },
+    "audit-full": {
+      meaning: "The audit log has 45 MB or more. At 50 MB it drops its oldest entries.",
+      remedy:
+        "Export the entries with `covey audit --json`. The export deletes none, so the warning stays.",
+      page: "operations/audit",
+    },
+  },
+  node: {
+    lost: {
+      meaning: "The node is dead or cut off, or its agent runs but does not attach to the master.",
+      remedy:
+        "Check its machine, network and clock, and its agent's log. If the machine is gone for good, run `covey forget NODE`.",
+      page: "operations/nodes",
+      alert: { beginsAfterMs: 10_000, endsAfterMs: 10_000, rediscoveryMs: 10_000 },
+    },
+    unhealthy: {
+      meaning:
+        "The node takes no new tasks, for example because its Docker, its Consul or its firewall rules fail.",
+      remedy: "Repair what the message names. `covey doctor NODE` tests the node.",
+      page: "operations/troubleshooting",
+    },
+    "disk-full": {
+      meaning:
+        "The disk of the agent or of Docker is 90% full, in bytes or inodes. It is an error from 98%.",
+      remedy: "Find the disk with `df -h` and `df -i`. Delete files there, or enlarge it.",
+      page: "operations/nodes",
+    },
+    "certificate-ends": {
+      meaning:
+        "The node has not renewed its certificate, which expires in less than 180 days. It is an error below 30.",
+      remedy: "Check the node's clock, and look for `cannot renew` in its agent's log.",
+      page: "operations/nodes",
+    },
+    "self-test-start": selfTest(
+      "Docker does not start containers, or the self-test gets no result.",
+    ),
+    "self-test-mount": selfTest("Containers cannot read mounted files."),
+    "self-test-port": selfTest("Published ports do not answer."),
+    "self-test-dns": selfTest("Containers cannot resolve the names of services."),
+    "self-test-link": selfTest("Containers cannot reach links to their own node."),
+    "self-test-outbound": selfTest("Containers cannot reach other machines."),
+    "self-test-inbound": selfTest("Other nodes cannot reach the ports of this node's tasks."),
+    "self-test-peers": selfTest(
+      "Ports of the agent or of Consul are closed between this node and others.",
+    ),
+    "self-test-clock": selfTest(
+      "The node's clock differs from those of its peers by more than 10 s.",
+    ),
+    "self-test-consul": {
+      meaning: "Consul's data files are not in the form that Covey expects.",
+      remedy: "Upgrade Covey, or use a tested version of Consul.",
+      page: "start/platforms",
+    },
+  },
+  volume: {
+    unreachable: {
+      meaning:
+        "The node with the data is unavailable. On shared storage: a task on a lost node may still write.",
+      remedy:
+        "Bring the node back. The message names the alternative: a restore, a new member, or fencing by `covey forget NODE`.",
+      page: "guides/volumes",
+      alert: { sameAs: "lost", ofLostNode: "always" },
+    },
+    lost: {
+      meaning: "No node has the current data, or its node was declared gone.",
+      remedy:
+        "Bring the node or its disk back. Otherwise run `covey volumes restore NAME`, or `covey volumes replace NAME --member N` if other members have the data.",
+      page: "guides/restores",
+    },
+    stuck: {
+      meaning: "Work on the volume has failed, such as its creation or a move.",
+      remedy:
+        "Remove the cause that the message names. `covey volumes why NAME` shows each member.",
+      page: "guides/volumes",
+    },
+    "nearly-full": {
+      meaning: "The volume uses 90% of its size.",
+      remedy: "Raise its `size` and deploy, or delete data.",
+      page: "guides/volumes",
+      alert: { sameAs: "full" },
+    },
+    full: {
+      meaning: "The volume is full.",
+      remedy: "Raise its `size` and deploy, or delete data.",
+      page: "guides/volumes",
+    },
+    "other-data": {
+      meaning: "The volume has started without data that a node has brought back since.",
+      remedy:
+        "Use that data with `covey volumes restore NAME --copy ID`, or delete it with `covey volumes rm NAME --copy ID`.",
+      page: "guides/restores",
+    },
+    "storage-gone": {
+      meaning: "The volume's shared storage was removed, so its tasks cannot read or write.",
+      remedy: "Put the storage back into the program, under its name or with `renamedFrom`.",
+      page: "guides/renaming",
+    },
+    "backup-fails": {
+      meaning:
+        "The volume's last backup failed. Its alert also stands for the failure of the job `backup-NAME`.",
+      remedy: "Remove the cause that the message names, then run `covey volumes backup NAME`.",
+      page: "guides/backups",
+    },
+    "backup-old": {
+      meaning: "Two scheduled backups in a row are missing.",
+      remedy: "`covey why backup-NAME` says why the job does not run.",
+      page: "guides/backups",
+      alert: { sameAs: "backup-fails" },
+    },
+  },
+  image: {
+    lost: {
+      meaning:
+        "No available node has all of a built image. It starts only where Docker has it already.",
+      remedy: "Bring its nodes back, or deploy again to rebuild it.",
+      page: "guides/images",
+    },
+    "few-copies": {
+      meaning: "A built image has had too few copies for 15 minutes.",
+      remedy:
+        "The message says why no other node takes a copy. Bring nodes back, or free space on their disks.",
+      page: "guides/images",
+      alert: { sameAs: "lost", ofLostNode: "always" },
+    },
+    unreadable: {
+      meaning: "The image's record cannot be read, so the image counts as missing.",
+      remedy:
+        "If a newer Covey wrote it, upgrade the agents. Otherwise deploy again, or repair the key that the message names.",
+      page: "internals/store",
+    },
+  },
+  service: {
+    failing: {
+      meaning: "Instances cannot start, or end again and again (a crash loop).",
+      remedy: "`covey why NAME` gives the reason, and `covey logs NAME` the output.",
+      page: "operations/troubleshooting",
+    },
+    crashing: {
+      meaning:
+        "Instances have crashed three times, less than 10 minutes apart, although the service recovers in between.",
+      remedy:
+        "`covey ended NAME` lists the instances for `covey logs TASK`. The problem ends after 10 minutes without a crash, or with a new version.",
+      page: "guides/services",
+      alert: { sameAs: "failing" },
+    },
+    "no-place": {
+      meaning: "An instance cannot be scheduled on any node.",
+      remedy:
+        "`covey why NAME` gives each node's reason. Ask for fewer resources, correct the constraints, or add a node.",
+      page: "operations/troubleshooting",
+      alert: { sameAs: "failing", ofLostNode: "always" },
+    },
+    "not-ready": {
+      meaning: "Instances do not become ready. It is an error if none is healthy.",
+      remedy:
+        "`covey why NAME` shows what they wait for, and the last answer to each health check.",
+      page: "operations/troubleshooting",
+      alert: { sameAs: "failing" },
+    },
+    blocked: {
+      meaning:
+        "The `beforeUpdate` job has failed or does not exist, so the new version does not start.",
+      remedy: "Correct the job and deploy again, or run `covey retry JOB RUN`.",
+      page: "guides/rolling-updates",
+      alert: { ofLostNode: "never" },
+    },
+    "rolled-back": {
+      meaning: "A new version failed, and Covey rolled back to the last good one.",
+      remedy: "`covey why NAME` shows why it failed. Deploy a corrected version.",
+      page: "guides/rolling-updates",
+      alert: { beginsAfterMs: 10_000, ofLostNode: "never" },
+    },
+    "stop-refused": {
+      meaning:
+        "A member's `mayStop` or `beforeStop` command has refused for two minutes, so an update, shrink, move or drain waits.",
+      remedy:
+        "`covey why NAME` shows the command's output. Remove the cause, or stop the member without asking it: `covey kill TASK`.",
+      page: "guides/volumes",
+    },
+    "load-silent": {
+      meaning:
+        "Autoscaling has had no valid load figure for a minute, so the service does not shrink.",
+      remedy: "Repair the source in `scale.on`. The message says how it fails.",
+      page: "guides/autoscaling",
+    },
+    short: {
+      meaning: "Autoscaling needs more instances than the nodes can take.",
+      remedy: "Add a node, or free resources. `covey why NAME` gives each node's reason.",
+      page: "guides/autoscaling",
+    },
+    retired: {
+      meaning:
+        "A deploy removed the service over ten minutes ago, but it keeps running because others use it.",
+      remedy:
+        "Deploy its users without it, declare it again, or remove it with `DELETE /v1/services/NAME`.",
+      page: "guides/renaming",
+    },
+    certificate: {
+      meaning:
+        "Its HTTPS certificate cannot be ordered or renewed. It is an error while the service has no valid one.",
+      remedy:
+        "Remove the cause that the message names, such as a wrong DNS record, then run `covey renew NAME`.",
+      page: "guides/https",
+      alert: { ofLostNode: "never" },
+    },
+    "own-certificate": {
+      meaning:
+        "A certificate in `https.certificates` expires within 14 days. It is an error once it has expired.",
+      remedy: "Deploy a new certificate.",
+      page: "guides/https",
+      alert: { ofLostNode: "never" },
+    },
+    unreadable: {
+      meaning:
+        "The service's stored definition cannot be read. Its instances keep running, and none is started or stopped.",
+      remedy:
+        "If a newer Covey wrote it, upgrade the agents: `covey why NAME` says what to upgrade. Otherwise repair its key in Consul.",
+      page: "internals/store",
+      alert: { ofLostNode: "never" },
+    },
+  },
+  job: {
+    failed: {
+      meaning: "The job's last run failed.",
+      remedy:
+        "`covey logs NAME` shows the output. Remove the cause, then run `covey retry NAME RUN` or wait for the next run.",
+      page: "guides/jobs",
+      alert: { beginsAfterMs: 10_000 },
+    },
+    stuck: {
+      meaning:
+        "A run finds no node, is on a lost node, outlasts its next scheduled time, or is under way after a failed one. Or the job follows a missing job, or its stored state cannot be read.",
+      remedy: "`covey why NAME` gives the reason. `covey stop NAME RUN` ends a run.",
+      page: "guides/jobs",
+      alert: { sameAs: "failed", ofLostNode: "always" },
+    },
+    "notices-refused": {
+      meaning: "The job's webhook does not accept its notices.",
+      remedy: "Check the URL in the job's `notify`.",
+      page: "guides/jobs",
+    },
+  },
+  backup: {
+    "backup-fails": {
+      meaning: "The cluster's backup was not made, or an available voter did not keep it.",
+      remedy: "Remove the cause that the message names, then run `covey backup`.",
+      page: "operations/cluster-backup",
+      alert: { ofLostNode: "always" },
+    },
+    "backup-old": {
+      meaning:
+        "`voters`: the cluster's last backup is over a day old. `repository`: the next one is over an hour late, or its job is paused or deleted.",
+      remedy:
+        "For `voters`, run `covey backup`, or upgrade the agents that the message names. For `repository`, follow the message, and see `covey why covey-backup`.",
+      page: "operations/cluster-backup",
+      alert: { sameAs: "backup-fails" },
+    },
+    "jobs-paused": {
+      meaning: "A restore has paused jobs, which `covey jobs` lists.",
+      remedy: "Run `covey restore --resume-jobs`.",
+      page: "operations/cluster-backup",
+    },
+  },
+  receiver: {
+    refuses: {
+      meaning:
+        "A receiver refuses alerts, or does not answer. Only the other receivers get this alert.",
+      remedy: "Check its URL in the cluster's `notify`, then run `covey notify test`.",
+      page: "operations/alerts",
+    },
+    "heartbeat-refused": {
+      meaning: "The monitor refuses heartbeats, or does not answer.",
+      remedy: "Check `heartbeat` in the cluster's `notify`, then run `covey notify test`.",
+      page: "operations/alerts",
+    },
+    "too-many": {
+      meaning:
+        "There are more than 200 problems, and the further ones get no alerts. This cause appears only in alerts.",
+      remedy: "`covey problems` lists all of them.",
+      page: "operations/alerts",
+    },
+  },
+} as const satisfies Record<string, Record<string, ProblemRow>>;
+
+/** The causes of each kind. */
+export type Causes = { [Kind in keyof typeof rows]: keyof (typeof rows)[Kind] };
+
+/** Each `sameAs` is a cause of the same kind, and each check of the self-test has a row. */
+type Consistent = { [Kind in keyof Causes]: Record<string, ProblemRow<Causes[Kind]>> } & {
+  node: Record<`self-test-${NodeCheck}`, ProblemRow>;
+};
+
+/** By kind, then by cause. */
+export const problemTable: Readonly<Record<string, Readonly<Record<string, ProblemRow>>>> =
+  rows satisfies Consistent;
+
+/** A cause without a row, from a service's own check or another version, has the rule of its kind. */
+export function alertRuleOf({
+  kind,
+  cause,
+}: Readonly<Record<"kind" | "cause", string>>): AlertRule {
+  return { ...usualRule, ...rulesOfKinds[kind], ...problemTable[kind]?.[cause]?.alert };
+}
