@@ -113,7 +113,7 @@ export class Repository implements JobOwner {
     );
     if (job.problem !== undefined || this.host.clock.wallMs() < dueMs + graceMs) return undefined;
     return job.paused
-      ? `its job is paused: run 'covey resume ${backupJob}'`
+      ? `its job is paused: run 'covey jobs resume ${backupJob}'`
       : `the next one is over an hour late: see 'covey why ${backupJob}', or run 'covey backup'`;
   }
 
