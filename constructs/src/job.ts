@@ -60,7 +60,7 @@ export interface JobProps extends WorkloadProps {
    */
   readonly mayRepeat?: boolean | Late;
   /**
-   * With `mayRepeat`: attempts use only idle room, and are taken back when a firm task needs it. They
+   * With `mayRepeat`: attempts use spare capacity and can be preempted. They
    * then start again, which costs no retry.
    * @default false
    */

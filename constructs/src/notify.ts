@@ -37,7 +37,9 @@ export function declareNotify(cluster: Notifying, given: string | Notify): Notif
       `${what}.receivers is known only at the deploy, but must be a list; each URL in it may be known later`,
     );
   if (receivers.length === 0 && heartbeat === undefined)
-    throw new Error(`${what} tells nobody; give it a URL, or { receivers: [URL], heartbeat: URL }`);
+    throw new Error(
+      `${what} has no receiver or heartbeat; give it a URL, or { receivers: [URL], heartbeat: URL }`,
+    );
   const every = heartbeatEvery && { everyMs: heartbeatEvery.toMilliseconds() };
   const config = {
     cluster: cluster.accessKey,

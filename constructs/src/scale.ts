@@ -1,7 +1,7 @@
 import type { Duration } from "./duration";
 import type { ServiceScale, ServiceScaleOn } from "./generated/service";
 
-/** The load that a service's number of instances follows. */
+/** The load by which a service autoscales. */
 export class Load {
   /** Requests through all load balancers. For a TCP listener, connections count. */
   static requests(perSecondAndInstance: number): Load {
@@ -25,7 +25,7 @@ export class Load {
   private constructor(readonly source: ServiceScaleOn) {}
 }
 
-/** A number that follows the work. */
+/** The range within which a number autoscales. */
 export interface Range {
   /** The fewest instances. */
   readonly min: number;
@@ -40,8 +40,8 @@ export interface Range {
 
 export interface Scale extends Range {
   /**
-   * The load that the number follows.
-   * @default with `yields`, the service takes idle room for up to `max` instances
+   * The load that drives autoscaling.
+   * @default with `yields`, the service uses spare capacity for up to `max` instances
    */
   readonly on?: Load;
 }

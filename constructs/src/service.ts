@@ -75,14 +75,13 @@ export interface ServiceProps extends WorkloadProps {
   /** How many instances run. @default 1 */
   readonly instances?: number;
   /**
-   * In place of `instances`: the number follows a load, such as
+   * Autoscaling, in place of `instances`: a load sets the number, such as
    * `{ min: 2, max: 20, on: Load.requests(50) }`. A deploy does not reset it.
    * @default a fixed number
    */
   readonly scale?: Scale;
   /**
-   * With `scale`: the instances above `min` use only idle room, and are taken back when a firm task
-   * needs it.
+   * With `scale`: the instances above `min` use spare capacity and can be preempted.
    * @default false
    */
   readonly yields?: boolean | Late;
@@ -131,12 +130,12 @@ export interface ServiceProps extends WorkloadProps {
    */
   readonly beforeUpdate?: Job | string;
   /**
-   * Whether the last good version comes back by itself when a new one does not become healthy.
+   * Whether Covey rolls back to the last good version when a new one does not become healthy.
    * @default true
    */
   readonly rollback?: boolean | Late;
   /**
-   * The pace of an update, and its canary.
+   * The pace of a rolling update, and its canary.
    * @default a quarter of the instances at a time, without a canary
    */
   readonly update?: Update;

@@ -62,7 +62,7 @@ export interface DataVolumeProps {
   /** The size of each member. It can grow, but not shrink. */
   readonly size: Size;
   /**
-   * The data lies there, and follows its tasks to any node. A change applies from the next
+   * The data is stored there, and follows its tasks to any node. A change applies from the next
    * `covey volumes move`.
    * @default the disk of its first task's node
    */

@@ -107,7 +107,7 @@ test("voters set of an even number is refused with the reason", async () => {
   expect(line.fake.calls).toEqual([]);
 });
 
-test("frameworks shows who gets offers, and what happens to a framework that is away", async () => {
+test("frameworks shows who gets offers, and what happens to a framework that is disconnected", async () => {
   const info = { ...frameworkInfo(), name: "spark", roles: ["eng", "ops"] };
   const base = { info, builtIn: false, removedAtMs: undefined, tasks: 2, offers: 1 };
   line.fake.frameworkViews = [
@@ -117,10 +117,10 @@ test("frameworks shows who gets offers, and what happens to a framework that is 
   ];
   expect((await line.run("frameworks")).out).toBe(
     [
-      "FRAMEWORK  NAME   ROLES     STATE                                                           TASKS  OFFERS",
-      "services   spark  eng, ops  built in                                                        2      1",
-      "f7-1       spark  eng, ops  connected                                                       2      1",
-      "f7-2       spark  eng, ops  away, removed at 2001-09-09T01:46:40.000Z unless it comes back  2      1",
+      "FRAMEWORK  NAME   ROLES     STATE                                                                   TASKS  OFFERS",
+      "services   spark  eng, ops  built in                                                                2      1",
+      "f7-1       spark  eng, ops  connected                                                               2      1",
+      "f7-2       spark  eng, ops  disconnected, removed at 2001-09-09T01:46:40.000Z unless it comes back  2      1",
       "",
     ].join("\n"),
   );

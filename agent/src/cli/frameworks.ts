@@ -96,8 +96,8 @@ function stateOf({ builtIn, connected, removedAtMs }: FrameworkView): string {
   if (builtIn) return "built in";
   if (connected) return "connected";
   return removedAtMs === undefined
-    ? "away"
-    : `away, removed at ${new Date(removedAtMs).toISOString()} unless it comes back`;
+    ? "disconnected"
+    : `disconnected, removed at ${new Date(removedAtMs).toISOString()} unless it comes back`;
 }
 
 function showRoles(roles: readonly RoleView[]): string {

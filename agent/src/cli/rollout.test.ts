@@ -94,11 +94,11 @@ it("lists who put a version, when, and what changed", async () => {
   );
 });
 
-it("says why a version was taken back", () => {
+it("says why a version was rolled back", () => {
   const back = { from: "v2", why: "3 of its instances ended", atMs: Date.now() - 3 * hourMs };
   expect(showRollout(view)).toBe("");
   expect(showRollout({ ...view, rolledBack: { ...back, refusals: [], failures: [] } })).toBe(
-    "\nversion v2 was taken back 3 h ago: 3 of its instances ended\n",
+    "\nversion v2 was rolled back 3 h ago: 3 of its instances ended\n",
   );
 });
 

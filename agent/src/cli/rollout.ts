@@ -17,7 +17,7 @@ export function registerRollout(add: Add, inquire: Inquire): void {
   inquire(
     add(
       "restart <service>",
-      "replace all instances, as an update does, to get a new build of a tag",
+      "replace all instances by a rolling update, to get a new build of a tag",
     ),
     ([name = ""]) => ({
       ask: (client, call) => client.restartService(name, call),
@@ -42,7 +42,7 @@ export function registerRollout(add: Add, inquire: Inquire): void {
       show: ({ version }) => `the other instances of ${name} follow to version ${version}\n`,
     }),
   );
-  addRollback(add("rollback <service>", "bring the last good version back"), inquire);
+  addRollback(add("rollback <service>", "roll back to the last good version"), inquire);
   inquire(
     add("renew <service>", "order a new certificate for a load balancer or a service now"),
     ([name = ""]) => ({
@@ -92,7 +92,7 @@ export function showRollout({ rolledBack: back, certificate }: ServiceView): str
   const said = [
     ...(back
       ? [
-          `version ${back.from} was taken back ${formatRelative(back.atMs, Date.now())}: ${cell(back.why)}`,
+          `version ${back.from} was rolled back ${formatRelative(back.atMs, Date.now())}: ${cell(back.why)}`,
         ]
       : []),
     ...(certificate ? [certificateSentence(certificate)] : []),

@@ -145,9 +145,7 @@ export function showWhy(why: WhyView): string {
   ];
   if (why.scale) parts.push(`it wants ${why.scale.wish}: ${cell(why.scale.reason)}\n`);
   if (why.scale?.takenBack)
-    parts.push(
-      `${why.scale.takenBack} instances were preempted for tasks that come first: the console's activity says for whom\n`,
-    );
+    parts.push(`${why.scale.takenBack} instances were preempted; see Activity in the console\n`);
   if (why.refusals.length > 0)
     parts.push(
       "\n",

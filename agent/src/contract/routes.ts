@@ -124,7 +124,7 @@ export const api = {
     body: "transferSchema",
   }).answers<views.MasterTerm>(),
   voters: get("/v1/voters").answers<views.VotersView>(),
-  /** Stores the wish for 1, 3, 5 or 7 voters. They change afterwards, one at a time. */
+  /** Stores the request for 1, 3, 5 or 7 voters. They change afterwards, one at a time. */
   putVoters: put("/v1/voters", { body: "votersSchema" }).answers<views.VotersView>(),
   /** Which node has which key of the mesh, without the keys. */
   keys: get("/v1/keys").answers<views.KeysView>(),
@@ -233,7 +233,7 @@ export const api = {
   putVolume: put("/v1/volumes/:name", { body: "volumeSchema", named: true }).answers<VolumeView>(),
   /** Its `onDestroy` decides about the data. */
   deleteVolume: remove("/v1/volumes/:name").answers(),
-  /** Answers when the wish is stored. */
+  /** Answers when the request is stored. */
   actOnVolume: post("/v1/volumes/:name/actions", {
     ...once,
     body: "volumeActionSchema",

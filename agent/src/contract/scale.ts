@@ -1,7 +1,7 @@
 import type { LoadSource } from "../model/scale";
 import type { RuleProblem } from "./rule";
 
-/** How a service follows its load. */
+/** How a service autoscales. */
 export interface ScaleView {
   /** The total load. undefined: the service has no source, or that has not answered. */
   readonly load?: number | undefined;
@@ -13,9 +13,9 @@ export interface ScaleView {
   readonly reason: string;
   /** Why the source has given no complete figure for some time. The service does not shrink meanwhile. */
   readonly silent?: string | undefined;
-  /** Why a firm service has fewer instances than it wants. */
+  /** Why a service without `yields` has fewer instances than it wants. */
   readonly short?: string | undefined;
-  /** Instances that were taken back since this master began. */
+  /** Instances that were preempted since this master began. */
   readonly takenBack: number;
 }
 
@@ -86,7 +86,7 @@ function sourceProblems(
       ? []
       : problem(
           "scale.on",
-          "is missing: name the load, or set yields to take all idle room up to max",
+          "is missing: name the load, or set yields to use all spare capacity up to max",
         );
   const { kind, service, path, each = 1 } = on;
   if (kind === "report") {
@@ -132,7 +132,7 @@ export function yieldingJobProblems({
   return yields && !mayRepeat
     ? problem(
         "yields",
-        "needs mayRepeat, because an attempt that is taken back starts again: set mayRepeat, or leave out yields",
+        "needs mayRepeat, because an attempt that is preempted starts again: set mayRepeat, or leave out yields",
       )
     : [];
 }

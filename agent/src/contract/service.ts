@@ -151,7 +151,7 @@ export interface RolledBack {
   readonly atMs: number;
   /** Why nodes refused its next instance. */
   readonly refusals: WhyView["refusals"];
-  /** Its instances that ended, or else those that ran until it was taken back. */
+  /** Its instances that ended, or else those that ran until it was rolled back. */
   readonly failures: WhyView["failures"];
 }
 
@@ -202,7 +202,7 @@ export interface ServiceVersionView {
   /** The fields in `changed` that need new containers. A master of 0.2.0 omits the list. */
   readonly replacing?: readonly string[] | undefined;
   readonly state: "current" | "good" | "bad" | "replaced";
-  /** Why it was taken back, or that it is a rollback to an earlier one. */
+  /** Why it was rolled back, or that it is a rollback to an earlier one. */
   readonly note?: string | undefined;
 }
 
@@ -230,7 +230,7 @@ export interface ServiceView {
   readonly crashing?: string | undefined;
   /** The last good version, which comes back if the present one does not become healthy. */
   readonly fallback?: string | undefined;
-  /** The newer version that was taken back, so that this one runs again. undefined: none was. */
+  /** The newer version that was rolled back, so that this one runs again. undefined: none was. */
   readonly rolledBack?: RolledBack | undefined;
   /** undefined: no new version is being tried out. */
   readonly canary?: CanaryView | undefined;

@@ -46,7 +46,7 @@ export interface VolumeMemberView {
   readonly node: string | undefined;
   readonly epoch: number;
   readonly form: Copy["form"];
-  /** The data lies on the shared storage of this service. `node` is then where it is mounted. */
+  /** The data is on the shared storage of this service. `node` is then where it is mounted. */
   readonly storage?: string | undefined;
   readonly usedMiB: number | undefined;
   /** Its file system has no bytes or no inodes left: one sentence, with the way out. */

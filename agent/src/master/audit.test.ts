@@ -150,7 +150,7 @@ test("the activity of version 0.2.0 moves into the log", async () => {
   expect(storedIn(bench, "activity/")).toEqual([]);
 });
 
-test("what happens while the store is away is stored when it is back", async () => {
+test("what happens while the store is unavailable is stored when it is back", async () => {
   const { bench, master } = await runningMaster(serviceSpec("web"));
   bench.store.away = "No cluster leader";
   bench.turn(master, "n3", "dead");

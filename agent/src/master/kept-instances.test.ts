@@ -87,7 +87,7 @@ test.each<[string, Partial<ServiceSpec>]>([
   expect(bench.tasks().filter((id) => before.includes(id))).toEqual([]);
 });
 
-test("an agent that was away while terms changed is told when it returns, also by a new master", async () => {
+test("an agent that was unavailable while terms changed is told when it returns, also by a new master", async () => {
   const { bench, master } = await runningMaster(web);
   const before = bench.tasks();
   bench.links.isolate("n3", true);

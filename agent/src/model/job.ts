@@ -152,7 +152,7 @@ export const jobFields = {
     optional: true,
     unless: false,
     since: "0.3.0",
-    says: "For a job that may repeat: attempts use only idle room, and are taken back when a firm task needs it. They then start again, which costs no retry.",
+    says: "For a job that may repeat: attempts use spare capacity and can be preempted. They then start again, which costs no retry.",
   }),
   everywhere: flag({
     optional: true,

@@ -53,7 +53,8 @@ export function notifyProblem({
   readonly heartbeat?: { readonly url: string } | null | undefined;
 }): string | undefined {
   const urls = receivers.map(({ url }) => url.trim());
-  if (urls.length === 0 && !heartbeat) return "it tells nobody: give a receiver or a heartbeat";
+  if (urls.length === 0 && !heartbeat)
+    return "it has no receiver or heartbeat: give it at least one";
   const bad = urls.findIndex((url) => !URL.canParse(url));
   if (bad >= 0) return `the URL of receiver ${bad + 1} has no valid host or port`;
   if (heartbeat && !URL.canParse(heartbeat.url.trim()))

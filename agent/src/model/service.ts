@@ -66,7 +66,7 @@ const constraintFields = {
 
 const day = 86_400_000;
 
-/** How a new version takes the place of the one before. */
+/** The pace of a rolling update, and its canary. */
 const updateFields = {
   atOnce: whole({
     optional: true,
@@ -200,14 +200,14 @@ export const serviceFields = {
     optional: true,
     since: "0.3.0",
     fields: scaleFields,
-    says: "In place of `instances`: the number of instances follows a load. An apply does not reset it.",
+    says: "Autoscaling, in place of `instances`: a load sets the number of instances. An apply does not reset it.",
   }),
   yields: flag({
     inPlace: true,
     optional: true,
     unless: false,
     since: "0.3.0",
-    says: "With `scale`: the instances above its `min` use only idle room, and are taken back when a firm task needs it.",
+    says: "With `scale`: the instances above its `min` use spare capacity and can be preempted.",
   }),
   ...templateFields,
   ports: list({
@@ -232,7 +232,7 @@ export const serviceFields = {
     optional: true,
     of: whole({ min: 1, max: 65535 }),
     max: taskLimits.ports,
-    says: "With `network = \"host\"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must lie outside the node's range. The first is the service's port in DNS.",
+    says: "With `network = \"host\"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must be outside the node's range. The first is the service's port in DNS.",
   }),
   publicSharedPorts: list({
     optional: true,
@@ -294,14 +294,14 @@ export const serviceFields = {
     unless: true,
     since: "0.2.0",
     withoutIt: "a new version that does not become healthy is left as it is",
-    says: "Whether the last good version comes back by itself when a new one does not become healthy. Default: true.",
+    says: "Whether Covey rolls back to the last good version when a new one does not become healthy. Default: true.",
   }),
   update: object({
     inPlace: true,
     optional: true,
     since: "0.2.0",
     fields: updateFields,
-    says: "How a new version takes the place of the one before.",
+    says: "The pace of a rolling update, and its canary.",
   }),
   certificate: object({
     optional: true,

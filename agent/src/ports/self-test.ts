@@ -80,5 +80,5 @@ export interface TestedMachine extends TestedNetwork {
   settings(): Promise<MachineSettings>;
 }
 
-/** The master's `SelfTestControl.ask` of a node. undefined: its agent is away or too old. */
+/** The master's `SelfTestControl.ask` of a node. undefined: its agent is unavailable or too old. */
 export type AskSelfTest = (node: string) => Promise<SelfTestView | undefined>;

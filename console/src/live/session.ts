@@ -9,7 +9,7 @@ export const session = signal<SessionView | undefined>(undefined);
 export const signedOutBecause = signal<string | undefined>(undefined);
 
 apiEvents.addEventListener("unauthorized", () => {
-  if (session.value) end("your session has ended");
+  if (session.value) end("your session has expired or was revoked");
 });
 
 // A link with a ticket that is pasted into an open console changes only the end of its address.

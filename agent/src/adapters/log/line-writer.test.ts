@@ -56,12 +56,12 @@ describe("a log on a pipe", () => {
     expect(drain().map(({ msg }) => msg)).toEqual(messages);
   });
 
-  test.each(["hangs", "is away"])(
+  test.each(["hangs", "is closed"])(
     "counts the lines lost while its reader %s, and goes on",
     (how) => {
-      if (how === "is away") closeSync(reader);
+      if (how === "is closed") closeSync(reader);
       const { log, messages } = logged(1000);
-      if (how === "is away") reader = open(constants.O_RDONLY);
+      if (how === "is closed") reader = open(constants.O_RDONLY);
       jest.runOnlyPendingTimers();
 
       const kept = drain();

@@ -104,7 +104,7 @@ it.each<[string, () => Promise<CallAnswer>, known: object, Unknown]>([
    * @mesos operator-call GET_AGENTS also: `recovered_agents` have not connected to the new master
    *   yet
    */
-  // Agents that are away appear as `recovered_agents`, as in Mesos. This list has no figures.
+  // Agents that are unavailable appear as `recovered_agents`, as in Mesos. This list has no figures.
   [
     "GET_AGENTS",
     () => call("GET_AGENTS"),

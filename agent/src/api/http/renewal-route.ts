@@ -1,6 +1,6 @@
 /**
  * Both ends of a renewal. It uses the API and not gRPC, because only the API's handshake and port
- * are open to a node whose certificate has ended.
+ * are open to a node whose certificate has expired.
  */
 import { json } from "node:stream/consumers";
 import { TLSSocket } from "node:tls";

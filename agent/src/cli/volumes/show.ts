@@ -75,5 +75,5 @@ function detailsOf(member: VolumeMemberView): string[] {
 
 function fateOf({ foreign, doomed }: VolumeMemberView["oldCopies"][number]): string {
   if (doomed) return ": it is deleted after the volume's 'deleteAfter', unless you restore it";
-  return foreign ? ": its node was away when the volume started without this data" : "";
+  return foreign ? ": its node was unavailable when the volume started without this data" : "";
 }

@@ -59,7 +59,7 @@ function refuseLocked(asked: Asked, apps: readonly App[]): void {
   if (foreign)
     throw new MarathonRefusal(
       409,
-      `App '${foreign.id}' belongs to Terraform or to Covey's own API, and the next apply takes a change back. Change its program, or override with the option '?force=true'.`,
+      `App '${foreign.id}' belongs to Terraform or to Covey's own API, and the next apply reverts a change. Change its program, or override with the option '?force=true'.`,
       { deployments: [] },
     );
   const deployments = asked.watch.locks(asked, apps).map((id) => ({ id }));

@@ -87,7 +87,7 @@ function addGroup(tree: Tree, json: unknown, parentId: string, depth: number): v
   }
   const group = result.data;
   const id = absoluteId(group.id, parentId, "id");
-  if (!isWithin(id, parentId)) throw invalid("id", `group '${id}' must lie in '${parentId}'`);
+  if (!isWithin(id, parentId)) throw invalid("id", `group '${id}' must be in '${parentId}'`);
   const unknown = Object.entries(json as Json).flatMap(([key, value]) =>
     Object.hasOwn(groupSchema.shape, key) || isBlank(value) ? [] : [key],
   );
@@ -105,7 +105,7 @@ function addApp(tree: Tree, posted: unknown, groupId: string): void {
   try {
     const app = readApp(posted, groupId);
     if (!isWithin(parentOf(app.id), groupId))
-      throw invalid("id", `it must lie in its group '${groupId}'`);
+      throw invalid("id", `it must be in its group '${groupId}'`);
     tree.apps.push({ posted, app });
   } catch (error) {
     if (!(error instanceof InvalidDefinition) || !isObject(posted)) throw error;

@@ -18,7 +18,7 @@ interface Terms {
 export function toSpec(app: AppDefinition, terms: Terms): ServiceSpec {
   const { service, variables } = translated(app, terms.commandImage);
   const own = { MARATHON_APP_VERSION: terms.version, MESOS_SANDBOX: sandboxDirectory };
-  // A client takes a deployment that has ended for a success, so Covey must not take it back.
+  // A client takes a deployment that has ended for a success, so Covey must not roll it back.
   const spec = checked({
     ...service,
     env: { ...service.env, ...variables, ...own },

@@ -133,7 +133,7 @@ describe("/state", () => {
 
   it("is there while nobody knows what is reserved", async () => {
     bench.fake.reserved = () => {
-      throw new ControlError("store-unavailable", "Consul is away");
+      throw new ControlError("store-unavailable", "Consul is unavailable");
     };
     expect(await get("/state")).not.toHaveProperty("slaves.0.unreserved_resources");
   });

@@ -123,7 +123,7 @@ export class Restore {
     const { host, world } = this.parts;
     const warnings = Object.keys(host.desired().nodes)
       .filter((node) => !host.master?.isAttached(node))
-      .map((node) => `node ${node} is away, so it was not searched for the data of volumes`);
+      .map((node) => `node ${node} is unavailable, so it was not searched for the data of volumes`);
     if (passwords !== world.identity.passwords)
       warnings.push(
         "this cluster was not made from the backup's join key, so the next deploy gives PostgreSQL and other systems new generated passwords",

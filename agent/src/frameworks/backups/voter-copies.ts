@@ -103,13 +103,13 @@ export class VoterCopies {
             ),
         ),
     );
-    // A voter that is away is a standing problem of its own.
+    // A voter that is unavailable is a standing problem of its own.
     const away = world.voters().filter((node) => !available.includes(node));
     this.faults = faults.sort();
     this.unspread = faults.length + away.length > 0 ? id : undefined;
     return {
       nodes: nodes.sort(),
-      faults: [...faults, ...away.map((node) => `${node}: it is away`)],
+      faults: [...faults, ...away.map((node) => `${node}: it is unavailable`)],
     };
   }
 

@@ -5,7 +5,7 @@ import { afterInTerm } from "../kit/term-timer";
 /** The store may be unavailable when a service is to get its secrets. */
 const againMs = 10_000;
 /**
- * A version with these secrets was taken back, probably for another reason. Trying it again at once
+ * A version with these secrets was rolled back, probably for another reason. Trying it again at once
  * could go on for ever.
  */
 const takenBackMs = 3_600_000;

@@ -7,7 +7,7 @@ import type { FrameworkHost } from "../../ports/framework";
 import type { OrderBlobs } from "../../ports/images";
 import { chooseKeepers } from "./keepers";
 
-/** A keeper that is away for this long is replaced. One whose disk refuses is spared for as long. */
+/** A keeper that is unavailable for this long is replaced. One whose disk refuses is spared for as long. */
 const patienceMs = 600_000;
 /** A connected node that does not answer is asked again and again for this long. */
 const insistMs = 30_000;
@@ -180,7 +180,8 @@ export class Copies {
     const names = new Set(this.nodes().map(({ name }) => name));
     for (const byNode of [this.holdings, this.known, this.silent, this.refusing])
       for (const node of byNode.keys()) if (!names.has(node)) byNode.delete(node);
-    for (const node of names) if (!this.isAttached(node)) this.noteSilence(node, "it is away");
+    for (const node of names)
+      if (!this.isAttached(node)) this.noteSilence(node, "it is unavailable");
     const longAgoMs = this.host.clock.nowMs() - patienceMs;
     for (const [node, { sinceMs }] of this.refusing)
       if (sinceMs <= longAgoMs) this.refusing.delete(node);
@@ -197,7 +198,7 @@ export class Copies {
   private async ask(node: string, order: BlobOrder): Promise<void> {
     const startedAtMs = this.startOf(node);
     try {
-      if (!this.isAttached(node)) throw new Error("it is away");
+      if (!this.isAttached(node)) throw new Error("it is unavailable");
       const { held, leftBytes, refusal } = await this.asking.run(() => this.order(node, order));
       this.holdings.set(node, { held: new Set(held), leftBytes });
       this.known.set(node, startedAtMs);

@@ -176,7 +176,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
   private async round(): Promise<void> {
     this.next = undefined;
     const round = (this.inRound = { isAskedAgain: false as boolean });
-    // While the store is away, the nodes still get the blobs that are known.
+    // While the store is unavailable, the nodes still get the blobs that are known.
     await this.readOrMark().catch(() => undefined);
     const { isUsed, isCurrent, hasUnread, versions } = this.records;
     const blobs = [...versions.values()].flatMap((version) => version.blobs);

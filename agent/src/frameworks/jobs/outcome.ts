@@ -4,7 +4,7 @@ import type { TaskState, TaskStatus } from "../../model/task/task";
 import type { Attempt, Part, Run } from "./run";
 
 /**
- * never: no container was started. interrupted: its node was drained, or its room taken back. lost: nobody knows how it
+ * never: no container was started. interrupted: its node was drained, or it was preempted. lost: nobody knows how it
  * ended.
  */
 type Outcome = "succeeded" | "failed" | "stopped" | "never" | "interrupted" | "lost";

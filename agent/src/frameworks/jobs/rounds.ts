@@ -148,14 +148,14 @@ function unmetParent(
   { round, done }: WaitingRound,
 ): string | undefined {
   for (const parent of (spec.after ?? []).filter((one) => !done.includes(one))) {
-    const lack = `run ${round.run} of job '${round.job}' does not lead to job '${parent}', which`;
+    const lack = `run ${round.run} of job '${round.job}' does not trigger job '${parent}'`;
     const { record, storedSuccess } = state.jobs.get(parent) ?? {};
     const { success, failures = 0 } = record ?? {};
     if (!success || failures > 0 || isOvertaken(state, round, parent, success))
-      return `${lack} has no success from before it as its last result`;
+      return `${lack}, whose latest run must have succeeded before this one`;
     const isFresh = storedSuccess !== undefined && isNews(job, spec, parent, storedSuccess);
     if (!isFresh && isBeside(state, round, parent))
-      return `${lack} has not succeeded since the last run of this job: this job follows when you run '${parent}' too`;
+      return `${lack}, which has not succeeded since the last run of this job: this job follows when you run '${parent}' too`;
   }
   return undefined;
 }

@@ -16,7 +16,7 @@ export interface Attempt {
   endedMs?: number;
   /** Why Covey kills it. */
   kill?: string;
-  /** The kernel takes its room back, so its end is no failure. */
+  /** The kernel preempts it, so its end is no failure. */
   takenBack?: true;
 }
 

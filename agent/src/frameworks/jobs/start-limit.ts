@@ -11,7 +11,7 @@ import type { JobsState } from "./state";
 /** The run ends this long before the schedule's next time, which would otherwise be skipped. */
 const aheadOfNextMs = 1000;
 
-export const noIdleRoom = "no node that it may use has enough idle room";
+export const noIdleRoom = "no node that it may use has enough spare capacity";
 
 /**
  * `seeks`: a part of the run waits for a node. Returns when the run will fail, monotonic. A new

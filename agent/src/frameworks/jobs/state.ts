@@ -49,7 +49,7 @@ export class JobsState {
   readonly agenda = new Agenda();
   /** Jobs with a part that seeks a node. */
   readonly seeking = new Set<string>();
-  /** Those of them that wait for idle room, and so take no ordinary offers. */
+  /** Those of them that wait for spare capacity, and so take no ordinary offers. */
   readonly yielding = new Set<string>();
   /** Jobs with notices that nobody has taken. */
   readonly telling = new Set<string>();

@@ -35,7 +35,7 @@ export function explainHome(
       index !== number &&
       [copy, move?.other, successor].some((one) => one?.node === candidate.node),
   );
-  if (sibling !== -1) return `${titleOf(volume, sibling)} lies here`;
+  if (sibling !== -1) return `${titleOf(volume, sibling)} is here`;
   return explainConstraints(volume, candidate);
 }
 
@@ -196,7 +196,7 @@ function explainUse(
   // A restore fills a copy on that copy's node, and a snapshot is taken there.
   if (copy?.storage && !member.restore && !mount.snapshot)
     return explainConstraints(volume, candidate);
-  if (copy) return copy.node === candidate.node ? undefined : `${title} lies on node ${copy.node}`;
+  if (copy) return copy.node === candidate.node ? undefined : `${title} is on node ${copy.node}`;
   if (!fresh) return `${title} is lost`;
   return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);
 }

@@ -49,14 +49,14 @@ describe("a canary", () => {
     expect(bench.versions()).toEqual({ [version]: 4 });
   });
 
-  it("that ends is taken back, and the old version has served all the time", async () => {
+  it("that ends is rolled back, and the old version has served all the time", async () => {
     const { version } = await bench.deploy({ image: "web:2", update: canary });
     await bench.crash(version);
     expect(bench.versions()).toEqual({ [old]: 4 });
     expect(bench.view().rolledBack?.from).toBe(version);
   });
 
-  it("that ends again and again is taken back, though it runs for a while each time", async () => {
+  it("that ends again and again is rolled back, though it runs for a while each time", async () => {
     const { version } = await bench.deploy({ image: "web:2", update: canary });
     await bench.pass(15_000);
     await bench.crash(version, 3, 15_000);
@@ -75,7 +75,7 @@ describe("a canary", () => {
   it.each([
     ["while it waits", false],
     ["after it has replaced all instances", true],
-  ])("is taken back by hand without another canary, %s", async (_, isPromoted) => {
+  ])("is rolled back by hand without another canary, %s", async (_, isPromoted) => {
     const update = { canary: 1, promote: "manual" } as const;
     expect((await bench.deploy({ update })).version).toBe(old);
     await bench.deploy({ image: "web:2", update });
@@ -92,7 +92,7 @@ describe("a canary", () => {
     );
   });
 
-  it("whose requests fail at the load balancer is taken back", async () => {
+  it("whose requests fail at the load balancer is rolled back", async () => {
     const env = { COVEY_STATUS_TOKEN: "t" };
     const status = {
       name: "status",

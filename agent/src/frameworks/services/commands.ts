@@ -102,7 +102,7 @@ export const rules: BuiltInFramework<ServicesCommands>["rules"] = {
   },
   rollbackService: {
     right: "launch",
-    doing: (name) => `take service '${name}' back`,
+    doing: (name) => `roll back service '${name}'`,
     done: (name) => deed("rolled back", name),
   },
   renewCertificate: {

@@ -173,7 +173,7 @@ function canarySentence({ spec }: ServiceState, { ready, wanted, state }: Canary
   if (state === "starting") return tried;
   return state === "watched"
     ? `${tried}, and the others follow when these have been ready for ${watchMsOf(spec) / 1000} s`
-    : `${tried}: 'covey promote ${spec.name}' lets the others follow, 'covey rollback ${spec.name}' takes the new version back`;
+    : `${tried}: 'covey promote ${spec.name}' lets the others follow, 'covey rollback ${spec.name}' rolls the new version back`;
 }
 
 /** Instances count once their agents have come back. */
@@ -346,7 +346,7 @@ function missingWords({ service, counts }: ViewInput, { scale }: ServiceView): s
   if (service.awaitsRoom)
     return "and tasks that yield or are above a min are stopping to make room for the others";
   const isWaiting = service.spec.yields === true && counts.good === counts.goodReady;
-  return isWaiting ? "the others wait for idle room" : "the others are starting";
+  return isWaiting ? "the others wait for spare capacity" : "the others are starting";
 }
 
 /** The agent's reason why an instance of the present version waits. '': no agent has given one. */

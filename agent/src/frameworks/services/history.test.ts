@@ -54,14 +54,14 @@ describe("the history of a service", () => {
     expect(await history()).toHaveLength(1);
   });
 
-  it("names a version that was taken back as bad, and why", async () => {
+  it("names a version that was rolled back as bad, and why", async () => {
     await bench.deploy();
     await bench.pass(15_000);
     const { version } = await bench.deploy({ image: "web:2" });
     await bench.crash(version);
     const [current, bad] = await history();
     expect(current).toMatchObject({ image: "web:1", state: "current" });
-    expect(current?.note).toMatch(`version ${version} was taken back: 3 of its instances ended`);
+    expect(current?.note).toMatch(`version ${version} was rolled back: 3 of its instances ended`);
     expect(bad).toMatchObject({ image: "web:2", state: "bad" });
   });
 });

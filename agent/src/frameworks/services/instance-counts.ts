@@ -19,7 +19,7 @@ export class InstanceCounts {
   /** Alive, of the current version, on a node that stays. */
   good = 0;
   goodReady = 0;
-  /** Alive, on a draining node whose drain was not taken back. */
+  /** Alive, on a draining node whose drain was not cancelled. */
   moving = 0;
   /** Alive and ready, of the current version, on any node. */
   currentReady = 0;

@@ -30,7 +30,7 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
     found.push({
       cause: "rolled-back",
       severity: "warning",
-      message: `its new version was taken back: ${rolledBack.why}`,
+      message: `the new version was rolled back: ${rolledBack.why}`,
     });
   found.push(
     ...crashProblems(service),

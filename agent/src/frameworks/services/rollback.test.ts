@@ -8,7 +8,7 @@ beforeEach(async () => {
 });
 
 describe("a new version that does not become healthy", () => {
-  it("is taken back: the last good one is whole again, and the reason stays", async () => {
+  it("is rolled back: the last good one is whole again, and the reason stays", async () => {
     const good = bench.view().version;
     const { version } = await bench.deploy({ image: "web:2" });
     expect(bench.view().fallback).toBe(good);
@@ -37,7 +37,7 @@ describe("a new version that does not become healthy", () => {
     expect(bench.view().rolledBack).toBeUndefined();
   });
 
-  it("is taken back by the next master, if the one that saw it dies", async () => {
+  it("is rolled back by the next master, if the one that saw it dies", async () => {
     const good = bench.view().version;
     const { version } = await bench.deploy({ image: "web:2" });
     await bench.crash(version, 1);
@@ -46,7 +46,7 @@ describe("a new version that does not become healthy", () => {
     expect(bench.view()).toMatchObject({ version: good, phase: "running", updated: 4 });
   });
 
-  it("is taken back even if the good one was replaced right after its deploy", async () => {
+  it("is rolled back even if the good one was replaced right after its deploy", async () => {
     const { version: good } = await bench.deploy({ image: "web:2" });
     await bench.pass(13_000);
     expect(bench.view()).toMatchObject({ version: good, phase: "running", updated: 4 });

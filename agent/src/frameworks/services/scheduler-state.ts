@@ -327,7 +327,7 @@ export class SchedulerState {
       service.progress = { ready, waits, atMs: nowMs };
   }
 
-  /** Notes how many instances the service seeks an offer for. Those that yield wait for idle room. */
+  /** Notes how many instances the service seeks an offer for. Those that yield wait for spare capacity. */
   seek(name: string, at: Instant): void {
     const service = this.services.get(name);
     if (!service) return;

@@ -40,7 +40,7 @@ export interface ServiceState {
   readonly digest?: string | undefined;
   /** undefined: the service has a fixed number of instances. Changed in place. */
   readonly scaler?: Scaler | undefined;
-  /** Instances that were taken back in this term. */
+  /** Instances that were preempted in this term. */
   readonly takenBack: number;
   /** Its next instance has no place, but the pool makes room for it. */
   readonly awaitsRoom?: boolean;

@@ -132,7 +132,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       evidence: (name) => this.scheduler.evidence(name, this.kernelView(), host.clock.wallMs()),
       tookBack: ({ bad, good, why }) => {
         const tookBack = specVersion(bad);
-        const note = `version ${tookBack} was taken back: ${why}`;
+        const note = `version ${tookBack} was rolled back: ${why}`;
         this.history.note({ before: bad, after: good, note, tookBack });
         // Without the reason, which may quote the answer of a health check.
         const { name } = bad;
@@ -397,7 +397,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   private async rollback(name: string, to?: string, by?: string): Promise<ServiceView> {
-    const before = await this.stored(name, "taken back");
+    const before = await this.stored(name, "rolled back");
     const version = to ?? (await this.versionBefore(before));
     const spec = version === undefined ? undefined : await this.specOf(name, version);
     if (!spec)
@@ -420,7 +420,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return spec && good?.imageBuild ? { ...spec, imageBuild: good.imageBuild } : spec;
   }
 
-  /** The last good version, or else the newest that was not taken back. */
+  /** The last good version, or else the newest that was not rolled back. */
   private async versionBefore(spec: ServiceSpec): Promise<string | undefined> {
     const present = specVersion(spec);
     const good = this.versions.fallback({ ...spec, rollback: true }, present);

@@ -39,7 +39,7 @@ export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec
 
 /**
  * The next spec keeps the version of the one before if the same containers serve for both. Their
- * terms change while they run. The version stays even if a later change takes everything back: an
+ * terms change while they run. The version stays even if a later change reverts everything: an
  * agent that was unavailable meanwhile may still have the terms in between.
  */
 export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceSpec {

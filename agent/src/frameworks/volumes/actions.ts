@@ -150,7 +150,7 @@ function restoreCopy(subject: Subject, id: string): Volume {
   if (copy.storage === undefined && !registry.master.isAttached(copy.node))
     throw refusal(
       subject,
-      `has that copy on node ${copy.node}, which is away: bring it back first`,
+      `has that copy on node ${copy.node}, which is unavailable: bring it back first`,
     );
   if (copy.missing)
     throw refusal(subject, `does not find that copy on node ${copy.node}: mount its disk first`);

@@ -111,7 +111,7 @@ export class BackupRuns implements JobOwner {
     const { copy, fresh } = member;
     if (!copy || fresh) return "has no data";
     if (!this.registry.master.isAttached(copy.node))
-      return `lies on node ${copy.node}, which is away`;
+      return `is on node ${copy.node}, which is unavailable`;
     const needsTask = members > 1 || backup?.check !== undefined;
     return needsTask && !this.registry.isServed(member) ? "has no ready task" : undefined;
   }

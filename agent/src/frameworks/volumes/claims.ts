@@ -100,7 +100,7 @@ function misplaced(pass: Pass, task: LiveTask): string | undefined {
   if (old.some(({ evicted }) => evicted.includes(spec.id))) return "was replaced";
   if (follows(volume, number)) return "waits for the restored member";
   if (mayBeAnywhere(pass, task)) return undefined;
-  if (copy) return copy.node === node ? undefined : `lies on node ${copy.node}`;
+  if (copy) return copy.node === node ? undefined : `is on node ${copy.node}`;
   const isTaken = explainHome({ ...volume, constraints: [] }, number, { node, attributes: {} });
   return isTaken && "needs a node of its own";
 }

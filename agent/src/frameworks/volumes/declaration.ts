@@ -1,4 +1,4 @@
-/** Declaring a volume, and taking the declaration back. */
+/** Declaring a volume, and removing the declaration. */
 import type { JobSpec } from "../../model/job";
 import {
   copiesOf,

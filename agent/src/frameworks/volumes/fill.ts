@@ -71,7 +71,7 @@ export const stage: Step = async (pass) => {
 async function advance(pass: Pass, staged: Staged): Promise<Member | undefined> {
   const { member, registry } = pass;
   const { copy, claims } = staged;
-  if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is away`);
+  if (!pass.isThere(copy)) throw new Error(`node ${copy.node} is unavailable`);
   if (!copy.mark) {
     const made = await pass.make(copy);
     return made && { ...member, staged: { ...staged, copy: made } };

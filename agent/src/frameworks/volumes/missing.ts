@@ -56,7 +56,7 @@ export const refill: Step = (pass) => {
 
 /**
  * Members may hold different data, so at first all others must be healthy. After `replaceAfter` a
- * majority is enough, as for a node that is away.
+ * majority is enough, as for a node that is unavailable.
  */
 function mayStartEmpty({ registry, volume, number }: Pass, isOverdue: boolean): boolean {
   const others = volume.states.slice(0, volume.members).toSpliced(number, 1);

@@ -57,7 +57,7 @@ function isConversion({ volume, number, from, to = from }: Request): boolean {
   if (staysOnStorage(volume))
     throw new ControlError(
       "conflict",
-      `volume '${volume.name}' lies on storage '${volume.storage ?? ""}' and follows its tasks: drain their node or change their constraints; to move it to a node's disk, first deploy it without 'storage'`,
+      `volume '${volume.name}' is on storage '${volume.storage ?? ""}' and follows its tasks: drain their node or change their constraints; to move it to a node's disk, first deploy it without 'storage'`,
     );
   const isChanged = volume.states[number]?.copy?.storage !== volume.storage;
   return isChanged && (volume.storage !== undefined || to === from);

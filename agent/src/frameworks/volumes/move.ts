@@ -34,7 +34,7 @@ export const move: Step = async (pass) => {
     const away = isSwitched(move)
       ? undefined
       : [copy, move.other].find((one) => !pass.isThere(one));
-    if (away) throw new Error(`node ${away.node} is away`);
+    if (away) throw new Error(`node ${away.node} is unavailable`);
     const next = await phases[move.phase](pass, move, copy);
     if (next) memory.since.clear();
     return next;

@@ -1,5 +1,5 @@
 /**
- * Replaces a member whose node is away. The member keeps its copy until another node has made a new
+ * Replaces a member whose node is unavailable. The member keeps its copy until another node has made a new
  * one for a task that waits there, so a node that returns before that returns to its data.
  */
 import {

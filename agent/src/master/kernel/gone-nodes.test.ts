@@ -116,7 +116,7 @@ describe("a node that is drained for good", () => {
     expect(bench.kernel.isGone("n1")).toBe(false);
   });
 
-  it("is not gone while its agent is away, because tasks may still run there", () => {
+  it("is not gone while its agent is unavailable, because tasks may still run there", () => {
     const bench = drained().feed({ kind: "detached", node: "n1" }).member("n1", "dead");
     bench.pass(60_000);
     expect(bench.kernel.isGone("n1")).toBe(false);
@@ -169,7 +169,7 @@ function goneOf(master: Master): string[] {
 }
 
 describe("a gone node in the store", () => {
-  it("survives a change of master, also while Consul is away, until its agent comes without tasks", async () => {
+  it("survives a change of master, also while Consul is unavailable, until its agent comes without tasks", async () => {
     const { bench, master } = await runningMaster(serviceSpec("web", { instances: 3 }));
     const [lost] = bench.agent("n3").tasks.keys();
     bench.links.isolate("n3", true);

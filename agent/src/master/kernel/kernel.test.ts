@@ -199,7 +199,7 @@ describe("a lost node", () => {
 });
 
 describe("tasks", () => {
-  it("are killed by their agent, told again when it was away", () => {
+  it("are killed by their agent, told again when it was unavailable", () => {
     const bench = running().feed({ kind: "detached", node: "n1" });
     const kill = { kind: "kill", taskId: "t1", reason: "scale", graceMs: 5 } as const;
     expect(bench.call(kill).take()).toEqual([]);

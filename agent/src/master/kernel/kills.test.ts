@@ -123,7 +123,7 @@ describe("a kill that an earlier master has stored", () => {
     expect(bench.feed(store).take()).toContain(order);
   });
 
-  it("is not repeated if the store was away when the task ended", () => {
+  it("is not repeated if the store was unavailable when the task ended", () => {
     const bench = next().feed(store).attach("n1", running);
     const status = taskStatus("t", "n1", "TASK_KILLED", { uuid: "u2" });
     bench.feed({ kind: "status", node: "n1", status, spec: t }).pass(1000).take();

@@ -22,7 +22,7 @@ const unreadMessage =
 
 /**
  * Offers wait until agents have returned and the reservations and limits are known. Resources that
- * went to the wrong framework could not be taken back.
+ * went to the wrong framework could not be rescinded.
  */
 export function canOffer({ recoverUntilMs, desiredKnown }: KernelState): boolean {
   return recoverUntilMs === undefined && desiredKnown;

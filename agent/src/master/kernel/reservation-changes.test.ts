@@ -79,7 +79,7 @@ describe("an accept call that reserves", () => {
     expect(kernel.take()).toContain("f < offers 7-2:n1:4");
   });
 
-  it("changes nothing where the store is away: its task is dropped, all is offered again", () => {
+  it("changes nothing where the store is unavailable: its task is dropped, all is offered again", () => {
     const kernel = bench();
     const tasks = [taskSpec("t", { framework: "f" })];
     kernel.take();
@@ -184,7 +184,7 @@ describe("a master that has an old copy of the store", () => {
   }
   const node = nodeInfo("n1", { resources: resources({ diskMiB: 1000 }) });
 
-  /** Consul is away, so `copy` is all that the master has. */
+  /** Consul is unavailable, so `copy` is all that the master has. */
   function withCopy(copy: readonly NodeReserved[], kept?: NodeReserved): KernelBench {
     return new KernelBench(["n1"], { n1: "alive" }, [], false)
       .desired({ reserved: copy, authoritative: false })
@@ -218,7 +218,7 @@ describe("a master that has an old copy of the store", () => {
     ).not.toContain("store-reserved n1");
   });
 
-  it("keeps the copy's reservations if the node was away or has a new disk", () => {
+  it("keeps the copy's reservations if the node was unavailable or has a new disk", () => {
     const newer = { ...madeBefore(), version: 2 };
     const older = { ...newer, version: 1, portions: [] };
     for (const kept of [undefined, older]) {

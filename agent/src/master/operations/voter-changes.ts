@@ -126,8 +126,9 @@ export class VoterChanges {
     if (!desired || !wanted) return;
     const { term, voters } = this.world.electorate.current();
     if (!isSameEra(desired.electorate ?? declaredId, term) && !areSameVoters(voters, wanted)) {
-      this.doing = "an operator has named other voters since, so the old wish is withdrawn";
-      this.run("the old wish for voters could not be withdrawn yet", () =>
+      this.doing =
+        "an operator has named other voters since, so the earlier voter change is cancelled";
+      this.run("the earlier voter change could not be cancelled yet", () =>
         this.world.commit([{ kind: "want-voters", voters }]),
       );
       return;

@@ -5,9 +5,9 @@ import { nodeProblems } from "./node-problems";
 test.each([
   [undefined, []],
   [180, []],
-  [179, [{ severity: "warning", brief: "its certificate ends in 179 days" }]],
-  [1, [{ severity: "error", brief: "its certificate ends in 1 day" }]],
-  [0, [{ severity: "error", brief: "its certificate has ended" }]],
+  [179, [{ severity: "warning", brief: "its certificate expires in 179 days" }]],
+  [1, [{ severity: "error", brief: "its certificate expires in 1 day" }]],
+  [0, [{ severity: "error", brief: "its certificate has expired" }]],
 ])("a node with %s days left", (certificateDaysLeft, problems) => {
   expect(certificateProblems([{ ...sampleNode("n1"), certificateDaysLeft }])).toMatchObject(
     problems,

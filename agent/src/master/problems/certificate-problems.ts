@@ -31,7 +31,7 @@ function nearEnd(
 ): RaisedProblem[] {
   if (daysLeft >= warnDays) return [];
   const days = daysLeft === 1 ? "1 day" : `${daysLeft} days`;
-  const brief = `its certificate ${daysLeft <= 0 ? "has ended" : `ends in ${days}`}`;
+  const brief = `its certificate ${daysLeft <= 0 ? "has expired" : `expires in ${days}`}`;
   const severity = daysLeft < errorDays ? "error" : "warning";
   return [
     { ...subject, cause: "certificate-ends", severity, brief, message: `${brief}: ${wayOut}` },

@@ -11,7 +11,7 @@ export function nodeProblems(node: NodeView): RaisedProblem[] {
   if (gone || status === "left") return [];
   if (status === "dead" || (status === "unknown" && !attached))
     return problem("lost", "it is dead or cut off: check its machine");
-  // Gossip needs no certificate, so a node whose certificate has ended still looks alive.
+  // Gossip needs no certificate, so a node whose certificate has expired still looks alive.
   if (node.overdue && status === "alive")
     return problem(
       "lost",

@@ -6,7 +6,7 @@ import type { Master } from "../master";
 
 const spec = taskSpec("t7", { framework: "f" });
 
-/** Framework f has a thousand tasks on n2, which is away. Only the first of them is known. */
+/** Framework f has a thousand tasks on n2, which is unavailable. Only the first of them is known. */
 async function cutOff(): Promise<{
   readonly bench: MasterBench;
   readonly master: Master;
@@ -50,7 +50,7 @@ describe("kills by external frameworks", () => {
     expect(bench.store.state.kills).toEqual({});
   });
 
-  it("are refused while the store is away, and written when it is back", async () => {
+  it("are refused while the store is unavailable, and written when it is back", async () => {
     const { bench, scheduler } = await cutOff();
     bench.store.away = "Consul is down";
     await expect(bench.settled(kill(scheduler, 7))).rejects.toMatchObject({

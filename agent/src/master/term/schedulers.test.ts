@@ -130,7 +130,7 @@ describe("an external framework", () => {
     expect(bench.tasks()).toEqual([]);
   });
 
-  it("is not reported as unknown before the store has been read, and is known from the copy if the store is away", async () => {
+  it("is not reported as unknown before the store has been read, and is known from the copy if the store is unavailable", async () => {
     const { bench, master, id } = await running();
     bench.copy = bench.store.state;
     master.stop("killed");
@@ -182,7 +182,7 @@ describe("an external framework", () => {
     });
   });
 
-  it("can return unchanged while the store is away, but a new one must wait", async () => {
+  it("can return unchanged while the store is unavailable, but a new one must wait", async () => {
     const { bench, master, id } = await running();
     bench.store.away = "Consul is down";
     const again = new Scheduler(bench);
@@ -218,7 +218,7 @@ describe("an external framework", () => {
     expect(own.heard).not.toContain("ended failed-over");
   });
 
-  it("stays removed if the store was away when its timeout ended", async () => {
+  it("stays removed if the store was unavailable when its timeout ended", async () => {
     const { bench, master, scheduler, id } = await running();
     scheduler.subscription?.disconnect();
     bench.store.away = "Consul is down";

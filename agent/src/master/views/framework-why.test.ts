@@ -25,7 +25,7 @@ describe("why a framework is not offered more", () => {
     expect(roles[0]?.refusals[0]?.message).toBe("framework 'f' has suppressed its offers");
   });
 
-  it("is that it has not answered, is away, or is not there", () => {
+  it("is that it has not answered, is disconnected, or is not there", () => {
     const kernel = bench();
     expect(why(kernel).summary).toBe("it holds 2 offers that it has not answered");
     kernel.feed({ kind: "disconnect", framework: "f" });

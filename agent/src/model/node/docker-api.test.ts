@@ -68,7 +68,7 @@ describe("a client that names the version", () => {
     expect(modem.asked).toEqual(["/_ping", "/v1.45/info"]);
   });
 
-  test("asks again after the engine was away or has another version", () => {
+  test("asks again after the engine was unavailable or has another version", () => {
     const modem = new Engine([24, 45]);
     nameDockerApi({ modem });
     call(modem, "/info");

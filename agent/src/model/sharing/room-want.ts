@@ -27,7 +27,7 @@ export interface RoomWant {
   /** The resources of one task, with its fixed ports. */
   readonly need: Resources;
   readonly count: number;
-  /** They preempt tasks of later tiers. Yielding ones take idle room, or their fair share of it. */
+  /** They preempt tasks of later tiers. Yielding ones take spare capacity, or their fair share of it. */
   readonly tier: Tier;
   /** `planned`: a node for each task of the workload that has room held. */
   ranker(planned: readonly string[]): RankNode;

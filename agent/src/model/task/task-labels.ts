@@ -37,7 +37,7 @@ export const taskLabels = {
   discoveryName: "covey.discovery-name",
   /** At most one of a framework's tasks with the same value may run at a time. */
   exclusive: "covey.exclusive",
-  /** The task may be taken back while its service or job has more tasks than this number. */
+  /** The task may be preempted while its service or job has more tasks than this number. */
   yields: "covey.yields",
 } as const;
 

@@ -115,7 +115,7 @@ const memberFields = {
   /** Member 0: it gets restored data, and no other member starts empty until it is ready. */
   leads: flag({ ...newer, unless: false }),
   copy: object({ optional: true, fields: copyFields }),
-  /** Its node is away for too long, and the others can spare it: its instance may go to another node. */
+  /** Its node is unavailable for too long, and the others can spare it: its instance may go to another node. */
   replaceable: flag({ ...newest, unless: false, withoutIt: "the member is given up at once" }),
   /** The empty copy on that other node. It takes the place of `copy` once it is made. */
   successor: object({ ...newest, fields: copyFields }),
@@ -162,7 +162,7 @@ export function recordedCopies(volumes: Iterable<Volume>): Set<string> {
   );
 }
 
-/** Whether the member's data lies on a shared storage, and its tasks may run on any node. */
+/** Whether the member's data is on a shared storage, and its tasks may run on any node. */
 export function roams({ copy, fresh }: Member): boolean {
   return copy?.storage !== undefined && !fresh;
 }

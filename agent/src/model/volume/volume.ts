@@ -115,7 +115,7 @@ export const volumeFields = {
     optional: true,
     since: "0.3.0",
     pattern: serviceFields.name.pattern,
-    says: "The service that connects the nodes to a shared storage such as Ceph. The data lies there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.",
+    says: "The service that connects the nodes to a shared storage such as Ceph. The data is stored there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.",
   }),
   form: choice({
     words: ["auto", ...volumeForms],

@@ -134,7 +134,7 @@ describe("usage", () => {
     expect(await usage("service", "web")).toMatchObject([{ peakMemMiB: 40, reservedMemMiB: 64 }]);
   });
 
-  it("has a gap while the agent is away, and no spike after it or after a counter's reset", async () => {
+  it("has a gap while the agent is unavailable, and no spike after it or after a counter's reset", async () => {
     const container = bench.n1.run("web.v1.a");
     await bench.minutes(7);
     await bench.n1.agent?.stop();

@@ -151,6 +151,6 @@ const vanished: TaskReport = {
 const startLost: TaskReport = {
   state: "TASK_FAILED",
   reason: "container-start-failed",
-  message: "Docker went away while it was starting the container, and has not started it",
+  message: "Docker became unavailable while it was starting the container, and has not started it",
   exitCode: undefined,
 };

@@ -103,7 +103,7 @@ const frameworkColumns: readonly Column<FrameworkView>[] = [
       connected ? (
         <Status tone="good" label={builtIn ? "Built in" : "Connected"} />
       ) : (
-        <Status tone="warn" label="Away" />
+        <Status tone="warn" label="Disconnected" />
       ),
   },
   { title: "Tasks", cell: ({ tasks }) => tasks ?? "–" },

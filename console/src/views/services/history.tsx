@@ -13,7 +13,7 @@ import { RollBack } from "./service-actions";
 const standings: Readonly<Record<ServiceVersionView["state"], Standing>> = {
   current: { tone: "busy", label: "Current" },
   good: { tone: "good", label: "Last good" },
-  bad: { tone: "bad", label: "Taken back" },
+  bad: { tone: "bad", label: "Rolled back" },
   replaced: { tone: "idle", label: "Replaced" },
 };
 

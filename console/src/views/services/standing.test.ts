@@ -12,7 +12,7 @@ describe("the way back", () => {
     expect(wayBack({ version: "d" }, history)).toBe("a");
   });
 
-  it("is neither the present version nor one that was taken back", () => {
+  it("is neither the present version nor one that was rolled back", () => {
     const history = [entry("a", "current"), entry("b", "bad"), entry("a", "good")];
     expect(wayBack({ version: "a" }, history)).toBeUndefined();
   });

@@ -45,7 +45,7 @@ export function serviceSummary(service: ServiceView): string {
   if (problem !== undefined) return service.brief ?? problem;
   if (canary) return canarySummary(canary);
   if (rolledBack)
-    return `version ${shortVersion(rolledBack.from)} was taken back: ${rolledBack.why}`;
+    return `version ${shortVersion(rolledBack.from)} was rolled back: ${rolledBack.why}`;
   if (phase === "deploying")
     return healthy > updated
       ? `${updated} of ${wanted} new instances are ready; old ones serve until the others pass their checks`

@@ -173,7 +173,7 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly volumes?: JobVolumes[] | cdktf.IResolvable;
   /**
-  * For a job that may repeat: attempts use only idle room, and are taken back when a firm task needs it. They then start again, which costs no retry.
+  * For a job that may repeat: attempts use spare capacity and can be preempted. They then start again, which costs no retry.
   */
   readonly yields?: boolean | cdktf.IResolvable;
 }

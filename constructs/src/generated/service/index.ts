@@ -169,11 +169,11 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly revision?: string;
   /**
-  * Whether the last good version comes back by itself when a new one does not become healthy. Default: true.
+  * Whether Covey rolls back to the last good version when a new one does not become healthy. Default: true.
   */
   readonly rollback?: boolean | cdktf.IResolvable;
   /**
-  * In place of `instances`: the number of instances follows a load. An apply does not reset it.
+  * Autoscaling, in place of `instances`: a load sets the number of instances. An apply does not reset it.
   */
   readonly scale?: ServiceScale;
   /**
@@ -189,7 +189,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly secrets?: { [key: string]: string };
   /**
-  * With `network = "host"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must lie outside the node's range. The first is the service's port in DNS.
+  * With `network = "host"`: ports of the node that an instance hands over to its successor, which starts beside it. Both hold them for a while (SO_REUSEPORT, or sockets passed on), so they must be outside the node's range. The first is the service's port in DNS.
   */
   readonly sharedPorts?: number[];
   /**
@@ -205,7 +205,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly timeouts?: ServiceTimeouts;
   /**
-  * How a new version takes the place of the one before.
+  * The pace of a rolling update, and its canary.
   */
   readonly update?: ServiceUpdate;
   /**
@@ -213,7 +213,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly volumes?: ServiceVolumes[] | cdktf.IResolvable;
   /**
-  * With `scale`: the instances above its `min` use only idle room, and are taken back when a firm task needs it.
+  * With `scale`: the instances above its `min` use spare capacity and can be preempted.
   */
   readonly yields?: boolean | cdktf.IResolvable;
 }

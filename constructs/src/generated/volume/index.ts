@@ -85,7 +85,7 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly snapshots?: VolumeSnapshots;
   /**
-  * The service that connects the nodes to a shared storage such as Ceph. The data lies there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.
+  * The service that connects the nodes to a shared storage such as Ceph. The data is stored there, and follows its tasks to any node. A change applies from the next move. Default: a node's own disk.
   */
   readonly storage?: string;
 }

@@ -15,7 +15,7 @@ import type { Settings } from "./settings";
 export interface SparkProps
   extends FirstNameProps, Pick<ServiceProps, "constraints" | "registryAuth"> {
   /**
-   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * A number, or one on every node that meets the constraints. With `{ min, max }` it autoscales with
    * the pending tasks, a node has at most one, and those above `min` yield.
    * @default as many as `storage` has DataNodes, else 2
    */

@@ -8,7 +8,7 @@ export interface StormProps extends Omit<MemberProps, "members">, FirstNameProps
   /** 1 to 5. Each has the code of all topologies, so two survive the loss of one. @default 2 */
   readonly nimbuses?: number;
   /**
-   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * A number, or one on every node that meets the constraints. With `{ min, max }` it autoscales with
    * the slots that the topologies want.
    * @default 2
    */

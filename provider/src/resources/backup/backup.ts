@@ -93,10 +93,7 @@ export const backupResource = withProviderData<ProviderData>().resource({
     warnOfNewPassword({ diagnostics }, "the cluster", planned, prior);
     const said = { ...planned, id: "", cluster: "", join_key: "" };
     for (const { path, message } of allKnown(said) ? backupProblems(inputOf(fields, said)) : [])
-      diagnostics.error(
-        "The cluster's backup contradicts itself",
-        `${snakeCase(path.join("."))}: ${message}.`,
-      );
+      diagnostics.error("Invalid backup settings", `${snakeCase(path.join("."))}: ${message}.`);
     return { ...planned, id: plannedId({ name, cluster: planned.cluster }) };
   },
 });

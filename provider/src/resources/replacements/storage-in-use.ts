@@ -80,7 +80,7 @@ function refusal(former: Planned, storage: string, volume: string, why: string):
   return {
     refuses: true,
     summary: `This plan would destroy the storage of volume '${volume}'`,
-    detail: `It destroys ${former.title}, and the volume's data lies on '${storage}'. Nothing was changed. ${why}`,
+    detail: `It destroys ${former.title}, and the volume's data is on '${storage}'. Nothing was changed. ${why}`,
   };
 }
 

@@ -174,7 +174,7 @@ function hasData(service: Planned): boolean {
 function losesBackups(from: string, user: string): Finding {
   return warning(
     `${capitalized(user)} loses its earlier backups`,
-    `They lie in ${from}, which this plan removes. Keep that until the new repository has the backups that you need.`,
+    `They are in ${from}, which this plan removes. Keep that until the new repository has the backups that you need.`,
   );
 }
 

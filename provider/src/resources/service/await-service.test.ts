@@ -119,7 +119,11 @@ describe("a new version that does not start", () => {
   });
 
   test.each([
-    [{ phase: "running", healthy: 1 }, "runs in its previous version", "good version back"],
+    [
+      { phase: "running", healthy: 1 },
+      "runs in its previous version",
+      "rolled back to the last good version.",
+    ],
     [{ phase: "unplaceable", problem: "no node has room" }, "does not run", "No node has room."],
   ])("says whether anything runs after the rollback: %j", async (then, summary, detail) => {
     const rolledBack = { from: "v1", why: "it ends", refusals: [], failures: [] };

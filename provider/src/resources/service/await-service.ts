@@ -81,7 +81,7 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
   if (canary)
     return [
       `Service '${name}' waits for you to promote its canary`,
-      `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' takes it back.`,
+      `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' rolls it back.`,
     ];
   if (!certificate || (certificate.delivered && certificate.problem === undefined))
     return undefined;
@@ -230,7 +230,7 @@ async function rolledBack(
       ]
     : [
         `Service '${name}' runs in its previous version`,
-        "The cluster has brought the last good version back.",
+        "The cluster has rolled back to the last good version.",
       ];
   return new PluginError(
     summary,
@@ -265,7 +265,7 @@ async function failed(
       ? [`Service '${name}' does not run`, "The service stays as it was put"]
       : [
           `Service '${name}' ${isDown(view) ? "does not run" : "was not updated"}`,
-          "The update goes on, and the last good version comes back if it makes no progress",
+          "The update goes on, and is rolled back if it makes no progress",
         ];
   return new PluginError(
     summary,

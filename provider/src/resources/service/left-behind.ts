@@ -6,7 +6,7 @@ type Spec = ServiceView["spec"];
 const namesShown = 20;
 
 /**
- * Sentences about what a rollback does not take back: other users of the failed image, and the work
+ * Sentences about what a rollback does not undo: other users of the failed image, and the work
  * of the job before the update. Each begins with a space. A caller may lack the right to see jobs.
  */
 export async function leftBehind(client: CoveyClient, failed: Spec, good: Spec): Promise<string> {

@@ -58,7 +58,7 @@ function check(context: Context, volume: VolumeModel, prior: VolumeModel | undef
   const { name, size_mib: sizeMiB, form } = volume;
   for (const { path, message } of volumeProblems(inputOf(volumeInputFields, volume)))
     diagnostics.error(
-      `Volume '${name}' contradicts itself`,
+      `Invalid settings of volume '${name}'`,
       `${snakeCase(path.join("."))}: ${message}.`,
     );
   if (prior?.nodes?.length && sizeMiB < prior.size_mib)
@@ -80,7 +80,7 @@ function warnOfStorage({ diagnostics }: Context, volume: VolumeModel, prior?: Vo
   if (prior?.nodes?.length && volume.storage !== prior.storage)
     diagnostics.warn(
       `The data of volume '${volume.name}' stays where it is`,
-      `It lies on ${prior.nodes.join(", ")}. After this apply, 'covey volumes move ${volume.name}' takes it to ${volume.storage ?? "a node's disk"}. Keep its present storage until then.`,
+      `It is on ${prior.nodes.join(", ")}. After this apply, 'covey volumes move ${volume.name}' takes it to ${volume.storage ?? "a node's disk"}. Keep its present storage until then.`,
     );
 }
 

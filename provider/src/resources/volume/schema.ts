@@ -21,7 +21,7 @@ export const volumeSchema = {
     nodes: list(types.string, {
       computed: true,
       description:
-        "The nodes or the storage where its members lie, as of the last refresh. `covey volumes` shows state, usage and backups.",
+        "The nodes or the storage where its members are, as of the last refresh. `covey volumes` shows state, usage and backups.",
     }),
   },
 } as const;

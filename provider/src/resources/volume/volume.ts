@@ -63,7 +63,7 @@ export const volumeResource = withProviderData<ProviderData>().resource({
     if (nodes.length > 0)
       context.diagnostics.warn(
         `The data of volume '${state.name}' ${state.on_destroy === "delete" ? "will be deleted" : "is still there"}`,
-        `It lies on ${nodes.join(", ")}. ${fateOf(state)} If its node is destroyed too, the node's warning names the folder to delete by hand.`,
+        `It is on ${nodes.join(", ")}. ${fateOf(state)} If its node is destroyed too, the node's warning names the folder to delete by hand.`,
       );
   },
 

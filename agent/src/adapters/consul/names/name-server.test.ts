@@ -106,7 +106,7 @@ describe("the name server of a node", () => {
     });
   });
 
-  test("says that it failed while Consul is away", async () => {
+  test("says that it failed while Consul is unavailable", async () => {
     const { ask } = await serve({ consul: { address: "127.0.0.1", port: freePort() } });
     await expect(ask.resolve4("web.service.consul")).rejects.toMatchObject({ code: "ESERVFAIL" });
   });

@@ -42,7 +42,7 @@ describe("a question to the node's Consul", () => {
     expect(await lasting(5000)).toEqual({ code: rcode.serverFailure, heldMs: 0 });
   });
 
-  it("waits while Consul is away, has no leader, and replays its log", async () => {
+  it("waits while Consul is unavailable, has no leader, and replays its log", async () => {
     const stages = [undefined, failed, denied, found];
     const asked = askedWhile((ms) => stages[Math.floor(ms / 900)]);
     expect(await asked(0)).toEqual({ code: rcode.noError, heldMs: 2700 });

@@ -41,7 +41,7 @@ describe.each(["raft.db", "wal/wal-meta.db"])("a Consul server (%s) without a le
     expect((await takeOverAlone(options, silent)).restart).toBe(false);
   });
 
-  it("goes on alone where the other one runs without a vote, as after it was away: no majority can come", async () => {
+  it("goes on alone where the other one runs without a vote, as after it was unavailable: no majority can come", async () => {
     const call = knowing(voter(address), voter(third), `{Suffrage:Nonvoter ${of(second)}}`);
     expect(await takeOverAlone(options, call)).toEqual({
       said: "Consul had no leader: its server here continues alone",

@@ -50,7 +50,7 @@ test("a run that ended between two looks is filled in later", async () => {
   expect(look()).toEqual(["r3 succeeded", "r2 failed", "r1 succeeded"]);
 });
 
-test("a retried run has one result, also while the store is away", async () => {
+test("a retried run has one result, also while the store is unavailable", async () => {
   const { clock, store, add, look } = setUp();
   store.isAway = true;
   add("r1", "failed");

@@ -84,7 +84,7 @@ export class Storage {
   whyTogether(member: Member): string | undefined {
     if (this.hasLocalProxy()) return "the proxy finds only the containers of its own node";
     const isShared = this.sharesVolume(member) && this.mayScatter();
-    return isShared ? "the shared volumes must lie on one node" : undefined;
+    return isShared ? "the shared volumes must be on one node" : undefined;
   }
 
   fieldsOf(member: Member): Fields {
@@ -134,7 +134,7 @@ export class Storage {
     return users.length > 1 || users.some(({ service }) => (service.deploy.replicas ?? 1) > 1);
   }
 
-  /** A volume lies on the node of its first task, so two that one service mounts may lie apart. */
+  /** A volume is on the node of its first task, so two that one service mounts may lie apart. */
   private mayScatter(): boolean {
     const firsts = new Map<string, Member>();
     const others = new Map<Member, Set<Member>>();
@@ -165,8 +165,7 @@ export class Storage {
     if (external)
       notes.add("external", `adopt: "${dockerName}" takes over that Docker volume on its node`);
     else if (volume.dockerName !== undefined) notes.add("name", "the volume has a name of Covey's");
-    if (driver !== "local")
-      notes.add("driver", `the data lies on one node's disk, not in ${driver}`);
+    if (driver !== "local") notes.add("driver", `the data is on one node's disk, not in ${driver}`);
     if (driverOptions.size > 0)
       notes[driverOptions.has("device") ? "todo" : "add"]("driver_opts", "they have no effect");
     noteOtherKeys(notes, volume.other, "add");

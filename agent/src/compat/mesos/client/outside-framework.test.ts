@@ -209,7 +209,7 @@ describe("the services framework, outside of the master", () => {
     expect(outside.ended).toBeUndefined();
   });
 
-  it("goes on killing while the store is away, which promises it nothing, and keeps its stream", async () => {
+  it("goes on killing while the store is unavailable, which promises it nothing, and keeps its stream", async () => {
     const outside = new Outside(web(3));
     await outside.whole(3);
     const { streams } = outside;

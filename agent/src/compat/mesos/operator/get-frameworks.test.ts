@@ -83,7 +83,7 @@ describe("what an operator does to frameworks:", () => {
   });
 
   /** @mesos operator-call DEACTIVATE_AGENT also: its open offers are rescinded */
-  it("offers of an agent that is deactivated are taken back", async () => {
+  it("offers of an agent that is deactivated are rescinded", async () => {
     const offer = await bench.until("an offer of another node", () =>
       bench.offers(scheduler).find(({ agent_id: id }) => id.value !== node),
     );

@@ -84,7 +84,7 @@ it.each(["ACCEPT_INVERSE_OFFERS", "DECLINE_INVERSE_OFFERS"] as const)(
  * @mesos event INVERSE_OFFERS also: also sent for a drain, without an end, from its deadline on
  * @mesos event RESCIND_INVERSE_OFFER works
  */
-it("a drain is such a question too, and taken back with it", async () => {
+it("a drain is such a question too, and rescinded with it", async () => {
   const client = await bench.subscribed();
   const node = await running(client);
   const beforeMs = bench.cluster.clock.wallMs();

@@ -19,7 +19,7 @@ const metrics: readonly {
   },
   {
     name: "covey_service_taken_back_total",
-    help: "Its instances that were taken back.",
+    help: "Its instances that were preempted.",
     kind: "counter",
     read: ({ takenBack }) => takenBack,
   },

@@ -31,7 +31,7 @@ function reasonOf(
   { on, min, max, downAfterMs }: Scale,
   { wish, load, gap, need, forStreams }: Scaler,
 ): [ScaleView["cause"], string] {
-  if (!on) return ["idle-room", `it takes idle room for up to ${max} instances`];
+  if (!on) return ["idle-room", `it uses spare capacity for up to ${max} instances`];
   if (load === undefined || need === undefined)
     return [
       "silent",
@@ -39,7 +39,11 @@ function reasonOf(
     ];
   const seen = loadWords(on, load);
   if (need > max) return ["max", `${seen} needs ${need}, but max is ${max}`];
-  if (need > wish) return ["load", `${seen} is within a tenth of what ${wish} carry`];
+  if (need > wish)
+    return [
+      "load",
+      `${seen} is within 10% of the target for ${wish} ${wish === 1 ? "instance" : "instances"}`,
+    ];
   if (need === wish) return ["load", `${seen} needs ${need}`];
   if (wish === min) return ["min", `${seen} needs ${need}, but min is ${min}`];
   const why = gap ? `the figure may be too low: ${gap.why}` : earlierWords(forStreams, downAfterMs);
@@ -57,7 +61,7 @@ function earlierWords(forStreams: number, downAfterMs: number): string {
 
 function loadWords({ kind, each, service = "" }: LoadSource, load: number): string {
   if (kind === "cpu")
-    return `a use of ${Math.round(load * 100)} % of one instance's cpus, at ${Math.round(each * 100)} % for each,`;
+    return `total CPU use of ${Math.round(load * 100)}% (target: ${Math.round(each * 100)}% per instance)`;
   const unit = kind === "requests" ? "requests a second" : `from '${service}'`;
   return `a load of ${rounded(load)} ${unit}, at ${each} for each instance,`;
 }

@@ -125,7 +125,7 @@ function takeBack(state: KernelState, task: KernelTask, taker: string): void {
     { id: spec.id, node },
     "TASK_KILLING",
     reason,
-    `taken back for ${taker}`,
+    `preempted for ${taker}`,
   );
   state.tellFramework(spec.framework, { kind: "update", status, spec });
   const text = `task ${spec.id} of '${workloadOf(spec.labels)}' on ${node} was ${status.message}`;

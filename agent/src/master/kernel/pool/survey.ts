@@ -22,7 +22,7 @@ export class Survey {
   readonly takeable = new Map<string, Takeable[]>();
   /** Tasks that are preempted or end as soon as those, on the nodes that the pool concerns. */
   readonly dying: KernelTask[] = [];
-  /** The tasks that this plan takes back, each with the words for its taker. */
+  /** The tasks that this plan preempts, each with the words for its taker. */
   readonly victims = new Map<Takeable, string>();
   private readonly tenants = new Map<string, Tenant>();
   /** By role and class, then by node. */

@@ -31,7 +31,7 @@ export class Tenant {
     this.byVersion.set(task.version, (this.byVersion.get(task.version) ?? 0) + by);
   }
 
-  /** Its part of the idle room. The declared tasks are no part of that. */
+  /** Its part of the spare capacity. The declared tasks are no part of that. */
   get idleShare(): number {
     const { size } = this.tasks;
     return this.heldShare + (size > this.floor ? (this.share * (size - this.floor)) / size : 0);

@@ -25,7 +25,7 @@ export interface YarnProps
   /** With it, two ResourceManagers run, and the standby takes over. @default that of `storage` */
   readonly zookeeper?: ZooKeeper;
   /**
-   * A number, or one on every node that meets the constraints. With `{ min, max }` the number follows
+   * A number, or one on every node that meets the constraints. With `{ min, max }` it autoscales with
    * the pending containers, and those above `min` yield.
    * @default as many as DataNodes
    */

@@ -9,7 +9,7 @@ export const usersFolder = "/user";
 /** In a ResourceManager's container. */
 export const statePath = "/var/lib/yarn";
 
-/** Every image has this folder open to all users. It lies on Docker's disk, and goes with the container. */
+/** Every image has this folder open to all users. It is on Docker's disk, and goes with the container. */
 const localPath = "/var/tmp/yarn";
 
 /** A dead host closes no connection, so only these time-outs end a wait for it. */

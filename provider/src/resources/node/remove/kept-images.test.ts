@@ -1,7 +1,7 @@
 import type { ImageView, NodeView } from "@covey/agent/contract";
 import { dependingOn } from "./kept-images";
 
-/** `b!` is drained, and `b?` is away. */
+/** `b!` is drained, and `b?` is unavailable. */
 function nodesOf(text: string): NodeView[] {
   const node = (word: string) => ({
     name: word[0],

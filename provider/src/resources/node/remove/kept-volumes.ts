@@ -7,7 +7,7 @@ import type { Removal } from "./removal";
 
 /**
  * A cluster that does not answer is being destroyed. Its volumes then stay on the machine's disk.
- * @throws PluginError if a declared volume lies on the node
+ * @throws PluginError if a declared volume is on the node
  */
 export async function refuseWithVolumes(access: NodeAccess | undefined): Promise<void> {
   if (!access) return;
@@ -19,7 +19,7 @@ export async function refuseWithVolumes(access: NodeAccess | undefined): Promise
   if (names.length > 0)
     throw new PluginError(
       `Node '${node}' still has volumes`,
-      `The data of ${names.join(", ")} lies there, so nothing was removed. Run 'covey drain ${node} --move-volumes' first. If the machine is lost for good, run 'covey forget ${node}'.`,
+      `The data of ${names.join(", ")} is there, so nothing was removed. Run 'covey drain ${node} --move-volumes' first. If the machine is lost for good, run 'covey forget ${node}'.`,
     );
 }
 
@@ -47,6 +47,6 @@ export async function warnOfKeptData(
   if (code === 0 && stdout.trim() !== "")
     warn(
       `The data of volumes stays on the machine of node '${name.node}'`,
-      `It lies in ${folder} on ${connection.description}. A node with the same data_dir finds it again. If you do not need the data, delete that folder by hand.`,
+      `It is in ${folder} on ${connection.description}. A node with the same data_dir finds it again. If you do not need the data, delete that folder by hand.`,
     );
 }
