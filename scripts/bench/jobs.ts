@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { buildTestImage } from "../../agent/test/docker/engine";
 import { LocalAgents } from "../lab/local-agents";
+import { waitFor } from "../wait";
 import { type Figure, median } from "./figure";
 import { JobCluster } from "./jobs/job-cluster";
 import { dispatchInNomad, nomadVersion } from "./jobs/nomad";
@@ -114,8 +115,10 @@ async function launches(
   const { work } = cluster;
   const expected = dueAtOnce + steady.perSecond * steady.seconds + chains.count * chains.steps;
   const deadlineMs = begin.chainsMs - Date.now() + launchedWithinMs;
-  await cluster.wait("all jobs to be launched", deadlineMs, () =>
-    Promise.resolve(work.launches.length >= expected ? true : undefined),
+  await waitFor(
+    "all jobs to be launched",
+    cluster.patience(deadlineMs),
+    () => work.launches.length >= expected,
   );
   const of = (kind: string): Launch[] => work.launches.filter(({ job }) => job.startsWith(kind));
   const late = (some: readonly Launch[]): number[] => some.map((one) => one.atMs - one.nominalMs);

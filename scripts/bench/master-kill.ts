@@ -110,7 +110,7 @@ async function runTasks(cluster: LocalAgents): Promise<void> {
     );
     await waitFor({ what: "the tasks", deadlineMs: settledWithinMs, everyMs: 100 }, async () => {
       const [service] = await client.services();
-      return service?.running === tasks ? true : undefined;
+      return service?.running === tasks;
     });
   });
 }
@@ -153,7 +153,7 @@ async function settled(cluster: LocalAgents): Promise<void> {
   await cluster.withClient((client) =>
     waitFor({ what, deadlineMs: settledWithinMs, everyMs: 50 }, async () => {
       const nodes = await client.nodes();
-      return nodes.every(({ attached }) => attached) ? true : undefined;
+      return nodes.every(({ attached }) => attached);
     }),
   );
   await sleep(2000);

@@ -113,19 +113,19 @@ async function killAndBoot(
   );
   const goneMs = Date.now() - killedAt;
   const healthy = { ...options, everyMs: healthyLookMs, what: "all tasks to be healthy" };
-  await waitFor(healthy, async () =>
-    (await names.resolveSrv(webName)).length === instances ? true : undefined,
-  );
+  await waitFor(healthy, async () => (await names.resolveSrv(webName)).length === instances);
   const healthyMs = Date.now() - killedAt;
   const moved = await before.since(killedAt);
   await victim.kill();
   await lab.boot(victim.name, signal);
   await terraform(folder, signal, "apply", "-auto-approve");
-  await waitFor({ ...options, what: "every agent to be in DNS" }, async () =>
-    (await namesAt(victim).resolve4(agentsName)).length === hosts ? true : undefined,
+  await waitFor(
+    { ...options, what: "every agent to be in DNS" },
+    async () => (await namesAt(victim).resolve4(agentsName)).length === hosts,
   );
-  await waitFor({ ...options, what: "Consul to have its three voters" }, async () =>
-    (await consulVoters(server)) === 3 ? true : undefined,
+  await waitFor(
+    { ...options, what: "Consul to have its three voters" },
+    async () => (await consulVoters(server)) === 3,
   );
   return { goneMs, healthyMs, ...moved };
 }

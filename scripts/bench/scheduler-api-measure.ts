@@ -14,6 +14,7 @@ import { TestAuthority } from "../../agent/test/fakes/certificates";
 import { FakeControl } from "../../agent/test/fakes/control";
 import { silentLog } from "../../agent/test/fakes/silent-log";
 import { nodeInfo } from "../../agent/test/samples/specs";
+import { waitFor } from "../wait";
 import { CoreClock } from "./core-clock";
 import type { Figure } from "./figure";
 import { Fleet } from "./fleet";
@@ -74,13 +75,17 @@ async function measure(type: MediaType): Promise<Figure[]> {
   });
   failed.catch(() => undefined);
   await Promise.race([once(scheduler, "message"), failed]);
+  const patience = { deadlineMs: Infinity, everyMs: lookMs, afterPause: () => clock.pass() };
   const decided = timer();
   scheduler.send(work);
-  await Promise.race([until(() => fleet.launched === tasks, clock), failed]);
+  await Promise.race([waitFor("all launches", patience, () => fleet.launched === tasks), failed]);
   const one = decided(tasks);
   const acknowledged = timer();
   fleet.work(reports);
-  await Promise.race([until(() => fleet.acknowledged === reports, clock), failed]);
+  await Promise.race([
+    waitFor("all acknowledgements", patience, () => fleet.acknowledged === reports),
+    failed,
+  ]);
   const other = acknowledged(reports);
   scheduler.disconnect();
   await ended;
@@ -99,13 +104,6 @@ function timer(): (tasks: number) => { readonly coreUs: number; readonly wallUs:
     coreUs: ((coreMs() - begun.coreMs) * 1000) / tasks,
     wallUs: ((performance.now() - begun.wallMs) * 1000) / tasks,
   });
-}
-
-async function until(done: () => boolean, clock: CoreClock): Promise<void> {
-  while (!done()) {
-    await new Promise((resolve) => setTimeout(resolve, lookMs));
-    clock.pass();
-  }
 }
 
 /** The scheduler's process; it ends with its parent, or when the parent disconnects. */

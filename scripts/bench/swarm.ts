@@ -4,7 +4,7 @@ import { listContainers, seeContainers, startedAtMs } from "../containers";
 import type { Lab } from "../lab/lab";
 import type { LabHost } from "../lab/lab-host";
 import { demoImage } from "../paths";
-import { waitFor } from "../wait";
+import { waitFor, type Patience } from "../wait";
 import { HostContainers, type Moved } from "./host-containers";
 
 const port = 2377;
@@ -85,10 +85,10 @@ export class Swarm {
     await ask("POST", "/services/create", { body });
     const has = async (count: number, all: boolean): Promise<boolean> =>
       (await listContainers(ask, { label, all })).length === count;
-    await this.#wait("Swarm's tasks to run", () => has(instances, false), everyMs);
+    await waitFor("Swarm's tasks to run", this.#every(everyMs), () => has(instances, false));
     const startsMs = (await seeContainers(ask, { label })).map(startedAtMs);
     await ask("DELETE", "/services/timed");
-    await this.#wait("Swarm's tasks to be removed", () => has(0, true));
+    await waitFor("Swarm's tasks to be removed", this.#every(100), () => has(0, true));
     return Math.max(...startsMs) - began;
   }
 
@@ -140,7 +140,7 @@ export class Swarm {
   /** Waits until every manager answers, and reports all nodes as ready. */
   async #ready(): Promise<void> {
     const { hosts } = this.lab;
-    await this.#wait("all of the Swarm to be ready", async () => {
+    await waitFor("all of the Swarm to be ready", this.#every(100), async () => {
       const views = await Promise.all(hosts.slice(0, managers).map(nodesAt));
       return views.every((nodes) => nodes.length === hosts.length && nodes.every(isReady));
     });
@@ -148,15 +148,14 @@ export class Swarm {
 
   async #running(hosts: readonly LabHost[]): Promise<void> {
     const label = "com.docker.swarm.service.name=web";
-    await this.#wait(`${this.instances} of Swarm's tasks to run`, async () => {
+    await waitFor(`${this.instances} of Swarm's tasks to run`, this.#every(100), async () => {
       const lists = hosts.map((host) => listContainers(host.engine.bind(host), { label }));
       return (await Promise.all(lists)).flat().length === this.instances;
     });
   }
 
-  async #wait(what: string, look: () => Promise<boolean>, everyMs = 100): Promise<void> {
-    const options = { what, deadlineMs: withinMs, everyMs, signal: this.signal };
-    await waitFor(options, async () => (await look()) || undefined);
+  #every(everyMs: number): Patience {
+    return { deadlineMs: withinMs, everyMs, signal: this.signal };
   }
 
   /** Like the example's service: on the containers' bridge, each with a port of the host. */

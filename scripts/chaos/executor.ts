@@ -98,7 +98,7 @@ async function killOne(host: LabHost, which: "agent" | "consul"): Promise<void> 
   const options = { what: `${which} of ${host.name}`, deadlineMs: restartedWithinMs, everyMs: 200 };
   await waitFor(options, async () => {
     const { code } = await host.exec(["sh", "-c", `pids=$(${find[which]}) && kill -KILL $pids`]);
-    return code === 0 ? true : undefined;
+    return code === 0;
   });
 }
 

@@ -20,7 +20,7 @@ export async function removeCgroups(name: string): Promise<void> {
   const options = { what: `cgroups ${name} to be removed`, deadlineMs: removeWithinMs };
   await waitFor(options, () => {
     for (const folder of cgroupsOf(name)) removeTree(folder);
-    return Promise.resolve(true);
+    return true;
   });
 }
 

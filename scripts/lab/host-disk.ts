@@ -30,9 +30,7 @@ export class HostDisk {
   /** The kernel releases the file shortly after the last process has ended. */
   async released(): Promise<void> {
     const what = `the loop device of ${this.file} to be free`;
-    await waitFor({ what, deadlineMs: releasedWithinMs }, () =>
-      Promise.resolve(this.devices().length === 0 ? true : undefined),
-    );
+    await waitFor({ what, deadlineMs: releasedWithinMs }, () => this.devices().length === 0);
   }
 }
 

@@ -31,8 +31,9 @@ export class HostProcesses {
     const first = this.first();
     if (first !== undefined) {
       signalProcess(first, "SIGKILL");
-      await waitFor({ what: "a host's processes to end", deadlineMs: endedWithinMs }, () =>
-        Promise.resolve(this.first() === undefined ? true : undefined),
+      await waitFor(
+        { what: "a host's processes to end", deadlineMs: endedWithinMs },
+        () => this.first() === undefined,
       );
     }
     // Processes that kept the host's namespaces open, or entered them from outside.
@@ -44,7 +45,7 @@ export class HostProcesses {
     await waitFor({ what: "a host's processes to stop", deadlineMs: stoppedWithinMs }, () => {
       const moving = this.all().filter((pid) => !isStopped(pid));
       for (const pid of moving) signalProcess(pid, "SIGSTOP");
-      return Promise.resolve(moving.length === 0 ? true : undefined);
+      return moving.length === 0;
     });
   }
 

@@ -115,7 +115,7 @@ export class LocalAgents {
         // Refused until the store has been read. A node that dies before that is forgotten, because
         // it was never stored.
         await client.roles();
-        return attached.length === this.agents.length ? true : undefined;
+        return attached.length === this.agents.length;
       });
     });
   }
@@ -267,8 +267,9 @@ export class LocalAgents {
     for (const { pid } of this.consuls()) signalProcess(pid, "SIGKILL");
     const ids = docker("ps", "-aq", "--filter", `label=covey.cluster=${this.cluster}`);
     if (ids !== "") docker("rm", "--force", "--volumes", ...ids.split("\n"));
-    await waitFor({ what: "Consul to end", deadlineMs: endsWithinMs }, () =>
-      Promise.resolve(this.consuls().length === 0 ? true : undefined),
+    await waitFor(
+      { what: "Consul to end", deadlineMs: endsWithinMs },
+      () => this.consuls().length === 0,
     );
     rmSync(this.#root, { recursive: true, force: true });
   }

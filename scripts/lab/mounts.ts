@@ -23,6 +23,6 @@ export async function unmountBelow(folder: string): Promise<void> {
         stdio: ["ignore", "ignore", "pipe"],
         timeout: oneWithinMs,
       });
-    return Promise.resolve(true);
+    return true;
   });
 }

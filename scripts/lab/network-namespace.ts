@@ -52,7 +52,7 @@ export class NetworkNamespace {
     await waitFor(options, () => {
       const left = this.processes();
       for (const { pid } of left) signalProcess(pid, "SIGKILL");
-      return Promise.resolve(left.length === 0 ? true : undefined);
+      return left.length === 0;
     });
   }
 }

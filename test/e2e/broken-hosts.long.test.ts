@@ -10,7 +10,7 @@ import { useContainerdStore } from "../../scripts/lab/containerd-store";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
-import { waitFor } from "../../scripts/wait";
+import { waitToPass } from "../../scripts/wait";
 import { LabCluster, type Program } from "./lab-cluster";
 import { expectDone } from "./terraform-project";
 
@@ -20,8 +20,7 @@ const webPort = 31_900;
 const cluster = new LabCluster({ voters: 1, firewall: true });
 const host = (name = "h2") => cluster.lab.host(name);
 const sh = (script: string) => host().shell(script);
-const until = <T>(what: string, look: () => Promise<T>, deadlineMs = 150_000) =>
-  waitFor({ what, deadlineMs, everyMs: 2000 }, async () => ({ seen: await look() }));
+const patience = { deadlineMs: 150_000, everyMs: 2000 };
 const covey = (...words: string[]) =>
   attempt("covey", words, {
     cwd: cluster.project.dir,
@@ -52,7 +51,7 @@ const web = "$(docker ps -q --filter name=^covey-web)";
 /** Mounts, links to this node and to another, DNS, the published port from outside, and logs. */
 async function expectServiceWorks(): Promise<void> {
   const places = ["near", "far", `far.service.consul:${webPort}`];
-  await until("the service to work", async () => {
+  await waitToPass("the service to work", patience, async () => {
     expect(await sh(`docker exec ${web} sh -c '${places.map(get).join("; ")}'`)).toBe(
       "h2\nh1\nh1\n",
     );
@@ -70,7 +69,9 @@ async function nodeProblems(): Promise<string> {
 
 async function expectNamed(problem: RegExp): Promise<void> {
   const begunMs = performance.now();
-  await until("the problem", async () => expect(await nodeProblems()).toMatch(problem), 60_000);
+  await waitToPass("the problem", { ...patience, deadlineMs: 60_000 }, async () =>
+    expect(await nodeProblems()).toMatch(problem),
+  );
   const seconds = Math.round((performance.now() - begunMs) / 1000);
   const said = await nodeProblems();
   process.stderr.write(`after ${seconds} s: ${said}`);
@@ -79,7 +80,9 @@ async function expectNamed(problem: RegExp): Promise<void> {
 }
 
 async function expectCleared(): Promise<void> {
-  await until("the problem to end", async () => expect(await nodeProblems()).toBe(""));
+  await waitToPass("the problem to end", patience, async () =>
+    expect(await nodeProblems()).toBe(""),
+  );
 }
 
 let usualSettings: object;
@@ -91,7 +94,7 @@ async function restartDocker(settings: object = {}): Promise<void> {
     iptables -P FORWARD ACCEPT; iptables -F; iptables -t nat -F
     echo '${JSON.stringify({ ...usualSettings, ...settings })}' >/etc/docker/daemon.json`);
   await host().startEngine();
-  await until("Docker", () => host().engine("GET", "/version"));
+  await waitToPass("Docker", patience, () => host().engine("GET", "/version"));
 }
 
 function dropping(hook: string, rule: string): string {
@@ -128,7 +131,9 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
       const { code, stdout } = await covey("doctor");
       process.stderr.write(stdout);
       expect([code, stdout.match(/^h\d +\w+ +ok /gm)?.length]).toEqual([0, 3 * 10]);
-      await until("no remains", async () => expect(await sh(remains)).not.toContain("self-test"));
+      await waitToPass("no remains", patience, async () =>
+        expect(await sh(remains)).not.toContain("self-test"),
+      );
     });
 
     it("does not run for ordinary starts of tasks", async () => {
@@ -137,7 +142,9 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
       await sh(`docker run -d --rm --name other -p 8000:80 ${cluster.image(demoImage)}`);
       // Before this update stops the instance, the node compares its rules.
       await cluster.covey("restart", "web");
-      await until("a successor", async () => expect(await sh(`echo ${web}`)).not.toBe(before));
+      await waitToPass("a successor", patience, async () =>
+        expect(await sh(`echo ${web}`)).not.toBe(before),
+      );
       await expectServiceWorks();
       const events = await sh(
         `docker events --since ${since} --until 0s -f event=create; docker rm -f other`,
@@ -151,7 +158,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
       await sh("nft flush ruleset");
       await cluster.covey("restart", "web");
       await expectNamed(/h2 self-test-start: .*rules are gone.*systemctl restart docker/);
-      await until("the update to wait", async () => {
+      await waitToPass("the update to wait", patience, async () => {
         expect(await cluster.covey("why", "web")).toContain("node 'h2' fails its self-test");
       });
       expect(await sh(`echo ${web}`)).toBe(before);
@@ -243,7 +250,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
       await restartDocker({ "userland-proxy": false });
       try {
         await expectNamed(/self-test-link: .*remove "userland-proxy": false/);
-        await until("the services", () =>
+        await waitToPass("the services", patience, () =>
           sh(`docker exec ${web} ${get("far")} && ${get(`${host().address}:${webPort + 1}`)}`),
         );
         await expect(sh(`docker exec ${web} ${get("near")}`)).rejects.toThrow();
@@ -255,7 +262,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
 
     it("blames nobody for a dead peer, and needs no master", async () => {
       await host("h1").kill();
-      await until("the verdict", async () => {
+      await waitToPass("the verdict", patience, async () => {
         const { code, stdout } = await covey("doctor", "--api", `https://${host().address}:7440`);
         expect(stdout).toMatch(/master +error[^]*h1 +agent +error +it is dead[^]*h2 +inbound +ok/);
         expect(stdout).not.toMatch(/^h[23] +(?!agent)\w+ +(error|warning)/m);

@@ -29,9 +29,7 @@ describeWith("docker", dockerProbe, "a cluster of three voters", () => {
   test("replaces the keys of its mesh", async () => {
     expect(await cluster.covey("keys", "rotate")).toContain("keys 1: all nodes get the new key");
     await waitFor({ what: "the old key to be gone", deadlineMs: 90_000, everyMs: 500 }, async () =>
-      (await cluster.covey("keys")).includes("keys 3: all nodes have these keys")
-        ? true
-        : undefined,
+      (await cluster.covey("keys")).includes("keys 3: all nodes have these keys"),
     );
     expect(await cluster.covey("status")).toMatch(/VOTERS +3 of 3 alive/);
   });

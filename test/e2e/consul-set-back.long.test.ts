@@ -54,7 +54,7 @@ describeWith("Docker", engineProbe, "what is reserved on a node", () => {
             { what: "another master to have read the store", deadlineMs: 60_000 },
             async () => {
               await client.roles();
-              return (await client.status()).term > term ? true : undefined;
+              return (await client.status()).term > term;
             },
           ),
         ...others,

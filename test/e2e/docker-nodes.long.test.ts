@@ -83,7 +83,7 @@ describe("a cluster whose nodes are containers", () => {
     await bothAnswer(busy);
     await waitFor({ what: "two tasks and an empty plan", deadlineMs: 60_000 }, async () => {
       const now = await Promise.all(nodes.map((node) => place.tasks(node)));
-      return now.flat().length === 2 ? true : undefined;
+      return now.flat().length === 2;
     });
     expectDone(await project.plan());
     expect(await Promise.all([asked, ...others].map((node) => place.identity(node)))).toEqual(

@@ -35,8 +35,7 @@ const cluster = new LabCluster({ firewall: true });
 const host = (name: string) => cluster.lab.host(name);
 const addressOf = (name: string): string => host(name).address;
 const tableOf = (name: string): string => `inet covey_lab_${name}`;
-const until = <T>(what: string, look: () => Promise<T | undefined>, deadlineMs = 90_000) =>
-  waitFor({ what, deadlineMs, everyMs: 200 }, look);
+const patience = { deadlineMs: 90_000, everyMs: 200 };
 
 /** A command that serves a page on each of these ports, over IPv4 and IPv6. */
 function serving(...all: readonly (number | string)[]): string[] {
@@ -139,7 +138,7 @@ async function inWeb(name: string, command: string): Promise<string> {
 
 /** Waits until each node's own Consul knows an instance on every node, and nothing is wrong. */
 async function whole(): Promise<void> {
-  await until("all nodes to serve", async () => {
+  await waitFor("all nodes to serve", patience, async () => {
     for (const name of nodes) {
       const found = await host(name).shell(`dig +short @${addressOf(name)} web.service.consul`);
       expect(found.trim().split("\n").sort()).toEqual(nodes.map(addressOf));
@@ -240,7 +239,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       hasLateService = true;
       const grow = async () => {
         expectDone(await deploy());
-        await until("the task to listen", async () =>
+        await waitFor("the task to listen", patience, async () =>
           (await reached("h4", addressOf("h1"), [ports.late])).at(0),
         );
       };
@@ -258,7 +257,9 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
         await Promise.all(voters.map((name) => host(name).shell(kill)));
         expect(await openToStrangers(cluster.lab)).toEqual(publicPorts());
         await Promise.all(voters.map((name) => host(name).shell(startAgents())));
-        await until("a master", async () => (await problems()).find(({ name }) => name === "h4"));
+        await waitFor("a master", patience, async () =>
+          (await problems()).find(({ name }) => name === "h4"),
+        );
       };
       expect(await acceptedDuring("h1", ports.shared, restart)).toBe(0);
       expect(await containers()).toEqual(before);
@@ -269,7 +270,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       await host("h2").shell(`nft add element ${tableOf("h2")} public_ports { ${ports.bridged} }`);
       // A restart of nftables.service does this. Docker's own rules return in a later step.
       await host("h3").shell("nft flush ruleset");
-      await until("the rules to be back", async () => {
+      await waitFor("the rules to be back", patience, async () => {
         expect(await openToStrangers(cluster.lab)).toEqual(publicPorts());
         return true;
       });
@@ -278,11 +279,11 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
     it("reports rules that it cannot set, until it can", async () => {
       const ofNode = async () => (await problems()).find(({ name }) => name === "h2");
       await host("h2").shell("mv /usr/sbin/nft /usr/sbin/nft-away");
-      const { message } = await until("the problem", ofNode).finally(() =>
+      const { message } = await waitFor("the problem", patience, ofNode).finally(() =>
         host("h2").shell("mv /usr/sbin/nft-away /usr/sbin/nft"),
       );
       expect(message).toMatch(/firewall's rules cannot be set: .*install nftables/);
-      await until("its end", async () => ((await ofNode()) ? undefined : true));
+      await waitFor("its end", patience, async () => ((await ofNode()) ? undefined : true));
     });
 
     it("stays closed when Docker restarts and writes its own rules anew", async () => {
@@ -291,7 +292,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
           "kill $(cat /run/docker.pid); while [ -e /run/docker.pid ]; do sleep 0.1; done",
         );
         await host("h3").startEngine();
-        await until("a new instance", async () =>
+        await waitFor("a new instance", patience, async () =>
           (await reached("h1", addressOf("h3"), [ports.bridged])).at(0),
         );
       };
@@ -299,7 +300,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
     });
 
     it("lets a node back in that all others have forgotten, closed from its boot on", async () => {
-      await until("the voters to forget h4", async () => {
+      await waitFor("the voters to forget h4", patience, async () => {
         const trusted = await Promise.all(voters.map((name) => trusts(name, "h4")));
         return trusted.includes(true) ? undefined : true;
       });
@@ -322,7 +323,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       old.on("data", () => events.push("answer")).on("close", () => events.push("close"));
       try {
         expectDone(await deploy({ allow: [addressOf("h5"), "fd99::/64", "fd99::5"] }));
-        await until("the rules", async () =>
+        await waitFor("the rules", patience, async () =>
           (await Promise.all(nodes.map(hasTable))).includes(false) ? undefined : true,
         );
         old.write("GET /v1/status/leader HTTP/1.1\r\nHost: consul\r\n\r\n");
@@ -343,8 +344,10 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       expectDone(await deploy());
       expect(await hasTable("h4")).toBe(false);
       expect(await reached("h5", addressOf("h1"), ownPorts)).toEqual([]);
-      await until("h4 to be a stranger", async () =>
-        (await reached("h4", addressOf("h1"), ownPorts)).length === 0 ? true : undefined,
+      await waitFor(
+        "h4 to be a stranger",
+        patience,
+        async () => (await reached("h4", addressOf("h1"), ownPorts)).length === 0,
       );
       expect(await containers()).toEqual(before);
     });

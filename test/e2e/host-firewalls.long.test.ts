@@ -7,7 +7,7 @@ import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage, haproxyImage } from "../../scripts/paths";
 import { inScratch } from "../../scripts/setup-steps/debian-package";
-import { waitFor } from "../../scripts/wait";
+import { waitToPass } from "../../scripts/wait";
 import { LabCluster, type Program } from "./lab-cluster";
 import { accepts } from "./open-ports";
 import { expectDone } from "./terraform-project";
@@ -17,8 +17,7 @@ jest.setTimeout(900_000);
 const cluster = new LabCluster({ voters: 1 });
 const host = (name: string) => cluster.lab.host(name);
 const patiently = { deadlineMs: 600_000 };
-const until = (what: string, check: () => Promise<unknown>) =>
-  waitFor({ what, deadlineMs: 180_000, everyMs: 1000 }, () => check().then(() => true));
+const patience = { deadlineMs: 180_000, everyMs: 1000 };
 const all = ["h1", "h2", "h3"];
 /** The administrator of h1 has opened the second, and closed the third. */
 const listeners = [80, 8080, 8081];
@@ -87,7 +86,7 @@ function whole(nodes: readonly string[]): Promise<unknown> {
     ...nodes.map((one) => `${host(one).address}:31100`),
   ];
   const gets = urls.map((url) => `busybox timeout 5 wget -q -O - http://${url}/`).join(" && ");
-  return until("all nodes to reach each other", async () => {
+  return waitToPass("all nodes to reach each other", patience, async () => {
     for (const name of nodes)
       await on(name, `docker exec $(docker ps -q --filter name=^covey-client) sh -c '${gets}'`);
     await cluster.covey("status", "--check");
@@ -119,9 +118,9 @@ describeWith(
         `pid=$(cat /run/docker.pid); kill $pid; while [ -e /run/docker.pid ]; do sleep 0.2; done
       service dbus start >/dev/null 2>&1; firewalld`,
       );
-      await until("firewalld", () => on("h2", "firewall-cmd --state"));
+      await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --state"));
       await on("h2", "setsid -f dockerd >>/var/log/dockerd.log 2>&1");
-      await until("Docker", () => on("h2", "docker ps"));
+      await waitToPass("Docker", patience, () => on("h2", "docker ps"));
       // A reload by Covey would drop this rule.
       await on("h2", "firewall-cmd --add-port=9999/tcp");
       rulesBefore = await Promise.all(all.map(rulesOf));
@@ -167,7 +166,7 @@ describeWith(
     it("are closed for a node and a load balancer that are removed", async () => {
       hasBalancer = false;
       expectDone(await cluster.deploy(program, ["h3"]));
-      await until("the rules to go", async () => {
+      await waitToPass("the rules to go", patience, async () => {
         for (const rules of await Promise.all(["h1", "h2"].map(rulesOf))) {
           expect(rules).not.toContain(host("h3").address);
           expect(rules).not.toMatch(/\b80\b/);
@@ -183,7 +182,7 @@ describeWith(
       );
       expectDone(await cluster.project.destroy());
       await on("h2", "firewalld");
-      await until("firewalld", () => on("h2", "firewall-cmd --add-port=9999/tcp"));
+      await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --add-port=9999/tcp"));
       expect(await Promise.all(all.map(rulesOf))).toEqual(rulesBefore);
       for (const name of all) await on(name, "test ! -e /run/covey");
     });

@@ -69,18 +69,17 @@ async function serialAt(host: string, domain = shop): Promise<string> {
   return new X509Certificate(shown).serialNumber;
 }
 
-const eventually = <T>(what: string, look: () => Promise<T | undefined>): Promise<T> =>
-  waitFor({ what, deadlineMs: 300_000, everyMs: 500 }, look);
+const patience = { deadlineMs: 300_000, everyMs: 500 };
 
 const whySays = (text: string): Promise<true> =>
-  eventually(`'covey why' to say '${text}'`, async () => {
+  waitFor(`'covey why' to say '${text}'`, patience, async () => {
     expect(await place.covey("why", "front")).toContain(text);
     return true as const;
   });
 
 /** Resolves when replaced instances have ended, which would answer with their old certificate. */
 const settled = (): Promise<unknown> =>
-  eventually("one load balancer on each host", async () => {
+  waitFor("one load balancer on each host", patience, async () => {
     for (const host of ["h2", "h3"])
       await lab.host(host).shell('test "$(docker ps -qf name=covey-front | wc -l)" = 1');
     return true;
@@ -131,23 +130,25 @@ it("says that the authority is down, and keeps HTTPS for the domain that had it"
 });
 
 it("gets the certificate though a host with balancer and master dies during the order", async () => {
-  await eventually("h3 to be master", async () => {
+  await waitFor("h3 to be master", patience, async () => {
     await place.covey("master", "transfer", "h3").catch(() => "it may be master already");
     const { master } = JSON.parse(await place.covey("status", "--json")) as {
       master?: { name: string };
     };
-    return master?.name === "h3" || undefined;
+    return master?.name === "h3";
   });
   await authority.start();
   await authority.signal("STOP");
   await authority.asked();
   await lab.host("h3").kill();
   await authority.signal("CONT");
-  const serial = await eventually("the new certificate", () => serialAt("h2", www));
+  const serial = await waitFor("the new certificate", patience, () => serialAt("h2", www));
   await lab.boot("h3");
   // A boot renews /etc/hosts, and h3 checks the domains if it becomes master again.
   for (const domain of [shop, www]) await point(domain, "h3", "h2");
-  expect(await eventually("the booted host to serve", () => serialAt("h3", www))).toBe(serial);
+  expect(await waitFor("the booted host to serve", patience, () => serialAt("h3", www))).toBe(
+    serial,
+  );
 });
 
 it("renews the certificate without one failed request", async () => {
@@ -158,7 +159,7 @@ it("renews the certificate without one failed request", async () => {
   try {
     await Promise.all(lab.hosts.map((host) => host.skew(9 * 3600)));
     for (const host of ["h2", "h3"])
-      await eventually("the renewal", async () => {
+      await waitFor("the renewal", patience, async () => {
         if ((await serialAt(host)) === before) throw new Error(await place.covey("why", "front"));
         return true;
       });

@@ -102,8 +102,9 @@ describeWith("sshd", sshdProbe, "an apply that is broken off", () => {
 
   it("by Ctrl-C while it makes a node leaves the node in the state, and the next apply goes on", async () => {
     const apply = project.start("apply", "-auto-approve");
-    await waitFor({ what: "the agent to be started", deadlineMs: 120_000 }, () =>
-      Promise.resolve(agents().length > 0 ? true : undefined),
+    await waitFor(
+      { what: "the agent to be started", deadlineMs: 120_000 },
+      () => agents().length > 0,
     );
     apply.interrupt();
     const interrupted = await apply.ended;

@@ -38,7 +38,7 @@ describeWith("Docker", dockerProbe, "a node with items", () => {
       waitFor({ what: "an offer", deadlineMs: 30_000, everyMs: 50 }, () => {
         const newest = client.of("OFFERS").at(-1)?.offers.offers?.at(-1);
         const set = newest?.resources?.find(({ name }) => name === "licences")?.set;
-        return Promise.resolve(newest && { offerId: newest.id.value, items: set?.item ?? [] });
+        return newest && { offerId: newest.id.value, items: set?.item ?? [] };
       });
 
     it("knows which item a task has, even after its agent, the master, was killed", async () => {
@@ -61,7 +61,7 @@ describeWith("Docker", dockerProbe, "a node with items", () => {
       const accept = { offer_ids: [{ value: offerId }], operations };
       expect(await client.call({ type: "ACCEPT", accept })).toMatchObject({ status: 202 });
       await waitFor({ what: "the task to run", deadlineMs: 30_000 }, () =>
-        Promise.resolve(client.states().includes("t TASK_RUNNING") ? true : undefined),
+        client.states().includes("t TASK_RUNNING"),
       );
       const containers = cluster.containers();
       await cluster.kill("n1");

@@ -48,7 +48,7 @@ describeWith("Docker", engineProbe, "the output of a run", () => {
       const container = `ended-covey-${attempt?.task ?? ""}`;
       await waitFor({ what: "the container to be put aside", deadlineMs }, () => {
         const isThere = docker("ps", "-aq", "--filter", `name=${container}`) !== "";
-        return Promise.resolve(isThere && copiesOf(run.id).length === 2 ? true : undefined);
+        return isThere && copiesOf(run.id).length === 2 ? true : undefined;
       });
       docker("rm", container);
       for (const { name } of cluster.agents)
@@ -61,9 +61,7 @@ describeWith("Docker", engineProbe, "the output of a run", () => {
       });
       await cluster.withClient((client) => client.startRun("endless", { key: "a" }));
       const run = await runOf("endless", "endless to run", ({ state }) => state === "running");
-      await waitFor({ what: "two copies", deadlineMs }, () =>
-        Promise.resolve(copiesOf(run.id).length === 2 ? true : undefined),
-      );
+      await waitFor({ what: "two copies", deadlineMs }, () => copiesOf(run.id).length === 2);
       await cluster.kill("n4");
       await runOf("endless", "n4 to be missed", ({ state }) => state === "unknown");
       const said = await waitFor({ what: "n4 to be dead", deadlineMs }, () =>

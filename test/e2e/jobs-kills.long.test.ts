@@ -88,14 +88,15 @@ describeWith("Docker", engineProbe, "jobs", () => {
       const [begun, ended] = [containers.count("start"), containers.count("die")];
       await waitFor({ what: "containers to start and end", deadlineMs }, () => {
         const isDone = containers.count("start") > begun && containers.count("die") > ended;
-        return Promise.resolve(isDone ? true : undefined);
+        return isDone ? true : undefined;
       });
     }
 
     async function next(action: "start" | "die"): Promise<void> {
       const count = containers.count(action);
-      await waitFor({ what: `a container to ${action}`, deadlineMs }, () =>
-        Promise.resolve(containers.count(action) > count ? true : undefined),
+      await waitFor(
+        { what: `a container to ${action}`, deadlineMs },
+        () => containers.count(action) > count,
       );
     }
 
@@ -135,7 +136,7 @@ describeWith("Docker", engineProbe, "jobs", () => {
       for (const [name, { after }] of Object.entries(plans))
         if (!after) await client.pauseJob(name, long);
       await waitFor({ what: "all runs to end", deadlineMs: drainedMs, everyMs: 500 }, async () =>
-        (await client.jobs()).every(({ open }) => open === 0) ? true : undefined,
+        (await client.jobs()).every(({ open }) => open === 0),
       );
       const jobs: WatchedJob[] = [];
       for (const { spec } of await client.jobs(long)) {

@@ -112,12 +112,14 @@ describeWith("root, dockerd, sshd and a registry", probe, "a lab with faults", (
     const options = { deadlineMs: 60_000, everyMs: 500 };
     for (const seconds of [3600, -3600, 0]) {
       await lab.host("h2").skew(seconds);
-      await waitFor({ ...options, what: `an agent ${seconds} s ahead` }, async () =>
-        Math.abs((await agentAheadS("h2")) - seconds) < 30 ? true : undefined,
+      await waitFor(
+        { ...options, what: `an agent ${seconds} s ahead` },
+        async () => Math.abs((await agentAheadS("h2")) - seconds) < 30,
       );
       expect(Math.abs(await agentAheadS("h1"))).toBeLessThan(30);
-      await waitFor({ ...options, what: "an empty plan" }, async () =>
-        (await project.plan()).code === 0 ? true : undefined,
+      await waitFor(
+        { ...options, what: "an empty plan" },
+        async () => (await project.plan()).code === 0,
       );
     }
   }, 240_000);
@@ -140,11 +142,9 @@ describeWith("root, dockerd, sshd and a registry", probe, "a lab with faults", (
       });
       const ended = once(child, "close");
       const cable = await waitFor({ what: "a host to be on its way", deadlineMs: 30_000 }, () =>
-        Promise.resolve(
-          processes().some(({ command }) => command.includes(`${lab.folder}/hosts/h2`))
-            ? lab.plan.interface
-            : undefined,
-        ),
+        processes().some(({ command }) => command.includes(`${lab.folder}/hosts/h2`))
+          ? lab.plan.interface
+          : undefined,
       );
       expect(interfaces()).toContain(cable);
       process.kill(-(child.pid ?? 0), signal);

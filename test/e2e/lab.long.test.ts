@@ -101,19 +101,21 @@ describeWith("root, dockerd, sshd and a registry", probe, "a lab of three hosts"
       { ...options, everyMs: 50, what: "the booted host's Consul to know the service" },
       async () => {
         for (const place of await placesOfWeb("h1")) led.add(place);
-        return (await placesOfWeb("h3")).length === instances ? true : undefined;
+        return (await placesOfWeb("h3")).length === instances;
       },
     );
     // The host's Consul still has its old tasks on disk, but they ended with the host.
     expect([...led]).not.toContain(lab.host("h3").address);
     // Its old tasks run elsewhere. It gets new ones when another host dies.
     await lab.host("h2").kill();
-    await waitFor({ ...options, what: "tasks on the host that came back" }, async () =>
-      (await tasksOf("h3")).length > 0 ? true : undefined,
+    await waitFor(
+      { ...options, what: "tasks on the host that came back" },
+      async () => (await tasksOf("h3")).length > 0,
     );
     await lab.boot("h2");
-    await waitFor({ ...options, what: "an empty plan" }, async () =>
-      (await project.plan()).code === 0 ? true : undefined,
+    await waitFor(
+      { ...options, what: "an empty plan" },
+      async () => (await project.plan()).code === 0,
     );
   }, 420_000);
 
@@ -121,15 +123,16 @@ describeWith("root, dockerd, sshd and a registry", probe, "a lab of three hosts"
     const leaving = lab.host("h3");
     const options = { deadlineMs: movedWithinMs, everyMs: 500 };
     await waitFor({ ...options, what: "a task there" }, async () =>
-      (await placesOfWeb("h1")).includes(leaving.address) ? true : undefined,
+      (await placesOfWeb("h1")).includes(leaving.address),
     );
     await leaving.shutDown();
     // The mesh needs three seconds to notice a dead host, so the host must have left by itself.
     const places = await placesOfWeb("h1");
     expect([places.length, places.includes(leaving.address)]).toEqual([instances, false]);
     await lab.boot("h3");
-    await waitFor({ ...options, what: "an empty plan" }, async () =>
-      (await project.plan()).code === 0 ? true : undefined,
+    await waitFor(
+      { ...options, what: "an empty plan" },
+      async () => (await project.plan()).code === 0,
     );
   }, 420_000);
 

@@ -21,8 +21,7 @@ const digHasNoAnswer = 9;
 const killAgent = `kill -KILL $(${findSupervisors}) $(${findAgents})`;
 const cluster = new LabCluster({ firewall: true });
 const host = (name: string) => cluster.lab.host(name);
-const until = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 90_000, everyMs: 200 }, look);
+const patience = { deadlineMs: 90_000, everyMs: 200 };
 
 function program(version: number): Program {
   return (on, { Constraint, Health, Size }) => {
@@ -70,12 +69,12 @@ async function client(words: string): Promise<() => Promise<string[]>> {
   const file = `/tmp/${words.replaceAll(" ", "-")}`;
   await host("h1").shell(`docker exec -d ${containerOf("shop")} sh -c 'probe ${words} >${file}'`);
   const answers = async () => (await inside("shop", `cat ${file}`)).split("\n");
-  await until(`an answer to '${words}'`, async () => (await answers())[0] !== "" || undefined);
+  await waitFor(`an answer to '${words}'`, patience, async () => (await answers())[0] !== "");
   return answers;
 }
 
 function settles(answers: () => Promise<string[]>, last: RegExp): Promise<boolean> {
-  return until(`answers like ${String(last)}`, async () => {
+  return waitFor(`answers like ${String(last)}`, patience, async () => {
     for (const one of (await answers()).slice(-30)) expect(one).toMatch(last);
     return true;
   });
@@ -105,8 +104,8 @@ describeWith("Docker", dockerProbe, "links", () => {
       await cluster.up(3, [probeImage]);
       expectDone(await cluster.deploy(program(1)));
       for (const [service, peer] of Object.entries({ shop: "blog", blog: "shop" }))
-        await until(`${service} to reach ${peer}, which it links by name`, async () => {
-          return (await inside(service, "probe ask tcp peer 80")) === `${peer} h1` || undefined;
+        await waitFor(`${service} to reach ${peer}, which it links by name`, patience, async () => {
+          return (await inside(service, "probe ask tcp peer 80")) === `${peer} h1`;
         });
     }, 600_000);
     afterAll(() => cluster.down());
@@ -173,9 +172,10 @@ describeWith("Docker", dockerProbe, "links", () => {
       await settles(datagrams, /^web2 /);
       await settles(early, /^late h3$/);
       await cluster.covey("drain", "h2");
-      await until(
+      await waitFor(
         "h2 to be empty",
-        async () => (await host("h2").shell("docker ps -q")) === "" || undefined,
+        patience,
+        async () => (await host("h2").shell("docker ps -q")) === "",
       );
       await settles(requests, /^web2 h1$/);
       await settles(datagrams, /^web2 h1$/);
@@ -204,16 +204,16 @@ describeWith("Docker", dockerProbe, "links", () => {
       // Consul has no majority yet, so the backends come from the disk.
       await host("h2").shell("kill -STOP $(pgrep -x consul)");
       await host("h1").shell(startAgents());
-      await until("the rules", async () => (await tablesOf("h1")).includes("_links") || undefined);
+      await waitFor("the rules", patience, async () => (await tablesOf("h1")).includes("_links"));
       expect(await inside("shop", "probe ask tcp db 80")).toBe("far h3");
       await host("h2").shell("kill -CONT $(pgrep -x consul)");
       await host("h3").shell(startAgents());
-      await until("the front", async () => (await tablesOf("h3")).includes("_links") || undefined);
+      await waitFor("the front", patience, async () => (await tablesOf("h3")).includes("_links"));
       expect(await askAsStranger("h3", 53)).toBe("edge h3\n");
     });
 
     it("leave no table after a destroy", async () => {
-      await until("a whole cluster", async () => {
+      await waitFor("a whole cluster", patience, async () => {
         expectDone(await cluster.project.plan());
         return true;
       });

@@ -55,7 +55,7 @@ async function start(name: string): Promise<string> {
   // HAProxy creates this file when it listens.
   await waitFor({ what: `${name} to listen`, deadlineMs: 30_000 }, () => {
     const files = readdirSync(folder, { recursive: true, encoding: "utf8" });
-    return Promise.resolve(files.some((file) => file.endsWith(`/${name}.sock`)) || undefined);
+    return files.some((file) => file.endsWith(`/${name}.sock`));
   });
   return id.trim();
 }
@@ -91,7 +91,7 @@ it("a connection survives a change of rules for longer than the drain, and ends 
   const replacedMs = performance.now();
   await waitFor({ what: "four drains to pass", deadlineMs: 30_000 }, async () => {
     await answers(stream, cut);
-    return performance.now() - replacedMs > 4 * drainMs ? true : undefined;
+    return performance.now() - replacedMs > 4 * drainMs;
   });
   expect(await runs(first)).toBe(true);
   await run("docker", ["kill", "--signal", "USR1", second]);

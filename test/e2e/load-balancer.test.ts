@@ -182,8 +182,9 @@ describe("a load balancer described in Terraform", () => {
     const traffic = new Traffic(api);
     await traffic.flows(100);
     expectDone(await project.apply());
-    await waitFor({ what: "the old instance to end", deadlineMs: 30_000 }, async () =>
-      (await containersOf("api")).length === 1 ? true : undefined,
+    await waitFor(
+      { what: "the old instance to end", deadlineMs: 30_000 },
+      async () => (await containersOf("api")).length === 1,
     );
     await traffic.flows(100);
     await traffic.stop();
@@ -194,8 +195,9 @@ describe("a load balancer described in Terraform", () => {
   it("comes back on the same port when it is killed itself", async () => {
     const [killed = ""] = await containersOf("front");
     await run("docker", ["kill", killed]);
-    await waitFor({ what: "the next instance to serve", deadlineMs: 60_000 }, async () =>
-      (await ask(front)).status === 200 ? true : undefined,
+    await waitFor(
+      { what: "the next instance to serve", deadlineMs: 60_000 },
+      async () => (await ask(front)).status === 200,
     );
     expect(await containersOf("front")).not.toContain(killed);
   }, 90_000);
@@ -277,8 +279,9 @@ describe("a load balancer with HTTPS and guards", () => {
   it("speaks HTTP/2, redirects HTTP, and refuses old TLS", async () => {
     expect(await curl("/cgi-bin/env", "--http2")).toMatch(/^HTTP\/2 200.*FORWARDED_PROTO=https/s);
     // The instance before may accept connections for a moment longer.
-    await waitFor({ what: "the old instance to end", deadlineMs: 60_000 }, async () =>
-      (await containersOf("front")).length === 1 ? true : undefined,
+    await waitFor(
+      { what: "the old instance to end", deadlineMs: 60_000 },
+      async () => (await containersOf("front")).length === 1,
     );
     const moved = await ask({ ...front, path: "/a?b=c", headers: { host: "shop.test:8080" } });
     expect([moved.status, moved.headers.location]).toEqual([308, "https://shop.test:8443/a?b=c"]);
@@ -347,8 +350,9 @@ describe("a load balancer with HTTPS and guards", () => {
     await traffic.flows(50);
     writeWith(second);
     const applied = await project.apply();
-    await waitFor({ what: "the old instance to end", deadlineMs: 60_000 }, async () =>
-      (await containersOf("front")).length === 1 ? true : undefined,
+    await waitFor(
+      { what: "the old instance to end", deadlineMs: 60_000 },
+      async () => (await containersOf("front")).length === 1,
     ).finally(() => traffic.stop());
     expectDone(applied);
     expect([traffic.failures, traffic.cutOff]).toEqual([[], 0]);

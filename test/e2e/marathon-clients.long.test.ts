@@ -83,7 +83,7 @@ async function call<Answer>(way: Way, method: string, given: object = {}): Promi
 function heard(way: Way, eventType: string, fields: Event = {}): Promise<Event> {
   const wanted = Object.entries({ eventType, ...fields });
   return waitFor({ what: `${JSON.stringify(wanted)} by the ${way}`, ...patiently }, () =>
-    Promise.resolve(events[way].find((one) => wanted.every(([key, value]) => one[key] === value))),
+    events[way].find((one) => wanted.every(([key, value]) => one[key] === value)),
   );
 }
 

@@ -61,7 +61,7 @@ function status(id: string, wanted: Partial<Status>, ask?: () => void): Promise<
     Object.entries(wanted).every(([field, value]) => one[field as keyof Status] === value);
   return waitFor({ ...wait, what: `${id} to be ${JSON.stringify(wanted)}` }, () => {
     ask?.();
-    return Promise.resolve((of("update") as Status[]).find(fits));
+    return (of("update") as Status[]).find(fits);
   }).catch((cause: unknown) => {
     throw new Error(`${id}: heard last ${JSON.stringify(heard.slice(-4))}`, { cause });
   });
@@ -102,7 +102,7 @@ function successes(count: number): Promise<true> {
     const { counters } = (await chronos("metrics")) as {
       counters: Record<string, { count: number } | undefined>;
     };
-    return counters["jobs.run.success.Nightly_Sum"]?.count === count ? true : undefined;
+    return counters["jobs.run.success.Nightly_Sum"]?.count === count;
   });
 }
 

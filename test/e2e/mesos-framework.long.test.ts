@@ -73,13 +73,7 @@ class Framework {
     return this.said.filter((one) => one.what === what).map(({ more }) => more);
   }
 
-  async until<T>(what: string, look: () => T | undefined): Promise<T> {
-    return waitFor({ what: `${what} (heard: ${this.last()})`, deadlineMs: 60_000 }, () =>
-      Promise.resolve(look()),
-    ).catch((error: unknown) => {
-      throw new Error(`${what}; heard last: ${this.last()}`, { cause: error });
-    });
-  }
+  readonly patience = { deadlineMs: 60_000, explain: () => `heard last: ${this.last()}` };
 
   async close(): Promise<void> {
     const running = this.#process;
@@ -137,25 +131,26 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
           .filter(
             ({ state, reason }) => state === "TASK_RUNNING" && reason === "REASON_RECONCILIATION",
           );
-        if (new Set(running.map(({ task_id: id }) => id.value)).size === tasksInAll)
-          return Promise.resolve(true);
+        if (new Set(running.map(({ task_id: id }) => id.value)).size === tasksInAll) return true;
         framework.tell("reconcile");
-        return Promise.resolve(undefined);
+        return undefined;
       });
     };
 
     it("reaches the master through another agent, and launches containers that serve", async () => {
       await door.open(others(await leader())[0] ?? "");
       framework.start();
-      const running = await framework.until("its tasks to run", () => {
+      const running = await waitFor("its tasks to run", framework.patience, () => {
         const seen = framework.updates().filter(({ state }) => state === "TASK_RUNNING");
         // An update is repeated until it is acknowledged.
         const tasks = new Set(seen.map(({ task_id: id }) => id.value));
         return tasks.size >= tasksInAll ? tasks : undefined;
       });
       expect(running.size).toBe(tasksInAll);
-      await framework.until("its acknowledgements", () =>
-        framework.of("sent_acknowledge").length >= tasksInAll ? true : undefined,
+      await waitFor(
+        "its acknowledgements",
+        framework.patience,
+        () => framework.of("sent_acknowledge").length >= tasksInAll,
       );
       containers = cluster.containers();
       expect(containers).toHaveLength(tasksInAll);
@@ -186,8 +181,10 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
     it("gets heartbeats before its own timeout", async () => {
       const subscriptions = framework.subscriptions().length;
       const heard = framework.of("heartbeat").length;
-      await framework.until("heartbeats", () =>
-        framework.of("heartbeat").length >= heard + 3 ? true : undefined,
+      await waitFor(
+        "heartbeats",
+        framework.patience,
+        () => framework.of("heartbeat").length >= heard + 3,
       );
       expect(framework.subscriptions()).toHaveLength(subscriptions);
     });
@@ -196,7 +193,7 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
       const old = await leader();
       const { name } = await cluster.withClient((client) => client.transfer());
       expect(name).not.toBe(old);
-      const again = await framework.until("another subscription", () =>
+      const again = await waitFor("another subscription", framework.patience, () =>
         framework.subscriptions().at(1),
       );
       expect(again).toEqual(framework.subscriptions()[0]);
@@ -210,14 +207,14 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
       await cluster.kill(old);
       // A supervisor does the same. The agent's tasks keep running, and it finds them again.
       cluster.start(old);
-      const again = await framework.until("another subscription", () =>
+      const again = await waitFor("another subscription", framework.patience, () =>
         framework.subscriptions().at(heard),
       );
       expect(again).toEqual(framework.subscriptions()[0]);
       await cluster.withClient((client) =>
         waitFor({ what: "all agents to be attached", deadlineMs: 60_000 }, async () => {
           const nodes = await client.nodes();
-          return nodes.filter(({ attached }) => attached).length === 3 ? true : undefined;
+          return nodes.filter(({ attached }) => attached).length === 3;
         }),
       );
       await reconciled();
@@ -227,7 +224,7 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
     it("kills a task, and all of its tasks end at its teardown", async () => {
       const task = framework.updates().find(({ state }) => state === "TASK_RUNNING");
       framework.tell(`kill ${task?.task_id.value ?? ""} ${task?.agent_id.value ?? ""}`);
-      await framework.until("its end", () =>
+      await waitFor("its end", framework.patience, () =>
         framework
           .updates()
           .find(
@@ -235,11 +232,15 @@ describeWith("Docker", dockerProbe, "a framework made for Mesos", () => {
           ),
       );
       framework.tell("teardown");
-      await framework.until("the answer", () =>
-        framework.of("sent_teardown").length > 0 ? true : undefined,
+      await waitFor(
+        "the answer",
+        framework.patience,
+        () => framework.of("sent_teardown").length > 0,
       );
-      await framework.until("its containers to end", () =>
-        cluster.containers().length === 0 ? true : undefined,
+      await waitFor(
+        "its containers to end",
+        framework.patience,
+        () => cluster.containers().length === 0,
       );
       const left = await cluster.withClient((client) => client.frameworks());
       const ours = framework.subscriptions().map(({ frameworkId }) => frameworkId);

@@ -32,7 +32,7 @@ function write(revision: string): void {
 async function successorOf(before: string): Promise<string> {
   const id = await waitFor({ what: "another instance", deadlineMs: 90_000 }, () => {
     const found = docker("ps", "--quiet", "--filter", `label=covey.cluster=${place.name}`);
-    return Promise.resolve(found === "" || found === before ? undefined : found);
+    return found === "" || found === before ? undefined : found;
   });
   expect(docker("inspect", "--format", "{{.Image}}", id)).toBe(good);
   return id;

@@ -53,8 +53,9 @@ describe("a node declared by a DNS name", () => {
         () => undefined,
       ),
     );
-    await waitFor({ what: "nothing to plan", deadlineMs: 60_000 }, async () =>
-      (await project.plan()).code === 0 ? true : undefined,
+    await waitFor(
+      { what: "nothing to plan", deadlineMs: 60_000 },
+      async () => (await project.plan()).code === 0,
     );
     // The new master learns of the task first, and of its health with the next check.
     const service = await waitFor(

@@ -38,8 +38,9 @@ describeWith("Docker", engineProbe, "agents declared by DNS names", () => {
       );
       // The first start has logged each of these lines, too.
       for (const said of ["Consul runs", "attached to the master"])
-        await waitFor({ what: `n3 to say again '${said}'`, deadlineMs: 90_000 }, () =>
-          Promise.resolve(cluster.log("n3").split(said).length > 2 ? true : undefined),
+        await waitFor(
+          { what: `n3 to say again '${said}'`, deadlineMs: 90_000 },
+          () => cluster.log("n3").split(said).length > 2,
         );
       expect(cluster.log("n1")).not.toContain("two nodes have the same name");
     });

@@ -17,11 +17,7 @@ let client: ApiClient;
 let master: { readonly name: string; readonly term: number };
 
 type Seen<T> = T | false | undefined;
-const until = <T>(what: string, look: () => Seen<T> | Promise<Seen<T>>) =>
-  waitFor({ what, deadlineMs: 150_000, everyMs: 200 }, async () => {
-    const found = await look();
-    return found === false ? undefined : found;
-  });
+const patience = { deadlineMs: 150_000, everyMs: 200 };
 
 const onMaster = (name: string, script: string) => ({
   name,
@@ -39,7 +35,7 @@ async function serve(name: string, script: string, more: Partial<ServiceInput> =
 }
 
 const taskOf = (service: string, what: string, isSo: (task: TaskView) => boolean) =>
-  until(`${service} ${what}`, async () => (await client.tasks(service)).find(isSo));
+  waitFor(`${service} ${what}`, patience, async () => (await client.tasks(service)).find(isSo));
 
 const inTask = ({ containerId = "" }: TaskView, ...words: string[]) =>
   docker("exec", containerId, ...words);
@@ -56,7 +52,7 @@ async function restartAll(meanwhile?: () => void): Promise<void> {
   meanwhile?.();
   for (const name of names) cluster.start(name);
   for (const name of names) await cluster.attached(name);
-  await until("the master to read the store", () => client.roles());
+  await waitFor("the master to read the store", patience, () => client.roles());
 }
 
 beforeAll(async () => {
@@ -69,7 +65,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   for (const { spec } of await client.services()) await client.deleteService(spec.name);
-  await until("all containers to end", () => cluster.containers().length === 0);
+  await waitFor("all containers to end", patience, () => cluster.containers().length === 0);
 });
 afterAll(async () => {
   await cluster.close();
@@ -86,7 +82,11 @@ describe("a check", () => {
       ports: [{ name: "http", containerPort: 80 }],
       health: { kind: "http", port: "http", path: "/page", intervalMs: 100, maxFailures: 1 },
     });
-    await until("30 checks", () => inTask(task, "cat", "/asked").split("\n").length > 30);
+    await waitFor(
+      "30 checks",
+      patience,
+      () => inTask(task, "cat", "/asked").split("\n").length > 30,
+    );
     expect(await client.tasks(name)).toMatchObject([{ id: task.id, healthy: true }]);
     await expectSteadyMaster();
   });
@@ -97,7 +97,11 @@ describe("a check", () => {
       ports: [{ name: "http", containerPort: 80 }],
       health: { kind: "http", port: "http", intervalMs: 100, maxFailures: 1 },
     });
-    await until("30 closed checks", () => inTask(task, "cat", "/closed").split("\n").length > 30);
+    await waitFor(
+      "30 closed checks",
+      patience,
+      () => inTask(task, "cat", "/closed").split("\n").length > 30,
+    );
     expect(await client.tasks("half")).toMatchObject([{ id: task.id, healthy: true }]);
   });
 
@@ -144,7 +148,11 @@ describe.each([
     const job = `${name}-job`;
     await client.putJob(onMaster(job, `${flood}; echo; echo THE END`));
     const { id } = await client.startRun(job, { key: "first" });
-    await until("the run's end", async () => (await client.runs(job))[0]?.state === "succeeded");
+    await waitFor(
+      "the run's end",
+      patience,
+      async () => (await client.runs(job))[0]?.state === "succeeded",
+    );
     expect(await reachesEnd(await client.runOutput(job, id, {}))).toBe(true);
     await expectSteadyMaster();
   });
@@ -162,21 +170,31 @@ async function reachesEnd(output: AsyncIterable<Uint8Array>): Promise<boolean> {
 describe("agents that all restart at once", () => {
   test("keep their tasks, and can stop them (nomad#23937, #9722)", async () => {
     await serve("stays", "exec sleep 3600", { instances: 3, constraints: [] });
-    await until("three containers", () => cluster.containers().length === 3);
+    await waitFor("three containers", patience, () => cluster.containers().length === 3);
     const before = cluster.containers();
     await restartAll();
-    await until("the service", async () => (await client.service("stays")).phase === "running");
+    await waitFor(
+      "the service",
+      patience,
+      async () => (await client.service("stays")).phase === "running",
+    );
     expect(cluster.containers()).toEqual(before);
     await client.deleteService("stays");
-    await until("its containers to end", () => cluster.containers().length === 0);
+    await waitFor("its containers to end", patience, () => cluster.containers().length === 0);
   });
 
   test("do not repeat a run that ended before, or meanwhile (nomad#5883)", async () => {
     await client.putJob(onMaster("once", "echo began; until [ -e /go ]; do sleep 0.1; done"));
     await client.startRun("once", { key: "first" });
-    const [id = ""] = (await until("its container", () => cluster.containers()[0])).split(" ");
+    const [id = ""] = (
+      await waitFor("its container", patience, () => cluster.containers()[0])
+    ).split(" ");
     const succeeded = () =>
-      until("its end", async () => (await client.runs("once"))[0]?.state === "succeeded");
+      waitFor(
+        "its end",
+        patience,
+        async () => (await client.runs("once"))[0]?.state === "succeeded",
+      );
     await restartAll(() => {
       docker("exec", "--detach", id, "touch", "/go");
       docker("wait", id);
@@ -201,8 +219,8 @@ describe("a master whose log is a pipe, as to journald,", () => {
     const reader = openSync(pipe(), constants.O_RDONLY | constants.O_NONBLOCK);
     cluster.start(master.name);
     await cluster.attached(master.name);
-    await until("it to be master again", () => client.transfer(master.name));
-    await until("it to read the store", () => client.roles());
+    await waitFor("it to be master again", patience, () => client.transfer(master.name));
+    await waitFor("it to read the store", patience, () => client.roles());
     master = await cluster.master();
     return reader;
   }
@@ -223,6 +241,8 @@ describe("a master whose log is a pipe, as to journald,", () => {
     let text = "";
     const reader = new Socket({ fd, writable: false }).setEncoding("utf8");
     reader.on("data", (chunk: string) => (text += chunk));
-    await until("the held lines", () => text.includes(task.id)).finally(() => reader.destroy());
+    await waitFor("the held lines", patience, () => text.includes(task.id)).finally(() =>
+      reader.destroy(),
+    );
   });
 });

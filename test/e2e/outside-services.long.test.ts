@@ -145,12 +145,12 @@ describeWith("Docker", dockerProbe, "the services framework in a process of its 
       const [one, two, drained] = cluster.agents.map(({ name }) => name);
       const said = async (what: string, ...parts: string[]): Promise<string> =>
         waitFor({ what, deadlineMs: 30_000 }, () =>
-          Promise.resolve(outside.said.find((line) => parts.every((part) => line.includes(part)))),
+          outside.said.find((line) => parts.every((part) => line.includes(part))),
         );
       await cluster.withClient((client) => client.drain(drained ?? "", 60_000));
       await waitFor({ what: "the drained node to be left", deadlineMs: 60_000 }, async () => {
         const tasks = await served(3);
-        return tasks.every(({ node }) => node !== drained) ? true : undefined;
+        return tasks.every(({ node }) => node !== drained);
       });
       outside.want(web(3), { ...web(2), name: "big", cpus: 1000 });
       const foreseen = await said("where it will go", '"service":"big"', '"outlook"');
@@ -173,9 +173,7 @@ describeWith("Docker", dockerProbe, "the services framework in a process of its 
       await outside.stop();
       outside.start();
       await waitFor({ what: "it to know them", deadlineMs: 30_000 }, () =>
-        Promise.resolve(
-          outside.said.at(-1)?.includes('"phase":"running","wanted":3') ? true : undefined,
-        ),
+        outside.said.at(-1)?.includes('"phase":"running","wanted":3'),
       );
       expect(cluster.containers()).toEqual(before);
       outside.want(web(1));
@@ -186,7 +184,7 @@ describeWith("Docker", dockerProbe, "the services framework in a process of its 
       await outside.stop("SIGTERM");
       outside.start("ads");
       const refusal = await waitFor({ what: "a refusal", deadlineMs: 20_000 }, () =>
-        Promise.resolve(outside.said.find((line) => line.includes("refused the framework"))),
+        outside.said.find((line) => line.includes("refused the framework")),
       );
       expect(refusal).toContain("principal 'team' may not register a framework in role 'ads'");
       expect(cluster.containers()).toHaveLength(1);

@@ -61,8 +61,7 @@ describeWith("a lab", missingForLab, "own images", () => {
     });
     return Object.fromEntries(await Promise.all(all));
   };
-  const until = (what: string, holds: () => Promise<boolean> | boolean): Promise<unknown> =>
-    waitFor({ what, deadlineMs: 180_000, everyMs: 250 }, async () => (await holds()) || undefined);
+  const patience = { deadlineMs: 180_000, everyMs: 250 };
   const all = (text: string, nodes = ["h1", "h2", "h3"]) =>
     Object.fromEntries(nodes.map((node) => [node, text]));
   /** The bytes that this machine has sent into the lab. */
@@ -208,7 +207,11 @@ describeWith("a lab", missingForLab, "own images", () => {
       master.slow(40);
       const before = sent();
       const apply = project.start("apply", "-auto-approve");
-      await until("half of the layer to be sent", () => sent() - before > 14 * mebibyte);
+      await waitFor(
+        "half of the layer to be sent",
+        patience,
+        () => sent() - before > 14 * mebibyte,
+      );
       apply.interrupt();
       expect((await apply.ended).code).toBe(1);
       lab.heal();
@@ -297,12 +300,13 @@ describeWith("a lab", missingForLab, "own images", () => {
         ).resource.covey_node,
       ).find((key) => key.includes("h4"));
       expectDone(await project.apply(`-target=covey_node.${target}`, "-refresh=false"));
-      await until(
+      await waitFor(
         "h4 to run the service",
+        patience,
         async () => (await answers().catch((): Record<string, string> => ({})))["h4"] === "three",
       );
       await lab.boot(dead);
-      await until("all four to run it", async () => (await running()).length === 4);
+      await waitFor("all four to run it", patience, async () => (await running()).length === 4);
       expect(await project.plan()).toMatchObject({
         code: 0,
         text: expect.stringContaining("The folder of image 'app' is missing") as string,
@@ -327,8 +331,9 @@ describeWith("a lab", missingForLab, "own images", () => {
         );
       await cluster.covey("rollback", "web", "--to", version);
       const wanted = JSON.stringify(Object.values(all("one", ["h1", "h2", "h3", "h4"])));
-      await until(
+      await waitFor(
         "the first version to answer",
+        patience,
         async () => JSON.stringify(Object.values(await answers().catch(() => ({})))) === wanted,
       );
     },
@@ -341,7 +346,7 @@ describeWith("a lab", missingForLab, "own images", () => {
       fs.renameSync(`${folder}.away`, folder);
       for (const host of lab.hosts)
         await host.shell(`rm -f ${(await blobsOn(host.name)).join(" ")}`);
-      await until("the loss to be noticed", async () =>
+      await waitFor("the loss to be noticed", patience, async () =>
         (await cluster.covey("problems")).includes("no available node has all of app@"),
       );
       await deploy();
@@ -376,7 +381,7 @@ describeWith("a lab", missingForLab, "own images", () => {
         (await images()).some(
           ({ source, copies }) => source !== undefined && copies?.includes("h4"),
         );
-      await until("h4 to keep the images in place of h1", onH4);
+      await waitFor("h4 to keep the images in place of h1", patience, onH4);
       await cluster.covey("undrain", "h1");
       without = ["h4"];
       await deploy();

@@ -42,7 +42,7 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
       await client.putService(sleeper("web", 3), long);
       await waitFor({ what: "three tasks", deadlineMs: 60_000, everyMs: 100 }, async () => {
         const running = (await client.tasks()).filter(({ state }) => state === "TASK_RUNNING");
-        return running.length === 3 ? true : undefined;
+        return running.length === 3;
       });
       const { name: old, term } = await cluster.master();
       const others = cluster.agents.map(({ name }) => name).filter((name) => name !== old);
@@ -62,7 +62,7 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
       await rest.putService(sleeper("during", 1), { signal: AbortSignal.timeout(60_000) });
       await waitFor({ what: "its task", deadlineMs: 60_000, everyMs: 100 }, async () => {
         const tasks = await rest.tasks("during");
-        return tasks[0]?.state === "TASK_RUNNING" ? true : undefined;
+        return tasks[0]?.state === "TASK_RUNNING";
       });
       cluster.signal(old, "SIGCONT");
 
@@ -87,8 +87,9 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
       const services = await rest.services();
       expect(services.map(({ spec }) => spec.name).sort()).toEqual(["during", "web"]);
       // A pause of some seconds counts as a death, and the paused node's task is then replaced.
-      await waitFor({ what: "exactly four containers", deadlineMs: 60_000, everyMs: 200 }, () =>
-        Promise.resolve(cluster.containers().length === 4 ? true : undefined),
+      await waitFor(
+        { what: "exactly four containers", deadlineMs: 60_000, everyMs: 200 },
+        () => cluster.containers().length === 4,
       );
       expect(cluster.containers()).toEqual(expect.arrayContaining(before));
       line.close();
@@ -142,13 +143,15 @@ describeWith("Docker", engineProbe, "a master that is paused", () => {
       connection.send({ kind: "launch", term: term - 1, spec: { ...task, id, ports: [] } });
       const kill = { kind: "kill", taskId: task.id, reason: "scaled-down" } as const;
       connection.send({ ...kill, term: term - 1 });
-      await waitFor({ what: "both to be refused", deadlineMs: 10_000 }, () =>
-        Promise.resolve(refusals() === known + 2 ? true : undefined),
+      await waitFor(
+        { what: "both to be refused", deadlineMs: 10_000 },
+        () => refusals() === known + 2,
       );
       expect(cluster.containers()).toEqual(before);
       connection.send({ ...kill, term });
-      await waitFor({ what: "the same of this term to be obeyed", deadlineMs: 20_000 }, () =>
-        Promise.resolve(cluster.containers().length === before.length - 1 ? true : undefined),
+      await waitFor(
+        { what: "the same of this term to be obeyed", deadlineMs: 20_000 },
+        () => cluster.containers().length === before.length - 1,
       );
       await late.close();
     });

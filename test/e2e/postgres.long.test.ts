@@ -72,8 +72,7 @@ const asking = (text: string) => ({
 });
 const sql = async (name: string, text: string) =>
   (await run("docker", await psql(name), asking(text))).trim();
-const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+const patience = { deadlineMs: 180_000, everyMs: 500 };
 
 /** Commits row after row until the connection breaks. psql prints an id when its commit is confirmed. */
 async function write(
@@ -105,8 +104,7 @@ async function writeDuring(what: string, work: () => Promise<unknown>): Promise<
     confirmed.push(id);
     commits.push({ server, atS: Number(time) });
   });
-  const another = (count = commits.length) =>
-    eventually("a commit", () => Promise.resolve(commits[count]));
+  const another = (count = commits.length) => waitFor("a commit", patience, () => commits[count]);
   try {
     await another();
     await work();
@@ -141,12 +139,13 @@ async function expectAllRows(name: string): Promise<true> {
 async function whole(): Promise<void> {
   const replicas =
     "select string_agg(sync_state, ' ' order by sync_state) from pg_stat_replication where state = 'streaming'";
-  await eventually(
+  await waitFor(
     "two replicas",
-    async () => (await sql("primary", replicas)) === "async sync" || undefined,
+    patience,
+    async () => (await sql("primary", replicas)) === "async sync",
   );
   for (const member of ["0", "1", "2", "replica"])
-    await eventually(`all rows at ${member}`, () => expectAllRows(member));
+    await waitFor(`all rows at ${member}`, patience, () => expectAllRows(member));
 }
 
 async function patronictl(...words: string[]): Promise<string> {
@@ -196,9 +195,10 @@ it("switches over before a drain stops the primary", async () => {
   const host = await primaryHost();
   const servers = await writeDuring("a drain", async () => {
     await place.covey("drain", host.name, "--deadline", "150");
-    await eventually(
+    await waitFor(
       "the member's end",
-      async () => (await host.shell("docker ps -qf name=covey-orders")) === "" || undefined,
+      patience,
+      async () => (await host.shell("docker ps -qf name=covey-orders")) === "",
     );
   });
   expect(servers).toEqual([host.address, (await primaryHost()).address]);
@@ -218,7 +218,7 @@ it.each(Array.from({ length: rounds }, (_, index) => index + 1))(
     const killedMs = performance.now();
     await host.kill();
     await writing;
-    await eventually("a confirmed row", () => write(1));
+    await waitFor("a confirmed row", patience, () => write(1));
     const awayS = (performance.now() - killedMs) / 1000;
     await expectAllRows("primary");
     await whole();
@@ -226,14 +226,11 @@ it.each(Array.from({ length: rounds }, (_, index) => index + 1))(
       `postgres: ${host.name} killed, writes after ${awayS.toFixed(1)} s, ${confirmed.length} rows\n`,
     );
     await lab.boot(host.name);
-    await eventually("Consul's three voters", async () => {
+    await waitFor("Consul's three voters", patience, async () => {
       const voters = ["h1", "h2", "h3"].map((name) => consulVoters(lab.host(name)));
-      return (await Promise.all(voters)).every((count) => count === 3) || undefined;
+      return (await Promise.all(voters)).every((count) => count === 3);
     });
-    await eventually(
-      "an empty plan",
-      async () => (await place.project.plan()).code === 0 || undefined,
-    );
+    await waitFor("an empty plan", patience, async () => (await place.project.plan()).code === 0);
   },
 );
 
@@ -247,13 +244,13 @@ it("takes other settings and another password, one member at a time", async () =
 });
 
 it("hands the primary to the member that stays, and grows again", async () => {
-  await eventually("a primary other than member 0", async () => {
+  await waitFor("a primary other than member 0", patience, async () => {
     if ((await sql("0", "select pg_is_in_recovery()")) === "t") return true;
     await patronictl("switchover", "--force", "--leader", "member0");
     return undefined;
   });
   expectDone(await deploy({ members: 1 }));
-  await eventually("a confirmed row", () => write(1));
+  await waitFor("a confirmed row", patience, () => write(1));
   await expectAllRows("0");
   expectDone(await deploy());
   await whole();

@@ -36,8 +36,9 @@ describeWith(
       for (const name of ["n1", "n2"]) {
         await cluster.kill(name);
         for (const { pid } of cluster.consuls(name)) signalProcess(pid, "SIGKILL");
-        await waitFor({ what: "its Consul to be gone", deadlineMs: 10_000 }, () =>
-          Promise.resolve(cluster.consuls(name).length === 0 ? true : undefined),
+        await waitFor(
+          { what: "its Consul to be gone", deadlineMs: 10_000 },
+          () => cluster.consuls(name).length === 0,
         );
         makeHole(join(cluster.agent(name).dataDir, "consul/data/raft/raft.db"));
         cluster.start(name);
@@ -56,7 +57,7 @@ describeWith(
         const said = cluster.command("n3", "recover", "--consul");
         if (!said.startsWith("Consul had no leader: its server here continues alone"))
           throw new Error(said);
-        return Promise.resolve(true);
+        return true;
       });
       for (const name of names)
         await waitFor({ what: `Consul of ${name}`, deadlineMs: 120_000, everyMs: 500 }, () =>

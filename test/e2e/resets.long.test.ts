@@ -24,8 +24,7 @@ const peer = ["python3", "-c", readFileSync(join(__dirname, "resets/peer.py"), "
 const killAgent = `kill -KILL $(${findSupervisors}) $(${findAgents})`;
 const cluster = new LabCluster({ firewall: true, voters: 1 });
 const host = (name: string) => cluster.lab.host(name);
-const until = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 60_000, everyMs: 500 }, look);
+const patience = { deadlineMs: 60_000, everyMs: 500 };
 
 function program(image: string, haproxy: string): Program {
   return (on, { Constraint, Health, Size }) => {
@@ -89,7 +88,7 @@ const containerOf = (service: string): string => `$(docker ps -q --filter name=^
 async function start(service: string, clients: readonly string[]): Promise<void> {
   const script = `docker exec ${containerOf(service)} "$@" >/tmp/${service}.out 2>&1 &`;
   await host("h1").exec(["sh", "-c", `exec >/dev/null 2>&1; ${script}`, "sh", ...peer, ...clients]);
-  await until(`the clients in ${service}`, async () => {
+  await waitFor(`the clients in ${service}`, patience, async () => {
     expect(await host("h1").shell(`cat /tmp/${service}.out`)).toContain('"started"');
     return true;
   });
@@ -108,7 +107,7 @@ async function ended(): Promise<Line[]> {
 }
 
 function endOf(pattern: RegExp, count: number): Promise<Line[]> {
-  return until(`${count} connections to end`, async () => {
+  return waitFor(`${count} connections to end`, patience, async () => {
     const lines = (await ended()).filter(({ name }) => pattern.test(name));
     expect(lines).toHaveLength(count);
     return lines;
@@ -117,7 +116,7 @@ function endOf(pattern: RegExp, count: number): Promise<Line[]> {
 
 /** The time of the last line in the log of h1's agent that has these words. */
 function logged(words: string): Promise<number> {
-  return until(`'${words}' in the log`, async () => {
+  return waitFor(`'${words}' in the log`, patience, async () => {
     const line = await host("h1").shell(`grep '${words}' /var/lib/covey/*/*/agent.log | tail -1`);
     return Date.parse((JSON.parse(line) as { time: string }).time);
   });
@@ -141,7 +140,7 @@ describeWith("Docker", dockerProbe, "connections to a dead node", () => {
       await host("h1").shell(`ip route add default via ${host("h2").address}`);
       expectDone(await cluster.deploy(program(...images)));
       const front = host("h1").address;
-      await until("the database behind the load balancer", () =>
+      await waitFor("the database behind the load balancer", patience, () =>
         host("h1").shell(`docker exec ${containerOf("bridged")} pg_isready -h ${front} -p 5433`),
       );
       const linked = ["pool/db/5432", "websockets/web/8000"];

@@ -171,7 +171,7 @@ async function restartAgent(): Promise<void> {
   rmSync(join(place.dataDir, "state/desired.json"));
   signalProcess(pid, "SIGKILL");
   await waitFor({ what: "another agent", deadlineMs: 60_000 }, () =>
-    Promise.resolve([undefined, pid].includes(agent()) ? undefined : true),
+    [undefined, pid].includes(agent()) ? undefined : true,
   );
 }
 

@@ -4,9 +4,9 @@ import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { consulProbe } from "../../agent/test/consul/consul-binary";
-import { eventually } from "../../agent/test/consul/eventually";
 import { describeWith } from "../../agent/test/needs";
 import { LocalAgents } from "../../scripts/lab/local-agents";
+import { waitFor } from "../../scripts/wait";
 
 jest.setTimeout(180_000);
 
@@ -19,18 +19,14 @@ describeWith("Consul", consulProbe, "a master", () => {
     cluster.withClient((client) => client.putRole({ name, weight: 2 }), master.name);
   const copies = () => cluster.agents.map(({ dataDir }) => join(dataDir, "state/desired.json"));
   const copied = (role: string) =>
-    eventually(`the role ${role} in all copies`, () =>
+    waitFor(`the role ${role} in all copies`, () =>
       copies().every((copy) => readFileSync(copy, "utf8").includes(`"${role}"`)),
     );
   const seenAs = (status: string) =>
-    eventually(
-      `${follower} to be ${status}`,
-      async () => {
-        const { voters } = await cluster.withClient((client) => client.status(), master.name);
-        return voters.some((voter) => voter.name === follower && voter.status === status);
-      },
-      60_000,
-    );
+    waitFor(`${follower} to be ${status}`, 60_000, async () => {
+      const { voters } = await cluster.withClient((client) => client.status(), master.name);
+      return voters.some((voter) => voter.name === follower && voter.status === status);
+    });
 
   beforeAll(async () => {
     await cluster.startAll();

@@ -37,8 +37,7 @@ describe.each([
     });
   };
 
-  const eventually = <T>(what: string, look: () => Promise<T | undefined>): Promise<T> =>
-    waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+  const patience = { deadlineMs: 180_000, everyMs: 500 };
 
   async function api(): Promise<ApiClient> {
     return (client ??= await shop.client());
@@ -60,7 +59,7 @@ describe.each([
   }
 
   async function moreRowsThan(count: number): Promise<void> {
-    await eventually("a commit", async () => (await confirmedRows()).length > count || undefined);
+    await waitFor("a commit", patience, async () => (await confirmedRows()).length > count);
   }
 
   /** Each running container of the cluster as `covey-NAME.REST STARTED`. */
@@ -88,7 +87,7 @@ describe.each([
     for (const job of ["backup-image", "mail"]) await runsIn(await api(), job, "succeeded");
     await runsIn(await api(), "long", "running");
     for (const form of forms) await shop.inVolume(form, "echo later >> note");
-    await eventually("a table", () => withPsql('psql -c "create table rows (n int)"'));
+    await waitFor("a table", patience, () => withPsql('psql -c "create table rows (n int)"'));
     const write =
       'n=0; while sleep 0.5; do n=$((n + 1)); psql -qc "insert into rows values ($n)" && echo $n; done';
     await withPsql(write, "--detach --name writer");
@@ -147,7 +146,7 @@ describe.each([
     for (const form of forms)
       expect(await shop.inVolume(form, "cat note")).toBe("backed up\nlater\n");
     await place.covey("volumes", "restore", "image", "--backup", "latest");
-    expect(await eventually("the task", () => shop.inVolume("image", "cat note"))).toBe(
+    expect(await waitFor("the task", patience, () => shop.inVolume("image", "cat note"))).toBe(
       "backed up\n",
     );
   });

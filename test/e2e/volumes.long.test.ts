@@ -41,8 +41,7 @@ function app(cluster: Cluster, name: string, props: DataVolumeProps, script = wr
 const on = (node: string) => ({ constraints: [Constraint.like("node", node)] });
 const inside = (name: string, script: string) =>
   place.covey("exec", name, "sh", "-c", `cd /data; ${script}`);
-const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 120_000, everyMs: 500 }, look);
+const patience = { deadlineMs: 120_000, everyMs: 500 };
 
 async function view(name: string) {
   const volume = JSON.parse(await place.covey("volumes", "why", name, "--json")) as VolumeView;
@@ -88,7 +87,7 @@ describe.each([
     expectDone(await deploy(200));
     // Not every machine lets ext4 grow while it is mounted.
     if (form === "image") await place.covey("restart", form);
-    await eventually("more room", async () =>
+    await waitFor("more room", patience, async () =>
       fill().catch(async () => Promise.reject(new Error((await view(form)).problem))),
     );
   });
@@ -128,7 +127,7 @@ it("moves 1 GiB under load, and has its data after a power cut", async () => {
   expect(to).not.toBe(from);
   await lab.host(to).kill();
   await lab.boot(to);
-  expect(await eventually("the task", () => inside("big", look))).toBe(before);
+  expect(await waitFor("the task", patience, () => inside("big", look))).toBe(before);
 });
 
 describe("a backup", () => {
@@ -189,7 +188,7 @@ describe("a backup", () => {
     const restore = (id: string) => place.covey("volumes", "restore", "shop", "--backup", id);
     await expect(restore("latest")).rejects.toThrow("'latest' is ambiguous");
     await restore(earlier?.id ?? "");
-    expect(await eventually("the files", () => inside("shop", describeFiles))).toBe(files);
+    expect(await waitFor("the files", patience, () => inside("shop", describeFiles))).toBe(files);
   });
 });
 
@@ -205,7 +204,7 @@ it("goes back to a backup in a folder of the node", async () => {
   await place.covey("run", "backup-kept");
   await inside("kept", "busybox rm note");
   await place.covey("volumes", "restore", "kept", "--backup", "latest");
-  expect(await eventually("the note", () => inside("kept", "cat note"))).toBe("mine\n");
+  expect(await waitFor("the note", patience, () => inside("kept", "cat note"))).toBe("mine\n");
   await lab.host("h2").shell("mv /tmp/folder /tmp/unplugged && mkdir /tmp/folder");
   await expect(place.covey("run", "backup-kept")).rejects.toThrow("earlier backups is gone");
   expect(await place.covey("volumes", "why", "kept")).toContain("earlier backups is gone");

@@ -1,11 +1,11 @@
 import { Resolver } from "node:dns/promises";
 import { createServer } from "node:net";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import type { Catalog, CatalogEntry } from "../../src/ports/catalog";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, dnsPort, net } from "./managed-servers";
 
 jest.setTimeout(60_000);
@@ -33,9 +33,9 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     resolver.setServers([`${net}.21:${dnsPort}`]);
     await servers.start(await servers.options(0));
     await servers.start(await client());
-    await eventually("a catalog", async () => (await own.ping()) === undefined);
-    await eventually("one on n2", async () => (await other.ping()) === undefined);
-    await eventually("DNS for everybody", async () => (await resolve("consul")).length === 1);
+    await waitFor("a catalog", async () => (await own.ping()) === undefined);
+    await waitFor("one on n2", async () => (await other.ping()) === undefined);
+    await waitFor("DNS for everybody", async () => (await resolve("consul")).length === 1);
   });
   afterAll(() => servers.close());
 
@@ -43,11 +43,11 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     await own.register(ttl("covey-task-a", "web", 31_001));
     expect(await resolve("web")).toEqual([]);
     await own.setHealth("covey-task-a", true, "HTTP 200");
-    await eventually("an answer", async () => (await resolve("web")).includes(`${net}.21`));
+    await waitFor("an answer", async () => (await resolve("web")).includes(`${net}.21`));
     const [srv] = await resolver.resolveSrv("web.service.consul");
     expect(srv).toMatchObject({ port: 31_001 });
     await own.setHealth("covey-task-a", false, "HTTP 500\nwith a second line");
-    await eventually("no answer", async () => (await resolve("web")).length === 0);
+    await waitFor("no answer", async () => (await resolve("web")).length === 0);
   });
 
   test("a further port of a task has a name of its own, and is no answer to the task's", async () => {
@@ -55,7 +55,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     await own.register(ttl("covey-task-admin:web.1.a", "ports--admin", 31_011));
     await own.setHealth("covey-task-web.1.a", true, "");
     await own.setHealth("covey-task-admin:web.1.a", true, "");
-    await eventually("an answer", async () => (await resolve("ports--admin")).length === 1);
+    await waitFor("an answer", async () => (await resolve("ports--admin")).length === 1);
     const ports = async (name: string): Promise<number[]> =>
       (await resolver.resolveSrv(`${name}.service.consul`)).map(({ port }) => port);
     expect(await ports("ports")).toEqual([31_010]);
@@ -65,7 +65,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
   test("registered again, an entry keeps its state: a task taken over does not vanish from DNS", async () => {
     await own.register(ttl("covey-task-b", "kept", 31_002));
     await own.setHealth("covey-task-b", true, "");
-    await eventually("an answer", async () => (await resolve("kept")).length === 1);
+    await waitFor("an answer", async () => (await resolve("kept")).length === 1);
     await open("n1", servers.url(0)).register(ttl("covey-task-b", "kept", 31_002));
     expect(await resolve("kept")).toEqual([`${net}.21`]);
   });
@@ -82,7 +82,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
 
   test("a fixed name answers without a check, survives sweeps, and leaves no node behind", async () => {
     const answers = (name: string, addresses: string[]) =>
-      eventually(name, async () => (await resolve(name)).join() === addresses.join());
+      waitFor(name, async () => (await resolve(name)).join() === addresses.join());
     await other.setFixed("data--at-0", "10.0.0.1");
     await other.setFixed("data--at-1", `${net}.22`);
     await other.setFixed("data--at-0", "10.0.0.2");
@@ -101,7 +101,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     await own.register({ ...ttl("covey-task-c", "brief", 1), check: { kind: "ttl", ttlMs: 300 } });
     await own.setHealth("covey-task-c", true, "");
     // If its first sync has failed, a Consul that has just started passes nothing on for up to 30 s.
-    await eventually("no answer", async () => (await resolve("brief")).length === 0, 45_000);
+    await waitFor("no answer", 45_000, async () => (await resolve("brief")).length === 0);
     await own.deregister("covey-task-c");
     expect(await own.listOwn()).not.toContain("covey-task-c");
   });
@@ -110,27 +110,27 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     const entry = { ...ttl("covey-task-r", "returned", 31_003), address: `${net}.22` };
     const remove = async (): Promise<void> => {
       await own.removeNode("n2");
-      await eventually("no answer", async () => (await resolve("returned")).length === 0);
+      await waitFor("no answer", async () => (await resolve("returned")).length === 0);
     };
     await other.register(entry);
     await other.setHealth("covey-task-r", true, "");
-    await eventually("an answer", async () => (await resolve("returned")).length === 1);
+    await waitFor("an answer", async () => (await resolve("returned")).length === 1);
     expect(await other.listEntered()).toEqual(["covey-task-r"]);
     await remove();
     expect(await other.listOwn()).toEqual(["covey-task-r"]);
     await other.register(entry);
-    await eventually("an answer again", async () => (await resolve("returned")).length === 1);
+    await waitFor("an answer again", async () => (await resolve("returned")).length === 1);
     await remove();
     expect(await other.listEntered()).toEqual([]);
     // The Consul agent itself would compare only after a minute.
-    await eventually("an answer", async () => (await resolve("returned")).length === 1);
+    await waitFor("an answer", async () => (await resolve("returned")).length === 1);
     await other.deregister("covey-task-r");
   });
 
   test("an entry whose health is outdated in Consul is soon corrected", async () => {
     await other.register({ ...ttl("covey-task-h", "healthy", 31_009), address: `${net}.22` });
     await other.setHealth("covey-task-h", true, "");
-    await eventually("an answer", async () => (await resolve("healthy")).length === 1);
+    await waitFor("an answer", async () => (await resolve("healthy")).length === 1);
     const call = createConsulCall({ address: servers.url(0), token: servers.token });
     const check = { CheckID: "service:covey-task-h", Name: "h", Status: "critical" };
     const body = {
@@ -143,7 +143,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     expect(await resolve("healthy")).toEqual([]);
     expect(await other.listEntered()).toEqual(["covey-task-h"]);
     // The Consul agent itself would compare only after a minute.
-    await eventually("an answer again", async () => (await resolve("healthy")).length === 1);
+    await waitFor("an answer again", async () => (await resolve("healthy")).length === 1);
     await other.deregister("covey-task-h");
   });
 
@@ -162,9 +162,9 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
     await open("n1", servers.url(0)).register(entry);
     expect(await resolve("master.covey")).toEqual([`${net}.21`]);
     await new Promise((done) => listener.close(done));
-    await eventually("it is critical", async () => (await resolve("covey")).length === 0);
+    await waitFor("it is critical", async () => (await resolve("covey")).length === 0);
     await listen();
-    await eventually("it passes again", async () => (await resolve("master.covey")).length === 1);
+    await waitFor("it passes again", async () => (await resolve("master.covey")).length === 1);
     await new Promise((done) => listener.close(done));
     expect(await own.listOwn()).toContain("covey-agent");
   });
@@ -202,11 +202,11 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
   test("says which nodes have entries, and sweeps one whose Consul lives", async () => {
     await other.register(ttl("covey-task-f", "swept", 31_006));
     await other.setHealth("covey-task-f", true, "");
-    await eventually("an answer", async () => (await resolve("swept")).length === 1);
+    await waitFor("an answer", async () => (await resolve("swept")).length === 1);
     expect((await own.listNodes()).sort()).toEqual(["n1", "n2"]);
     expect(await own.removeNode("n2")).toBeGreaterThanOrEqual(1);
     // The living Consul of n2 may put its entries back at any moment, so the sweep is repeated.
-    await eventually("a sweep that leaves only n1", async () => {
+    await waitFor("a sweep that leaves only n1", async () => {
       await own.removeNode("n2");
       return (await resolve("swept")).length === 0 && (await own.listNodes()).join() === "n1";
     });
@@ -230,21 +230,21 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
       await catalog.register(ttl(id, "foreign", 31_008));
       await catalog.setHealth(id, true, "");
     }
-    await eventually(
+    await waitFor(
       "two",
       async () => (await resolver.resolveSrv("foreign.service.consul")).length === 2,
     );
     const asking = external("n1", servers.url(0));
     expect(await asking.removeNode("n3")).toBe(1);
     await asking.removeNode("n4");
-    await eventually("nobody", async () => (await resolve("foreign")).length === 0);
+    await waitFor("nobody", async () => (await resolve("foreign")).length === 0);
     expect(await near.listOwn()).toEqual([]);
     // A catalog with another Consul agent notices that the entry is missing, without waiting for
     // that agent.
-    await eventually("its loss", async () => (await far.listEntered()).length === 0);
+    await waitFor("its loss", async () => (await far.listEntered()).length === 0);
     expect(await far.listOwn()).toEqual(["covey-task-x"]);
     await far.register(ttl("covey-task-x", "foreign", 31_008));
-    await eventually("it is there", async () => (await resolve("foreign")).length === 1);
+    await waitFor("it is there", async () => (await resolve("foreign")).length === 1);
     expect(await far.listEntered()).toEqual(["covey-task-x"]);
     await far.deregister("covey-task-x");
   });
@@ -252,7 +252,7 @@ describeWith("consul", consulProbe, "the catalog in Consul", () => {
   test("another node removes the entries of a node whose Consul is gone; an unknown node has none", async () => {
     await other.register(ttl("covey-task-g", "lost", 31_007));
     await other.setHealth("covey-task-g", true, "");
-    await eventually("an answer", async () => (await resolve("lost")).length === 1);
+    await waitFor("an answer", async () => (await resolve("lost")).length === 1);
     const consul = await servers.start(await client());
     await consul.stop({ leave: false });
     expect(await own.removeNode("n2")).toBe(1);

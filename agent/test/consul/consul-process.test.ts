@@ -2,13 +2,13 @@ import { Resolver } from "node:dns/promises";
 import { readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { ConsulProcess } from "../../src/adapters/consul/process/consul-process";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { systemClock } from "../../src/adapters/system/clock";
 import { describeWith } from "../needs";
 import { consulBinary, consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, dnsPort, httpPort, net } from "./managed-servers";
 
 jest.setTimeout(60_000);
@@ -38,12 +38,12 @@ describeWith("consul", consulProbe, "three managed servers", () => {
   afterAll(() => servers.close());
 
   test("have a leader and know their token within seconds, and all three are its peers", async () => {
-    await eventually("a leader", async () => (await catalog.ping()) === undefined, 10_000);
+    await waitFor("a leader", 10_000, async () => (await catalog.ping()) === undefined);
     for (const index of [0, 1, 2])
-      await eventually("its token is known", async () => {
+      await waitFor("its token is known", async () => {
         return (await ask(index, "/v1/acl/token/self", servers.token)).status === 200;
       });
-    const peers = await eventually("three peers", async () => {
+    const peers = await waitFor("three peers", async () => {
       const answer = await ask(0, "/v1/status/peers");
       const list = JSON.parse(answer.text) as string[];
       return list.length === 3 && list;
@@ -62,12 +62,12 @@ describeWith("consul", consulProbe, "three managed servers", () => {
       check: { kind: "ttl", ttlMs: 60_000 },
     });
     await catalog.setHealth("covey-task-dns", true, "");
-    const found = await eventually("an answer", () => resolver.resolve4("open.service.consul"));
+    const found = await waitFor("an answer", () => resolver.resolve4("open.service.consul"));
     expect(found).toEqual([`${net}.1`]);
   });
 
   test("let those without the token read names, but neither read nor write KV", async () => {
-    const names = await eventually("open reads", async () => {
+    const names = await waitFor("open reads", async () => {
       const answer = await ask(1, "/v1/catalog/services");
       return answer.text.includes("consul") && answer;
     });
@@ -81,7 +81,7 @@ describeWith("consul", consulProbe, "three managed servers", () => {
   });
 
   test("may each allow DNS to anybody again without harm", async () => {
-    await eventually("all three know", async () => {
+    await waitFor("all three know", async () => {
       await Promise.all(processes.map((consul) => consul.ensureAnonymousReads()));
       return true;
     });
@@ -99,7 +99,7 @@ describeWith("consul", consulProbe, "three managed servers", () => {
       server: false,
     });
     await servers.start(stranger);
-    await eventually(
+    await waitFor(
       "its refusal",
       () =>
         readLogs(join(servers.root, "stranger/logs")).includes(`${net}.1`) &&
@@ -115,7 +115,7 @@ describeWith("consul", consulProbe, "three managed servers", () => {
     await servers.start(client);
     const local = new Resolver({ timeout: 1000, tries: 1 });
     local.setServers([`${net}.4:${dnsPort}`]);
-    const found = await eventually("an answer", () => local.resolve4("open.service.consul"));
+    const found = await waitFor("an answer", () => local.resolve4("open.service.consul"));
     expect(found).toEqual([`${net}.1`]);
   });
 
@@ -150,18 +150,16 @@ describeWith("consul", consulProbe, "three managed servers", () => {
   });
 
   test("are started again when killed, and serve again what they held", async () => {
-    await eventually("a leader", async () => (await catalog.ping()) === undefined);
+    await waitFor("a leader", async () => (await catalog.ping()) === undefined);
     const killed = processes[0]?.pid;
     if (killed === undefined) throw new Error("n1 does not run");
     process.kill(killed, "SIGKILL");
-    await eventually("another process", () => {
+    await waitFor("another process", () => {
       const pid = processes[0]?.pid;
       return pid !== undefined && pid !== killed;
     });
-    await eventually("its entries", async () =>
-      (await catalog.listOwn()).includes("covey-task-dns"),
-    );
-    expect(await eventually("an answer", () => resolver.resolve4("open.service.consul"))).toEqual([
+    await waitFor("its entries", async () => (await catalog.listOwn()).includes("covey-task-dns"));
+    expect(await waitFor("an answer", () => resolver.resolve4("open.service.consul"))).toEqual([
       `${net}.1`,
     ]);
   });
@@ -180,13 +178,13 @@ describeWith("consul", consulProbe, "three managed servers", () => {
 
   test("leave one after another, the others keep a leader; the last one ends too", async () => {
     await processes[2]?.stop({ leave: true });
-    const left = await eventually("two peers", async () => {
+    const left = await waitFor("two peers", async () => {
       const list = JSON.parse((await ask(0, "/v1/status/peers")).text) as string[];
       return list.length === 2 && list;
     });
     expect(left).not.toContain(`${net}.3:8300`);
     await processes[1]?.stop({ leave: true });
-    await eventually("a leader of one", async () => (await catalog.ping()) === undefined);
+    await waitFor("a leader of one", async () => (await catalog.ping()) === undefined);
     await processes[0]?.stop({ leave: true });
     expect(processes.map((consul) => consul.pid)).toEqual([undefined, undefined, undefined]);
     expect(readdirSync(join(servers.root, "n1"))).not.toContain("consul.pid.json");

@@ -9,11 +9,11 @@ import {
 } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import type { ConsulProcess } from "../../src/adapters/consul/process/consul-process";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, httpPort, net } from "./managed-servers";
 import { makeHole, overwriteStart } from "./raft-hole";
 
@@ -30,7 +30,7 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
       deadlineMs: 5000,
     });
   const write = (index: number, value: string) =>
-    eventually(`"${value}" is written`, async () => {
+    waitFor(`"${value}" is written`, async () => {
       return (await call(index, "PUT", "/v1/kv/kept", value)).status === 200;
     });
   const raft = (node: string): string => join(servers.root, node, "data/raft");
@@ -43,7 +43,7 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
   beforeAll(async () => {
     processes = await servers.startAll();
     await write(0, "before");
-    await eventually("three voters", async () => (await voters()).length === 3);
+    await waitFor("three voters", async () => (await voters()).length === 3);
   });
   afterAll(() => servers.close());
 
@@ -55,12 +55,12 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
     await write(0, "while it was away");
     processes[2] = await servers.start(await servers.options(2));
 
-    const read = await eventually("the key on n3 itself", async () => {
+    const read = await waitFor("the key on n3 itself", async () => {
       const answer = await call(2, "GET", "/v1/kv/kept?raw&stale");
       return answer.status === 200 && answer.text;
     });
     expect(read).toBe('"while it was away"');
-    await eventually("its vote", async () => (await voters()).includes("n3"));
+    await waitFor("its vote", async () => (await voters()).includes("n3"));
     const aside = readdirSync(`${raft("n3")}.damaged`);
     expect(aside).toContain("raft.db");
     expect(aside).not.toContain("of an earlier time");
@@ -79,11 +79,11 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
     damage(join(raft("n3"), "raft.db"));
     await write(0, lastWords);
     processes[2] = await servers.start(await servers.options(2));
-    await eventually("the key on n3 itself", async () => {
+    await waitFor("the key on n3 itself", async () => {
       const answer = await call(2, "GET", "/v1/kv/kept?raw&stale");
       return answer.text === JSON.stringify(lastWords);
     });
-    await eventually("its vote", async () => (await voters()).includes("n3"));
+    await waitFor("its vote", async () => (await voters()).includes("n3"));
     expect(servers.recorded.text).toMatch(new RegExp(`${lastWords}.*was put aside`));
   });
 
@@ -108,12 +108,12 @@ describeWith("consul", consulProbe, "a managed server whose raft log is damaged"
     const whole = await servers.start(await servers.options(0));
     processes = [whole];
     expect(await whole.recover()).toMatch(/^Consul had no leader: its server here continues alone/);
-    await eventually("what was written", async () => {
+    await waitFor("what was written", async () => {
       return (await call(0, "GET", "/v1/kv/kept?raw&consistent")).text === '"after"';
     });
     expect(await whole.recover()).toMatch(/has a leader, so nothing was changed/);
     for (const index of [1, 2]) processes.push(await servers.start(await servers.options(index)));
-    await eventually("three voters", async () => (await voters()).length === 3);
+    await waitFor("three voters", async () => (await voters()).length === 3);
   });
 
   test("does not continue alone while most servers run and only elect a leader", async () => {

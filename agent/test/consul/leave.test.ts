@@ -1,7 +1,7 @@
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers } from "./managed-servers";
 
 jest.setTimeout(60_000);
@@ -13,7 +13,7 @@ describeWith("consul", consulProbe, "a whole cluster of managed servers", () => 
   test("leaves without waiting for a majority that is gone to take its vote", async () => {
     const processes = await servers.startAll();
     const call = createConsulCall({ address: servers.url(0) });
-    await eventually("three peers", async () => {
+    await waitFor("three peers", async () => {
       const answer = await call({ method: "GET", path: "/v1/status/peers", deadlineMs: 1000 });
       return answer.status === 200 && (JSON.parse(answer.text) as string[]).length === 3;
     });

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { comparePrivateFiles } from "../../src/adapters/consul/process/private-files";
 import { processFiles } from "../../src/adapters/consul/process/process-config";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, net } from "./managed-servers";
 
 jest.setTimeout(60_000);
@@ -31,7 +31,7 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
     consul.detach();
     meanwhile(options.dataDir);
     await servers.start(options);
-    return eventually("its check", statusOf);
+    return waitFor("its check", statusOf);
   }
 
   beforeAll(async () => {
@@ -42,7 +42,7 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
       cluster: "test",
       node: "n1",
     });
-    await eventually("a leader", async () => (await catalog.ping()) === undefined);
+    await waitFor("a leader", async () => (await catalog.ping()) === undefined);
     await catalog.register({
       id,
       service: "web",
@@ -89,7 +89,7 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
     const text = readFileSync(file, "utf8");
     writeFileSync(file, text.replace('"Token":', '"Secret":'));
     const consul = await servers.start(await servers.options(0));
-    const mismatch = await eventually("the mismatch", () => Promise.resolve(consul.mismatch));
+    const mismatch = await waitFor("the mismatch", () => consul.mismatch);
     writeFileSync(file, text);
     expect(mismatch).toMatch(/^Consul \d.*: services \(to rotate the token\)\. Upgrade/);
   });
@@ -108,7 +108,7 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
     const options = await servers.options(0, { isRotating: () => true });
     const call = createConsulCall({ address: servers.url(0), token: servers.token });
     const key = { path: "/v1/kv/kept", query: { raw: "" }, deadlineMs: 10_000 };
-    await eventually(
+    await waitFor(
       "a write",
       async () => (await call({ ...key, method: "PUT", body: 7 })).status === 200,
     );
@@ -118,7 +118,7 @@ describeWith("consul", consulProbe, "the files of a Consul with a healthy task",
       if (statSync(path).isFile() && !name.startsWith("data/raft/")) writeFileSync(path, "");
     }
     await servers.start(options);
-    await eventually("the value", async () => (await call({ ...key, method: "GET" })).text === "7");
+    await waitFor("the value", async () => (await call({ ...key, method: "GET" })).text === "7");
     expect((await compare()).mismatch).toBeUndefined();
   });
 });

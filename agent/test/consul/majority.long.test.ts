@@ -1,5 +1,6 @@
 /** Managed Consul servers that are off, return in another form, are replaced, or become clients. */
 import { rmSync } from "node:fs";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCall, parseAnswer } from "../../src/adapters/consul/http";
 import type { ConsulProcess } from "../../src/adapters/consul/process/consul-process";
 import {
@@ -10,13 +11,12 @@ import {
 import { systemClock } from "../../src/adapters/system/clock";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { httpPort, ManagedServers, net } from "./managed-servers";
 
 jest.setTimeout(240_000);
 
 /** Gossip takes up to half a minute to declare a death. */
-const slowly = <T>(what: string, look: () => Promise<T>) => eventually(what, look, 90_000);
+const slowlyMs = 90_000;
 
 describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   const servers = new ManagedServers([]);
@@ -65,17 +65,17 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   async function expectService(node: number): Promise<void> {
     if (written > 0) {
       const read = () => ask<number>(node, "/v1/kv/kept?raw&consistent");
-      expect(await slowly(`a read at n${node}`, read)).toBe(written);
+      expect(await waitFor(`a read at n${node}`, slowlyMs, read)).toBe(written);
     }
     written++;
-    await slowly(`a write at n${node}`, () => ask(node, "/v1/kv/kept", written));
+    await waitFor(`a write at n${node}`, slowlyMs, () => ask(node, "/v1/kv/kept", written));
   }
 
   const statusOf = async (node: number, at: number) =>
     (await ask<SerfMember[]>(at, "/v1/agent/members")).find(({ Name }) => Name === `n${node}`)
       ?.Status;
   const isDead = (node: number, at: number) =>
-    slowly(`the death of n${node}`, async () => (await statusOf(node, at)) === 4);
+    waitFor(`the death of n${node}`, slowlyMs, async () => (await statusOf(node, at)) === 4);
 
   async function serversAt(node: number): Promise<string[]> {
     const { Servers } = await ask<{ Servers: RaftServer[] }>(
@@ -86,7 +86,7 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   }
 
   const expectVotes = (nodes: readonly number[], at: number) =>
-    slowly(`the votes of ${nodes.join(", ")}`, async () => {
+    waitFor(`the votes of ${nodes.join(", ")}`, slowlyMs, async () => {
       expect(await serversAt(at)).toEqual(nodes.map((node) => `${hostOf(node)}:8300`).sort());
       return true;
     });
@@ -100,8 +100,15 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   test("switch off the cleanup that an earlier release has stored, and keep the other settings", async () => {
     const path = "/v1/operator/autopilot/configuration";
     const stored = () => ask<{ CleanupDeadServers: boolean }>(1, path);
-    await ask(1, path, { ...(await slowly("the settings", stored)), CleanupDeadServers: true });
-    await slowly("the cleanup to be off", async () => !(await stored()).CleanupDeadServers);
+    await ask(1, path, {
+      ...(await waitFor("the settings", slowlyMs, stored)),
+      CleanupDeadServers: true,
+    });
+    await waitFor(
+      "the cleanup to be off",
+      slowlyMs,
+      async () => !(await stored()).CleanupDeadServers,
+    );
     expect(await stored()).toMatchObject({ ServerStabilizationTime: "2s" });
     expect(await ask(1, "/v1/agent/self")).toMatchObject({
       DebugConfig: { ReconnectTimeoutLAN: "876000h0m0s" },
@@ -140,7 +147,11 @@ describeWith("consul", consulProbe, "the servers of a managed Consul", () => {
   test("take one back with an empty disk, and it counts for the majority", async () => {
     rmSync((await servers.options(0, { address: hostOf(1) })).dataDir, { recursive: true });
     await boot(1);
-    await slowly("its copy", async () => (await ask(1, "/v1/kv/kept?raw&stale")) === written);
+    await waitFor(
+      "its copy",
+      slowlyMs,
+      async () => (await ask(1, "/v1/kv/kept?raw&stale")) === written,
+    );
     await shutDown(2);
     await expectService(1);
   });

@@ -4,11 +4,11 @@ import { Resolver } from "node:dns/promises";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { ManagedConsul } from "../../src/adapters/consul/process/managed-consul";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, dnsPort, net } from "./managed-servers";
 import { Questions } from "./questions";
 
@@ -64,7 +64,7 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
       node: "n1",
       consulNode: (name) => name,
     });
-    await eventually("a leader", async () => (await catalog.ping()) === undefined, 15_000);
+    await waitFor("a leader", 15_000, async () => (await catalog.ping()) === undefined);
     await catalog.register({
       id: "covey-task-names",
       service: "web",
@@ -85,7 +85,7 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
   test("resolves the cluster's names for everybody", async () => {
     for (const from of [undefined, stranger])
       expect(
-        await eventually("an answer", () => resolverFrom(from).resolve4("web.service.consul")),
+        await waitFor("an answer", () => resolverFrom(from).resolve4("web.service.consul")),
       ).toEqual([address]);
   });
 
@@ -119,7 +119,7 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
   test("takes the port from a Consul that had it, and answers until that is back", async () => {
     await consul.stop({ leave: false });
     const direct = await servers.start(await servers.options(0));
-    await eventually("an answer", () => resolverFrom().resolve4("web.service.consul"), 20_000);
+    await waitFor("an answer", 20_000, () => resolverFrom().resolve4("web.service.consul"));
     direct.detach();
     const questions = new Questions([`${address}:${dnsPort}`], "web.service.consul");
     consul = await managed();
@@ -132,9 +132,9 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
   test("is started again when it is killed, and ends with Consul", async () => {
     const before = pid();
     process.kill(before, "SIGKILL");
-    await eventually("another process", () => pid() !== before, 15_000);
+    await waitFor("another process", 15_000, () => pid() !== before);
     expect(await resolverFrom().resolve4("example.org")).toEqual(["192.0.2.1"]);
     await consul.stop({ leave: false });
-    await eventually("its end", () => !existsSync(join(servers.root, "n1/names.pid.json")), 10_000);
+    await waitFor("its end", 10_000, () => !existsSync(join(servers.root, "n1/names.pid.json")));
   });
 });

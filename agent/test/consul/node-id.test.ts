@@ -1,12 +1,12 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { systemClock } from "../../src/adapters/system/clock";
 import type { CatalogEntry } from "../../src/ports/catalog";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, net } from "./managed-servers";
 
 jest.setTimeout(60_000);
@@ -35,10 +35,10 @@ describeWith("consul", consulProbe, "a managed Consul whose data is lost", () =>
       cluster: "test",
       node: "n2",
     });
-    await eventually("a leader", async () => (await catalog.ping()) === undefined);
+    await waitFor("a leader", async () => (await catalog.ping()) === undefined);
     await catalog.register(entry("before", place.address));
-    await eventually("its first entry", () => isListed("before"));
-    await eventually("that it counts as alive", async () =>
+    await waitFor("its first entry", () => isListed("before"));
+    await waitFor("that it counts as alive", async () =>
       (await ask("/v1/health/node/n2")).includes("serfHealth"),
     );
 
@@ -48,12 +48,12 @@ describeWith("consul", consulProbe, "a managed Consul whose data is lost", () =>
     const id = readFileSync(join(data, "node-id"), "utf8").trim();
     process.kill(pid, "SIGKILL");
     rmSync(data, { recursive: true });
-    await eventually("another process", () => client.pid !== undefined && client.pid !== pid);
-    await eventually("that it answers", async () => (await catalog.ping()) === undefined);
+    await waitFor("another process", () => client.pid !== undefined && client.pid !== pid);
+    await waitFor("that it answers", async () => (await catalog.ping()) === undefined);
     await catalog.register(entry("after", place.address));
-    await eventually("its new entry", () => isListed("after"), 10_000);
+    await waitFor("its new entry", 10_000, () => isListed("after"));
     // In small steps: one leap of 30 s can end the wait for Consul's start, and so restart it.
-    await eventually("its old one to be gone", async () => {
+    await waitFor("its old one to be gone", async () => {
       aheadMs += 500;
       return !(await isListed("before"));
     });

@@ -1,11 +1,11 @@
 import { randomBytes, randomUUID } from "node:crypto";
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCatalog } from "../../src/adapters/consul/catalog/catalog";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import type { ConsulProcess } from "../../src/adapters/consul/process/consul-process";
 import { consulSecrets } from "../../src/adapters/consul/process/secrets";
 import { describeWith } from "../needs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, net } from "./managed-servers";
 
 jest.setTimeout(90_000);
@@ -32,10 +32,7 @@ describeWith("consul", consulProbe, "a managed Consul that gets new secrets", ()
     await running?.stop({ leave: false });
     const options = await servers.options(0, change);
     running = await servers.start(options);
-    await eventually(
-      "a leader",
-      async () => (await catalogWith(options.token).ping()) === undefined,
-    );
+    await waitFor("a leader", async () => (await catalogWith(options.token).ping()) === undefined);
   }
 
   beforeAll(async () => {
@@ -61,7 +58,7 @@ describeWith("consul", consulProbe, "a managed Consul that gets new secrets", ()
     await secrets.add(next.token, next.gossipKey);
     await restart({ isRotating: () => true });
     // The new token is unknown until Consul has replayed its log.
-    expect(await eventually("the keyring", keyring)).toEqual(
+    expect(await waitFor("the keyring", keyring)).toEqual(
       [servers.gossipKey, next.gossipKey].sort(),
     );
   });
@@ -80,9 +77,9 @@ describeWith("consul", consulProbe, "a managed Consul that gets new secrets", ()
     const catalog = catalogWith(next.token);
     const lists = async (path: string) => (await get(path)).text.includes(id);
     await catalog.setHealth(id, true, "");
-    await eventually("its health", () => lists("/v1/health/service/web?passing"));
+    await waitFor("its health", () => lists("/v1/health/service/web?passing"));
     await catalog.deregister(id);
-    await eventually("its removal", async () => !(await lists("/v1/catalog/service/web")));
+    await waitFor("its removal", async () => !(await lists("/v1/catalog/service/web")));
     expect((await get("/v1/health/checks/web")).text).toBe("[]");
   });
 

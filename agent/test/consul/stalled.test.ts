@@ -2,10 +2,10 @@ import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import type { Socket } from "node:net";
+import { waitFor } from "../../../scripts/wait";
 import { endStalledConnections } from "../../src/adapters/consul/process/connections";
 import { describeWith } from "../needs";
 import { silentLog } from "../fakes/silent-log";
-import { eventually } from "./eventually";
 
 const own = "127.77.12.1";
 const server = "127.77.12.2";
@@ -39,7 +39,7 @@ describeWith(
       try {
         iptables("-I");
         asking.write("a question");
-        await eventually("its end", async () => {
+        await waitFor("its end", async () => {
           await endStalledConnections(own, silentLog);
           return asking.destroyed;
         });

@@ -1,9 +1,9 @@
+import { waitFor } from "../../../scripts/wait";
 import type { DesiredChange, DesiredState } from "../../src/model/desired-state";
 import type { ServiceSpec } from "../../src/model/service";
 import { recordLimits } from "../../src/ports/framework";
 import type { Store } from "../../src/ports/store";
 import { serviceSpec } from "../samples/specs";
-import { eventually } from "./eventually";
 
 /** Opens the running test's store, which starts empty, for one node. */
 type Open = (node: string) => Store;
@@ -206,10 +206,10 @@ export const storeContract: Readonly<Record<string, (open: Open) => Promise<void
     const seen: DesiredState[] = [];
     const end = new AbortController();
     open("n1").watch((state) => seen.push(state), end.signal);
-    await eventually("the first state", () => seen.length === 1);
+    await waitFor("the first state", () => seen.length === 1);
     await store.writeRecords(1, recordsOf({ "services/web": "{}", "jobs/a": "1" }));
     await store.commit(1, [put(serviceSpec("web"))]);
-    await eventually("web", () => seen.at(-1)?.services["web"] !== undefined);
+    await waitFor("web", () => seen.at(-1)?.services["web"] !== undefined);
     end.abort();
     expect(seen).toHaveLength(2);
     const state = await stored(open);
@@ -224,11 +224,11 @@ export const storeContract: Readonly<Record<string, (open: Open) => Promise<void
     const seen: DesiredState[] = [];
     const end = new AbortController();
     open("n1").watch((state) => seen.push(state), end.signal);
-    await eventually("the first state", () => seen.length === 1);
+    await waitFor("the first state", () => seen.length === 1);
     await store.commit(1, [put(serviceSpec("web"))]);
-    await eventually("web", () => seen.at(-1)?.services["web"] !== undefined);
+    await waitFor("web", () => seen.at(-1)?.services["web"] !== undefined);
     await store.commit(1, [{ kind: "delete-service", name: "web" }]);
-    await eventually("no web", () => seen.at(-1)?.services["web"] === undefined);
+    await waitFor("no web", () => seen.at(-1)?.services["web"] === undefined);
     end.abort();
     const count = seen.length;
     await store.commit(1, [put(serviceSpec("later"))]);

@@ -1,3 +1,4 @@
+import { waitFor } from "../../../scripts/wait";
 import { createConsulCall } from "../../src/adapters/consul/http";
 import { ConsulContents } from "../../src/adapters/consul/store/contents";
 import { watchPrincipals } from "../../src/adapters/consul/store/principals";
@@ -8,7 +9,6 @@ import type { Store } from "../../src/ports/store";
 import { describeWith } from "../needs";
 import { serviceSpec } from "../samples/specs";
 import { consulProbe } from "./consul-binary";
-import { eventually } from "./eventually";
 import { ManagedServers, net } from "./managed-servers";
 import { storeContract } from "./store-contract";
 
@@ -51,7 +51,7 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
   beforeAll(async () => {
     await servers.start(await servers.options(0));
     cluster = "first";
-    await eventually("a store", async () => (await open().claim(1)).kind === "claimed");
+    await waitFor("a store", async () => (await open().claim(1)).kind === "claimed");
   });
   beforeEach(() => {
     cluster = `c${++clusters}`;
@@ -95,7 +95,7 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     await store.commit(1, [put(serviceSpec("web")), { kind: "want-voters", voters: ["n1"] }]);
     const runs = new Map(Array.from({ length: 40 }, (_, job) => [`jobs/runs/j${job}/0`, "é"]));
     await store.writeRecords(1, runs);
-    await eventually("the node's entry", async () => (await send("session/create")).status === 200);
+    await waitFor("the node's entry", async () => (await send("session/create")).status === 200);
     const { ID } = JSON.parse((await send("session/create")).text) as { ID: string };
     expect((await send(`kv/covey-services/${cluster}/web/leader`, { acquire: ID })).text).toBe(
       "true",
@@ -127,14 +127,14 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
       (all) => seen.push(all.map(({ name }) => name).join(" ")),
       end.signal,
     );
-    await eventually("that there are none", () => seen.length === 1);
+    await waitFor("that there are none", () => seen.length === 1);
     const principal = { name: "ann", rights: {}, tokens: [], certificates: [] };
     await store.commit(1, [put(serviceSpec("web"))]);
     await store.commit(1, [{ kind: "put-principal", principal }]);
-    await eventually("ann", () => seen.at(-1) === "ann");
+    await waitFor("ann", () => seen.at(-1) === "ann");
     await write("principals/bob", "no principal");
     await store.commit(1, [{ kind: "delete-principal", name: "ann" }]);
-    await eventually("nobody", () => seen.at(-1) === "" && seen.length > 2);
+    await waitFor("nobody", () => seen.at(-1) === "" && seen.length > 2);
     end.abort();
     expect(servers.recorded.text).toContain(`"path":"covey/${cluster}/principals/bob"`);
   });
@@ -146,11 +146,11 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     const seen: DesiredState[] = [];
     const end = new AbortController();
     store.watch((state) => seen.push(state), end.signal);
-    await eventually("both", () => seen.length === 1);
+    await waitFor("both", () => seen.length === 1);
     await write("services/web", { name: "web", image: 7 });
     await write("services/strange", "no object");
     await store.commit(1, [put({ ...serviceSpec("other"), instances: 9 })]);
-    const state = await eventually("the change", () => {
+    const state = await waitFor("the change", () => {
       const last = seen.at(-1);
       return last?.services["other"]?.instances === 9 && last;
     });
@@ -206,16 +206,16 @@ describeWith("consul", consulProbe, "the store in Consul", () => {
     const seen: DesiredState[] = [];
     const end = new AbortController();
     open().watch((state) => seen.push(state), end.signal);
-    await eventually("the first state", () => seen.length === 1);
+    await waitFor("the first state", () => seen.length === 1);
     const consul = await servers.start(await servers.options(0));
     await consul.stop({ leave: false });
     expect(await store.commit(1, [put(serviceSpec("web"))])).toMatchObject({ kind: "unavailable" });
     await consul.start();
-    await eventually(
+    await waitFor(
       "a write",
       async () => (await store.commit(1, [put(serviceSpec("web"))])).kind === "committed",
     );
-    await eventually("the watch", () => seen.at(-1)?.services["web"] !== undefined);
+    await waitFor("the watch", () => seen.at(-1)?.services["web"] !== undefined);
     end.abort();
     expect(seen.every((state) => state.term === 1)).toBe(true);
   });

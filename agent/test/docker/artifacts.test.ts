@@ -5,10 +5,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { uriArtifacts } from "../../src/compat/mesos/tasks/task-uris";
 import type { Artifact } from "../../src/model/task/provision";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -68,8 +69,10 @@ describeWith("docker", engineProbe, "an artifact", () => {
     const spec = engine.task("reads", { provision: { artifacts }, command, network: "host" });
     const id = await containers.create(spec);
     await containers.start(id);
-    await eventually("its end", 10_000, async () =>
-      (await containers.look(spec.id))?.state === "exited" ? true : undefined,
+    await waitFor(
+      "its end",
+      failFast(10_000),
+      async () => (await containers.look(spec.id))?.state === "exited",
     );
     expect(docker("logs", id)).toBe("a tool\npackedpacked");
     const inUse = async (): Promise<boolean[]> =>
@@ -92,8 +95,10 @@ describeWith("docker", engineProbe, "an artifact", () => {
     const spec = engine.task("uris", { provision: { artifacts }, command });
     const id = await containers.create(spec);
     await containers.start(id);
-    await eventually("its end", 10_000, async () =>
-      (await containers.look(spec.id))?.state === "exited" ? true : undefined,
+    await waitFor(
+      "its end",
+      failFast(10_000),
+      async () => (await containers.look(spec.id))?.state === "exited",
     );
     expect(docker("logs", id)).toBe("a tool\npackedtool\nword");
     const { images } = await containers.stock(fetched, []);

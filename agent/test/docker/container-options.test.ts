@@ -1,8 +1,9 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -51,7 +52,7 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     });
     const id = await containers.create(spec);
     await containers.start(id);
-    const said = await eventually("its words", 20_000, () => {
+    const said = await waitFor("its words", failFast(20_000), () => {
       const lines = docker("logs", id).split("\n");
       return lines.includes("/dev/fuse") ? lines : undefined;
     });
@@ -92,7 +93,7 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     });
     const id = await containers.create(spec);
     await containers.start(id);
-    await eventually("its words", 20_000, () => docker("logs", id).includes("4321") || undefined);
+    await waitFor("its words", failFast(20_000), () => docker("logs", id).includes("4321"));
     expect(docker("logs", id).split("\n")).toEqual(["1234", "4321"]);
   });
 
@@ -101,7 +102,7 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     const spec = engine.task("runtime", { command: ["echo", "ran"], container: { runtime } });
     const id = await containers.create(spec);
     await containers.start(id);
-    await eventually("its word", 20_000, () => docker("logs", id).includes("ran") || undefined);
+    await waitFor("its word", failFast(20_000), () => docker("logs", id).includes("ran"));
     expect(engine.inspect(spec, ".HostConfig.Runtime")).toBe(runtime);
     const lacking = engine.task("lacking", { container: { runtime: "absent" } });
     await expect(containers.create(lacking)).rejects.toThrow(/runtime.*absent/);
@@ -115,7 +116,7 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
     });
     const id = await containers.create(spec);
     await containers.start(id);
-    await eventually("its word", 20_000, () => docker("logs", id).includes("away") || undefined);
+    await waitFor("its word", failFast(20_000), () => docker("logs", id).includes("away"));
     expect(engine.inspect(spec, ".HostConfig.LogConfig")).toEqual({
       Type: "syslog",
       Config: {

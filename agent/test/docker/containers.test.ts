@@ -1,5 +1,6 @@
 import { connect } from "node:net";
 import Docker from "dockerode";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { kernelOoms } from "../../src/adapters/docker/kernel-ooms";
 import { createProber } from "../../src/adapters/system/prober";
 import type { TaskSpec } from "../../src/model/task/task";
@@ -7,7 +8,7 @@ import { ContainerError } from "../../src/ports/containers";
 import type { OutputQuery } from "../../src/ports/task-output";
 import type { ContainerEvent } from "../../src/ports/containers";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -62,13 +63,13 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
 
   it("are reached on the node's address", async () => {
     await started(engine.task("port", httpd(31802)));
-    await eventually("a connection", 20_000, () => canConnect("127.77.3.1", 31802));
+    await waitFor("a connection", failFast(20_000), () => canConnect("127.77.3.1", 31802));
     expect(await canConnect("127.77.3.2", 31802)).toBeUndefined();
   });
 
   it("fail a TCP check while nothing listens in them, although Docker's proxy accepts connections", async () => {
     await started(engine.task("idle", { ...httpd(31808), command: ["sleep", "100"] }));
-    await eventually("the proxy", 20_000, () => canConnect("127.77.3.1", 31808));
+    await waitFor("the proxy", failFast(20_000), () => canConnect("127.77.3.1", 31808));
     const problem = await createProber().tcp("127.77.3.1", 31808, 2000);
     expect(problem).toMatch(/closed at once|reset/);
   });
@@ -118,7 +119,8 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     async (when) => {
       const [agent, over] = [engine.connect(), new AbortController()];
       const events: ContainerEvent[] = [];
-      const heard = (count: number) => eventually("an event", 30_000, () => events[count - 1]);
+      const heard = (count: number) =>
+        waitFor("an event", failFast(30_000), () => events[count - 1]);
       const watch = () => {
         agent.watch((event) => events.push(event), over.signal);
         return heard(1);
@@ -145,8 +147,10 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
       command: ["sh", "-c", "trap 'exit 5' TERM; while true; do sleep 0.05; done"],
     });
     const id = await started(spec);
-    await eventually("the trap", 20_000, async () =>
-      (await containers.look(spec.id))?.state === "running" ? true : undefined,
+    await waitFor(
+      "the trap",
+      failFast(20_000),
+      async () => (await containers.look(spec.id))?.state === "running",
     );
     docker("exec", `covey-${spec.id}`, "sh", "-c", "true");
     await containers.stop(id, 5000);
@@ -158,12 +162,16 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     const watching = new AbortController();
     const events: ContainerEvent[] = [];
     containers.watch((event) => void events.push(event), watching.signal);
-    await eventually("the stream", 20_000, () => events.find(({ kind }) => kind === "resync"));
+    await waitFor("the stream", failFast(20_000), () =>
+      events.find(({ kind }) => kind === "resync"),
+    );
     const id = await started(spec);
-    await eventually("the start", 20_000, () => events.find(({ kind }) => kind === "changed"));
+    await waitFor("the start", failFast(20_000), () =>
+      events.find(({ kind }) => kind === "changed"),
+    );
     events.length = 0;
     docker("kill", id);
-    const event = await eventually("the end", 20_000, () => events[0]);
+    const event = await waitFor("the end", failFast(20_000), () => events[0]);
     watching.abort();
     expect(event).toEqual({
       kind: "changed",
@@ -180,12 +188,12 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     const watching = new AbortController();
     const events: ContainerEvent[] = [];
     containers.watch((event) => void events.push(event), watching.signal);
-    await eventually("the stream", 20_000, () => events[0]);
+    await waitFor("the stream", failFast(20_000), () => events[0]);
     // The engine itself sometimes misses the kernel's notice (containerd/containerd#8893).
-    await eventually("an end that the engine has flagged", 40_000, async () => {
+    await waitFor("an end that the engine has flagged", failFast(40_000), async () => {
       engine.cleanUp();
       docker("wait", await started(spec));
-      return engine.inspect(spec, ".State.OOMKilled") === true || undefined;
+      return engine.inspect(spec, ".State.OOMKilled") === true;
     });
     const ended = await containers.look(spec.id);
     watching.abort();
@@ -214,9 +222,7 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     };
     const id = await started(spec);
     const followed = read({ follow: true });
-    await eventually("readiness", 20_000, async () =>
-      (await read()).includes("ready") ? true : undefined,
-    );
+    await waitFor("readiness", failFast(20_000), async () => (await read()).includes("ready"));
     expect(await read({ stream: "stderr" })).toBe("err\n");
     expect(await read({ stream: "stdout" })).toBe("out 1\nout 2\nready\n");
     expect(await read({ sinceMs: Date.now() + 60_000 })).toBe("");
@@ -315,7 +321,7 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
   it("with a command that is not in the image end with exit code 127", async () => {
     const spec = engine.task("command", { command: ["/no/such/program"] });
     await started(spec);
-    const ended = await eventually("the end", 20_000, async () => {
+    const ended = await waitFor("the end", failFast(20_000), async () => {
       const found = await containers.look(spec.id);
       return found?.state === "exited" ? found : undefined;
     });

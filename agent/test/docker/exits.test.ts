@@ -1,7 +1,8 @@
+import { failFast, waitFor } from "../../../scripts/wait";
 import { followExits } from "../../src/adapters/grpc/containerd-exits";
 import type { ContainerEnd, ContainerEvent } from "../../src/ports/containers";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -31,14 +32,18 @@ describeWith("docker", engineProbe, "the containerd of a real engine", () => {
         ends.push({ kind: event.kind, ended: event.ended });
     }, over.signal);
     // Events from before both streams were open are not repeated.
-    const [exited, changed] = await eventually("an end that both have told", 30_000, async () => {
-      const id = await containers.create(engine.task("ended"));
-      await containers.start(id);
-      await containers.stop(id, 0);
-      await containers.remove(id);
-      const told = ends.filter(({ ended }) => ended.containerId === id);
-      return told.length === 2 ? told.sort(byKind) : undefined;
-    });
+    const [exited, changed] = await waitFor(
+      "an end that both have told",
+      failFast(30_000),
+      async () => {
+        const id = await containers.create(engine.task("ended"));
+        await containers.start(id);
+        await containers.stop(id, 0);
+        await containers.remove(id);
+        const told = ends.filter(({ ended }) => ended.containerId === id);
+        return told.length === 2 ? told.sort(byKind) : undefined;
+      },
+    );
     expect(exited).toEqual({ kind: "exited", ended: changed?.ended });
   });
 });

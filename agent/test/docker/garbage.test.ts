@@ -1,7 +1,8 @@
 /** Remains of ended tasks on a real engine. The test sees and removes only its own. */
+import { failFast, waitFor } from "../../../scripts/wait";
 import type { PulledImage } from "../../src/ports/containers";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually, testImage } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe, testImage } from "./engine";
 import { TestRegistry, registryProbe } from "./registry";
 
 jest.setTimeout(120_000);
@@ -30,8 +31,10 @@ describeWith(
       const spec = engine.task(id, { image, command: ["echo", "last words"], network: "host" });
       const container = await containers.create(spec);
       await containers.start(container);
-      await eventually("its end", 10_000, async () =>
-        (await containers.look(spec.id))?.state === "exited" ? true : undefined,
+      await waitFor(
+        "its end",
+        failFast(10_000),
+        async () => (await containers.look(spec.id))?.state === "exited",
       );
       return container;
     }

@@ -1,9 +1,10 @@
 /** Memory above the reservation, secret variables and the names of links, on a real engine. */
+import { failFast, waitFor } from "../../../scripts/wait";
 import { linkAddress } from "../../src/model/link-address";
 import type { TaskSpec } from "../../src/model/task/task";
 import { outcomeOf } from "../../src/node/reconcile/outcome";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -31,7 +32,7 @@ describeWith("docker", rootProbe, "a container", () => {
     const dd = `dd if=/dev/zero of=/dev/null bs=${amountMiB}M count=1`;
     const spec = engine.task(`uses-${amountMiB}`, { command: dd.split(" "), ...more });
     await run(spec);
-    const ended = await eventually("its end", 30_000, async () => {
+    const ended = await waitFor("its end", failFast(30_000), async () => {
       const found = await containers.look(spec.id);
       return found?.state === "exited" ? found : undefined;
     });

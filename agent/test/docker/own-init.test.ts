@@ -1,6 +1,7 @@
 /** An image whose init has to be process 1, as s6-overlay's does. */
+import { failFast, waitFor } from "../../../scripts/wait";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -31,7 +32,11 @@ describeWith("docker", engineProbe, "an image that brings its own init", () => {
     await containers.ensureImage({ image, always: false });
     const id = await containers.create(spec);
     await containers.start(id);
-    const words = await eventually("its word", 10_000, () => docker("logs", id) || undefined);
+    const words = await waitFor(
+      "its word",
+      failFast(10_000),
+      () => docker("logs", id) || undefined,
+    );
     if (typeof said === "string") expect(words).toBe(said);
     else expect(words).toMatch(said);
   });

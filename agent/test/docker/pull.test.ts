@@ -1,7 +1,8 @@
 /** Images from a real registry: how many requests it gets, and which progress is reported. */
+import { failFast, waitFor } from "../../../scripts/wait";
 import { connectDocker } from "../../src/adapters/docker/docker";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 import { TestRegistry, registryProbe } from "./registry";
 
 jest.setTimeout(120_000);
@@ -49,10 +50,8 @@ describeWith(
         ),
       );
       try {
-        await eventually("all to hear of bytes", 30_000, () =>
-          heard.every((said) => / layers, \d\.\d of \d\.\d MiB/.test(said.at(-1) ?? ""))
-            ? true
-            : undefined,
+        await waitFor("all to hear of bytes", failFast(30_000), () =>
+          heard.every((said) => / layers, \d\.\d of \d\.\d MiB/.test(said.at(-1) ?? "")),
         );
       } finally {
         release();

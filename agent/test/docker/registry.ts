@@ -10,7 +10,8 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { docker, eventually, testImage } from "./engine";
+import { failFast, waitFor } from "../../../scripts/wait";
+import { docker, testImage } from "./engine";
 
 /** bcrypt hash of the password `right`. */
 const rightPassword = "$2b$04$abcdefghijklmnopqrstuuFmEfrkTQnczNzw475xE2VhDrK1uwJiC";
@@ -73,7 +74,7 @@ export class TestRegistry {
       stdio: "ignore",
       env: {},
     });
-    await eventually("the registry to listen", 20_000, async () => {
+    await waitFor("the registry to listen", failFast(20_000), async () => {
       const answer = await fetch(`http://${this.address}:${this.port + 1}/v2/`).catch(() => null);
       return answer ? true : undefined;
     });

@@ -2,11 +2,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import type { CommandInfo, ContainerInfo } from "../../src/compat/mesos/messages";
 import { toTaskSpec } from "../../src/compat/mesos/tasks/task-info";
 import { dockerTask } from "../benches/scheduler-bench";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually, testImage } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe, testImage } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -35,8 +36,10 @@ describeWith("docker", engineProbe, "a task of a Mesos framework", () => {
     const id = await containers.create(spec);
     await containers.look(spec.id);
     await containers.start(id);
-    await eventually("its end", 10_000, async () =>
-      (await containers.look(spec.id))?.state === "exited" ? true : undefined,
+    await waitFor(
+      "its end",
+      failFast(10_000),
+      async () => (await containers.look(spec.id))?.state === "exited",
     );
     const lines = docker("logs", id).split("\n");
     mounted = docker("inspect", "--format", "{{range .Mounts}}{{.Name}} {{end}}", id).trim();

@@ -3,10 +3,11 @@
  */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import type { TaskSpec } from "../../src/model/task/task";
 import type { Containers } from "../../src/ports/containers";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -56,7 +57,7 @@ describeWith("docker", rootProbe, "secrets of a task", () => {
   }
 
   const said = (id: string): Promise<string> =>
-    eventually("its words", 10_000, () => {
+    waitFor("its words", failFast(10_000), () => {
       const words = docker("logs", id);
       return /^\d+$/m.test(words.split("\n").at(-1) ?? "") ? words : undefined;
     });

@@ -4,8 +4,9 @@ import type { Server } from "node:net";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import type { ContainerEvent } from "../../src/ports/containers";
-import { TestEngine, eventually } from "./engine";
+import { TestEngine } from "./engine";
 
 describe("an engine that does not answer", () => {
   const engine = new TestEngine("silent", "127.77.3.1");
@@ -78,7 +79,7 @@ describe("an engine that does not answer", () => {
     const watching = new AbortController();
     const events: ContainerEvent[] = [];
     containers.watch((event) => void events.push(event), watching.signal);
-    await eventually("two streams", 20_000, () => (events.length >= 2 ? true : undefined));
+    await waitFor("two streams", failFast(20_000), () => events.length >= 2);
     watching.abort();
     server.close();
     expect(new Set(events.map(({ kind }) => kind))).toEqual(new Set(["resync"]));

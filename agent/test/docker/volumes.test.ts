@@ -1,11 +1,12 @@
 /** Volumes on a real engine keep a task's files for the next task until they are destroyed. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { portion } from "../../src/model/sharing/portion";
 import type { TaskSpec } from "../../src/model/task/task";
 import type { Containers } from "../../src/ports/containers";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -13,8 +14,10 @@ jest.setTimeout(60_000);
 async function outputOf(containers: Containers, spec: TaskSpec): Promise<string> {
   const id = await containers.create(spec);
   await containers.start(id);
-  await eventually("its end", 10_000, async () =>
-    (await containers.look(spec.id))?.state === "exited" ? true : undefined,
+  await waitFor(
+    "its end",
+    failFast(10_000),
+    async () => (await containers.look(spec.id))?.state === "exited",
   );
   const said = docker("logs", id);
   await containers.remove(id);

@@ -1,4 +1,5 @@
 /** The worker on a real engine: the life of a task, and restarts of the worker itself. */
+import { failFast, waitFor } from "../../../scripts/wait";
 import { probeGrpc } from "../../src/adapters/grpc/probe-grpc";
 import { createProber } from "../../src/adapters/system/prober";
 import type { TaskSpec, TaskStatus } from "../../src/model/task/task";
@@ -7,7 +8,7 @@ import { Worker } from "../../src/node/worker/worker";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryDisk } from "../fakes/memory-disk";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -66,13 +67,15 @@ describeWith("docker", engineProbe, "a worker on a real engine", () => {
   }
 
   function status(what: string, matches: (status: TaskStatus) => boolean) {
-    return eventually(what, 10_000, () => statuses.find(matches));
+    return waitFor(what, failFast(10_000), () => statuses.find(matches));
   }
 
   /** Waits until only the container with the log is left of an ended task. */
   async function keptForItsLog({ id }: TaskSpec): Promise<void> {
-    await eventually("its container put aside", 20_000, () =>
-      engine.names().join() === `ended-covey-${id}` ? true : undefined,
+    await waitFor(
+      "its container put aside",
+      failFast(20_000),
+      () => engine.names().join() === `ended-covey-${id}`,
     );
   }
 
@@ -97,15 +100,15 @@ describeWith("docker", engineProbe, "a worker on a real engine", () => {
     const spec = web("killed", 31811);
     worker.obey({ kind: "launch", term: 1, spec });
     await status("healthy", ({ healthy }) => healthy === true);
-    await eventually("in the catalog", 20_000, () =>
-      catalog.passing("web").includes(`${address}:31811`) ? true : undefined,
+    await waitFor("in the catalog", failFast(20_000), () =>
+      catalog.passing("web").includes(`${address}:31811`),
     );
     docker("kill", `covey-${spec.id}`);
     const failed = await status("the end", ({ state }) => state === "TASK_FAILED");
     expect(failed).toMatchObject({ reason: "container-exited", exitCode: 137 });
     await keptForItsLog(spec);
     expect(catalog.passing("web")).toEqual([]);
-    await eventually("oblivion", 20_000, () => (worker.records().length === 0 ? true : undefined));
+    await waitFor("oblivion", failFast(20_000), () => worker.records().length === 0);
   });
 
   it("takes over running tasks after a restart, without restarting them", async () => {
@@ -164,8 +167,8 @@ describeWith("docker", engineProbe, "a worker on a real engine", () => {
     await keptForItsLog(ended);
     for (const port of [31813, 31814])
       worker.obey({ kind: "launch", term: 1, spec: web(`left-${port}`, port) });
-    await eventually("both", 10_000, () =>
-      worker.records().every(({ status }) => status.healthy) ? true : undefined,
+    await waitFor("both", failFast(10_000), () =>
+      worker.records().every(({ status }) => status.healthy),
     );
     await worker.stopTasks();
     expect(engine.ids()).toEqual([]);

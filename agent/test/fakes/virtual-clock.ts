@@ -186,3 +186,21 @@ function settle(): void {
   if (!runMicrotasks) throw new Error("this Node cannot be told to run its microtasks");
   runMicrotasks();
 }
+
+/**
+ * The wait in simulated time: takes a step, then checks, until the condition holds.
+ * Returns how long that took; undefined if it never held.
+ */
+export function stepUntil(
+  clock: VirtualClock,
+  holds: () => boolean,
+  limitMs: number,
+  step = (): void => clock.advance(10),
+): number | undefined {
+  const fromMs = clock.nowMs();
+  while (clock.nowMs() - fromMs < limitMs) {
+    step();
+    if (holds()) return clock.nowMs() - fromMs;
+  }
+  return undefined;
+}

@@ -8,7 +8,7 @@ import { MemoryCatalog, MemoryCatalogWorld } from "../fakes/memory-catalog";
 import { MemoryStore } from "../fakes/memory-store";
 import { SeededRandom } from "../fakes/seeded-random";
 import { quietNetwork, SimulatedNetwork, type NetworkFaults } from "../fakes/simulated-network";
-import { inOwnTurn, VirtualClock } from "../fakes/virtual-clock";
+import { inOwnTurn, VirtualClock, stepUntil } from "../fakes/virtual-clock";
 import { ClusterAgent, type MoreParts } from "./cluster-agent";
 import { storeDoor } from "./cluster-doors";
 import { ClusterInvariants } from "./cluster-invariants";
@@ -237,18 +237,16 @@ export class ClusterWorld {
   /** Returns how long it took until the condition held; undefined if it never did. */
   async until(holds: () => boolean, limitMs: number, lookMs = 10): Promise<number | undefined> {
     if (holds()) return 0;
-    const fromMs = this.clock.nowMs();
-    return inOwnTurn(() => {
-      while (this.clock.nowMs() - fromMs < limitMs) {
-        this.step(lookMs);
-        if (holds()) return this.clock.nowMs() - fromMs;
-      }
-      return undefined;
-    });
+    return inOwnTurn(() => stepUntil(this.clock, holds, limitMs, () => this.step(lookMs)));
   }
 
   /** Waits until `holds` neither throws nor returns false. Resolves to the time that this took. */
-  async waitFor(what: string, holds: () => unknown, withinMs = 180_000): Promise<number> {
+  async waitFor(
+    what: string,
+    holds: () => unknown,
+    withinMs = 180_000,
+    lookMs = 250,
+  ): Promise<number> {
     let why = "";
     const look = (): boolean => {
       try {
@@ -258,7 +256,7 @@ export class ClusterWorld {
         return false;
       }
     };
-    const tookMs = await this.until(look, withinMs, 250);
+    const tookMs = await this.until(look, withinMs, lookMs);
     if (tookMs === undefined) throw new Error(`waited in vain for ${what}: ${why}`);
     return tookMs;
   }

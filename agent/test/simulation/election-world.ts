@@ -6,7 +6,7 @@ import { ElectionDriver } from "../../src/runtime/election-driver";
 import { SeededRandom } from "../fakes/seeded-random";
 import type { NetworkFaults } from "../fakes/simulated-network";
 import { quietNetwork, SimulatedNetwork } from "../fakes/simulated-network";
-import { VirtualClock } from "../fakes/virtual-clock";
+import { VirtualClock, stepUntil } from "../fakes/virtual-clock";
 import { MemoryDisk } from "../fakes/memory-disk";
 import { EpochClock, traceLog } from "./cluster-process";
 import { Violation } from "./invariants";
@@ -159,11 +159,8 @@ export class ElectionWorld {
 
   /** @throws Error if the condition does not hold in time. */
   advanceUntil(holds: () => boolean, limitMs: number): void {
-    const untilMs = this.clock.nowMs() + limitMs;
-    while (!holds()) {
-      if (this.clock.nowMs() >= untilMs) throw new Error(`never within ${limitMs} ms`);
-      this.clock.advance(10);
-    }
+    if (!holds() && stepUntil(this.clock, holds, limitMs) === undefined)
+      throw new Error(`never within ${limitMs} ms`);
   }
 
   get timing(): ElectionTiming {

@@ -9,7 +9,7 @@ import { SeededRandom } from "../fakes/seeded-random";
 import type { NetworkFaults, PacketCodec } from "../fakes/simulated-network";
 import { quietNetwork, SimulatedNetwork } from "../fakes/simulated-network";
 import type { ClockView } from "../fakes/virtual-clock";
-import { VirtualClock } from "../fakes/virtual-clock";
+import { VirtualClock, stepUntil } from "../fakes/virtual-clock";
 import { Invariants } from "./invariants";
 import type { NodeEvent } from "./mesh-node";
 import { MeshNode, NodeDisk } from "./mesh-node";
@@ -144,12 +144,7 @@ export class MeshWorld {
 
   /** Returns how long it took until the condition held; undefined if it never did. */
   advanceUntil(holds: () => boolean, limitMs: number): number | undefined {
-    const fromMs = this.clock.nowMs();
-    while (!holds()) {
-      if (this.clock.nowMs() - fromMs >= limitMs) return undefined;
-      this.clock.advance(10);
-    }
-    return this.clock.nowMs() - fromMs;
+    return holds() ? 0 : stepUntil(this.clock, holds, limitMs);
   }
 
   nodes(): Map<string, MeshNode> {

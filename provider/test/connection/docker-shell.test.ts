@@ -113,7 +113,7 @@ describeWith("docker", dockerProbe, "a shell in a container", () => {
     expect(started).toBe(0);
     await waitFor({ what: "its mark", deadlineMs: 10_000 }, async () => {
       const { code } = await shell.run("test -s /tmp/mark", [], { step: "look", deadlineMs });
-      return code === 0 ? true : undefined;
+      return code === 0;
     });
   }, 20_000);
 

@@ -118,7 +118,7 @@ describeWith("docker", dockerProbe, "an engine over TCP with TLS", () => {
       const { code } = await shell
         .run("true", [], { step: "look", deadlineMs })
         .catch(() => ({ code: 1 }));
-      return code === 0 ? true : undefined;
+      return code === 0;
     });
     const { stdout, code } = await shell.run("cat; exit 5", [], {
       step: "copy",

@@ -4,10 +4,11 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { createCertificate } from "../../src/plugin/handshake/certificate";
 import { bundleProvider } from "./bundle";
 import { grpcCall, type GrpcAnswer } from "./grpc-call";
-import { isRunning, until } from "./toy/workspace";
+import { isRunning } from "./toy/workspace";
 
 const COOKIE = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
 
@@ -36,7 +37,7 @@ describe("the process of a provider", () => {
   it("writes one line to stdout, the handshake, whatever the provider prints", async () => {
     const { socket } = await handshake();
     await call("ConfigureProvider");
-    await until(() => stderr.includes("noise while configuring"));
+    await waitFor("the noise", failFast(30_000), () => stderr.includes("noise while configuring"));
     expect(stdout).toMatch(/^1\|6\|unix\|[^|\n]+\|grpc\|[A-Za-z0-9+/]+\n$/u);
     for (const when of ["while loading", "before the handshake", "while configuring"]) {
       expect(stderr).toMatch(new RegExp(`^noise ${when}$`, "mu"));
@@ -74,11 +75,11 @@ describe("the process of a provider", () => {
 
   it("ends when its parent is gone", async () => {
     const parent = start(["-e", PARENT, bundle]);
-    await until(() => stdout.includes("\n"));
+    await waitFor("the first line", failFast(30_000), () => stdout.includes("\n"));
     const provider = Number(/^pid (\d+)$/mu.exec(stdout)?.[1]);
     expect(isRunning(provider)).toBe(true);
     parent.kill("SIGKILL");
-    await until(() => !isRunning(provider));
+    await waitFor("the provider to end", failFast(30_000), () => !isRunning(provider));
   }, 60_000);
 
   it("says what it is and fails if Terraform has not started it", async () => {
@@ -92,7 +93,7 @@ describe("the process of a provider", () => {
   /** Starts the provider and waits for its handshake. */
   async function handshake(): Promise<{ readonly socket: string }> {
     start([bundle]);
-    await until(() => stdout.includes("\n"));
+    await waitFor("the first line", failFast(30_000), () => stdout.includes("\n"));
     return offered();
   }
 

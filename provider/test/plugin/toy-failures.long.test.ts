@@ -2,7 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished, type TerraformRun } from "@covey/provider/plugin/testing";
-import { describeWithTerraform, isRunning, until, useToy } from "./toy/workspace";
+import { failFast, waitFor } from "../../../scripts/wait";
+import { describeWithTerraform, isRunning, useToy } from "./toy/workspace";
 
 const APPLY = ["apply", "-no-color", "-auto-approve"];
 
@@ -55,7 +56,7 @@ describeWithTerraform("when an apply goes wrong, through the real terraform", ()
     const { provider } = await during("create", ({ terraform }) => {
       process.kill(terraform, "SIGKILL");
     });
-    await until(() => !isRunning(provider));
+    await waitFor("the provider to end", failFast(30_000), () => !isRunning(provider));
     await expectConverged();
   }, 120_000);
 
@@ -110,7 +111,9 @@ describeWithTerraform("when an apply goes wrong, through the real terraform", ()
     toy.terraform.configure(toy.file(`content = "${content}"\nwait_for = ${JSON.stringify(gate)}`));
     const child = toy.terraform.start(APPLY);
     const end = finished(child);
-    await until(() => existsSync(`${gate}.waiting`));
+    await waitFor("the provider to reach the gate", failFast(30_000), () =>
+      existsSync(`${gate}.waiting`),
+    );
     const provider = Number(readFileSync(`${gate}.waiting`, "utf8"));
     expect(isRunning(provider)).toBe(true);
     interfere({ terraform: Number(child.pid), provider, group: -Number(child.pid) });

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { finished } from "@covey/provider/plugin/testing";
-import { describeWithTerraform, until, useToy } from "./toy/workspace";
+import { failFast, waitFor } from "../../../scripts/wait";
+import { describeWithTerraform, useToy } from "./toy/workspace";
 
 describeWithTerraform("what a provider gives besides resources, through the real terraform", () => {
   const toy = useToy();
@@ -102,9 +103,15 @@ describeWithTerraform("what a provider gives besides resources, through the real
       `),
     );
     const end = finished(toy.terraform.start(["apply", "-no-color", "-auto-approve"]));
-    await until(() => existsSync(`${gate}.waiting`));
+    await waitFor("the provider to reach the gate", failFast(30_000), () =>
+      existsSync(`${gate}.waiting`),
+    );
     const before = tokens().split("renew ann").length;
-    await until(() => tokens().split("renew ann").length >= before + 2);
+    await waitFor(
+      "two renewals",
+      failFast(30_000),
+      () => tokens().split("renew ann").length >= before + 2,
+    );
     writeFileSync(gate, "");
     expect((await end).code).toBe(0);
     expect(tokens().trimEnd().endsWith("close ann")).toBe(true);

@@ -20,7 +20,7 @@ const docker = async (...words: string[]): Promise<string> =>
 let id: string;
 
 const shell = (script: string): Promise<string> => docker("exec", id, "sh", "-ec", script);
-const until = (test: string): Promise<string> =>
+const shellSucceeds = (test: string): Promise<string> =>
   waitFor({ what: test, deadlineMs: 300_000, everyMs: 300 }, () => shell(test));
 const configured = (): Promise<string> => shell("touch /configured; sort /configured | xargs");
 const program = (name: string, body: string): Promise<string> =>
@@ -99,8 +99,10 @@ describeWith("Docker", dockerProbe, "preparing a machine", () => {
   it("waits while another installation has the lock", async () => {
     await shell(`${debian}; offer deb other 1 other; touch /hold-other; apt-get update`);
     const other = shell("apt-get install -y other");
-    await until("test -e /held");
-    const freed = until("grep lock /var/log/covey-prepare.log").then(() => shell("rm /hold-other"));
+    await shellSucceeds("test -e /held");
+    const freed = shellSucceeds("grep lock /var/log/covey-prepare.log").then(() =>
+      shell("rm /hold-other"),
+    );
     await Promise.all([deploy(), other, freed]);
     expect(await configured()).toBe("docker.io-1 nftables-1 other-1 rsync-1");
   });
@@ -108,17 +110,20 @@ describeWith("Docker", dockerProbe, "preparing a machine", () => {
   it("goes on when its connection ends, and the next deploy waits for it", async () => {
     await shell(`${debian}; touch /hold-docker.io`);
     const first = deploy().catch(() => "failed");
-    await until("test -e /held");
+    await shellSucceeds("test -e /held");
     await shell("kill -HUP -$(pgrep -o -f 'covey-prepare[.]log')");
     expect(await first).toBe("failed");
-    await Promise.all([deploy(), until("pgrep -x flock").then(() => shell("rm /hold-docker.io"))]);
+    await Promise.all([
+      deploy(),
+      shellSucceeds("pgrep -x flock").then(() => shell("rm /hold-docker.io")),
+    ]);
     expect(await configured()).toBe(allOfDebian);
   });
 
   it("finishes an installation that a power cut has ended", async () => {
     await shell(`${debian}; touch /hold-docker.io`);
     const first = deploy().catch(() => "failed");
-    await until("test -e /held");
+    await shellSucceeds("test -e /held");
     await docker("restart", "-t", "0", id);
     expect(await first).toBe("failed");
     await shell("rm /hold-docker.io");

@@ -4,8 +4,8 @@ import type { ChildProcess } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { consulBinary, consulProbe } from "../../../agent/test/consul/consul-binary";
-import { eventually } from "../../../agent/test/consul/eventually";
 import { describeWith } from "../../../agent/test/needs";
+import { waitFor } from "../../../scripts/wait";
 import { haproxyConfig } from "../../src/resources/load-balancer/haproxy-config";
 
 jest.setTimeout(60_000);
@@ -56,7 +56,7 @@ describeWith("consul", consulProbe, "the answer that a load balancer asks for", 
       Address: `10.0.${index >> 8}.${index & 255}`,
       Service: { Service: "web", Port: 31_000 + index },
     });
-    await eventually("a leader", () => put("catalog/register", node(0)));
+    await waitFor("a leader", () => put("catalog/register", node(0)));
     for (let index = 1; index < instances; index++) await put("catalog/register", node(index));
   });
   afterAll(async () => {

@@ -1,9 +1,10 @@
 /** A node whose destroy is interrupted. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { joinKey } from "./driver";
 import type { Model } from "./driver";
-import { LocalNodes, nodeConfig, pidIn, runs, waitFor } from "./local-nodes";
+import { LocalNodes, nodeConfig, pidIn, runs } from "./local-nodes";
 
 jest.setTimeout(60_000);
 
@@ -28,7 +29,9 @@ test("an interrupt while its tasks move leaves the node as it was, and ready for
   expect(node.error).toBe("");
 
   const destroyed = over.destroy(node);
-  await waitFor(() => agentLog().includes("drains n1"));
+  await waitFor("the drain", { ...failFast(Infinity), everyMs: 50 }, () =>
+    agentLog().includes("drains n1"),
+  );
   await over.interrupt();
   const { error, state } = await destroyed;
 

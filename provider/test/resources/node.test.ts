@@ -1,8 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { clusterName, joinKey } from "./driver";
 import type { Model } from "./driver";
-import { configIn, LocalNodes, nodeConfig, pidIn, runs, waitFor } from "./local-nodes";
+import { configIn, LocalNodes, nodeConfig, pidIn, runs } from "./local-nodes";
 
 jest.setTimeout(60_000);
 
@@ -87,6 +88,8 @@ test("an agent that is killed is started again by its supervisor", async () => {
 
   process.kill(before, "SIGKILL");
   await waitFor(
+    "another agent",
+    { ...failFast(Infinity), everyMs: 50 },
     () => existsSync(join(home, "agent.pid")) && pidIn(join(home, "agent.pid")) !== before,
   );
 

@@ -3,7 +3,7 @@ import { encodeChange, layoutOf } from "../../../agent/src/adapters/consul/store
 import { defaultPorts } from "../../../agent/src/contract/limits";
 import { jobsRole, type JobSpec } from "../../../agent/src/model/job";
 import type { LocalAgents } from "../../lab/local-agents";
-import { waitFor } from "../../wait";
+import { waitFor, type Patience } from "../../wait";
 import { LinkAgents } from "../link-agents";
 import { ShortRuns } from "./short-runs";
 import { simulatedCount, simulatedNodes } from "./simulated-nodes";
@@ -55,7 +55,7 @@ export class JobCluster {
     }
     const last = jobs.at(-1)?.name ?? "";
     await agents.withClient((client) =>
-      this.wait("another master to know the jobs", readyWithinMs, async () => {
+      waitFor("another master to know the jobs", this.patience(readyWithinMs), async () => {
         // Refused until the master has read the store.
         const found = await client.findJob(last);
         if (!found) await client.transfer();
@@ -65,8 +65,8 @@ export class JobCluster {
     await this.followMaster();
   }
 
-  wait<T>(what: string, deadlineMs: number, look: () => Promise<T | undefined>): Promise<T> {
-    return waitFor({ what, deadlineMs, everyMs: 500, signal: this.signal }, look);
+  patience(deadlineMs: number): Patience {
+    return { deadlineMs, everyMs: 500, signal: this.signal };
   }
 
   hangUp(): void {
@@ -78,7 +78,7 @@ export class JobCluster {
     const { agents, others, work } = this;
     let followed = 0;
     await agents.withClient((client) =>
-      this.wait("all agents to be attached", readyWithinMs, async () => {
+      waitFor("all agents to be attached", this.patience(readyWithinMs), async () => {
         const { term, master } = await client.status();
         if (!master) return undefined;
         if (term !== followed) {
@@ -90,7 +90,7 @@ export class JobCluster {
         }
         const attached = (await client.nodes()).filter((node) => node.attached);
         const all = agents.agents.length + simulatedCount;
-        return attached.length === all ? true : undefined;
+        return attached.length === all;
       }),
     );
   }

@@ -2,6 +2,7 @@ import { Resolver } from "node:dns/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startedAtMs } from "../../containers";
 import { engine } from "../../engine";
+import { waitFor } from "../../wait";
 import type { Figure } from "../figure";
 import { benchImage, withOneAgent, type OneAgent } from "./one-agent";
 
@@ -91,7 +92,7 @@ async function turn(node: OneAgent, dns: Names, isReady: boolean): Promise<numbe
   await engine("POST", `/exec/${Id}/start`, { body: { Detach: true } });
   const changedAt = await dns.becomes(isReady);
   const foundAt = await node.agents.withClient((client) =>
-    node.wait("the verdict", 20, async () => {
+    waitFor("the verdict", node.every(20), async () => {
       const [task] = await client.tasks(name);
       return task?.healthy === isReady ? task.atMs : undefined;
     }),
@@ -108,8 +109,10 @@ class Names {
   /** Wall clock time of the first such answer from DNS. */
   async becomes(isThere: boolean): Promise<number> {
     const what = `DNS ${isThere ? "to have" : "to drop"} ${name}`;
-    await this.node.wait(what, lookEveryMs, async () =>
-      (await this.isThere()) === isThere ? true : undefined,
+    await waitFor(
+      what,
+      this.node.every(lookEveryMs),
+      async () => (await this.isThere()) === isThere,
     );
     return Date.now();
   }

@@ -3,6 +3,7 @@ import { run } from "../../command";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { haproxyImage } from "../../paths";
 import { selfSigned } from "../../self-signed";
+import { waitFor } from "../../wait";
 import type { Figure } from "../figure";
 import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
@@ -42,7 +43,7 @@ export async function runHttpsBench(rounds: number): Promise<Figure[]> {
       env,
     });
     try {
-      await node.wait("plain HAProxy", 100, () =>
+      await waitFor("plain HAProxy", node.every(100), () =>
         requestsPerSecond(`${node.address}:${ports.plain}`),
       );
       return [

@@ -58,8 +58,7 @@ async function runChain(
   await client.startRun(names[0] ?? "", { key: "bench" });
   await waitFor(
     { ...options, what: "the last step to succeed" },
-    async () =>
-      (await client.findJob(names.at(-1) ?? ""))?.lastEnded?.state === "succeeded" || undefined,
+    async () => (await client.findJob(names.at(-1) ?? ""))?.lastEnded?.state === "succeeded",
   );
 }
 

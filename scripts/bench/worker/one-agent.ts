@@ -3,7 +3,7 @@ import type { ServiceInput } from "../../../agent/src/contract/index";
 import { seeContainers, type ContainerSeen } from "../../containers";
 import { engine } from "../../engine";
 import { LocalAgents, type LocalAgentsOptions } from "../../lab/local-agents";
-import { waitFor } from "../../wait";
+import { waitFor, type Patience } from "../../wait";
 import { withScratch } from "../scratch";
 
 /** An image that contains only Busybox. */
@@ -48,9 +48,9 @@ export class OneAgent {
 
   running(name: string, instances: number, everyMs = 20): Promise<true> {
     return this.agents.withClient((client) =>
-      this.wait(`${instances} of ${name} to run`, everyMs, async () => {
+      waitFor(`${instances} of ${name} to run`, this.every(everyMs), async () => {
         const service = await client.findService(name);
-        return service?.healthy === instances ? true : undefined;
+        return service?.healthy === instances;
       }),
     );
   }
@@ -61,7 +61,7 @@ export class OneAgent {
    */
   async remove(name: string): Promise<void> {
     await this.agents.withClient((client) => client.deleteService(name));
-    const ended = await this.wait(`${name} to have ended`, 100, async () => {
+    const ended = await waitFor(`${name} to have ended`, this.every(100), async () => {
       const all = await this.containers(true);
       return all.every(({ Name }) => Name.startsWith("/ended-")) ? all : undefined;
     });
@@ -72,8 +72,8 @@ export class OneAgent {
     return seeContainers(this.engine, { label: `covey.cluster=${this.agents.cluster}`, all });
   }
 
-  wait<T>(what: string, everyMs: number, look: () => Promise<T | undefined>): Promise<T> {
-    return waitFor({ what, deadlineMs: settledWithinMs, everyMs, signal: this.signal }, look);
+  every(everyMs: number): Patience {
+    return { deadlineMs: settledWithinMs, everyMs, signal: this.signal };
   }
 }
 
@@ -102,7 +102,7 @@ export function withOneAgent<T>(
 /** A new Consul may refuse the first write, because it does not know the cluster's token yet. */
 async function firstWrite(node: OneAgent): Promise<void> {
   const nothing = { name: "first", image: benchImage, instances: 0, cpus: 0.1, memMiB: 16 };
-  await node.wait("the first write", 100, async () => {
+  await waitFor("the first write", node.every(100), async () => {
     await node.put(nothing);
     return true;
   });

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ServiceInput } from "../../../agent/src/contract/index";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { haproxyImage } from "../../paths";
+import { waitFor } from "../../wait";
 import type { Figure } from "../figure";
 import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
@@ -53,7 +54,11 @@ async function measure(node: OneAgent): Promise<Round> {
   const url = `http://${node.address}:${frontPort}`;
   await node.run(web(300_000));
   await node.run(balancerService(frontPort));
-  await node.wait("the first answer", 200, async () => (await isAnswered(url)) || undefined);
+  await waitFor(
+    "the first answer",
+    node.every(200),
+    async () => (await isAnswered(url)) || undefined,
+  );
   await sleep(idleMs, undefined, { signal: node.signal });
   const answers = await sendSteadily(`${url}/work`, node.signal);
   const view = await node.agents.withClient((client) => client.findService("web"));

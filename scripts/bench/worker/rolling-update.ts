@@ -3,6 +3,7 @@ import { listContainers } from "../../containers";
 import { engine } from "../../engine";
 import { ensureHaproxyImage } from "../../images/haproxy-image";
 import { demoImage } from "../../paths";
+import { waitFor } from "../../wait";
 import type { Figure } from "../figure";
 import { balancerService } from "./balancer";
 import { withOneAgent, type OneAgent } from "./one-agent";
@@ -45,9 +46,9 @@ async function timeUpdate(node: OneAgent, version: number): Promise<number> {
   const old = new Set(await listContainers(engine, found));
   const began = performance.now();
   await node.put(web(version));
-  await node.wait("all tasks to be replaced", 100, async () => {
+  await waitFor("all tasks to be replaced", node.every(100), async () => {
     const ids = await listContainers(engine, found);
-    return ids.length === tasks && !ids.some((id) => old.has(id)) ? true : undefined;
+    return ids.length === tasks && !ids.some((id) => old.has(id));
   });
   return performance.now() - began;
 }

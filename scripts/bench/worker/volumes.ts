@@ -90,7 +90,7 @@ function removeVolumes({ agents }: OneAgent): Promise<void> {
     ]);
     await waitFor(
       { what: "the volumes to be removed", deadlineMs: 60_000 },
-      async () => (await client.volumes()).length === 0 || undefined,
+      async () => (await client.volumes()).length === 0,
     );
   });
 }

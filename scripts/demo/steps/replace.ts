@@ -22,7 +22,7 @@ export async function replaceContainer(
     const what = "a container to be started in its place";
     const { killed, started } = await waitFor(
       { what, deadlineMs: 30_000, everyMs: 5, signal },
-      () => Promise.resolve(replacement(events, askedAtMs)),
+      () => replacement(events, askedAtMs),
     );
     const right = await waitForNames(scene, before.length, [victim.id]);
     // Measured from the kill by Docker's clock, because the start of Docker's command line does not

@@ -147,7 +147,7 @@ describeWith("docker", dockerProbe, "a machine with systemd, over SSH", () => {
     if (!/MASTER +n1 /.test(await covey("status"))) await covey("master transfer n1 --wait 20");
     await waitFor({ what: "all instances to answer, one there", deadlineMs: 60_000 }, async () => {
       const found = await answering();
-      return found.length === instances && found.includes(machine.address) ? true : undefined;
+      return found.length === instances && found.includes(machine.address);
     });
     const seen: number[] = [];
     const off = new AbortController();
@@ -177,8 +177,9 @@ describeWith("docker", dockerProbe, "a machine with systemd, over SSH", () => {
     await waitFor({ what: "the task to run again", deadlineMs: 180_000 }, async () =>
       ["", before].includes(await containers("bound")) ? undefined : true,
     );
-    await waitFor({ what: "an empty plan", deadlineMs: 180_000 }, async () =>
-      (await project.plan()).code === 0 ? true : undefined,
+    await waitFor(
+      { what: "an empty plan", deadlineMs: 180_000 },
+      async () => (await project.plan()).code === 0,
     );
     expect(await containers("bound")).toMatch(/^[0-9a-f]{64}\n$/);
   }, 480_000);

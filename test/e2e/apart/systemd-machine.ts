@@ -111,7 +111,7 @@ export class SystemdMachine {
       async () => {
         const state = "systemctl is-system-running; systemctl is-active docker ssh";
         const seen = (await this.in(`${state} || true`)).trim().split("\n");
-        return seen.join(" ") === "running active active" ? true : undefined;
+        return seen.join(" ") === "running active active";
       },
     );
   }

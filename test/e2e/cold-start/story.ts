@@ -4,7 +4,7 @@ import type { StandingProblem, VolumeView } from "../../../agent/src/contract/in
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import { settled } from "../../../scripts/settled";
-import { waitFor } from "../../../scripts/wait";
+import { waitFor, waitToPass } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
 import type { Driver } from "./driver";
 import { type Outage, outagesOf, titleOf } from "./outages";
@@ -143,7 +143,7 @@ class Story {
 
   /** Smaller sets have no majority without the host, so `replaceAfter` changes nothing for them. */
   #awaitReplaceAfter(host: string): Promise<void> {
-    return eventually(`replaceAfter to pass for the members on ${host}`, async () => {
+    return waitToPass(`replaceAfter to pass for the members on ${host}`, patience, async () => {
       const summaries = (await this.#json<VolumeView[]>("volumes"))
         .flatMap(({ members }) => (members.length >= 3 ? members : []))
         .filter(({ node }) => node === host)
@@ -157,7 +157,7 @@ class Story {
   #serve(what: string, times?: Map<Driver, Measured>): Promise<void> {
     const batch = ++this.#lastBatch;
     return this.#forEach(what, times, async (driver, batches) => {
-      await eventually(`batch ${batch} to be written`, () => driver.write(batch));
+      await waitToPass(`batch ${batch} to be written`, patience, () => driver.write(batch));
       batches.push(batch);
       const wrongData = await waitFor({ ...patience, what: "the batches to be read" }, () =>
         driver.check(batches).then(
@@ -174,9 +174,9 @@ class Story {
 
   async #expectWhole(): Promise<void> {
     await this.#forEach("has all copies", undefined, (driver, batches) =>
-      eventually("all members and copies", () => driver.expectWhole(batches)),
+      waitToPass("all members and copies", patience, () => driver.expectWhole(batches)),
     );
-    await eventually("all voters and instances", async () => {
+    await waitToPass("all voters and instances", patience, async () => {
       expect(await Promise.all(this.site.lab.hosts.map(consulVoters))).toEqual([3, 3, 3]);
       const services = await this.#json<{ spec: { name: string }; phase: string }[]>("services");
       const waiting = services.filter(({ phase }) => phase !== "running");
@@ -226,10 +226,6 @@ function stopwatch(): () => Measured {
 
 function textOf({ ms, load }: Measured): string {
   return `${Math.round(ms / 1000)} s at load ${load.toFixed(1)}`;
-}
-
-async function eventually(what: string, act: () => Promise<void>): Promise<void> {
-  await waitFor({ ...patience, what }, () => act().then(() => true));
 }
 
 function isFailedExpectation(error: unknown): error is Error {

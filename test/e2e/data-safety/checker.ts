@@ -2,8 +2,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { type Change, describeFolder } from "./awkward-files";
-import { eventually, keptBackups, type Site } from "./site";
+import { keptBackups, type Site, patience } from "./site";
 
 export type Subject = "files" | "db";
 
@@ -53,7 +54,7 @@ export class Checker {
 
   /** A task that runs must see the right files at its first look. */
   private async expectFiles(): Promise<void> {
-    const found = await eventually("the files to be readable", async () =>
+    const found = await waitFor("the files to be readable", patience, async () =>
       describeFolder(`${(await this.site.keeper()).root}/data`),
     );
     const reference = mkdtempSync(join(tmpdir(), "covey-reference-"));
@@ -70,9 +71,9 @@ export class Checker {
     const { site } = this;
     const rows = [...this.written.db].sort();
     const select = "select id from rows";
-    const found = await eventually("the primary to answer", () => site.asShop(select));
+    const found = await waitFor("the primary to answer", patience, () => site.asShop(select));
     expect(found.sort()).toEqual(rows);
-    await eventually("each replica to be in DNS with all rows", async () => {
+    await waitFor("each replica to be in DNS with all rows", patience, async () => {
       const replicas = await site.databaseHosts("replica");
       expect(replicas).toHaveLength(site.program.members - 1);
       for (const host of replicas) expect((await site.sql(host, select)).sort()).toEqual(rows);

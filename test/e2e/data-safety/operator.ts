@@ -3,10 +3,11 @@ import { rmSync, writeFileSync } from "node:fs";
 import type { VolumeView } from "../../../agent/src/contract/index";
 import type { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { CommandFailed } from "../../../scripts/command";
+import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
 import { type Change, mebibyte, randomChange, replaced, zeroedEnd } from "./awkward-files";
 import type { Checker, Subject } from "./checker";
-import { eventually, keptBackups, repositories, type Site } from "./site";
+import { keptBackups, repositories, type Site, patience } from "./site";
 
 const createTable = "create table rows (id citext primary key)";
 
@@ -36,7 +37,7 @@ export class Operator {
   async writeRows(): Promise<void> {
     const ids = Array.from({ length: 20 }, () => this.random.hex(8));
     const insert = `insert into rows values ('${ids.join("'), ('")}') on conflict do nothing`;
-    await eventually("a commit", () => this.site.asShop(insert));
+    await waitFor("a commit", patience, () => this.site.asShop(insert));
     const { written } = this.checker;
     this.checker.written = { ...written, db: [...written.db, ...ids] };
   }
@@ -67,7 +68,7 @@ export class Operator {
     const ended = this.backUp(subject).finally(() => (backup.isOver = true));
     const hasLock = async () => (await this.site.repositoryFiles()).includes(`/${subject}/locks/`);
     const waitsForLock = this.random.chance(0.5);
-    const killed = eventually("the backup's container", async () => {
+    const killed = waitFor("the backup's container", patience, async () => {
       if (backup.isOver) return true;
       const [running] = await this.site.containers(`backup-${this.volumeOf(subject)}.`);
       if (!running || (waitsForLock && !(await hasLock()))) return undefined;
@@ -222,16 +223,15 @@ export class Operator {
     await this.checker.expectAll();
     const { name } = this.random.pick(await site.databaseHosts("replica"));
     await this.covey("drain", name, "--deadline", "1");
-    await eventually(
-      "the replica to stop",
-      async () => (await site.members()).length === 2 || undefined,
-    );
+    await waitFor("the replica to stop", patience, async () => (await site.members()).length === 2);
     await this.writeRows();
     const recycle =
       "select pg_logical_emit_message(true, '', ''); select pg_switch_wal(); checkpoint;";
     const slots =
       "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active;";
-    await eventually("the log to be recycled", () => site.onPrimary((slots + recycle).repeat(12)));
+    await waitFor("the log to be recycled", patience, () =>
+      site.onPrimary((slots + recycle).repeat(12)),
+    );
     await this.covey("undrain", name);
     await this.backUp("db");
     await site.whole();

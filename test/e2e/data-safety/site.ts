@@ -31,8 +31,7 @@ const password = "it's a password";
 /** If /tmp/zero-at-stop exists, the task zeroes the second half of a file while it stops. */
 const keeper = `trap '[ -f /tmp/zero-at-stop ] && busybox dd if=/dev/zero of=/data/ending bs=512k seek=1 count=1 conv=notrunc; exit 0' TERM; httpd -p 80; while :; do sleep 60 & wait; done`;
 
-export const eventually = <T>(what: string, look: () => Promise<T | undefined>): Promise<T> =>
-  waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
+export const patience = { deadlineMs: 180_000, everyMs: 500 };
 
 /** A running container, and its root folder as this machine reaches it. */
 export interface Container {
@@ -144,7 +143,7 @@ export class Site {
       .host("h1")
       .shell(`find ${repositories} -type f 2>/dev/null || true`);
     if (!this.programs.ceph) return inFolders;
-    const objects = await eventually("the bucket's objects", async () => {
+    const objects = await waitFor("the bucket's objects", patience, async () => {
       const [tools] = await this.containers("store.");
       return tools?.host.shell(
         `docker exec ${tools.id} radosgw-admin bucket list --bucket backups`,
@@ -178,7 +177,7 @@ export class Site {
 
   /** The only container of the service that mounts the volume of files. */
   keeper(): Promise<Container> {
-    return eventually("the service with the files", async () => {
+    return waitFor("the service with the files", patience, async () => {
       const [only, second] = await this.containers("keeper.");
       return second ? undefined : only;
     });
@@ -229,15 +228,15 @@ export class Site {
 
   /** Waits until the cluster can bear the next fault. */
   async whole(): Promise<void> {
-    await eventually("Consul's three voters", async () => {
+    await waitFor("Consul's three voters", patience, async () => {
       const counts = await Promise.all(this.hosts.map(consulVoters));
-      return counts.every((count) => count === 3) || undefined;
+      return counts.every((count) => count === 3);
     });
-    await eventually("all instances to be healthy", async () => {
+    await waitFor("all instances to be healthy", patience, async () => {
       const services = JSON.parse(await this.place.covey("services", "--json")) as {
         phase: string;
       }[];
-      return services.every(({ phase }) => phase === "running") || undefined;
+      return services.every(({ phase }) => phase === "running");
     });
   }
 }

@@ -17,8 +17,7 @@ import { Stack } from "./stack";
 type Stage = Answer["stage"];
 
 const programs = { production: writeProduction, staging: writeStaging };
-const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 90_000, everyMs: 500 }, look);
+const patience = { deadlineMs: 90_000, everyMs: 500 };
 
 export class Site {
   readonly #place = new LabCluster();
@@ -52,7 +51,7 @@ export class Site {
     if (failure !== undefined) throw new Error(failure);
     await this.#calm();
     for (const route of ["orders", "uploads"])
-      await eventually(`the route ${route}`, () => visit(this.#front, route));
+      await waitFor(`the route ${route}`, patience, () => visit(this.#front, route));
     this.#customers = new Customers(this.#front);
   }
 
@@ -72,7 +71,7 @@ export class Site {
     const missingIn = (store: "database" | "files") =>
       or(
         [],
-        eventually(`the list of ${store}`, () => customers.takeMissing(store)),
+        waitFor(`the list of ${store}`, patience, () => customers.takeMissing(store)),
       );
     const [database, files, answers] = await Promise.all([
       missingIn("database"),
@@ -158,7 +157,7 @@ export class Site {
   /** Waits until no instance starts or stops, so that the late effects of an edit count against it. */
   async #calm(): Promise<void> {
     const json = async <T>(word: string) => JSON.parse(await this.#covey(word, "--json")) as T[];
-    await eventually("all services to be whole", async () => {
+    await waitFor("all services to be whole", patience, async () => {
       const [services, tasks] = await Promise.all([
         json<ServiceView>("services"),
         json<TaskView>("tasks"),

@@ -80,11 +80,10 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
     (await json<VolumeView>("volumes")).flatMap(({ members }) =>
       members.map(({ node, oldCopies }) => ({ node, oldCopies })),
     );
-  const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-    waitFor({ what, deadlineMs: 240_000, everyMs: 1000 }, look);
+  const patience = { deadlineMs: 240_000, everyMs: 1000 };
   const rows = async () => {
     const list = () => place.covey("exec", "till", "python3", "/app/till.py", "list");
-    return (await eventually("the rows", list)).split("\n");
+    return (await waitFor("the rows", patience, list)).split("\n");
   };
 
   /** Shows the progress, tells the visitors which host goes down, and presses Ctrl-C if that is broken. */
@@ -145,22 +144,20 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
       lab.hosts.map(({ address }) => address),
       port,
     ));
-    await eventually("orders", () => Promise.resolve(visits.orders.at(10)));
+    await waitFor("orders", patience, () => visits.orders.at(10));
     power.broken.add(first);
     const stopped = await covey("reboot", "--yes");
     expect(stopped).toEqual({
       code: 1,
       said: expect.stringContaining(`covey forget ${first}`) as string,
     });
-    await eventually("the host to be off", () =>
-      Promise.resolve(!lab.host(first).isUp || undefined),
-    );
+    await waitFor("the host to be off", patience, () => !lab.host(first).isUp);
     expect(power.orders).toEqual([`${first} reboot`]);
     power.broken.clear();
     await lab.boot(first);
     const { code } = await covey("reboot", "--yes");
     const ordered = visits.orders.length;
-    await eventually("further orders", () => Promise.resolve(visits.orders.at(ordered + 10)));
+    await waitFor("further orders", patience, () => visits.orders.at(ordered + 10));
     await visits.stop();
     const { greetings, failedGreetings, orders, longestPauseMs } = visits;
     say(
@@ -183,14 +180,12 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
       ({ state }) => state === "TASK_RUNNING",
     );
     expect((await covey("shutdown", "--yes")).code).toBe(0);
-    await eventually("all hosts to be off", () =>
-      Promise.resolve(lab.hosts.every(({ isUp }) => !isUp) || undefined),
-    );
+    await waitFor("all hosts to be off", patience, () => lab.hosts.every(({ isUp }) => !isUp));
     await power.stop();
     for (const name of ["h3", "h1", "h2"]) await lab.boot(name);
     say("booted");
     expect(await rows()).toEqual(expect.arrayContaining([till?.id, ...(visitors?.orders ?? [])]));
-    await eventually("no problems", () => place.covey("status", "--check"));
+    await waitFor("no problems", patience, () => place.covey("status", "--check"));
     say("whole");
   });
 });

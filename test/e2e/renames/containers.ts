@@ -18,7 +18,7 @@ import { basename, join } from "node:path";
 import { App, TerraformStack, Testing } from "cdktf";
 import { Cluster, Host } from "@covey/constructs";
 import { attempt, run } from "../../../scripts/command";
-import { waitFor } from "../../../scripts/wait";
+import { waitToPass } from "../../../scripts/wait";
 
 interface Resource {
   readonly name: string;
@@ -38,9 +38,7 @@ type Resources = Record<string, Record<string, Resource>>;
 const docker = (...words: string[]): Promise<string> =>
   run("docker", words, { deadlineMs: 600_000 });
 
-export function eventually(what: string, look: () => Promise<unknown>): Promise<unknown> {
-  return waitFor({ what, deadlineMs: 400_000, everyMs: 3000 }, async () => [await look()]);
-}
+export const patience = { deadlineMs: 400_000, everyMs: 3000 };
 
 /** A task is called `SERVICE--MEMBER`, as in DNS. */
 export class Containers {
@@ -115,7 +113,9 @@ export class Containers {
     for (const task of tasks) {
       const check = this.#specOf(task).readiness?.command;
       if (check)
-        await eventually(`${task} to be ready`, () => docker("exec", this.#named(task), ...check));
+        await waitToPass(`${task} to be ready`, patience, () =>
+          docker("exec", this.#named(task), ...check),
+        );
     }
     report(`started ${tasks.join(", ")}`);
   }

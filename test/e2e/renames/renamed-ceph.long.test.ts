@@ -1,8 +1,9 @@
 /** In plain containers, a Ceph opens a bucket and a volume under another name, and with other keys. */
 import { type RenameProps, Size } from "@covey/constructs";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
+import { waitToPass } from "../../../scripts/wait";
 import { type CephImages, ensureCephImages } from "../systems/ceph-lab";
-import { Containers, eventually } from "./containers";
+import { Containers, patience } from "./containers";
 
 jest.setTimeout(1_800_000);
 
@@ -58,7 +59,7 @@ async function startCeph(name: string, props: RenameProps = {}): Promise<string[
 async function append(name: string, path: string, line: string): Promise<string> {
   const shell = (script: string) => site.shell(`${name}-client--0`, script);
   await shell(`mkdir /mnt/copy/mounted; /program/storage mount ${path} >/proc/1/fd/1 2>&1 &`);
-  await eventually("the mount", () =>
+  await waitToPass("the mount", patience, () =>
     shell("cat /mnt/copy/state.json; grep /mnt/copy/mounted /proc/mounts"),
   );
   return shell(`cd /mnt/copy/mounted; echo ${line} >>log; sync log; cat log`);

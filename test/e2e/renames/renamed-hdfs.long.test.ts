@@ -5,7 +5,8 @@
 import { Size } from "@covey/constructs";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
-import { Containers, eventually } from "./containers";
+import { waitToPass } from "../../../scripts/wait";
+import { Containers, patience } from "./containers";
 
 jest.setTimeout(1_800_000);
 
@@ -46,7 +47,7 @@ async function startHdfs(name: string): Promise<string[][]> {
 /** Writes one more file, whose text is its name, and expects the earlier ones. */
 async function expectWriteAndRead(name: string, files: readonly string[]): Promise<void> {
   const shell = (script: string) => site.shell(`${name}-datanode--0`, script);
-  await eventually("one active NameNode", async () => {
+  await waitToPass("one active NameNode", patience, async () => {
     const bean = "jmx?qry=Hadoop:service=NameNode,name=NameNodeStatus";
     const states = await shell(
       `${curl} 'http://h3[0-1]:9870/${bean}' | jq -r '.beans[0].State' | sort`,

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import type { RenameProps } from "@covey/constructs";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { waitToPass } from "../../../scripts/wait";
 import { TopologyJars } from "../systems/storm-jars";
 import { countingWord, Ledger } from "../systems/storm-ledger";
-import { Containers, eventually } from "./containers";
+import { Containers, patience } from "./containers";
 
 jest.setTimeout(1_800_000);
 
@@ -40,16 +41,16 @@ function declare(name: string, props: RenameProps = {}): void {
 async function countOn(name: string, last: number): Promise<string | undefined> {
   const nimbuses = site.placeAll(name, 1, 20, "leader");
   await site.start(nimbuses);
-  await eventually("the nimbus", () => site.shell(`${name}--0`, "topologies"));
+  await waitToPass("the nimbus", patience, () => site.shell(`${name}--0`, "topologies"));
   const others = ["supervisor", "keeper", countingWord].flatMap((part, index) =>
     site.placeAll(`${name}-${part}`, 1, 30 + index),
   );
   await site.start(others, [`--volume=${jar}:/topology.jar:ro`]);
-  await eventually("the topology", () =>
+  await waitToPass("the topology", patience, () =>
     site.shell(`${name}-${countingWord}--0`, 'test -e "$STORM_CONF_DIR/ready"'),
   );
   ledger.release(last);
-  await eventually(`${last} messages`, () => {
+  await waitToPass(`${last} messages`, patience, () => {
     expect(ledger.acknowledged.size).toBe(last);
     return Promise.resolve();
   });

@@ -5,8 +5,9 @@
 import { Size } from "@covey/constructs";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
+import { waitToPass } from "../../../scripts/wait";
 import { expectSums, lightJava, squaresOn } from "../systems/spark-lab";
-import { Containers, eventually } from "./containers";
+import { Containers, patience } from "./containers";
 
 jest.setTimeout(1_800_000);
 
@@ -68,10 +69,12 @@ async function copyOn({ yarn }: Names, jobs: number): Promise<void> {
       `curl --silent --fail "http://$HOST:${path}" | jq -j '${list} | length'`,
     );
   const history = () => count("19888/ws/v1/history/mapreduce/jobs", ".jobs.job");
-  await eventually("the earlier jobs", async () => expect(await history()).toBe(`${jobs - 1}`));
+  await waitToPass("the earlier jobs", patience, async () =>
+    expect(await history()).toBe(`${jobs - 1}`),
+  );
   site.place("copy--0", 22);
   await site.runJob("copy--0");
-  await eventually("the new job", async () => expect(await history()).toBe(`${jobs}`));
+  await waitToPass("the new job", patience, async () => expect(await history()).toBe(`${jobs}`));
   await site.stop(tasks);
 }
 
@@ -85,7 +88,7 @@ async function sumOn({ spark }: Names, applications: number): Promise<void> {
   await site.start(tasks, lightJvms);
   const list = `. /program/common.sh; page "$HOST:$PORT_WEB/api/v1/applications?status=completed"`;
   const expectHistory = (length: number) =>
-    eventually(`${length} applications`, async () =>
+    waitToPass(`${length} applications`, patience, async () =>
       expect(JSON.parse(await site.shell(`${spark}-history--0`, list, "bash"))).toHaveLength(
         length,
       ),

@@ -39,15 +39,10 @@ const deploy = (api = serving) => place.deploy((cluster) => program(cluster, api
 const messages = () => receivers.texts("json").slice(earlier);
 const saying = (text: string): unknown => expect.stringContaining(text);
 
-async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  await waitFor(
-    { what, deadlineMs: 150_000, everyMs: 500 },
-    async () => (await holds()) || undefined,
-  );
-}
+const patience = { deadlineMs: 150_000, everyMs: 500 };
 
 const told = (text: string) =>
-  until(`'${text}'`, () => messages().some((one) => one.includes(text)));
+  waitFor(`'${text}'`, patience, () => messages().some((one) => one.includes(text)));
 
 async function problems(): Promise<string[]> {
   const all = JSON.parse(await place.covey("problems", "--json")) as StandingProblem[];
@@ -55,9 +50,9 @@ async function problems(): Promise<string[]> {
 }
 
 /** The master sends a heartbeat each time that it has looked at the problems. */
-function looks(count: number): Promise<void> {
+function looks(count: number): Promise<true> {
   const wanted = receivers.heartbeats + count;
-  return until(`${count} heartbeats`, () => receivers.heartbeats >= wanted);
+  return waitFor(`${count} heartbeats`, patience, () => receivers.heartbeats >= wanted);
 }
 
 async function kill(host: string): Promise<void> {
@@ -74,7 +69,7 @@ async function kill(host: string): Promise<void> {
 async function bringBack(host: string): Promise<void> {
   await place.lab.boot(host);
   await told(`RESOLVED: node ${host} (lost)`);
-  await until("no problems", async () => (await problems()).length === 0);
+  await waitFor("no problems", patience, async () => (await problems()).length === 0);
 }
 
 beforeAll(async () => {
@@ -134,10 +129,10 @@ it("does the same when the host was the master", async () => {
 it("tells once of a host that flaps", async () => {
   for (let flap = 0; flap < 2; flap++) {
     await place.lab.host("h4").freeze();
-    await until("h4 to be lost", async () => (await problems()).includes("node lost"));
+    await waitFor("h4 to be lost", patience, async () => (await problems()).includes("node lost"));
     await looks(4);
     place.lab.host("h4").thaw();
-    await until("h4 to be back", async () => !(await problems()).includes("node lost"));
+    await waitFor("h4 to be back", patience, async () => !(await problems()).includes("node lost"));
     await looks(4);
   }
   expect(messages()).toEqual([saying("comes and goes")]);
@@ -165,7 +160,9 @@ it("tells of a failed job, a rollback, a full disk and a refusing receiver, whic
   receivers.revoked.clear();
   await looks(1);
   await place.covey("notify", "test");
-  await until("the missed alert", () => receivers.texts("discord").join().includes("job nightly"));
+  await waitFor("the missed alert", patience, () =>
+    receivers.texts("discord").join().includes("job nightly"),
+  );
   expect(await problems()).not.toContain("receiver refuses");
 });
 
@@ -177,7 +174,9 @@ it("tells that Consul is down, from a master that has never read it, and ends no
     "nft 'add table inet cut; add chain inet cut in { type filter hook input priority 0; }; add rule inet cut in tcp dport 8300 reject with tcp reset'",
   );
   try {
-    await until("Consul to be down", async () => (await problems()).includes("store down"));
+    await waitFor("Consul to be down", patience, async () =>
+      (await problems()).includes("store down"),
+    );
     await place.covey("master", "transfer");
     await told("ERROR: store Consul (down)");
     await looks(2);

@@ -20,14 +20,13 @@ const [oldHosts, newHosts] = [
 describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its state", () => {
   const shop = new Shop();
   const covey = (...words: string[]) => shop.runs("covey", ...words);
-  const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-    waitFor({ what, deadlineMs: 150_000, everyMs: 2000 }, look);
+  const patience = { deadlineMs: 150_000, everyMs: 2000 };
   const pageAt = (host: string) =>
-    eventually("the app's page", async () => {
+    waitFor("the app's page", patience, async () => {
       const { text } = await ask({ host: shop.lab.host(host).address, port: 8080 });
       return /^[0-9a-f]{32}/.exec(text)?.[0];
     });
-  const sql = (text: string) => eventually("the database", () => covey("run", "sql", text));
+  const sql = (text: string) => waitFor("the database", patience, () => covey("run", "sql", text));
   const principals = async () => new Set(await shop.json<object[]>("principals"));
   const lost = { page: "", principals: {}, migrations: [] as RunView[], atMs: 0 };
 
@@ -70,7 +69,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
     );
     const restored = (await shop.runsOf("tick")).map(({ id }) => id);
     expect(await covey("restore", "--resume-jobs")).toContain("tick");
-    const ticks = await eventually("the job's next time", async () => {
+    const ticks = await waitFor("the job's next time", patience, async () => {
       const fresh = (await shop.runsOf("tick")).filter(({ id }) => !restored.includes(id));
       return fresh.length > 0 ? fresh : undefined;
     });

@@ -22,8 +22,7 @@ import { expectDone, TerraformProject } from "../terraform-project";
 const slowMs = 400_000;
 const password = "hunter2-of-the-shop";
 const deployer = ["--may", "launch=services,jobs,images", "--may", "read=services,jobs,images"];
-const until = (what: string, holds: () => boolean | Promise<boolean>) =>
-  waitFor({ what, deadlineMs: 120_000, everyMs: 100 }, async () => (await holds()) || undefined);
+const patience = { deadlineMs: 120_000, everyMs: 100 };
 const patiently = () => ({ signal: AbortSignal.timeout(90_000) });
 
 describeWith("a lab", missingForLab, "the audit log", () => {
@@ -160,7 +159,9 @@ describeWith("a lab", missingForLab, "the audit log", () => {
         await signal("CONT");
       }
       const text = `ran a command in task '${task}'`;
-      await until("the command's entry", async () => (await doneBy("bob")).includes(text));
+      await waitFor("the command's entry", patience, async () =>
+        (await doneBy("bob")).includes(text),
+      );
       const all = await audit();
       expect(all.filter(({ kind }) => kind === "task")).toMatchObject([{ program: "echo" }]);
       expect(JSON.stringify(all)).not.toContain(password);
@@ -197,10 +198,10 @@ describeWith("a lab", missingForLab, "the audit log", () => {
         }
       });
       try {
-        await until("changes", () => answered.length >= 40);
+        await waitFor("changes", patience, () => answered.length >= 40);
         await lab.host((await ops.status()).master!.name).kill();
         const enough = answered.length + 60;
-        await until("changes under the next master", () => answered.length >= enough);
+        await waitFor("changes under the next master", patience, () => answered.length >= enough);
       } finally {
         stream.isOver = true;
         await Promise.all(callers);

@@ -15,7 +15,7 @@ import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
 import { projectEnvironment } from "../../../scripts/project-environment";
-import { waitFor } from "../../../scripts/wait";
+import { waitToPass } from "../../../scripts/wait";
 import { LabCluster, type Program } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { ask } from "../traffic";
@@ -77,8 +77,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   };
   const json = async <T>(...words: string[]): Promise<T> =>
     JSON.parse(await covey(...words, "--json", "--wait", "60")) as T;
-  const eventually = (what: string, check: () => Promise<void>): Promise<unknown> =>
-    waitFor({ what, deadlineMs: 150_000, everyMs: 2000 }, () => check().then(() => true));
+  const patience = { deadlineMs: 150_000, everyMs: 2000 };
   const running = async (service: string): Promise<views.TaskView[]> =>
     (await json<views.TaskView[]>("tasks", service)).filter(
       ({ state }) => state === "TASK_RUNNING",
@@ -95,7 +94,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     return all.filter(({ code }) => code === 0).map(({ stdout }) => stdout.trim());
   };
   const serves = (rows: string): Promise<unknown> =>
-    eventually("the app and its database", async () => {
+    waitToPass("the app and its database", patience, async () => {
       const [{ address, ports }] = (await running("web")) as [views.TaskView];
       expect((await ask({ host: address, port: ports[0]?.hostPort ?? 0 })).text).toBe("built once");
       expect(await sql("select count(*) from notes")).toEqual([rows, rows]);
@@ -205,7 +204,9 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   it("fills an emptied store, and takes the nodes' data, which is newer than the repository's", async () => {
     await consul("DELETE", "covey?recurse");
     await covey("master", "transfer", "--wait", "60");
-    await eventually("the end of all tasks", async () => expect(await running("db")).toEqual([]));
+    await waitToPass("the end of all tasks", patience, async () =>
+      expect(await running("db")).toEqual([]),
+    );
     expect(await covey("restore", first, "--yes")).toContain(
       "volume db it takes the data that the nodes still have",
     );
@@ -240,7 +241,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     expect(await causes()).toContain("restore jobs-paused");
 
     expect(await covey("restore", "--resume-jobs")).toBe("resumed: backup-db, tick\n");
-    await eventually("the job's next time", async () =>
+    await waitToPass("the job's next time", patience, async () =>
       expect(await runs("tick")).not.toEqual(ticks),
     );
     for (const { id, nominalMs } of await json<views.RunView[]>("runs", "tick"))

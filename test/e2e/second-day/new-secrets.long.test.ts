@@ -66,8 +66,7 @@ function write(secretsVersion: number, greeting = "hello"): void {
 }
 
 const startDeploy = () => project.start("apply", "-auto-approve");
-const eventually = (what: string, look: () => Promise<boolean>): Promise<true> =>
-  waitFor({ what, deadlineMs: 240_000, everyMs: 500 }, async () => (await look()) || undefined);
+const patience = { deadlineMs: 240_000, everyMs: 500 };
 
 async function fileOf<T>(node: string, name: string): Promise<T> {
   const text = await lab.host(node).shell(`grep -v ^sha256: /var/lib/covey/lab/${node}/${name}`);
@@ -146,7 +145,11 @@ async function deployHalfWay(signal: NodeJS.Signals): Promise<void> {
   void deploy.ended.then((outcome) => (early = outcome));
   const updated = async () =>
     (await Promise.all(voters.map(configOf))).filter((one) => one.token !== token).length;
-  await eventually("a voter's update", async () => early !== undefined || (await updated()) > 0);
+  await waitFor(
+    "a voter's update",
+    patience,
+    async () => early !== undefined || (await updated()) > 0,
+  );
   expect(early).toBeUndefined();
   deploy.interrupt(signal);
   await deploy.ended;
@@ -237,7 +240,7 @@ it("gives a new instance the same passwords, and takes the one from before out o
   write(3, "again");
   expectDone(await startDeploy().ended);
   expect(await secretsInTask()).toBe(held);
-  await eventually("the old entry to go", async () => !(await entries()).includes(before));
+  await waitFor("the old entry to go", patience, async () => !(await entries()).includes(before));
 });
 
 it("refuses while a node is dead, and takes that node back after its boot", async () => {
@@ -245,13 +248,17 @@ it("refuses while a node is dead, and takes that node back after its boot", asyn
   const has = (status: string) => async () =>
     new RegExp(`^h4 .*${status}`, "m").test(await place.covey("members"));
   await lab.host("h4").kill();
-  await eventually("the node's death", has("dead"));
+  await waitFor("the node's death", patience, has("dead"));
   write(4, "again");
   const { text } = await project.apply("-refresh=false");
   expect(text).toContain("These nodes are not alive: h4. Nothing has changed.");
   await lab.boot("h4");
-  await eventually("the node's return", has("alive"));
-  await eventually("its Consul", async () => (await statusesAt("h4", before)).join() === "200,200");
+  await waitFor("the node's return", patience, has("alive"));
+  await waitFor(
+    "its Consul",
+    patience,
+    async () => (await statusesAt("h4", before)).join() === "200,200",
+  );
 });
 
 it("warns while a voter that died half-way is off, and completes after its boot", async () => {

@@ -103,8 +103,9 @@ export class Shop {
     const ended = once(child, "close");
     const isTime = (): boolean =>
       fs.existsSync(this.state) && fs.readFileSync(this.state, "utf8").includes(`"${type}"`);
-    await waitFor({ what: `${type} in the state`, deadlineMs: 300_000, everyMs: 20 }, () =>
-      Promise.resolve(child.exitCode !== null || isTime() || undefined),
+    await waitFor(
+      { what: `${type} in the state`, deadlineMs: 300_000, everyMs: 20 },
+      () => child.exitCode !== null || isTime() || undefined,
     );
     if (child.exitCode !== null || child.pid === undefined)
       throw new Error(`it has ended: ${said}`);

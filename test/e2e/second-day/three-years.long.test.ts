@@ -16,7 +16,7 @@ import { dayMs, nodeCertificateDays } from "../../../agent/src/model/node/tls";
 import type { TlsTexts } from "../../../agent/src/ports/tls";
 import { findAgents, moveClock } from "../../../scripts/lab/agents";
 import { demoImage } from "../../../scripts/paths";
-import { waitFor } from "../../../scripts/wait";
+import { waitToPass } from "../../../scripts/wait";
 import { LabCluster, type Program } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { ask } from "../traffic";
@@ -69,22 +69,14 @@ const restartAt = (day: number, names: string[]) =>
   Promise.all(names.map((name) => lab.host(name).skew(day * 86_400 + 1)));
 const jumpTo = (day: number, names: string[]) => onEach(names, moveClock(day * 86_400));
 
-/** Repeats `check` until it does not throw. */
-async function until(what: string, check: () => Promise<unknown>): Promise<void> {
-  let last: unknown;
-  const look = () =>
-    check().then(
-      () => true,
-      (error: unknown) => void (last = error),
-    );
-  await waitFor({ what, deadlineMs: 120_000, everyMs: 1000 }, look).catch(async () => {
-    const logs = await onEach(
-      nodes.filter((node) => lab.host(node).isUp),
-      "tail -12 agent.log",
-    );
-    throw new Error(`waited in vain for ${what}: ${String(last)}\n${logs.join("\n")}`);
-  });
-}
+const patience = {
+  deadlineMs: 120_000,
+  everyMs: 1000,
+  explain: async () => {
+    const up = nodes.filter((node) => lab.host(node).isUp);
+    return (await onEach(up, "tail -12 agent.log")).join("\n");
+  },
+};
 
 /** With TLS 1.2, a client learns in the handshake that its certificate is refused. */
 const showing = (tls: TlsTexts) =>
@@ -113,7 +105,7 @@ function opensGrpc(node: string, tls: TlsTexts): Promise<boolean> {
 /** Waits until the API, gRPC and Consul of each node serve a certificate from that day. */
 async function renewedOn(day: number, names: string[]): Promise<void> {
   for (const node of names)
-    await until(`the certificate of ${node} from day ${day}`, async () => {
+    await waitToPass(`the certificate of ${node} from day ${day}`, patience, async () => {
       const stored = await storedOn(node);
       const { subjectAltName } = new X509Certificate((await configOf(node)).tls.cert);
       for (const port of [7440, 7441, ...(voters.includes(node) ? [8300] : [])]) {
@@ -133,7 +125,7 @@ async function restartConsuls(): Promise<void> {
   for (const voter of voters) {
     await on(voter, `kill -KILL $(${findConsul})`);
     for (const node of nodes.filter((name) => lab.host(name).isUp))
-      await until(`the Consul of ${node} to reach its leader`, async () => {
+      await waitToPass(`the Consul of ${node} to reach its leader`, patience, async () => {
         expect(await ask({ ...asked, host: addressOf(node) })).toMatchObject({ status: 200 });
       });
   }
@@ -147,7 +139,7 @@ function addressesOf(service: string): Promise<string[]> {
 
 /** Changes the master, stores a new service, and finds its instance on `node` in DNS. */
 async function expectWorking(name: string, node: string): Promise<void> {
-  await until("another master", () => place.covey("master", "transfer"));
+  await waitToPass("another master", patience, () => place.covey("master", "transfer"));
   const client = new ApiClient({
     endpoints: voters.map((voter) => `https://${addressOf(voter)}:7440`),
     token: first.token,
@@ -155,7 +147,7 @@ async function expectWorking(name: string, node: string): Promise<void> {
     exchange: httpsExchange(first.tls.ca),
   });
   const constraints = [{ attribute: "node", operator: "LIKE", value: node }] as const;
-  await until("a write", () =>
+  await waitToPass("a write", patience, () =>
     client.putService({
       name,
       image: place.image(demoImage),
@@ -163,7 +155,7 @@ async function expectWorking(name: string, node: string): Promise<void> {
       constraints: [...constraints],
     }),
   );
-  await until(`${name} in DNS`, async () => {
+  await waitToPass(`${name} in DNS`, patience, async () => {
     expect(await addressesOf(name)).toEqual([addressOf(node)]);
   });
 }
@@ -199,7 +191,7 @@ it("keeps Consul together when the certificates that it started with end in real
     await renewedOn(0, [node]);
   }
   const { tls: shortLived } = await configOf("h4");
-  await until("Consul to refuse the certificate that has ended", () =>
+  await waitToPass("Consul to refuse the certificate that has ended", patience, () =>
     expect(servedAt("h1", 8300, shortLived)).rejects.toThrow(/bad certificate|expired/),
   );
   await restartConsuls();
@@ -210,7 +202,9 @@ it("keeps Consul together when the certificates that it started with end in real
 it("renews when clocks jump, restarts nothing, loses no DNS answer, and passes over a slow signer", async () => {
   const ahead = ["h2", "h3", "h4"];
   const processes = () => onEach(nodes, `${findAgents}; ${findConsul}`);
-  await until("both instances", async () => expect(await addressesOf("web")).toHaveLength(2));
+  await waitToPass("both instances", patience, async () =>
+    expect(await addressesOf("web")).toHaveLength(2),
+  );
   const [before, containers] = [await processes(), await webContainers()];
   expect(containers).not.toContain("");
   const load = { listeners: {}, nodes: ["h2", "h4"].map(addressOf), name: "web.service.consul" };
@@ -225,7 +219,7 @@ it("renews when clocks jump, restarts nothing, loses no DNS answer, and passes o
 });
 
 it("lists a node that does not renew as a problem, until it does", async () => {
-  await until("the problem", async () => {
+  await waitToPass("the problem", patience, async () => {
     const master = (await listed<NodeView>("nodes")).find((node) => node.master);
     if (master?.name === "h1") await place.covey("master", "transfer");
     expect(await problems()).toMatchObject([
@@ -233,7 +227,7 @@ it("lists a node that does not renew as a problem, until it does", async () => {
     ]);
   });
   await restartAt(600, ["h1"]);
-  await until("the problem's end", async () => expect(await problems()).toEqual([]));
+  await waitToPass("the problem's end", patience, async () => expect(await problems()).toEqual([]));
 });
 
 it("works after three years, when the first certificates open nothing", async () => {
@@ -257,7 +251,7 @@ it("comes back when the certificates of all voters have ended", async () => {
 });
 
 it("lists a node that still gossips though its certificate has ended", async () => {
-  await until("the problem", async () => {
+  await waitToPass("the problem", patience, async () => {
     const problem = (await problems()).find(({ name }) => name === "h4");
     expect(problem?.message).toContain("check its clock");
   });
@@ -267,7 +261,7 @@ it("warns of the authority's end", async () => {
   await lab.host("h4").kill();
   await restartAt(3550, voters);
   await renewedOn(3550, voters);
-  await until("the problem", async () => {
+  await waitToPass("the problem", patience, async () => {
     expect(await problems()).toMatchObject([
       { name: "h4", cause: "lost" },
       { name: "authority", brief: "its certificate ends in 100 days" },
@@ -276,13 +270,13 @@ it("warns of the authority's end", async () => {
 });
 
 it("takes back a node that was off past its certificate's end", async () => {
-  await until("the firewalls to forget the node", async () => {
+  await waitToPass("the firewalls to forget the node", patience, async () => {
     expect((await onEach(voters, "cat state/firewall.json")).join()).not.toContain(
       `"${addressOf("h4")}"`,
     );
   });
   await lab.boot("h4");
-  await until("its agent", () => on("h4", findAgents));
+  await waitToPass("its agent", patience, () => on("h4", findAgents));
   await restartAt(3550, ["h4"]);
   await renewedOn(3550, ["h4"]);
   await expectWorking("returned", "h4");

@@ -46,12 +46,7 @@ function program(cluster: Cluster): void {
     });
 }
 
-function until<T>(what: string, look: () => Promise<T | undefined | false>): Promise<T> {
-  return waitFor({ what, deadlineMs: 180_000, everyMs: 1000 }, async () => {
-    const found = await look();
-    return found === false ? undefined : found;
-  });
-}
+const patience = { deadlineMs: 180_000, everyMs: 1000 };
 
 async function open(path: string, host = "h3", token = config.token): Promise<IncomingMessage> {
   const url = new URL(path, `https://${place.lab.host(host).address}:${defaultPorts.api}`);
@@ -69,7 +64,7 @@ async function ask<T>(path: string, host?: string): Promise<T> {
 }
 
 function runningTask(service: string, other?: string): Promise<string> {
-  return until(`an instance of ${service}`, async () => {
+  return waitFor(`an instance of ${service}`, patience, async () => {
     const all = await ask<TaskView[]>(`/v1/tasks?service=${service}`);
     return all.find(({ id, state }) => state === "TASK_RUNNING" && id !== other)?.id;
   });
@@ -90,7 +85,7 @@ function write(task: string, file: string, words: string): Promise<string> {
 
 function onNeighbour(words: string, folder: string): Promise<string> {
   const path = `${config.dataDir}/${folder}`;
-  return until(`'${words}' in ${path}`, () => on("h2", `grep -rl '${words}' ${path}`));
+  return waitFor(`'${words}' in ${path}`, patience, () => on("h2", `grep -rl '${words}' ${path}`));
 }
 
 beforeAll(async () => {
@@ -108,7 +103,7 @@ it("keeps the first cause of a crash loop after its container is gone", async ()
     await write(task, "/die", crash === 0 ? "the first cause" : "a consequence");
     task = await runningTask("crash", task);
   }
-  await until("the first container to be removed", async () => {
+  await waitFor("the first container to be removed", patience, async () => {
     return (await on("h1", `docker ps -aq --filter label=covey.task=${tasks.crash}`)).trim() === "";
   });
   expect(await ended("crash")).toHaveLength(7);
@@ -124,12 +119,14 @@ it("keeps the first cause of a crash loop after its container is gone", async ()
 });
 
 it("measures memory without the file cache, and sees no spike when instances restart", async () => {
-  const quiet = await until("a sample", async () => (await usage("services/quiet")).at(-1));
+  const quiet = await waitFor("a sample", patience, async () =>
+    (await usage("services/quiet")).at(-1),
+  );
   expect(quiet.peakMemMiB).toBeGreaterThan(20);
   expect(quiet.peakMemMiB).toBeLessThan(40);
   expect(quiet).toMatchObject({ reservedMemMiB: 128, reservedCpus: 0.5 });
   expect((await usage("services/chatty")).at(-1)?.cpus).toBeGreaterThan(0);
-  await until("a sample", async () => (await usage("services/crash")).at(-1));
+  await waitFor("a sample", patience, async () => (await usage("services/crash")).at(-1));
   expect((await usage("services/crash")).filter(({ cpus }) => cpus < 0 || cpus > 0.5)).toEqual([]);
 });
 
@@ -139,7 +136,7 @@ it("keeps usage and goes on copying when an agent restarts", async () => {
   await on("h1", `kill ${pid}; while kill -0 ${pid}; do sleep 0.1; done`);
   // The supervisor leaves an agent alone that has stopped in order.
   expectDone(await place.deploy(program));
-  await until("the next agent", async () => {
+  await waitFor("the next agent", patience, async () => {
     const agent = await ask<AgentView>("/v1/agent", "h1");
     return agent.pid !== pid && agent.attached;
   });
@@ -159,8 +156,8 @@ describe("after the death of the host, which was the master", () => {
     const master = async () => (await ask<StatusView>("/v1/status")).master?.name;
     if ((await master()) !== "h1") await place.covey("master", "transfer", "h1");
     await place.lab.host("h1").kill();
-    await until("another master", async () => ((await master()) ?? "h1") !== "h1");
-    await until("h1 to count as dead", async () => {
+    await waitFor("another master", patience, async () => ((await master()) ?? "h1") !== "h1");
+    await waitFor("h1 to count as dead", patience, async () => {
       return (await ask<EndedView>("/v1/services/quiet/ended")).silent.length === 0;
     });
   });
@@ -193,14 +190,18 @@ describe("after the death of the host, which was the master", () => {
     ["jobs", 403],
     ["services", 200],
   ])("answers a reader of %s with %i", async (role, status) => {
-    const made = await until("the store", () =>
+    const made = await waitFor("the store", patience, () =>
       place.covey("principals", "set", `of-${role}`, "--may", `read=${role}`, "--json"),
     );
     const { token } = JSON.parse(made) as { token: string };
     const statusOf = async (path: string, host?: string) =>
       (await open(`/v1/${path}`, host, token)).resume().statusCode;
     for (const host of ["h2", "h3"])
-      await until("the principal", async () => (await statusOf("identity", host)) === 200);
+      await waitFor(
+        "the principal",
+        patience,
+        async () => (await statusOf("identity", host)) === 200,
+      );
     const paths = ["logs", "lines"].map((end) => `tasks/${tasks.crash}/${end}`);
     for (const path of [...paths, "services/crash/ended", "services/crash/usage"])
       expect([path, await statusOf(path)]).toEqual([path, status]);

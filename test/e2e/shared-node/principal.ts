@@ -48,13 +48,13 @@ const operate = (of: MesosClient, call: object): Promise<CallAnswer> =>
 
 /** An agent learns of principals by watching Consul, a moment after the master has stored them. */
 function answered(of: MesosClient, status: number): Promise<true> {
-  return waitFor({ what: `status ${status}`, deadlineMs: 20_000, everyMs: 50 }, async () =>
-    (await operate(of, { type: "GET_HEALTH" })).status === status ? true : undefined,
+  return waitFor(
+    { what: `status ${status}`, deadlineMs: 20_000, everyMs: 50 },
+    async () => (await operate(of, { type: "GET_HEALTH" })).status === status,
   );
 }
 
-const until = <T>(what: string, look: () => T | undefined): Promise<T> =>
-  waitFor({ what, deadlineMs: 20_000, everyMs: 50 }, () => Promise.resolve(look()));
+const patience = { deadlineMs: 20_000, everyMs: 50 };
 
 const containers = (): string =>
   docker("ps", "-q", "--filter", `label=covey.cluster=${place.name}`);
@@ -109,7 +109,7 @@ describe("a covey_framework", () => {
 
   it("registers in its role, is offered its quota and its volume, and runs a container on it", async () => {
     expect(await subscribe(spark, "eng/spark")).toEqual({ status: 200, text: "" });
-    const offer = await until("an offer", () => offersOf(spark).at(-1));
+    const offer = await waitFor("an offer", patience, () => offersOf(spark).at(-1));
     expect(sumOf(offer, "cpus")).toBe(1);
     expect(offer.resources).toContainEqual(
       expect.objectContaining({ ...scalar("cpus", 0.5), reservations: byNode }),
@@ -129,20 +129,22 @@ describe("a covey_framework", () => {
     expect(await spark.call({ type: "ACCEPT", accept } as MesosCall)).toMatchObject({
       status: 202,
     });
-    await until("its task to run", () => spark.states().find((one) => one === "one TASK_RUNNING"));
+    await waitFor("its task to run", patience, () =>
+      spark.states().find((one) => one === "one TASK_RUNNING"),
+    );
     expect(docker("exec", containers(), "cat", "/data/file")).toBe("kept");
   });
 
   it("of another role is offered only unreserved resources", async () => {
     await subscribe(ads, "ads");
-    const offer = await until("an offer", () => offersOf(ads).at(-1));
+    const offer = await waitFor("an offer", patience, () => offersOf(ads).at(-1));
     expect(sumOf(offer, "cpus")).toBe(1.5);
   });
 
   it("is refused another role, with the reason and the way out", async () => {
     const other = client("spark");
     await subscribe(other, "ads");
-    const refusal = await until("an answer", () => other.of("ERROR").at(0));
+    const refusal = await waitFor("an answer", patience, () => other.of("ERROR").at(0));
     expect(refusal.error.message).toBe(
       "principal 'spark' may not register a framework in role 'ads': it needs the right 'register' in role 'ads', and has it in eng/spark. An operator grants it with 'covey principals set' or covey_framework",
     );
@@ -185,7 +187,7 @@ describe("a covey_framework", () => {
       { type: "REACTIVATE_AGENT", reactivate_agent: { agent_id } },
     ])
       expect(await operate(ops, call)).toMatchObject({ status: 200, text: "" });
-    await until("an inverse offer", () => spark.of("INVERSE_OFFERS").at(0));
+    await waitFor("an inverse offer", patience, () => spark.of("INVERSE_OFFERS").at(0));
     expect(containers()).not.toBe("");
   });
 
@@ -202,8 +204,8 @@ describe("a covey_framework", () => {
     expectDone(await project.apply());
     await answered(spark, 401);
     expect((await subscribe(spark, "eng/spark")).status).toBe(401);
-    await until("the end of its stream", () => (spark.ended ? true : undefined));
-    await until("the end of its task", () => (containers() === "" ? true : undefined));
+    await waitFor("the end of its stream", patience, () => (spark.ended ? true : undefined));
+    await waitFor("the end of its task", patience, () => containers() === "");
   });
 });
 

@@ -3,8 +3,9 @@ import { Constraint, Size } from "@covey/constructs";
 import type { Cluster } from "@covey/constructs";
 import { run } from "../../../scripts/command";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
+import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
-import { addSmallCeph, type CephImages, eventually } from "./ceph-lab";
+import { addSmallCeph, type CephImages, patience } from "./ceph-lab";
 import { ceph, disposable, expectNothingAfterDestroy, fileOf } from "./ceph-site";
 import { expectOneWriterAndAllLines, inTask, lab, ledger, newDisk, place } from "./ceph-site";
 import { problem, problems, setUp, sleeper, tearDown, watched, whole, writer } from "./ceph-site";
@@ -72,7 +73,7 @@ async function expectWrites(osds = 5): Promise<void> {
 async function expectRoom(): Promise<void> {
   await ledger.next("site");
   await expectOneWriterAndAllLines({ wasFull: true });
-  await eventually("no problem", async () => (await problems()).length === 0 || undefined);
+  await waitFor("no problem", patience, async () => (await problems()).length === 0);
 }
 
 /** Writes 1280 MiB into the service's volume, or as much as fits. Returns the error, if any. */
@@ -95,7 +96,9 @@ async function osdsByUuid(): Promise<string[]> {
 async function attach(files: Record<string, string>): Promise<void> {
   for (const device of Object.keys(files)) await run("losetup", ["--detach", device]);
   for (const [device, file] of Object.entries(files))
-    await eventually(`${device} to be free`, () => run("losetup", [device, file]), 200);
+    await waitFor(`${device} to be free`, { ...patience, everyMs: 200 }, () =>
+      run("losetup", [device, file]),
+    );
 }
 
 beforeAll(async () => {
@@ -128,10 +131,10 @@ it(
     const isFree = async () =>
       (await inTask("on-h4", `${lock("-n", "echo free")} || true`)).includes("free");
     await inTask("on-h5", `setsid ${lock("", "sleep 1d")} >/dev/null 2>&1 &`);
-    await eventually("the lock to be held", async () => !(await isFree()) || undefined);
+    await waitFor("the lock to be held", patience, async () => !(await isFree()));
     await lab.host("h5").kill();
     try {
-      await eventually("the lock to be free", async () => (await isFree()) || undefined);
+      await waitFor("the lock to be free", patience, async () => (await isFree()) || undefined);
     } finally {
       await lab.boot("h5");
     }
@@ -255,7 +258,7 @@ it(
     expect(await inTask("third", "busybox timeout 120 busybox rm /data/* 2>&1")).toBe("");
     await expectRoom();
     // Ceph frees the room of deleted files in the background. `fourth` takes about a quarter.
-    await eventually("all of the room", async () => (await usedShare()) < 0.35 || undefined);
+    await waitFor("all of the room", patience, async () => (await usedShare()) < 0.35);
   }),
 );
 
@@ -271,7 +274,7 @@ it(
     await whole(4, wanted.monitors);
     await inTask("store", "ceph osd set-full-ratio 0.85");
     // The disks fill unevenly, so the warning at 75 % may stay.
-    await eventually("no error", async () =>
+    await waitFor("no error", patience, async () =>
       (await problems()).some(({ severity }) => severity === "error") ? undefined : true,
     );
     await ledger.next("site");

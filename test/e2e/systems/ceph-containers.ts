@@ -10,7 +10,8 @@ import { synthesized } from "../../../constructs/test/synthesized";
 import { Size } from "../../../constructs/src/index";
 import { attempt, run } from "../../../scripts/command";
 import { repository } from "../../../scripts/paths";
-import { eventually } from "./ceph-lab";
+import { waitFor } from "../../../scripts/wait";
+import { patience } from "./ceph-lab";
 
 const program = join(repository, "constructs/src/systems/ceph/program");
 const docker = (...words: string[]): Promise<string> =>
@@ -82,7 +83,9 @@ export class CephContainers {
       ...[...this.#running(name), ...options, ...rights, "--device=/dev/fuse"],
       ...["--tmpfs=/mnt/copy", "--stop-timeout=20", image, "sh", "-c", ...words],
     );
-    await eventually(`the mount ${name}`, () => this.shell(name, "cat /mnt/copy/state.json"), 500);
+    await waitFor(`the mount ${name}`, { ...patience, everyMs: 500 }, () =>
+      this.shell(name, "cat /mnt/copy/state.json"),
+    );
   }
 
   async stop(name: string): Promise<void> {
@@ -101,10 +104,10 @@ export class CephContainers {
 
   async ready(...names: string[]): Promise<void> {
     for (const name of names)
-      await eventually(
+      await waitFor(
         `${name} to be ready`,
+        { ...patience, everyMs: 1000 },
         async () => (expect(await this.said(name, "ready")).toBe(""), true),
-        1000,
       );
   }
 

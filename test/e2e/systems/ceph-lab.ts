@@ -3,7 +3,6 @@ import { loadavg } from "node:os";
 import { Duration, Size } from "@covey/constructs";
 import type { Ceph, CephProps, Cluster } from "@covey/constructs";
 import { ensureCephImage, ensureNodeJsImage } from "../../../scripts/images/ceph-image";
-import { waitFor } from "../../../scripts/wait";
 import type { LabCluster } from "../lab-cluster";
 
 export interface CephImages {
@@ -37,13 +36,7 @@ export function addSmallCeph(
 }
 
 /** Each look at Ceph takes a second of a processor, which its daemons need. */
-export function eventually<T>(
-  what: string,
-  look: () => Promise<T | undefined>,
-  everyMs = 2000,
-): Promise<T> {
-  return waitFor({ what, deadlineMs: 180_000, everyMs }, look);
-}
+export const patience = { deadlineMs: 180_000, everyMs: 2000 };
 
 export function report(what: string): void {
   process.stderr.write(`ceph: ${what} (load ${loadavg()[0]?.toFixed(1)})\n`);

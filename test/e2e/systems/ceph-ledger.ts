@@ -1,7 +1,8 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { eventually } from "./ceph-lab";
+import { waitFor } from "../../../scripts/wait";
+import { patience } from "./ceph-lab";
 
 /** A line that ceph-writer.sh has synced. */
 interface Synced {
@@ -38,13 +39,8 @@ export class Ledger {
   /** The first line of the service from now on that `isAwaited` accepts. */
   next(service: string, isAwaited: (one: Synced) => boolean = () => true): Promise<Synced> {
     const from = this.#all.length;
-    return eventually(
-      `a line of '${service}'`,
-      () =>
-        Promise.resolve(
-          this.#all.slice(from).find((one) => one.service === service && isAwaited(one)),
-        ),
-      100,
+    return waitFor(`a line of '${service}'`, { ...patience, everyMs: 100 }, () =>
+      this.#all.slice(from).find((one) => one.service === service && isAwaited(one)),
     );
   }
 

@@ -1,8 +1,9 @@
 /** Both types of keys, and the names of disks, with the real Ceph 18 and 20 in plain containers. */
 import { run } from "../../../scripts/command";
 import { ensureCeph20Image } from "../../../scripts/images/ceph-20-image";
+import { waitFor } from "../../../scripts/wait";
 import { CephContainers, nodes } from "./ceph-containers";
-import { type CephImages, ensureCephImages, eventually, report } from "./ceph-lab";
+import { type CephImages, ensureCephImages, report, patience } from "./ceph-lab";
 
 jest.setTimeout(900_000);
 
@@ -32,7 +33,7 @@ async function found(image: string): Promise<string> {
 }
 
 function says(name: string, subject: string, text: RegExp): Promise<unknown> {
-  return eventually(`${name} to say ${text}`, async () => {
+  return waitFor(`${name} to say ${text}`, patience, async () => {
     expect(await site.said(name, subject)).toMatch(text);
     return true;
   });
@@ -104,7 +105,7 @@ it(
     expect(await clear(added)).toContain("Nothing was changed");
     expect(await clear(`${added} --yes`)).toContain("is cleared");
     await site.ready(osd);
-    await eventually("a fourth OSD", async () => (await uuids()).length === 4 || undefined);
+    await waitFor("a fourth OSD", patience, async () => (await uuids()).length === 4);
     expect(await uuids()).toEqual(expect.arrayContaining(before));
     expect(await site.shell("mount@n2", `cat ${note}`)).toBe("kept\n");
   }),
@@ -119,7 +120,7 @@ it(
     expect(await site.shell("mount@n2", `cat ${note}`)).toBe("kept\n");
     await says(watch, "keys", /login bypass/);
     await site.stop("mgr@n1");
-    await eventually("the coordinator's order", async () =>
+    await waitFor("the coordinator's order", patience, async () =>
       (await site.logs()).match(/fail mgr at-n1$/m)?.at(0),
     );
   }),

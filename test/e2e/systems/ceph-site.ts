@@ -5,9 +5,10 @@ import type { StandingProblem } from "../../../agent/src/contract/index";
 import { run } from "../../../scripts/command";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import { demoImage } from "../../../scripts/paths";
+import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
-import { type CephImages, ensureCephImages, eventually, report } from "./ceph-lab";
+import { type CephImages, ensureCephImages, report, patience } from "./ceph-lab";
 import { intruders, Ledger } from "./ceph-ledger";
 
 export const place = new LabCluster({ memory: Size.gibibytes(8), diskMib: 12_288 });
@@ -69,7 +70,7 @@ interface Status {
 
 /** Waits until all data has three copies on so many OSDs, of `all` that Ceph knows. */
 export function allCopiesOn(osds: number, all = osds): Promise<boolean> {
-  return eventually(`three copies on ${osds} OSDs`, async () => {
+  return waitFor(`three copies on ${osds} OSDs`, patience, async () => {
     const { osdmap, pgmap } = await ceph<Status>("status");
     expect(osdmap).toMatchObject({ num_osds: all, num_up_osds: osds, num_in_osds: osds });
     expect(pgmap.pgs_by_state.filter((one) => !one.state_name.startsWith("active+clean"))).toEqual(
@@ -84,7 +85,7 @@ export async function problems(): Promise<StandingProblem[]> {
 }
 
 export function problem(text: string): Promise<StandingProblem> {
-  return eventually(`the problem '${text}'`, async () =>
+  return waitFor(`the problem '${text}'`, patience, async () =>
     (await problems()).find(({ message }) => message.includes(text)),
   );
 }
@@ -92,11 +93,11 @@ export function problem(text: string): Promise<StandingProblem> {
 /** Waits until the cluster can bear the next fault. */
 export async function whole(osds = 5, monitors = 3): Promise<void> {
   await allCopiesOn(osds);
-  await eventually("all daemons and voters", async () => {
+  await waitFor("all daemons and voters", patience, async () => {
     expect((await ceph<Status>("status")).quorum).toHaveLength(monitors);
     expect(await Promise.all(lab.hosts.slice(0, 3).map(consulVoters))).toEqual([3, 3, 3]);
     const services = JSON.parse(await place.covey("services", "--json")) as { phase: string }[];
-    return services.every(({ phase }) => phase === "running") || undefined;
+    return services.every(({ phase }) => phase === "running");
   });
 }
 
@@ -106,7 +107,7 @@ export async function whole(osds = 5, monitors = 3): Promise<void> {
  */
 export async function expectOneWriterAndAllLines({ wasFull = false } = {}): Promise<void> {
   const synced = ledger.lines("site");
-  const text = await eventually("the file", () => inTask("site", "busybox cat /data/log"));
+  const text = await waitFor("the file", patience, () => inTask("site", "busybox cat /data/log"));
   const lines = (wasFull ? text.replaceAll("\0", "") : text).split(/\r?\n/).slice(0, -1);
   expect(intruders(lines)).toEqual([]);
   const present = new Set(lines);

@@ -2,8 +2,9 @@
 import { join } from "node:path";
 import { type Cluster, Constraint, File, Size } from "@covey/constructs";
 import { PowerSwitch } from "../../../scripts/lab/power-switch";
+import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
-import { addSmallCeph, type CephImages, eventually, report } from "./ceph-lab";
+import { addSmallCeph, type CephImages, report, patience } from "./ceph-lab";
 import { ceph, expectOneWriterAndAllLines, inTask, lab, ledger, place } from "./ceph-site";
 import { seconds, setUp, tearDown, watched, whole, writer } from "./ceph-site";
 
@@ -53,10 +54,16 @@ interface Servers {
 /** Brings the writer to the host of the active metadata server, whose loss costs most. */
 async function writeBesideMetadata(): Promise<{ node: string; task: string }> {
   await whole(3);
-  const { name } = await eventually("an active metadata server and its standby", async () => {
-    const servers = (await ceph<Servers>("status")).fsmap.by_rank;
-    return servers.length === 2 ? servers.find(({ status }) => status === "up:active") : undefined;
-  });
+  const { name } = await waitFor(
+    "an active metadata server and its standby",
+    patience,
+    async () => {
+      const servers = (await ceph<Servers>("status")).fsmap.by_rank;
+      return servers.length === 2
+        ? servers.find(({ status }) => status === "up:active")
+        : undefined;
+    },
+  );
   const host = name.replace("at-", "");
   await deploy({ siteOn: host });
   await deploy();
@@ -134,9 +141,7 @@ it(
     const { node, task } = await ledger.next("site");
     await closeFile(node, task);
     await place.covey("shutdown", "--yes");
-    await eventually("all hosts to be off", () =>
-      Promise.resolve(lab.hosts.every(({ isUp }) => !isUp) || undefined),
-    );
+    await waitFor("all hosts to be off", patience, () => lab.hosts.every(({ isUp }) => !isUp));
     await power.stop();
     for (const { name } of lab.hosts) await lab.boot(name);
     await ledger.next("site");

@@ -8,8 +8,9 @@ import { defaultPorts } from "../../../agent/src/contract/limits";
 import type { VolumeView } from "../../../agent/src/contract/index";
 import { median } from "../../../scripts/bench/figure";
 import { run } from "../../../scripts/command";
+import { waitFor } from "../../../scripts/wait";
 import { expectDone, type Outcome } from "../terraform-project";
-import { addSmallCeph, type CephImages, eventually, report } from "./ceph-lab";
+import { addSmallCeph, type CephImages, report, patience } from "./ceph-lab";
 import { allCopiesOn, ceph, disposable, expectNothingAfterDestroy, fileOf } from "./ceph-site";
 import { expectOneWriterAndAllLines, inTask, lab, ledger, newDisk, place } from "./ceph-site";
 import { problem, problems, seconds, setUp, sleeper, tearDown } from "./ceph-site";
@@ -94,7 +95,7 @@ it(
     await deploy();
     expectDone(await place.project.plan());
     await whole();
-    await eventually("no problem", async () => (await problems()).length === 0 || undefined);
+    await waitFor("no problem", patience, async () => (await problems()).length === 0);
     const order = `busybox wget -q -O - --post-data '{}' http://${lab.host("h1").address}:6791/ 2>&1 || true`;
     expect(await inTask("notes", order)).toContain("403");
   }),
@@ -108,9 +109,8 @@ it(
     await inTask("site", "busybox rm /data/.fill");
     const { task } = await ledger.next("site");
     await deploy({ siteMiB: 128 });
-    await eventually(
-      "room",
-      async () => (await inTask("site", fill)).includes("48+0 records out") || undefined,
+    await waitFor("room", patience, async () =>
+      (await inTask("site", fill)).includes("48+0 records out"),
     );
     await inTask("site", "busybox rm /data/.fill");
     expect((await ledger.next("site")).task).toBe(task);
@@ -131,11 +131,8 @@ async function expectFence(
     await ledger.next("site", ({ node }) => node !== old.node);
     await meanwhile(old.node);
     const log = `docker logs covey-${old.task} 2>&1`;
-    await eventually(
-      "the old task's write to fail",
-      async () =>
-        /transport endpoint|I\/O error|Input\/output/i.test(await lab.host(old.node).shell(log)) ||
-        undefined,
+    await waitFor("the old task's write to fail", patience, async () =>
+      /transport endpoint|I\/O error|Input\/output/i.test(await lab.host(old.node).shell(log)),
     );
   } finally {
     await heal(old.node);
@@ -210,11 +207,8 @@ it(
     await lab.host("h5").kill();
     try {
       expect(await problem("1 disk is missing on h5")).toMatchObject({ name: "store" });
-      await eventually(
-        "the volume's words",
-        async () =>
-          (await place.covey("volumes", "why", "site")).includes("of all copies are missing") ||
-          undefined,
+      await waitFor("the volume's words", patience, async () =>
+        (await place.covey("volumes", "why", "site")).includes("of all copies are missing"),
       );
       await allCopiesOn(4, 5);
     } finally {
@@ -318,9 +312,8 @@ it(
       JSON.parse(await place.covey("volumes", "why", "guest", "--json")) as VolumeView
     ).members;
     await lab.host(node).shell("pkill -KILL -x ceph-fuse");
-    await eventually(
-      "the note",
-      async () => (await inTask("guest", "busybox cat /data/note")).includes("kept") || undefined,
+    await waitFor("the note", patience, async () =>
+      (await inTask("guest", "busybox cat /data/note")).includes("kept"),
     );
     await deploy({ outside: undefined });
     expect(await ceph("fs subvolume ls covey")).toContainEqual({ name: "earlier" });

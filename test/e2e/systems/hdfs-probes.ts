@@ -12,9 +12,7 @@ interface DataNodeInfo {
   readonly numBlocks: number;
 }
 
-export function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 300_000, everyMs: 2000 }, look);
-}
+export const patience = { deadlineMs: 300_000, everyMs: 2000 };
 
 export function report(what: string, milliseconds: number): void {
   const [load = 0] = loadavg();
@@ -52,7 +50,7 @@ export class HdfsProbes {
   }
 
   activeHost(): Promise<string> {
-    return eventually("an active NameNode", () => this.hostOf("data-namenode--active"));
+    return waitFor("an active NameNode", patience, () => this.hostOf("data-namenode--active"));
   }
 
   /** A bean of the active NameNode. */
@@ -68,7 +66,7 @@ export class HdfsProbes {
 
   /** Waits until this many DataNodes live, and every block has all its copies. */
   async allCopiesOn(dataNodes: number): Promise<void> {
-    await eventually(`all copies on ${dataNodes} DataNodes`, async () => {
+    await waitFor(`all copies on ${dataNodes} DataNodes`, patience, async () => {
       expect(await this.bean("FSNamesystemState")).toMatchObject({
         NumInServiceLiveDataNodes: dataNodes,
         LowRedundancyBlocks: 0,
@@ -84,7 +82,7 @@ export class HdfsProbes {
 
   /** Waits for a standing problem of the NameNodes. */
   problem(cause: string, text: string): Promise<StandingProblem> {
-    return eventually(`the problem '${text}'`, async () =>
+    return waitFor(`the problem '${text}'`, patience, async () =>
       (await this.problems()).find((one) => one.cause === cause && one.message.includes(text)),
     );
   }

@@ -4,10 +4,11 @@
  */
 import { Duration, type HdfsProps } from "@covey/constructs";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
+import { waitFor } from "../../../scripts/wait";
 import type { Outcome } from "../terraform-project";
 import { expectDone } from "../terraform-project";
 import { HadoopLab } from "./hadoop-lab";
-import { eventually, HdfsProbes } from "./hdfs-probes";
+import { HdfsProbes, patience } from "./hdfs-probes";
 
 jest.setTimeout(900_000);
 
@@ -55,9 +56,9 @@ it(
   "finishes a first deploy whose NameNode was killed while it formatted",
   probes.watched(async () => {
     const deployed = deploy("small");
-    await eventually("the NameNode to format", async () => {
+    await waitFor("the NameNode to format", patience, async () => {
       const state = await place.shellIn("data-namenode", "cat /data/state");
-      return state.includes("formatting") || state.includes("alone") || undefined;
+      return state.includes("formatting") || state.includes("alone");
     });
     await killNameNode();
     expectDone(await deployed);
@@ -97,7 +98,7 @@ it(
     const { message } = await probes.problem("writes", "does not format");
     expect(message).toContain("covey volumes restore data-namenode --backup latest");
     await place.covey("volumes", "restore", "data-namenode", "--backup", "latest");
-    await eventually("the files", () => expectFilesAndWrites().then(() => true));
+    await waitFor("the files", patience, () => expectFilesAndWrites().then(() => true));
   }),
 );
 

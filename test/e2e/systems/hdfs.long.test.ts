@@ -11,10 +11,11 @@ import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { classPathFor } from "../../../scripts/program-checks/java-libraries";
 import { fromDebian } from "../../../scripts/program-checks/tools";
 import { inScratch } from "../../../scripts/setup-steps/debian-package";
+import { waitFor } from "../../../scripts/wait";
 import { openToStrangers } from "../open-ports";
 import { expectDone } from "../terraform-project";
 import { HadoopLab } from "./hadoop-lab";
-import { eventually, HdfsProbes, report } from "./hdfs-probes";
+import { HdfsProbes, report, patience } from "./hdfs-probes";
 
 jest.setTimeout(1_000_000);
 
@@ -93,7 +94,7 @@ async function loadLines(): Promise<string[]> {
 async function expectLoadGoesOn(event: string, sinceMs: number): Promise<void> {
   const nowMs = Date.now();
   for (const verb of ["closed", "read", "flushed"]) {
-    const times = await eventually(`the client to print '${verb}' again`, async () => {
+    const times = await waitFor(`the client to print '${verb}' again`, patience, async () => {
       const lines = await loadLines();
       if (lines.some((line) => line.startsWith("FAILED"))) return [];
       const all = lines.filter((line) => line.startsWith(`${verb} `));
@@ -121,9 +122,9 @@ async function runningIds(): Promise<string[]> {
 }
 
 async function readyMembers(service: string, count: number, without = ""): Promise<void> {
-  await eventually(`${count} ready members of ${service}`, async () => {
+  await waitFor(`${count} ready members of ${service}`, patience, async () => {
     const ready = (await place.running(service)).filter((one) => one.healthy && one.id !== without);
-    return ready.length === count || undefined;
+    return ready.length === count;
   });
 }
 

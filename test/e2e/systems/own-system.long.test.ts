@@ -45,9 +45,7 @@ function deploy(password: string): Promise<Outcome> {
   return place.project.start("apply", "-auto-approve").ended;
 }
 
-function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
-}
+const patience = { deadlineMs: 180_000, everyMs: 500 };
 
 function addressesOf(name: string): Promise<string[]> {
   const dns = new Resolver({ timeout: 1000, tries: 2 });
@@ -80,7 +78,7 @@ function docker(address: string, words: string): Promise<string> {
 
 /** Waits until three members are ready and exactly one leads. Resolves to its address. */
 function whole(): Promise<string> {
-  return eventually("a primary with two replicas", async () => {
+  return waitFor("a primary with two replicas", patience, async () => {
     const ready = await addressesOf("cache");
     const roles = await Promise.all(ready.map((address) => infoOf(address, "role")));
     expect(roles.sort()).toEqual(["master", "slave", "slave"]);
@@ -93,9 +91,9 @@ function whole(): Promise<string> {
 }
 
 function waitsForPrimary(address: string): Promise<true> {
-  return eventually(`the member at ${address} to wait`, async () => {
+  return waitFor(`the member at ${address} to wait`, patience, async () => {
     const log = await docker(address, "logs $id 2>&1");
-    return /\+sdown master[^]*waiting for a primary/.test(log) || undefined;
+    return /\+sdown master[^]*waiting for a primary/.test(log);
   });
 }
 
@@ -103,9 +101,7 @@ async function expectWritesGoOnAndNoneIsLost(event: string): Promise<void> {
   if (!writer) throw new Error("nobody writes");
   const { confirmed } = writer;
   const before = confirmed.length;
-  await eventually("more writes", () =>
-    Promise.resolve(confirmed.length > before + 5 || undefined),
-  );
+  await waitFor("more writes", patience, () => confirmed.length > before + 5);
   const wanted = [...confirmed];
   const stored = new Set(await ask(await addressOf("primary"), ["smembers", "numbers"]));
   expect(wanted.filter((number) => !stored.has(number))).toEqual([]);
@@ -146,8 +142,8 @@ it("starts a Sentinel again that has died", async () => {
   // Each line of a Sentinel's log begins with its process id.
   const [pid] = /^\d+(?=:X )/m.exec(await docker(primary, "logs $id 2>&1")) ?? [];
   await docker(primary, `exec $id sh -c 'kill -KILL ${pid}'`);
-  await eventually("the supervisor's line", async () => {
-    return (await docker(primary, "logs $id 2>&1")).includes("starts again") || undefined;
+  await waitFor("the supervisor's line", patience, async () => {
+    return (await docker(primary, "logs $id 2>&1")).includes("starts again");
   });
   expect(await whole()).toBe(primary);
 });
@@ -199,8 +195,8 @@ it("does not let a primary lead that is replaced with an empty volume", async ()
   const member = (await Promise.all(members.map(addressOf))).indexOf(former);
   const run = await infoOf(former, "run_id");
   await place.covey("volumes", "replace", "cache", "--member", `${member}`);
-  await eventually("a new server", async () => {
-    return (await infoOf(await addressOf(member), "run_id")) !== run || undefined;
+  await waitFor("a new server", patience, async () => {
+    return (await infoOf(await addressOf(member), "run_id")) !== run;
   });
   expect(await whole()).not.toBe(await addressOf(member));
   await expectWritesGoOnAndNoneIsLost("the primary was replaced");
@@ -229,7 +225,7 @@ it("lets an operator start the replicas of a primary that never returns", async 
   ]);
   for (const address of replicas) await waitsForPrimary(address);
   for (const address of replicas) await docker(address, "exec $id touch /tmp/force");
-  await eventually("a new primary with the data", async () => {
+  await waitFor("a new primary with the data", patience, async () => {
     const next = await addressOf("primary");
     expect(replicas).toContain(next);
     expect(await ask(next, ["get", "last"])).toContain("word");

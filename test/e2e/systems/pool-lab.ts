@@ -8,9 +8,7 @@ export function report(what: string): void {
   process.stderr.write(`pool: ${what} (load ${loadavg()[0]?.toFixed(1)})\n`);
 }
 
-export function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 240_000, everyMs: 2000 }, look);
-}
+export const patience = { deadlineMs: 240_000, everyMs: 2000 };
 
 export class PoolWatch {
   constructor(private readonly place: LabCluster) {}
@@ -22,7 +20,7 @@ export class PoolWatch {
 
   /** Waits until so many instances run and are healthy. */
   has(name: string, count: number): Promise<ServiceView> {
-    return eventually(`${count} instances of '${name}'`, async () => {
+    return waitFor(`${count} instances of '${name}'`, patience, async () => {
       const view = await this.view(name);
       expect([view?.running, view?.healthy, view?.scale?.reason]).toEqual([
         count,

@@ -6,7 +6,7 @@ import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone, type Outcome } from "../terraform-project";
-import { eventually, PoolWatch } from "./pool-lab";
+import { PoolWatch, patience } from "./pool-lab";
 
 jest.setTimeout(600_000);
 
@@ -138,7 +138,7 @@ it(
   "takes a job's room for another job, and repeats the first though it ended with 0 (nomad#16232, #9890)",
   pool.watched(async () => {
     const attempt = (other?: string) =>
-      eventually("an attempt", async () =>
+      waitFor("an attempt", patience, async () =>
         (await runningTasks("patient")).find(({ id }) => id !== other),
       );
     const patient = place.covey("run", "patient");
@@ -162,7 +162,7 @@ it(
     const { name = "" } = (await asked<StatusView>("status")).master ?? {};
     const others = (await runningTasks("follower")).filter(({ node }) => node !== name);
     await place.lab.host(name).kill();
-    await eventually("the problem of a silent source", async () =>
+    await waitFor("the problem of a silent source", patience, async () =>
       (await pool.problems()).find(({ cause }) => cause === "load-silent"),
     );
     expect(idsOf(await runningTasks("follower"))).toEqual(idsOf(others));

@@ -5,9 +5,10 @@ import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { demoImage } from "../../../scripts/paths";
+import { waitFor } from "../../../scripts/wait";
 import { LabCluster, type Program } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
-import { eventually, PoolWatch } from "./pool-lab";
+import { PoolWatch, patience } from "./pool-lab";
 import { connectTo } from "./rabbitmq-clients";
 import { TopologyJars } from "./storm-jars";
 import { Ledger } from "./storm-ledger";
@@ -97,7 +98,7 @@ const storm =
   };
 
 const problemOf = (name: string) =>
-  eventually(`a problem of '${name}'`, async () =>
+  waitFor(`a problem of '${name}'`, patience, async () =>
     (await pool.problems()).find((one) => one.name === name),
   );
 

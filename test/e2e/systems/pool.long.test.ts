@@ -10,7 +10,7 @@ import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
 import { ask } from "../traffic";
 import { HadoopLab } from "./hadoop-lab";
-import { eventually, PoolWatch, report } from "./pool-lab";
+import { PoolWatch, report, patience } from "./pool-lab";
 import { expectSums, lightJava, sparkIn } from "./spark-lab";
 
 jest.setTimeout(900_000);
@@ -113,7 +113,11 @@ it(
   pool.watched(async () => {
     expectDone(await place.deploy((cluster) => shopAndSpark(cluster, 3)));
     await pool.has("shop", 1);
-    await eventually("Spark's report", async () => (await pool.view("spark-worker"))?.scale?.load);
+    await waitFor(
+      "Spark's report",
+      patience,
+      async () => (await pool.view("spark-worker"))?.scale?.load,
+    );
     expect(await pool.view("spark-worker")).toMatchObject({
       running: 0,
       phase: "running",
@@ -130,16 +134,15 @@ it(
     await pool.has("spark-worker", 3);
     const tasks = JSON.parse(await place.covey("tasks", "--json")) as TaskView[];
     const driver = tasks.find(({ id }) => id.startsWith("rounds."))?.id ?? "";
-    await eventually(
-      "a round",
-      async () => (await place.covey("logs", driver)).includes("sums:") || undefined,
+    await waitFor("a round", patience, async () =>
+      (await place.covey("logs", driver)).includes("sums:"),
     );
     const roseMs = performance.now();
     customers.send(40);
     const consul = `http://${place.lab.host("h1").address}:8500/v1/health/service/shop?passing`;
     await waitFor(
       { what: "a second instance", deadlineMs: 120_000, everyMs: 200 },
-      async () => ((await (await fetch(consul)).json()) as unknown[]).length > 1 || undefined,
+      async () => ((await (await fetch(consul)).json()) as unknown[]).length > 1,
     );
     report(
       `the first new instance is ready ${((performance.now() - roseMs) / 1000).toFixed(1)} s after the load rose`,

@@ -5,7 +5,8 @@ import {
   ensureOldPostgresImage,
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
-import { definitionOf, eventually, keeperOf, PostgresMembers } from "./postgres-members";
+import { waitFor } from "../../../scripts/wait";
+import { definitionOf, keeperOf, PostgresMembers, patience } from "./postgres-members";
 
 jest.setTimeout(400_000);
 
@@ -136,8 +137,12 @@ describe.each([
     await run("cp", ["-a", db.volume("backup"), db.volume(0)]);
     await db.start(0, member(), { COVEY_RESTORE_ID: "1" });
     const query = "select count(*), 'A'::citext = 'a' from rows";
-    const found = await eventually("the login", () => db.login("Shop", "newer", "Shop", query));
+    const found = await waitFor("the login", patience, () =>
+      db.login("Shop", "newer", "Shop", query),
+    );
     expect(found).toBe("1|t");
-    expect(await eventually("the later database", () => asOwner("later", "select 1"))).toBe("1");
+    expect(await waitFor("the later database", patience, () => asOwner("later", "select 1"))).toBe(
+      "1",
+    );
   });
 });

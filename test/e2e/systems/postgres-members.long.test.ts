@@ -7,7 +7,8 @@ import {
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
 import { releasedConstructs } from "../../../scripts/released";
-import { type Definition, definitionOf, eventually, PostgresMembers } from "./postgres-members";
+import { waitFor } from "../../../scripts/wait";
+import { type Definition, definitionOf, PostgresMembers, patience } from "./postgres-members";
 
 jest.setTimeout(900_000);
 
@@ -30,7 +31,7 @@ async function write(): Promise<void> {
 
 async function expectEverywhere(query: string, value: string, members = all): Promise<void> {
   for (const member of members)
-    await eventually(`'${query}' to give ${value} at member ${member}`, async () => {
+    await waitFor(`'${query}' to give ${value} at member ${member}`, patience, async () => {
       expect(await db.sql(member, query)).toBe(value);
       return true;
     });
@@ -130,7 +131,11 @@ describe.each([
     await db.stop(first);
     await write();
     // Patroni records its synchronous replica some seconds after the server has got it.
-    await eventually("Patroni's record", async () => (await db.ask(last, "/sync", "api")) === "ok");
+    await waitFor(
+      "Patroni's record",
+      patience,
+      async () => (await db.ask(last, "/sync", "api")) === "ok",
+    );
     await db.stop(primary);
     expect(await db.primary()).toBe(last);
     await db.stop(last);
@@ -244,7 +249,7 @@ describe("a switchover between two members", () => {
     );
     await db.exec(1 - primary, "sh", "-c", `kill -STOP ${replay}`);
     await write();
-    await eventually("the refusal", async () => {
+    await waitFor("the refusal", patience, async () => {
       await expect(db.exec(primary, ...(two.may_stop?.command ?? []))).rejects.toThrow(
         "must replay",
       );

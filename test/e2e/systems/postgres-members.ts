@@ -72,14 +72,7 @@ function serviceOf(
   return { ...service, check: Object.values(resource.covey_volume)[0]?.backup.check ?? [] };
 }
 
-export const eventually = <T>(
-  what: string,
-  look: () => Promise<T | false | undefined>,
-): Promise<T> =>
-  waitFor({ what, deadlineMs: 150_000, everyMs: 1000 }, async () => {
-    const found = await look();
-    return found === false ? undefined : found;
-  });
+export const patience = { deadlineMs: 150_000, everyMs: 1000 };
 
 /** Members in plain containers on loopback addresses, with a Consul of their own and no agents. */
 export class PostgresMembers {
@@ -92,7 +85,7 @@ export class PostgresMembers {
     const address = `${network}.100`;
     const options = ["-dev", "-bind", address, "-client", address, "-log-level", "error"];
     this.#consul = spawn(consulBinary(), ["agent", ...options], { stdio: "ignore" });
-    await eventually("Consul", () => this.loseKeys().then(({ ok }) => ok));
+    await waitFor("Consul", patience, () => this.loseKeys().then(({ ok }) => ok));
   }
 
   loseKeys(): Promise<Response> {
@@ -156,7 +149,7 @@ export class PostgresMembers {
       ...Object.entries(env).flatMap(([variable, value]) => ["--env", `${variable}=${value}`]),
       ...["--workdir", "/", "--entrypoint", program, keeper.image, ...words],
     ]);
-    await eventually(`the service of '${keeper.env["DATABASE"]}'`, async () => {
+    await waitFor(`the service of '${keeper.env["DATABASE"]}'`, patience, async () => {
       const { code, stderr } = await attempt("docker", ["exec", name, "ls", "/dev/shm/ready"]);
       if (code !== 0 && !stderr.includes("is not running")) throw new Error(await this.log(id));
       return true;
@@ -202,7 +195,7 @@ export class PostgresMembers {
   /** Asks the member as the master does. One of release 0.2.0 has no commands for that. */
   async prepareStop(member: number): Promise<void> {
     const { may_stop: may, before_stop: before } = this.#running.get(member) ?? {};
-    await eventually(`member ${member} to agree to its stop`, async () => {
+    await waitFor(`member ${member} to agree to its stop`, patience, async () => {
       if (!may || !before) return this.#hasStandby();
       await this.exec(member, ...may.command);
       await this.exec(member, ...before.command);
@@ -220,7 +213,7 @@ export class PostgresMembers {
   async ready(...members: number[]): Promise<void> {
     for (const member of members) {
       const { http = "", port } = this.#running.get(member)?.readiness ?? {};
-      await eventually(`member ${member}`, async () => {
+      await waitFor(`member ${member}`, patience, async () => {
         const answer = await this.ask(member, http, port);
         if (answer !== "ok") throw new Error(answer);
         return true;
@@ -231,13 +224,13 @@ export class PostgresMembers {
   }
 
   says(member: number, reason: string): Promise<true> {
-    return eventually(`member ${member} to say '${reason}'`, async () =>
+    return waitFor(`member ${member} to say '${reason}'`, patience, async () =>
       (await this.ask(member, "/ready")).includes(reason),
     );
   }
 
   primary(): Promise<number> {
-    return eventually("a primary", async () => {
+    return waitFor("a primary", patience, async () => {
       for (const member of this.#running.keys())
         if ((await this.ask(member, "/primary", "api").catch(() => "")) === "ok") return member;
       return undefined;
@@ -274,7 +267,7 @@ export class PostgresMembers {
       fetch(url(key), { method: "PUT", body: JSON.stringify({ ...(await read(key)), ...values }) });
     const count = this.#running.size - 1;
     await change("config", { synchronous_node_count: count });
-    const standbys = await eventually("all replicas to be synchronous", async () => {
+    const standbys = await waitFor("all replicas to be synchronous", patience, async () => {
       const names = (await read("sync"))["sync_standby"]?.split(",");
       return names?.length === count ? names : undefined;
     });

@@ -56,7 +56,7 @@ export function receive(
     );
     const what = `${count} messages of ${queue}`;
     return waitFor({ what, deadlineMs: 120_000, everyMs: 100 }, () =>
-      Promise.resolve(texts.length >= count ? texts : undefined),
+      texts.length >= count ? texts : undefined,
     );
   });
 }
@@ -89,7 +89,7 @@ export class Publisher {
       await waitFor({ what: `${count} confirmations`, deadlineMs: 180_000, everyMs: 50 }, () => {
         const seen = this.confirmed.filter((number) => number >= first).length;
         if (seen < count) throw new Error(`${seen} came; the last error: ${this.#lastError}`);
-        return Promise.resolve(true);
+        return true;
       });
     } finally {
       this.#isHurried = false;

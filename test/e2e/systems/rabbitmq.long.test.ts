@@ -54,8 +54,7 @@ function common(): RabbitMQProps {
   };
 }
 
-const eventually = <T>(what: string, look: () => Promise<T | undefined>) =>
-  waitFor({ what, deadlineMs: 400_000, everyMs: 1000 }, look);
+const patience = { deadlineMs: 400_000, everyMs: 1000 };
 
 function resolver(): Resolver {
   const made = new Resolver({ timeout: 1000, tries: 1 });
@@ -82,11 +81,11 @@ function get(url: string, login?: Login): Promise<Response> {
 }
 
 function api<T>(path: string): Promise<T> {
-  return eventually(`an answer for ${path}`, async () => {
+  return waitFor(`an answer for ${path}`, patience, async () => {
     const [target] = await targetsOf("bus--management");
     const answer = await get(`${target}/api/${path}`, admin);
-    return answer.ok ? ((await answer.json()) as T) : undefined;
-  });
+    return answer.ok ? answer.json() : undefined;
+  }) as Promise<T>;
 }
 
 const memberOf = (node: string): number => Number(/--(\d+)\./.exec(node)?.[1]);
@@ -94,7 +93,7 @@ const brokerNames = async () => (await api<{ name: string }[]>("nodes")).map(({ 
 
 /** The cluster has exactly these members, all ready, and each queue has all its replicas on them. */
 async function whole(members: number): Promise<void> {
-  await eventually(`${members} members with all replicas`, async () => {
+  await waitFor(`${members} members with all replicas`, patience, async () => {
     expect(await addressesOf("bus")).toHaveLength(members);
     const names = await brokerNames();
     expect(names.map(memberOf).sort()).toEqual([...Array(members).keys()]);
@@ -207,10 +206,7 @@ it("confirms messages after two leaders' hosts have died, and delivers every con
     await publisher.confirmMore(1);
     const confirmedAfter = since();
     await publisher.confirmMore(2000);
-    await eventually(
-      "a successor",
-      async () => !(await brokerNames()).includes(leader) || undefined,
-    );
+    await waitFor("a successor", patience, async () => !(await brokerNames()).includes(leader));
     await whole(3);
     process.stderr.write(
       `rabbitmq: ${death} death, confirmations after ${confirmedAfter}, replaced after ${since()}\n`,
@@ -222,10 +218,7 @@ it("confirms messages after two leaders' hosts have died, and delivers every con
 
 it("grows to five members, and restarts none", async () => {
   for (const host of lab.hosts) if (!host.isUp) await lab.boot(host.name);
-  await eventually(
-    "an empty plan",
-    async () => (await place.project.plan()).code === 0 || undefined,
-  );
+  await waitFor("an empty plan", patience, async () => (await place.project.plan()).code === 0);
   publisher = new Publisher(dial, "orders");
   const before = await brokerTasks();
   expectDone(await deploy({ members: 5 }));

@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { Server, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { eventually } from "./spark-lab";
+import { waitFor } from "../../../scripts/wait";
+import { patience } from "./spark-lab";
 
 /** The gates of spark-squares.py, in the order in which it reaches them. */
 type Gate = "squaring" | "between" | "first-shuffle" | "second-shuffle";
@@ -49,8 +50,10 @@ export class Gates {
   }
 
   reached(gate: Gate, nodes = 1): Promise<true> {
-    return eventually(`tasks of ${nodes} nodes at the gate '${gate}'`, () =>
-      Promise.resolve(new Set(this.arrivals(gate)).size >= nodes || undefined),
+    return waitFor(
+      `tasks of ${nodes} nodes at the gate '${gate}'`,
+      patience,
+      () => new Set(this.arrivals(gate)).size >= nodes,
     );
   }
 

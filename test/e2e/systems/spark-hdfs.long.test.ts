@@ -11,10 +11,11 @@ import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { classPathFor } from "../../../scripts/program-checks/java-libraries";
 import { fromDebian } from "../../../scripts/program-checks/tools";
+import { waitFor } from "../../../scripts/wait";
 import { openToStrangers } from "../open-ports";
 import { expectDone } from "../terraform-project";
 import { HadoopLab } from "./hadoop-lab";
-import { eventually, frontPlacement, lightJava, sparkIn } from "./spark-lab";
+import { frontPlacement, lightJava, sparkIn, patience } from "./spark-lab";
 
 jest.setTimeout(900_000);
 
@@ -87,7 +88,7 @@ function fromHistory(path: string, password = webPassword): Promise<Response> {
 }
 
 function idInHistory(name: string): Promise<string> {
-  return eventually(`'${name}' on the history server`, async () => {
+  return waitFor(`'${name}' on the history server`, patience, async () => {
     const answer = await fromHistory("/api/v1/applications?status=completed");
     const all = (await answer.json()) as { id: string; name: string }[];
     return all.find((one) => one.name === name)?.id;

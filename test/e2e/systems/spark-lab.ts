@@ -60,9 +60,7 @@ export function expectSums({ code, stdout, stderr }: CommandResult, exitCode = 0
 }
 
 /** A dozen Java processes may have to start on two processors. */
-export function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 420_000, everyMs: 500 }, look);
-}
+export const patience = { deadlineMs: 420_000, everyMs: 500 };
 
 export function report(what: string, sinceMs: number): void {
   const seconds = ((performance.now() - sinceMs) / 1000).toFixed(1);
@@ -92,13 +90,13 @@ export function sparkIn(place: LabCluster, webPassword: string): SparkInLab {
   };
 
   const masterPage = (): Promise<MasterPage> =>
-    eventually("the leader's page", async () => {
+    waitFor("the leader's page", patience, async () => {
       const answer = await get(`${front()}/json/`);
       return answer.ok ? ((await answer.json()) as MasterPage) : undefined;
     });
 
   const aliveWorkers = (number: number): Promise<MasterPage["workers"]> =>
-    eventually(`${number} workers that the leader knows`, async () => {
+    waitFor(`${number} workers that the leader knows`, patience, async () => {
       const alive = (await masterPage()).workers.filter(({ state }) => state === "ALIVE");
       return alive.length === number ? alive : undefined;
     });

@@ -9,12 +9,12 @@ import type { CommandResult } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { openToStrangers } from "../open-ports";
 import { expectDone } from "../terraform-project";
 import { Gates } from "./spark-gates";
 import {
-  eventually,
   expectSums,
   frontPlacement,
   lightJava,
@@ -22,6 +22,7 @@ import {
   report,
   sparkIn,
   squaresOn,
+  patience,
 } from "./spark-lab";
 
 jest.setTimeout(900_000);
@@ -70,7 +71,7 @@ function program(cluster: Cluster): void {
 }
 
 function leaderHost(): Promise<string> {
-  return eventually("a leader on a host that is up", async () => {
+  return waitFor("a leader on a host that is up", patience, async () => {
     const { hostname } = new URL((await masterPage()).url);
     return lab.hosts.find(({ address, isUp }) => isUp && address === hostname)?.name;
   });
@@ -129,17 +130,16 @@ it("keeps the worker of a host that leaves DNS while it lives", async () => {
   ).match(/pid=(\d+)/)?.[1];
   await host.shell(`kill -STOP ${agent}`);
   try {
-    await eventually(
-      "the leader to ask the host's kernel",
-      async () =>
-        (await mastersLog()).includes(`${host.address} has left Covey's DNS, but`) || undefined,
+    await waitFor("the leader to ask the host's kernel", patience, async () =>
+      (await mastersLog()).includes(`${host.address} has left Covey's DNS, but`),
     );
   } finally {
     await host.shell(`kill -CONT ${agent}`);
   }
-  await eventually(
+  await waitFor(
     "the host's return",
-    async () => (await runningTasks("spark-worker")).length === 5 || undefined,
+    patience,
+    async () => (await runningTasks("spark-worker")).length === 5,
   );
   expect((await aliveWorkers(5)).map(({ id }) => id).sort()).toEqual(
     before.map(({ id }) => id).sort(),
@@ -187,12 +187,9 @@ it("ends the application rightly when the leader's host dies, with a worker", as
 
 it("runs the next application, and replaces the lost master on another host", async () => {
   expectSums(await runJob(job));
-  await eventually("three masters on hosts that are up", async () => {
+  await waitFor("three masters on hosts that are up", patience, async () => {
     const masters = await runningTasks("spark");
-    return (
-      masters.filter(({ node, healthy }) => healthy && lab.host(node).isUp).length === 3 ||
-      undefined
-    );
+    return masters.filter(({ node, healthy }) => healthy && lab.host(node).isUp).length === 3;
   });
   await aliveWorkers(3);
 });
@@ -200,7 +197,7 @@ it("runs the next application, and replaces the lost master on another host", as
 it("gets the workers of hosts that return", async () => {
   for (const { name, isUp } of lab.hosts) if (!isUp) await lab.boot(name);
   await aliveWorkers(5);
-  await eventually("an empty plan", async () => {
+  await waitFor("an empty plan", patience, async () => {
     expectDone(await place.project.plan());
     return true;
   });

@@ -6,17 +6,18 @@ import type { CommandResult } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
+import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
 import { Gates } from "./spark-gates";
 import {
-  eventually,
   expectSums,
   frontPlacement,
   mapTasks,
   report,
   sparkIn,
   squaresOn,
+  patience,
 } from "./spark-lab";
 
 jest.setTimeout(900_000);
@@ -224,17 +225,18 @@ describe("without ZooKeeper", () => {
       await whileWorkerAcceptsNothing(async () => {
         const [former] = await runningTasks("spark");
         await place.covey("restart", "spark");
-        const { id } = await eventually("the next master", async () =>
+        const { id } = await waitFor("the next master", patience, async () =>
           (await runningTasks("spark")).find((task) => task.id !== former?.id),
         );
-        await eventually("the worker's registration", async () => {
+        await waitFor("the worker's registration", patience, async () => {
           const recovery = (await place.covey("logs", id)).split("elected leader")[1] ?? "";
-          return /Registering worker|ignoring its registration/.test(recovery) || undefined;
+          return /Registering worker|ignoring its registration/.test(recovery);
         });
       });
-      await eventually(
+      await waitFor(
         "the new master to know the application",
-        async () => (await masterPage()).activeapps.length === 1 || undefined,
+        patience,
+        async () => (await masterPage()).activeapps.length === 1,
       );
       gates.open("squaring");
       await gates.reached("between");
@@ -245,7 +247,7 @@ describe("without ZooKeeper", () => {
       const before = gates.arrivals("squaring").length;
       const [former] = await aliveWorkers(1);
       await place.covey("restart", "spark-worker");
-      await eventually("the former worker's end", async () =>
+      await waitFor("the former worker's end", patience, async () =>
         (await masterPage()).workers.find(({ id, state }) => id === former?.id && state === "DEAD"),
       );
       gates.open("between");
@@ -291,7 +293,7 @@ describe("with ZooKeeper", () => {
   it("shrinks to one master and one worker", async () => {
     await deploy({ masters: 1, workers: 1 });
     // A surplus master does not stop while another one recovers.
-    await eventually("one master", async () => (await hostsOf("spark")).length === 1 || undefined);
+    await waitFor("one master", patience, async () => (await hostsOf("spark")).length === 1);
     await aliveWorkers(1);
     expectSums(await runJob("squares"));
   });

@@ -91,13 +91,7 @@ function apply(topologies: Record<string, Partial<TopologyProps> | "removed">): 
   return place.project.start("apply", "-auto-approve").ended;
 }
 
-function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 180_000, everyMs: 1500 }, look);
-}
-
-function until(what: string, holds: () => boolean): Promise<true> {
-  return eventually(what, () => Promise.resolve(holds() || undefined));
-}
+const patience = { deadlineMs: 180_000, everyMs: 1500 };
 
 async function runningTasks(service: string): Promise<TaskView[]> {
   const tasks = JSON.parse(await place.covey("tasks", service, "--json")) as TaskView[];
@@ -110,14 +104,14 @@ async function inService(service: string, ...words: string[]): Promise<string> {
 }
 
 function overview(): Promise<string> {
-  return eventually("an answer of `topologies`", () => inService("storm", "topologies"));
+  return waitFor("an answer of `topologies`", patience, () => inService("storm", "topologies"));
 }
 
 /** Waits until the topology is active with all its workers, and returns Storm's id for it. */
 function running(name: string): Promise<string> {
   const workers = wanted.topologies.get(name)?.workers ?? 1;
   const line = new RegExp(`^${name}: ACTIVE, ${workers} of ${workers} workers, .* as (\\S+)$`, "m");
-  return eventually(`the topology '${name}'`, async () => line.exec(await overview())?.[1]);
+  return waitFor(`the topology '${name}'`, patience, async () => line.exec(await overview())?.[1]);
 }
 
 async function leaderHost(): Promise<string> {
@@ -126,7 +120,7 @@ async function leaderHost(): Promise<string> {
 }
 
 function readyNimbuses(others: readonly TaskView[] = []): Promise<TaskView[]> {
-  return eventually("two ready nimbuses", async () => {
+  return waitFor("two ready nimbuses", patience, async () => {
     const isNew = ({ id }: TaskView): boolean => !others.some((one) => one.id === id);
     const ready = (await runningTasks("storm")).filter((one) => one.healthy && isNew(one));
     return ready.length === 2 ? ready : undefined;
@@ -141,14 +135,14 @@ async function problems(): Promise<string[]> {
 }
 
 function problem(pattern: RegExp): Promise<string> {
-  return eventually(`the problem ${pattern}`, async () =>
+  return waitFor(`the problem ${pattern}`, patience, async () =>
     (await problems()).find((one) => pattern.test(one)),
   );
 }
 
 async function acknowledged(last: number): Promise<void> {
   ledger.release(last);
-  await until(`${last} acknowledgements`, () => ledger.acknowledged.size === last);
+  await waitFor(`${last} acknowledgements`, patience, () => ledger.acknowledged.size === last);
 }
 
 /** Kills the host while a counter on it holds a message, and others queue up behind that. */
@@ -157,12 +151,12 @@ async function killAmid(name: string, last: number, what: string): Promise<void>
   const held = ledger.held.length;
   ledger.stalled.add(host.address);
   ledger.release(last);
-  await until(`a message on ${name}`, () => ledger.held.length > held);
+  await waitFor(`a message on ${name}`, patience, () => ledger.held.length > held);
   const killedMs = performance.now();
   await host.kill();
   ledger.stalled.clear();
   const lost = ledger.held.slice(held);
-  await until("the lost messages", () => lost.every((one) => ledger.counted.has(one)));
+  await waitFor("the lost messages", patience, () => lost.every((one) => ledger.counted.has(one)));
   report(`${what} killed, its messages counted elsewhere`, killedMs);
   await acknowledged(last);
 }
@@ -287,9 +281,9 @@ it(
     const before = await running("idle");
     try {
       await inService("storm", "storm", "kill", "idle", "-w", "0");
-      await eventually("a new topology", async () => {
+      await waitFor("a new topology", patience, async () => {
         const text = await overview();
-        return (text.includes("idle: ACTIVE") && !text.includes(before)) || undefined;
+        return text.includes("idle: ACTIVE") && !text.includes(before);
       });
     } finally {
       for (const { name, isUp } of lab.hosts) if (!isUp) await lab.boot(name);

@@ -118,20 +118,18 @@ function counter(output: string, name: string): string {
   return new RegExp(`\\t${name}=(\\d+)`).exec(output)?.[1] ?? "0";
 }
 
-function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 300_000, everyMs: 1000 }, look);
-}
+const patience = { deadlineMs: 300_000, everyMs: 1000 };
 
 /** Asks the active ResourceManager through the load balancer. */
 function ask<T>(path: string): Promise<T> {
-  return eventually(`an answer to ${path}`, async () => {
+  return waitFor(`an answer to ${path}`, patience, async () => {
     const answer = await fetch(`http://${lab.host(safeHost).address}/ws/v1/cluster/${path}`, {
       headers: { authorization: `Basic ${btoa("admin:sesame")}`, accept: "application/json" },
       redirect: "error",
       signal: AbortSignal.timeout(10_000),
     });
-    return answer.ok ? ((await answer.json()) as T) : undefined;
-  });
+    return answer.ok ? answer.json() : undefined;
+  }) as Promise<T>;
 }
 
 interface Application {
@@ -152,7 +150,7 @@ async function applicationsOf(job: string): Promise<Application[]> {
 }
 
 function applicationOf(job: string, isAwaited: (one: Application) => boolean) {
-  return eventually(`an application of '${job}'`, async () =>
+  return waitFor(`an application of '${job}'`, patience, async () =>
     (await applicationsOf(job)).find(isAwaited),
   );
 }
@@ -181,7 +179,7 @@ function hostOf(hostAndPort = ""): string {
 }
 
 function oneOnEachHost(): Promise<NodeManager[]> {
-  return eventually("one NodeManager on each host", async () => {
+  return waitFor("one NodeManager on each host", patience, async () => {
     const all = await nodeManagers();
     const hosts = all.map((one) => hostOf(one.nodeHostName)).sort();
     return hosts.join() === "h1,h2,h3,h4,h5" ? all : undefined;
@@ -198,7 +196,7 @@ async function taskIds(service: string): Promise<string[]> {
 }
 
 function problem(text: string): Promise<string> {
-  return eventually(`the problem '${text}'`, async () => {
+  return waitFor(`the problem '${text}'`, patience, async () => {
     const options = { cwd: place.project.dir, env: projectEnvironment() };
     const { stdout } = await attempt("covey", ["problems", "--json"], options);
     return stdout.includes(text) ? stdout : undefined;
@@ -245,7 +243,7 @@ async function tasksBesideTheirFile(output: string): Promise<boolean[]> {
     new RegExp(`^${file} .*\\n.*\\[${lab.host(host).address}:`, "m").test(blocks);
   const id = /application_\d+_\d+/.exec(output)?.[0] ?? "";
   const logs = `yarn logs -applicationId ${id} -log_files syslog | grep -E '^Container: |Processing split: '`;
-  return eventually("the logs of all map tasks", async () => {
+  return waitFor("the logs of all map tasks", patience, async () => {
     const text = await place.shellIn("yarn", logs);
     const tasks = [...text.matchAll(/^Container: \S+ on (\S+)_\d+\n.*(\/words\/[\w-]+):/gm)];
     if (tasks.length < files) return undefined;
@@ -352,9 +350,9 @@ it(
     const lines = (await place.dfs("-cat '/tmp/lengths/part-*'")).trim().split("\n");
     expect(lines.sort()).toEqual(["2\t6", "3\t1"]);
     const { id } = await applicationOf("lengths", ({ state }) => state === "FINISHED");
-    await eventually("the reducer's log", async () => {
+    await waitFor("the reducer's log", patience, async () => {
       const logs = await place.shellIn("yarn", `yarn logs -applicationId ${id} -log_files syslog`);
-      return logs.includes("sum.awk") || undefined;
+      return logs.includes("sum.awk");
     });
     const metrics = await place.shellIn("yarn", 'curl -sf "http://$YARN_ACTIVE:8088/prom"');
     expect(metrics).toMatch(/^cluster_metrics_num_active_n_ms\{.*\} 5$/m);
@@ -392,7 +390,7 @@ it(
     const host = hostOf((await nodeManagers()).find(isBusy)?.nodeHostName);
     const task = (await place.running("yarn-nodemanager")).find(({ node }) => node === host);
     const stopped = place.covey("kill", task?.id ?? "");
-    await eventually("a NodeManager without room", async () =>
+    await waitFor("a NodeManager without room", patience, async () =>
       (await nodeManagers()).find(({ totalResource }) => totalResource.memory === 0),
     );
     await place.dfs("-touchz /go-repeated");
@@ -415,7 +413,7 @@ it(
     else await lab.host(host).kill();
     try {
       // The host may have had Covey's master, whose successor lists no tasks for some seconds.
-      await eventually("the task's release", () =>
+      await waitFor("the task's release", patience, () =>
         place.shellIn("data-namenode", "hdfs dfs -touchz /go-surviving"),
       );
       await outputOf(running);
@@ -433,10 +431,7 @@ it(
   logged(async () => {
     await deploy({ nodeManagers: 1 });
     const inNodeManager = (script: string) => place.shellIn("yarn-nodemanager", script);
-    await eventually(
-      "one NodeManager",
-      async () => (await nodeManagers()).length === 1 || undefined,
-    );
+    await waitFor("one NodeManager", patience, async () => (await nodeManagers()).length === 1);
     await inNodeManager(
       "fallocate --length $(($(df --output=avail -k /var/tmp | tail -n 1) - 900000))KiB /var/tmp/filler",
     );
@@ -449,7 +444,7 @@ it(
     expect((await running).output).toContain(`${id} waits for its application master`);
     await applicationOf("waiting", ({ state }) => state === "KILLED");
     await inNodeManager("rm /var/tmp/filler");
-    await eventually("room again", async () => (await nodeManagers()).length === 1 || undefined);
+    await waitFor("room again", patience, async () => (await nodeManagers()).length === 1);
   }),
 );
 

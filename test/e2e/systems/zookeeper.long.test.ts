@@ -64,9 +64,7 @@ function deploy(changes: ZooKeeperProps = {}): Promise<Outcome> {
   return place.project.start("apply", "-auto-approve").ended;
 }
 
-function eventually<T>(what: string, look: () => Promise<T | undefined>): Promise<T> {
-  return waitFor({ what, deadlineMs: 180_000, everyMs: 500 }, look);
-}
+const patience = { deadlineMs: 180_000, everyMs: 500 };
 
 function resolver(): Resolver {
   const dns = new Resolver({ timeout: 1000, tries: 2 });
@@ -101,7 +99,7 @@ function tell(address: string, command: string): Promise<string> {
 /** Waits until exactly these members vote, and one of them leads. Resolves to its address. */
 function leaderAmong(members: number): Promise<string> {
   const numbers = Array.from({ length: members }, (_, number) => number);
-  return eventually(`${members} voters with one leader`, async () => {
+  return waitFor(`${members} voters with one leader`, patience, async () => {
     const leaders: string[] = [];
     for (const number of numbers) {
       const address = await addressOf(`zk--${number}`);
@@ -119,9 +117,7 @@ async function expectSessionLives(event: string): Promise<void> {
   if (!writer) throw new Error("nobody writes");
   const { confirmed } = writer;
   const before = confirmed.length;
-  await eventually("further writes", () =>
-    Promise.resolve(confirmed.length > before + 5 || undefined),
-  );
+  await waitFor("further writes", patience, () => confirmed.length > before + 5);
   expect(await client.ask("stat /alive", /^ephemeralOwner/)).toBe(owner);
   expect(await writer.missing()).toEqual([]);
   const pauseS = (writer.takeLongestPauseMs() / 1000).toFixed(1);
@@ -223,15 +219,12 @@ it("keeps a session and its ephemeral node when the leader's host dies, and repl
   await lab.host(name).kill();
   await leaderAmong(3);
   await expectSessionLives(`the leader's host ${name} died`);
-  await eventually("three ready members on living hosts", async () => {
+  await waitFor("three ready members on living hosts", patience, async () => {
     const ready = await resolver().resolve4("zk.service.consul");
-    return (ready.length === 3 && !ready.includes(address)) || undefined;
+    return ready.length === 3 && !ready.includes(address);
   });
   await lab.boot(name);
-  await eventually(
-    "an empty plan",
-    async () => (await place.project.plan()).code === 0 || undefined,
-  );
+  await waitFor("an empty plan", patience, async () => (await place.project.plan()).code === 0);
 });
 
 it("takes other settings, one member at a time and the leader last, with one election", async () => {
@@ -244,7 +237,7 @@ it("takes other settings, one member at a time and the leader last, with one ele
     update.isDone = true;
   });
   let fewest = 3;
-  await eventually("the update", async () => {
+  await waitFor("the update", patience, async () => {
     fewest = Math.min(fewest, (await resolver().resolve4("zk.service.consul")).length);
     return update.isDone || undefined;
   });
@@ -273,9 +266,9 @@ it("serves again after two of three members were killed at once", async () => {
   const two = (await runningTasks()).slice(0, 2);
   const killed = two.map(({ id }) => id);
   await Promise.all(two.map((one) => lab.host(one.node).shell(`docker kill ${one.containerId}`)));
-  await eventually("two new members", async () => {
+  await waitFor("two new members", patience, async () => {
     const running = await runningIds();
-    return running.filter((id) => !killed.includes(id)).length === 3 || undefined;
+    return running.filter((id) => !killed.includes(id)).length === 3;
   });
   await leaderAmong(3);
   await expectSessionLives("two members killed");

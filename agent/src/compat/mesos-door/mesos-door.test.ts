@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { createServer as createTlsServer } from "node:https";
 import { text } from "node:stream/consumers";
-import { setTimeout as sleep } from "node:timers/promises";
+import { failFast, waitFor } from "../../../../scripts/wait";
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { MesosClient, sparkInfo } from "../../../test/benches/mesos-client";
 import { samplePrincipal, sha256 } from "../../../test/fakes/principals";
@@ -54,19 +54,16 @@ async function ask(
 }
 
 /** Advances both clocks: the agent's is virtual, the door's is real. */
-async function until<T>(what: string, look: () => T | undefined): Promise<T> {
-  for (;;) {
-    const found = look();
-    if (found !== undefined) return found;
-    await sleep(1);
-    await bench.cluster.clock.advanceSettled(1);
-  }
-}
+const patience = {
+  ...failFast(Infinity),
+  everyMs: 1,
+  afterPause: () => bench.cluster.clock.advanceSettled(1),
+};
 
 async function subscribed(info = sparkInfo): Promise<MesosClient> {
   const client = scheduler();
   expect(await bench.during(client.subscribe(info))).toEqual({ status: 200, text: "" });
-  await until("offers", () => client.of("OFFERS").at(0));
+  await waitFor("offers", patience, () => client.of("OFFERS").at(0));
   return client;
 }
 
@@ -81,9 +78,7 @@ describe("a framework that speaks plain HTTP and has no token", () => {
       operations: [{ type: "LAUNCH" as const, launch }],
     };
     expect(await client.call({ type: "ACCEPT", accept })).toMatchObject({ status: 202 });
-    await until("its task to run", () =>
-      client.states().includes("one TASK_RUNNING") ? true : undefined,
-    );
+    await waitFor("its task to run", patience, () => client.states().includes("one TASK_RUNNING"));
     expect(client.chunks).toHaveLength(client.events.length);
   });
 
@@ -91,7 +86,7 @@ describe("a framework that speaks plain HTTP and has no token", () => {
     await open();
     const client = await subscribed();
     bench.changeMaster();
-    await until("its end", () => (client.ended ? true : undefined));
+    await waitFor("its end", patience, () => (client.ended ? true : undefined));
     expect(client.stream?.complete).toBe(true);
     const again = await subscribed({ ...sparkInfo, id: { value: client.frameworkId } });
     expect(again.frameworkId).toBe(client.frameworkId);
@@ -103,10 +98,10 @@ describe("a framework that speaks plain HTTP and has no token", () => {
     const asked = jest.spyOn(bench.agent, "master").mockReturnValue(undefined);
     const client = scheduler();
     const answer = client.subscribe();
-    await until("it to be turned away", () => (asked.mock.calls.length > 0 ? true : undefined));
+    await waitFor("it to be turned away", patience, () => asked.mock.calls.length > 0);
     asked.mockRestore();
     bench.isMaster = true;
-    await until("its subscription", () => client.of("SUBSCRIBED").at(0));
+    await waitFor("its subscription", patience, () => client.of("SUBSCRIBED").at(0));
     expect(await answer).toMatchObject({ status: 200 });
   });
 

@@ -42,33 +42,25 @@ export async function deploy(
   await world.settled(masterAs(world, by).commandsOf(servicesFramework).putService(spec, by));
 }
 
-/** Lets time pass until `holds` neither throws nor returns false. */
-async function until(world: ClusterWorld, what: string, holds: () => boolean): Promise<void> {
-  const look = (): boolean => {
-    try {
-      return holds();
-    } catch {
-      return false;
-    }
-  };
-  if ((await world.until(look, 300_000, 500)) === undefined)
-    throw new Error(`the simulated cluster waited in vain for ${what}`);
-}
-
 export async function startAgents(world: ClusterWorld): Promise<void> {
   await world.startAll();
-  await until(
-    world,
+  await world.waitFor(
     "all nodes",
     () => world.masterControl().supplyOf("services").nodes.length === world.names.length,
+    300_000,
+    500,
   );
 }
 
-export function untilAllRun(world: ClusterWorld): Promise<void> {
-  return until(world, "all services to run", () =>
-    world
-      .services()
-      .services()
-      .every(({ phase }) => phase === "running"),
+export function untilAllRun(world: ClusterWorld): Promise<number> {
+  return world.waitFor(
+    "all services to run",
+    () =>
+      world
+        .services()
+        .services()
+        .every(({ phase }) => phase === "running"),
+    300_000,
+    500,
   );
 }

@@ -19,6 +19,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
+import { waitFor } from "../../../../scripts/wait";
 import { LocalConnection } from "../local";
 import type { Shell, ShellResult, ShellRun } from "./shell";
 import { ShellConnection } from "./shell-connection";
@@ -137,7 +138,7 @@ describe.each(shells)("a machine whose shell is %s %s", (...command) => {
     const mark = `covey-${randomBytes(8).toString("hex")}`;
     const script = "echo begun > begun; while :; do sleep 1; done";
     await machine.spawnDetached("/bin/sh", ["-c", script, mark], directory);
-    await waitFor(() => existsSync(join(directory, "begun")));
+    await waitFor("the program to begin", () => existsSync(join(directory, "begun")));
     const [found] = (await machine.findByCommandLine(mark)).filter(
       ({ words }) => words.at(-1) === mark && words.at(-2) === script,
     );
@@ -147,7 +148,7 @@ describe.each(shells)("a machine whose shell is %s %s", (...command) => {
     expect(stat?.slice(stat.lastIndexOf(")") + 2).split(" ")[3]).toBe(String(pid));
     expect(await machine.signal(pid, "KILL")).toBe(true);
     // A zombie has no command line any more.
-    await waitFor(() => readFileSync(`/proc/${pid}/cmdline`, "utf8") === "");
+    await waitFor("the program to end", () => readFileSync(`/proc/${pid}/cmdline`, "utf8") === "");
     expect(await machine.signal(2 ** 22 + 1, "KILL")).toBe(false);
     expect(readFileSync(join(directory, "begun"), "utf8")).toBe("begun\n");
     await expect(machine.spawnDetached("/no/program", [], directory)).rejects.toThrow(/not found/);
@@ -285,12 +286,6 @@ class CuttingShell extends ProcessShell implements Shell {
     const half = Math.floor(result.stdout.length / 2);
     return { ...result, stdout: result.stdout.subarray(0, half) };
   }
-}
-
-async function waitFor(holds: () => boolean): Promise<void> {
-  const end = performance.now() + 5_000;
-  while (!holds() && performance.now() < end)
-    await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
 test("digests are SHA-256", async () => {

@@ -13,6 +13,7 @@ import {
   useStateForUnknown,
   type Model,
 } from "@covey/provider/plugin";
+import { failFast, waitFor } from "../../../../scripts/wait";
 import { toyOf } from "./folder";
 
 const { string, number, bool, list, map, single, listNested, setNested } = attributes;
@@ -79,7 +80,7 @@ export const file = toyOf.resource({
     const partial = { ...computed(plan, id) };
     context.saveState(partial);
     if (plan.fail !== null) fail(plan.fail);
-    if (plan.wait_for !== null) await waitFor(plan.wait_for, context.signal);
+    if (plan.wait_for !== null) await passGate(plan.wait_for, context.signal);
     return { ...plan, ...partial };
   },
   read(context, state) {
@@ -93,7 +94,7 @@ export const file = toyOf.resource({
     const id = present(state.id, "id");
     write(id, plan, context.config.password);
     if (plan.fail !== null) fail(plan.fail);
-    if (plan.wait_for !== null) await waitFor(plan.wait_for, context.signal);
+    if (plan.wait_for !== null) await passGate(plan.wait_for, context.signal);
     return { ...plan, ...computed(plan, id) };
   },
   delete(_context, state) {
@@ -141,11 +142,12 @@ function write(id: string, plan: File, password: string | null): void {
   writeFileSync(id, JSON.stringify(stored));
 }
 
-async function waitFor(path: string, signal: AbortSignal): Promise<void> {
+async function passGate(path: string, signal: AbortSignal): Promise<void> {
   writeFileSync(`${path}.waiting`, String(process.pid));
-  while (!existsSync(path)) {
+  await waitFor("the gate", failFast(Infinity), () => {
+    if (existsSync(path)) return true;
     signal.throwIfAborted();
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
+    return false;
+  });
   unlinkSync(`${path}.waiting`);
 }

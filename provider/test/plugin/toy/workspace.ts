@@ -85,15 +85,6 @@ export function useToy(): Toy {
   return toy;
 }
 
-/** Waits for what another process does; there is no event to wait for. */
-export async function until(holds: () => boolean): Promise<void> {
-  const deadline = Date.now() + 30_000;
-  while (!holds()) {
-    if (Date.now() > deadline) throw new Error("waited 30 s in vain");
-    await new Promise((resolve) => setTimeout(resolve, 20));
-  }
-}
-
 export function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);

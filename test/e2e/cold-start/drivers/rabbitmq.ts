@@ -46,7 +46,7 @@ export class RabbitMQDriver implements Driver {
         isConfirmed = true;
       };
       // A queue without a leader neither confirms nor refuses.
-      await Promise.all([publish(), soon("the confirmations", () => isConfirmed)]);
+      await Promise.all([publish(), waitFor("the confirmations", patience, () => isConfirmed)]);
     });
   }
 
@@ -58,7 +58,7 @@ export class RabbitMQDriver implements Driver {
         await channel.prefetch(1000);
         const options = { arguments: queue === "events" ? { "x-stream-offset": "first" } : {} };
         await channel.consume(queue, (one) => texts.add(String(one?.content)), options);
-        await soon(`the messages of ${queue}`, () => texts.size >= batches.length || undefined);
+        await waitFor(`the messages of ${queue}`, patience, () => texts.size >= batches.length);
       });
       expectLines([...texts].join("\n"), batches);
     }
@@ -86,6 +86,4 @@ export class RabbitMQDriver implements Driver {
   }
 }
 
-function soon(what: string, look: () => true | undefined): Promise<true> {
-  return waitFor({ what, deadlineMs: 30_000, everyMs: 100 }, () => Promise.resolve(look()));
-}
+const patience = { deadlineMs: 30_000, everyMs: 100 };

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import type { ServerResponse } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { eventually } from "../../../../test/docker/engine";
+import { failFast, waitFor } from "../../../../../scripts/wait";
 import { silentLog } from "../../../../test/fakes/silent-log";
 import { connectEngine } from "../engine/engine-calls";
 import { Images } from "./images";
@@ -49,13 +49,13 @@ describe("images whose registry does not answer", () => {
         .ensure({ image: `slow${index % 20}:1`, always: false }, (said) => told.push(said))
         .catch(() => undefined),
     );
-    await eventually("all to wait", 10_000, () => (told.length === 60 ? true : undefined));
+    await waitFor("all to wait", failFast(10_000), () => told.length === 60);
     await expect(images.ensure({ image: "here:1", always: false })).resolves.toBeUndefined();
-    await eventually("16 pulls", 10_000, () => (pulled.length >= 16 ? true : undefined));
+    await waitFor("16 pulls", failFast(10_000), () => pulled.length >= 16);
     expect(new Set(pulled).size).toBe(16);
     expect(pulled).toHaveLength(16);
     refuse();
-    await eventually("the others' turn", 10_000, () => (pulled.length === 20 ? true : undefined));
+    await waitFor("the others' turn", failFast(10_000), () => pulled.length === 20);
     refuse();
     await Promise.all(waiting);
   });
@@ -70,14 +70,14 @@ describe("images whose registry does not answer", () => {
       const pull = images.ensure({ image: "here-large:1", always: true }, (said) =>
         told.push(said),
       );
-      await happened(() => held.length === 1);
+      await waitFor("the pull", Infinity, () => held.length === 1);
       const [response] = held.splice(0);
       for (let part = 1; part <= 5; part++) {
         const before = told.length;
         response?.write(
           `${JSON.stringify({ id: "layer", status: "Downloading", progressDetail: { current: part, total: 5 } })}\n`,
         );
-        await happened(() => told.length > before);
+        await waitFor("the progress", Infinity, () => told.length > before);
         jest.advanceTimersByTime(9 * 60_000);
       }
       response?.end();
@@ -87,8 +87,3 @@ describe("images whose registry does not answer", () => {
     }
   });
 });
-
-/** Waits for the server and the client, which need no timers. */
-async function happened(look: () => boolean): Promise<void> {
-  while (!look()) await new Promise((resolve) => setImmediate(resolve));
-}
