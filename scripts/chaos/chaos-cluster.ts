@@ -1,7 +1,8 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { httpsExchange } from "../../agent/src/client/index";
-import { ApiClient, type Exchange } from "../../agent/src/contract/index";
+import { type ApiClient, type Exchange } from "../../agent/src/contract/index";
+import { coveyApi } from "../covey";
 import { Lab } from "../lab/lab";
 import { synthesizeExample, terraform } from "../lab/lab-example";
 
@@ -73,10 +74,10 @@ export class ChaosCluster {
   }
 
   async withClient<T>(work: (client: ApiClient) => Promise<T>): Promise<T> {
-    const client = new ApiClient({
+    const client = coveyApi({
       endpoints: this.members.map(({ address }) => `https://${address}:${apiPort}`),
       token: this.access.token,
-      exchange: httpsExchange(this.access.ca),
+      ca: this.access.ca,
       timeoutMs: askWithinMs,
     });
     try {

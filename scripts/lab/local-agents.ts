@@ -1,4 +1,4 @@
-import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import {
@@ -15,9 +15,10 @@ import { join } from "node:path";
 import { consulBinary } from "../../agent/test/consul/consul-binary";
 import { docker } from "../../agent/test/docker/engine";
 import { TestAuthority } from "../../agent/test/fakes/certificates";
-import { httpsExchange } from "../../agent/src/client/index";
-import { ApiClient, type RawAgentConfig } from "../../agent/src/contract/index";
+import type { ApiClient, RawAgentConfig } from "../../agent/src/contract/index";
 import { frugalEnvironment, frugalFlags } from "../../provider/src/connection/keep-running/frugal";
+import { attempt } from "../command";
+import { type Covey, coveyApi, coveyCli } from "../covey";
 import { processesOf, signalProcess, type ProcessSeen } from "../demo/processes";
 import { agentBundle } from "../paths";
 import { waitFor } from "../wait";
@@ -204,10 +205,10 @@ export class LocalAgents {
   /** A client for all agents, or for the named ones. */
   client(...names: readonly string[]): ApiClient {
     const asked = names.length > 0 ? names : this.agents.map(({ name }) => name);
-    return new ApiClient({
+    return coveyApi({
       endpoints: asked.map((name) => this.apiOf(name)),
       token: this.token,
-      exchange: httpsExchange(this.ca),
+      ca: this.ca,
       timeoutMs: apiTimeoutMs,
     });
   }
@@ -235,9 +236,12 @@ export class LocalAgents {
    * Output of a command that runs beside this agent, with its configuration.
    * @throws Error if the command fails
    */
-  command(name: string, ...words: readonly string[]): string {
-    const args = [agentBundle, ...words, "--config", this.#configFile(this.agent(name))];
-    return execFileSync(process.execPath, args, { encoding: "utf8", timeout: commandTimeoutMs });
+  coveyOn(name: string): Covey {
+    return coveyCli({
+      flags: ["--config", this.#configFile(this.agent(name))],
+      launch: (words) =>
+        attempt(process.execPath, [agentBundle, ...words], { deadlineMs: commandTimeoutMs }),
+    });
   }
 
   /** The Consul processes of one node, or of all; they outlive their agents. */

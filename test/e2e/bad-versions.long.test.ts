@@ -1,11 +1,8 @@
 /** Ten rounds of three kinds of bad versions under load from wrk, and a canary that a person judges. */
-import { join } from "node:path";
 import type { ServiceView } from "../../agent/src/contract/index";
 import { Wrk } from "../../scripts/bench/worker/wrk";
-import { run } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { haproxyImage } from "../../scripts/paths";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { waitFor } from "../../scripts/wait";
 import { OneNode } from "./one-node";
 import { expectDone, TerraformProject } from "./terraform-project";
@@ -14,6 +11,7 @@ jest.setTimeout(300_000);
 
 const rounds = Number(process.env["COVEY_ROUNDS"] ?? 10);
 const place = new OneNode("bad", "127.78.61.1");
+const { covey } = place;
 const project = new TerraformProject();
 const url = `http://${place.address}:8080/`;
 
@@ -45,15 +43,10 @@ function write(script: string, update: object = { canary: 1 }): void {
   });
 }
 
-function covey(...words: string[]): Promise<string> {
-  const env = { ...projectEnvironment(), COVEY_CONFIG: join(place.dataDir, "agent.json") };
-  return run("covey", words, { env });
-}
-
 /** Resolves when three instances run, all of the current version. */
 function whole(): Promise<ServiceView> {
   return waitFor({ what: "web to be whole", deadlineMs: 60_000 }, async () => {
-    const all = JSON.parse(await covey("services", "--json")) as ServiceView[];
+    const all = await covey.json("services");
     return all.find(
       (one) => one.spec.name === "web" && one.phase === "running" && one.running === 3,
     );

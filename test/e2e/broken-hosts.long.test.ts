@@ -2,14 +2,11 @@
  * Breaks one host of three in many ways. Services go on working, or the node names the fault and its
  * remedy within a minute, and the remedy clears the problem.
  */
-import type { StandingProblem } from "../../agent/src/contract/index";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
-import { attempt } from "../../scripts/command";
 import { findAgents, findSupervisors } from "../../scripts/lab/agents";
 import { useContainerdStore } from "../../scripts/lab/containerd-store";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage } from "../../scripts/paths";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { waitToPass } from "../../scripts/wait";
 import { LabCluster, type Program } from "./lab-cluster";
 import { expectDone } from "./terraform-project";
@@ -21,12 +18,7 @@ const cluster = new LabCluster({ voters: 1, firewall: true });
 const host = (name = "h2") => cluster.lab.host(name);
 const sh = (script: string) => host().shell(script);
 const patience = { deadlineMs: 150_000, everyMs: 2000 };
-const covey = (...words: string[]) =>
-  attempt("covey", words, {
-    cwd: cluster.project.dir,
-    env: projectEnvironment(),
-    deadlineMs: 200_000,
-  });
+const { covey } = cluster;
 
 /** `web` has a fixed port, so its instance must end before the next can start. */
 const program: Program = (on, { Constraint, Health, Size }) => {
@@ -62,7 +54,7 @@ async function expectServiceWorks(): Promise<void> {
 }
 
 async function nodeProblems(): Promise<string> {
-  const all = JSON.parse(await cluster.covey("problems", "--json")) as StandingProblem[];
+  const all = await cluster.covey.json("problems");
   const ofNodes = all.filter(({ kind }) => kind === "node");
   return ofNodes.map(({ name, cause, message }) => `${name} ${cause}: ${message}\n`).join("");
 }
@@ -76,7 +68,7 @@ async function expectNamed(problem: RegExp): Promise<void> {
   const said = await nodeProblems();
   process.stderr.write(`after ${seconds} s: ${said}`);
   expect(said).not.toMatch(/^h[13] /m);
-  expect((await covey("status", "--check")).code).toBe(3);
+  expect((await covey.tries("status", "--check")).code).toBe(3);
 }
 
 async function expectCleared(): Promise<void> {
@@ -128,7 +120,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
     });
 
     it("passes each check on request, and leaves nothing", async () => {
-      const { code, stdout } = await covey("doctor");
+      const { code, stdout } = await covey.tries("doctor");
       process.stderr.write(stdout);
       expect([code, stdout.match(/^h\d +\w+ +ok /gm)?.length]).toEqual([0, 3 * 10]);
       await waitToPass("no remains", patience, async () =>
@@ -137,7 +129,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
     });
 
     it("does not run for ordinary starts of tasks", async () => {
-      await covey("doctor", "h2");
+      await covey.tries("doctor", "h2");
       const [since, before] = [Date.now() / 1000, await sh(`echo ${web}`)];
       await sh(`docker run -d --rm --name other -p 8000:80 ${cluster.image(demoImage)}`);
       // Before this update stops the instance, the node compares its rules.
@@ -227,7 +219,7 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
     ])("passes, and services work, with %j", async (settings) => {
       await restartDocker(settings);
       await expectServiceWorks();
-      expect(await covey("doctor", "h2")).toMatchObject({ code: 0 });
+      expect(await covey.tries("doctor", "h2")).toMatchObject({ code: 0 });
       expect(await nodeProblems()).toBe("");
     });
 
@@ -263,7 +255,11 @@ describeWith("Docker", dockerProbe, "a node's self-test", () => {
     it("blames nobody for a dead peer, and needs no master", async () => {
       await host("h1").kill();
       await waitToPass("the verdict", patience, async () => {
-        const { code, stdout } = await covey("doctor", "--api", `https://${host().address}:7440`);
+        const { code, stdout } = await covey.tries(
+          "doctor",
+          "--api",
+          `https://${host().address}:7440`,
+        );
         expect(stdout).toMatch(/master +error[^]*h1 +agent +error +it is dead[^]*h2 +inbound +ok/);
         expect(stdout).not.toMatch(/^h[23] +(?!agent)\w+ +(error|warning)/m);
         expect(code).toBe(3);

@@ -1,5 +1,4 @@
 /** The tutorial and a day's commands on three hosts behind NAT, where only SSH leads to the API. */
-import type { TaskView } from "../../agent/src/contract/index";
 import { attempt } from "../../scripts/command";
 import { load, newPage, openBrowser, visit } from "../../scripts/console/browser";
 import { waitFor } from "../../scripts/wait";
@@ -20,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => reader.leave());
 
 async function taskOf(service: string, node: string): Promise<string> {
-  const tasks = JSON.parse(await reader.type(`npx covey tasks ${service} --json`)) as TaskView[];
+  const tasks = await reader.covey.json("tasks", service);
   return tasks.find((task) => task.node === node && task.state === "TASK_RUNNING")!.id;
 }
 

@@ -7,6 +7,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import type { TaskView } from "../../agent/src/contract/index";
+import { coveyCli } from "../../scripts/covey";
 import { ensureNginxImage, ensurePlainPostgresImage } from "../../scripts/images/compose-images";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { ensureRedisImage } from "../../scripts/images/redis-image";
@@ -14,7 +15,7 @@ import { Lab } from "../../scripts/lab/lab";
 import { binDir } from "../../scripts/paths";
 import { packForNpm } from "../../scripts/release/npm-package";
 import { waitFor } from "../../scripts/wait";
-import { NewUser, npmOfMachine, programOnPath } from "./new-user";
+import { NewUser, npmOfMachine, programOnPath, bothStreams } from "./new-user";
 import { standInForImages } from "./stand-in-images";
 import { ask } from "./traffic";
 
@@ -68,12 +69,15 @@ afterAll(async () => {
   user.leave();
 });
 
-const covey = (...words: string[]): Promise<string> => user.runs("npx", "covey", ...words);
+const covey = coveyCli({
+  launch: (words) => user.tries("npx", "covey", ...words),
+  text: bothStreams,
+});
 
 async function taskOf(service: string): Promise<TaskView> {
   return waitFor({ what: `one instance of ${service}`, deadlineMs: 180_000 }, async () => {
-    const { stdout } = await user.tries("npx", "covey", "tasks", service, "--json", "--wait", "60");
-    const running = (JSON.parse(stdout) as TaskView[]).filter((t) => t.state === "TASK_RUNNING");
+    const tasks = await covey.json("tasks", service, "--wait", "60");
+    const running = tasks.filter((t) => t.state === "TASK_RUNNING");
     return running.length === 1 ? running[0] : undefined;
   });
 }

@@ -7,9 +7,8 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import type { AgentConfig, AgentView, StatusView } from "../../agent/src/contract/index";
 import { agentConfigSchema, defaultPorts } from "../../agent/src/contract/index";
-import { run } from "../../scripts/command";
+import { type Covey, coveyCli } from "../../scripts/covey";
 import { demoImage } from "../../scripts/paths";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { waitFor } from "../../scripts/wait";
 import { expectDone, type Outcome, TerraformProject } from "./terraform-project";
 import { webService } from "./web-service";
@@ -53,13 +52,8 @@ export class ConsoleCluster {
     return `https://${addressOf(node)}:${defaultPorts.api}`;
   }
 
-  covey(node: string, ...words: string[]): Promise<string> {
-    return run("covey", words, { env: this.environmentOn(node) });
-  }
-
-  /** The variables with which the command `covey` runs as on this node. */
-  environmentOn(node: string): NodeJS.ProcessEnv {
-    return { ...projectEnvironment(), COVEY_CONFIG: this.configFile(node) };
+  coveyOn(node: string): Covey {
+    return coveyCli(() => ({ env: { COVEY_CONFIG: this.configFile(node) } }));
   }
 
   /** The master, and a node that is not. */

@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
-import { run } from "../../scripts/command";
 import {
   load,
   newPage,
@@ -20,6 +19,7 @@ import { ConsoleCluster, markup } from "./console-cluster";
 jest.setTimeout(600_000);
 
 const cluster = new ConsoleCluster();
+const covey = cluster.coveyOn("n1");
 let browser: Browser | undefined;
 let faults: string[] = [];
 
@@ -49,14 +49,13 @@ async function open(token = cluster.token, node?: string): Promise<Page> {
 }
 
 async function tokenOf(principal: string, right: string): Promise<string> {
-  const made = await cluster.covey("n1", "principals", "set", principal, "--may", right, "--json");
-  const { token } = JSON.parse(made) as { token: string };
+  const token = (await covey.json("principals set", principal, "--may", right)).token!;
   await cluster.untilAllKnow(token);
   return token;
 }
 
 it("the link of 'covey console' signs in once, and leaves no ticket in the address", async () => {
-  const link = (await cluster.covey("n1", "console", "--no-open")).trim();
+  const link = (await covey("console", "--no-open")).trim();
   const [first, second] = [await newPage(browser!), await newPage(browser!)];
   for (const page of [first, second]) watchForFaults(page, faults);
   await load(first, link);
@@ -68,8 +67,8 @@ it("the link of 'covey console' signs in once, and leaves no ticket in the addre
 
 it("the private file that 'covey console' hands to the browser signs in", async () => {
   const cache = mkdtempSync(join(tmpdir(), "covey-cache-"));
-  const env = { ...cluster.environmentOn("n1"), BROWSER: "true", XDG_CACHE_HOME: cache };
-  await run("covey", ["console"], { env });
+  const env = { BROWSER: "true", XDG_CACHE_HOME: cache };
+  await covey.with({ env })("console");
   const page = await newPage(browser!);
   watchForFaults(page, faults);
   await page.goto(pathToFileURL(join(cache, "covey/console.html")).href, { waitUntil: "commit" });
@@ -173,12 +172,12 @@ it("a run shows its steps as they go, and goes on from the failed one", async ()
   await visit(page, "/jobs/report");
   await button(page, "Pause").click();
   await expectShown(button(page, "Resume"));
-  expect(await cluster.covey("n1", "jobs")).toMatch(/report .*paused/);
+  expect(await covey("jobs")).toMatch(/report .*paused/);
 });
 
 it("users' text that looks like markup stays text", async () => {
   const role = "<img/src=x/onerror=alert(1)>";
-  await cluster.covey("n1", "roles", "set", role, "--weight", "2");
+  await covey("roles", "set", role, "--weight", "2");
   const page = await open();
   const expectOnlyText = async (text: string): Promise<void> => {
     await expectShown(page.getByRole("main").getByText(text));
@@ -233,8 +232,8 @@ describe("a principal", () => {
 
   beforeAll(async () => {
     // The job fails, and so can be tried again.
-    await expect(cluster.covey("n1", "run", "loud")).rejects.toThrow();
-    await cluster.covey("n1", "restart", "web");
+    await expect(covey("run", "loud")).rejects.toThrow();
+    await covey("restart", "web");
   });
 
   it("that may operate sees the buttons", async () => {
@@ -271,9 +270,9 @@ describe("a principal", () => {
     await expectShown(page.getByText("You may not see services"));
     await visit(page, "/jobs/loud");
     await expectShown(button(page, "Run now"));
-    await cluster.covey("n1", "principals", "set", "jo", "--may", "read=jobs");
+    await covey("principals", "set", "jo", "--may", "read=jobs");
     await button(page, "Run now").waitFor({ state: "detached" });
-    await cluster.covey("n1", "principals", "remove", "jo");
+    await covey("principals", "remove", "jo");
     await expectShown(page.getByText("Your session has ended."));
   });
 });

@@ -1,6 +1,5 @@
 /** The recipe "A dead server" of docs/operations/disaster-recovery.md, for a voter with a member and a lone volume. */
 import { type Cluster, Constraint, Size } from "@covey/constructs";
-import type { VolumeView } from "../../agent/src/contract/index";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
@@ -28,7 +27,7 @@ const program = (loneOn: string) => (cluster: Cluster) => {
 /** Each member's node and task, once all of them run on a living node. */
 function members(name: string, dead?: string) {
   return waitFor({ what: `the tasks of ${name}`, deadlineMs: 180_000, everyMs: 1000 }, async () => {
-    const view = JSON.parse(await place.covey("volumes", "why", name, "--json")) as VolumeView;
+    const view = await place.covey.json("volumes why", name);
     const all = view.members.map(({ state, node, tasks }) => ({
       state,
       node,

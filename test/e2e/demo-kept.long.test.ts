@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { TaskView } from "@covey/agent/contract";
 import { attempt } from "../../scripts/command";
+import { coveyCli } from "../../scripts/covey";
 import { findRemains } from "../../scripts/demo/remains";
 import { repository } from "../../scripts/paths";
 import { Demo, options, words } from "./demo-process";
@@ -9,16 +10,11 @@ import { Demo, options, words } from "./demo-process";
 /** Runs `covey` with the addresses and files that a kept demo has written down. */
 function coveyOf(demo: Record<string, string | string[]>) {
   const env = {
-    ...options.env,
     COVEY_API: [demo["api"]].flat().join(","),
     COVEY_TOKEN_FILE: String(demo["token_file"]),
     COVEY_CA_FILE: String(demo["ca_file"]),
   };
-  return async (...args: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await attempt("covey", args, { ...options, env });
-    expect(code === 0 ? "ok" : stderr).toBe("ok");
-    return stdout;
-  };
+  return coveyCli({ cwd: options.cwd, env });
 }
 
 /** Asks each instance from a container on another node, which finds it by name. */
@@ -54,7 +50,7 @@ describe("npm run demo", () => {
     const dug = await attempt("dig", asked, options);
     expect(dug.stdout.trim().split("\n")).toHaveLength(3);
     const covey = coveyOf(written);
-    const tasks = JSON.parse(await covey("tasks", "web", "--json")) as TaskView[];
+    const tasks = await covey.json("tasks", "web");
     expect(tasks).toHaveLength(4);
     for (const { id } of tasks)
       expect(await covey("logs", id, "--tail", "1")).toBe(`hello from ${id}\n`);

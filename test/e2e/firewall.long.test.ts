@@ -148,8 +148,8 @@ async function whole(): Promise<void> {
   });
 }
 
-async function problems(): Promise<StandingProblem[]> {
-  return JSON.parse(await cluster.covey("problems", "--json")) as StandingProblem[];
+function problems(): Promise<StandingProblem[]> {
+  return cluster.covey.json("problems");
 }
 
 const labProbe = () => missingForLab();

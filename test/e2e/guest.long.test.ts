@@ -2,9 +2,8 @@
 import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runsCdktn } from "../../agent/src/cli/init/toolchain";
-import type { RunView } from "../../agent/src/contract";
-import type { CheckResult } from "../../agent/src/model/node/self-test";
 import { run } from "../../scripts/command";
+import { coveyCli } from "../../scripts/covey";
 import { atGuestSpeed, Guest } from "../../scripts/guest/guest";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { ensureResticImage } from "../../scripts/images/restic-image";
@@ -13,7 +12,7 @@ import { binDir, demoImage, dockerSocket, haproxyImage } from "../../scripts/pat
 import { packForNpm } from "../../scripts/release/npm-package";
 import { settled } from "../../scripts/settled";
 import { waitFor } from "../../scripts/wait";
-import { NewUser, npmOfMachine, programOnPath } from "./new-user";
+import { NewUser, npmOfMachine, programOnPath, bothStreams } from "./new-user";
 
 jest.setTimeout(3_600_000);
 
@@ -63,12 +62,11 @@ let guest: Guest;
 let tracesBefore: string;
 let hasFailed = false;
 
-const covey = (...words: string[]): Promise<string> => user.runs(...npx, "covey", ...words);
+const covey = coveyCli({
+  launch: (words) => user.tries(...npx, "covey", ...words),
+  text: bothStreams,
+});
 const deploy = (): Promise<string> => user.runs(...npx, engine, "deploy", "--auto-approve");
-
-async function shown<T>(...words: string[]): Promise<T> {
-  return JSON.parse((await user.tries(...npx, "covey", ...words, "--json")).stdout) as T;
-}
 
 function edit(from: string | RegExp, to: string): void {
   expect(user.text("main.ts")).toMatch(from);
@@ -190,7 +188,7 @@ it(
 it(
   "passes its own checks",
   step(async () => {
-    const found = await shown<CheckResult[]>("doctor");
+    const found = await covey.json("doctor");
     const passed = found.filter(({ status }) => status === "ok").map(({ check }) => check);
     expect(passed).toEqual(
       expect.arrayContaining(["ssh", "start", "mount", "port", "dns", "link"]),
@@ -219,8 +217,8 @@ it(
 it(
   "tells a kill for lack of memory from other exits",
   step(async () => {
-    for (let count = 0; count < 3; count++) await user.tries(...npx, "covey", "run", "glutton");
-    const runs = await shown<RunView[]>("runs", "glutton");
+    for (let count = 0; count < 3; count++) await covey.tries("run", "glutton");
+    const runs = await covey.json("runs", "glutton");
     expect(runs.map(({ reason }) => reason)).toEqual(Array(3).fill("container-oom"));
   }),
 );

@@ -132,9 +132,7 @@ it("says that the authority is down, and keeps HTTPS for the domain that had it"
 it("gets the certificate though a host with balancer and master dies during the order", async () => {
   await waitFor("h3 to be master", patience, async () => {
     await place.covey("master", "transfer", "h3").catch(() => "it may be master already");
-    const { master } = JSON.parse(await place.covey("status", "--json")) as {
-      master?: { name: string };
-    };
+    const { master } = await place.covey.json("status");
     return master?.name === "h3";
   });
   await authority.start();

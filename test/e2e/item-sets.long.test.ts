@@ -69,8 +69,8 @@ describeWith("Docker", dockerProbe, "a node with items", () => {
       const again = await subscribed();
       expect((await offer(again)).items).toEqual(["a"]);
       expect(cluster.containers()).toEqual(containers);
-      expect(cluster.command("n1", "nodes")).toMatch(/licences 1\/2/);
-      expect(cluster.command("n1", "offers")).toMatch(/licences=\{a\}/);
+      expect(await cluster.coveyOn("n1")("nodes")).toMatch(/licences 1\/2/);
+      expect(await cluster.coveyOn("n1")("offers")).toMatch(/licences=\{a\}/);
     });
   });
 });

@@ -27,7 +27,7 @@ describeWith("Docker", engineProbe, "keys that are rotated", () => {
       await keys(cluster, "n4 to be dead", ({ nodes }) =>
         nodes.some(({ name, away }) => name === "n4" && away === "is dead in the mesh"),
       );
-      expect(cluster.command("n1", "keys", "rotate")).toContain(
+      expect(await cluster.coveyOn("n1")("keys", "rotate")).toContain(
         "keys 1: all nodes get the new key",
       );
       const held = await keys(cluster, "n4 alone to be missing", ({ doing }) =>

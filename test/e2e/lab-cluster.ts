@@ -4,9 +4,8 @@ import { join } from "node:path";
 import * as today from "@covey/constructs";
 import type { Cluster, ClusterProps, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
-import { run } from "../../scripts/command";
+import { coveyCli } from "../../scripts/covey";
 import { Lab } from "../../scripts/lab/lab";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { releasedConstructs, type ReleasedVersion } from "../../scripts/released";
 import { type Outcome, TerraformProject } from "./terraform-project";
 
@@ -41,6 +40,7 @@ export class LabCluster {
   readonly #folder = mkdtempSync(join(tmpdir(), "covey-lab-"));
   readonly lab = new Lab(join(this.#folder, "lab"));
   readonly project = new TerraformProject();
+  readonly covey = coveyCli({ cwd: this.project.dir, deadlineMs: 300_000 });
   #constructs = today;
 
   /** A test may change `options` between deploys. */
@@ -108,14 +108,6 @@ export class LabCluster {
   deploy(program: Program, without: readonly string[] = []): Promise<Outcome> {
     this.write(program, without);
     return this.project.apply();
-  }
-
-  covey(...words: string[]): Promise<string> {
-    return run("covey", words, {
-      cwd: this.project.dir,
-      env: projectEnvironment(),
-      deadlineMs: words[0] === "reboot" ? 900_000 : 300_000,
-    });
   }
 
   async down(): Promise<void> {

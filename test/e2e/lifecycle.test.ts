@@ -6,7 +6,6 @@ import { existsSync, writeFileSync } from "node:fs";
 import { getPriority } from "node:os";
 import { join } from "node:path";
 import { TerraformWorkspace, type Configuration } from "../../provider/src/plugin/testing";
-import type { RoleView } from "@covey/agent/contract";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
 import { processesOf } from "../../scripts/demo/processes";
@@ -27,6 +26,7 @@ jest.setTimeout(300_000);
 
 const sayHello = "mkdir -p /www; echo hello > /www/index.html; exec busybox httpd -f -p 80 -h /www";
 const place = new OneNode("proof", "127.78.9.1");
+const { covey } = place;
 const [before, after] = [8090, 8091];
 const secret = "word-7391";
 
@@ -211,15 +211,10 @@ describeWith("docker", dockerProbe, "a cluster with one resource of each kind", 
 
   /** Roles with settings, as `covey roles` lists them. */
   async function statedRoles(): Promise<unknown[]> {
-    const roles = JSON.parse(await covey("roles", "--json")) as RoleView[];
+    const roles = await covey.json("roles");
     return roles.filter((role) => role.stated);
   }
 });
-
-function covey(...words: string[]): Promise<string> {
-  const env = { ...projectEnvironment(), COVEY_CONFIG: join(place.dataDir, "agent.json") };
-  return run("covey", words, { env });
-}
 
 async function textAt(port: number): Promise<string> {
   return (await fetch(`http://${place.address}:${port}/`)).text();

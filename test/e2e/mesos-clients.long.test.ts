@@ -188,7 +188,7 @@ describeWith("Docker", dockerProbe, "clients from PyPI", () => {
       };
       expect(JSON.stringify(tasks)).toContain(why);
       const { name } = await cluster.master();
-      expect(cluster.command(name, "why", tasks[0]?.framework_id ?? "")).toContain(why);
+      expect(await cluster.coveyOn(name)("why", tasks[0]?.framework_id ?? "")).toContain(why);
       expect(cluster.log(name)).toContain(why);
     });
 

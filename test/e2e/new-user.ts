@@ -54,7 +54,7 @@ export class NewUser {
   /** Resolves to its output on both streams. @throws Error if the program fails */
   async runs(program: string, ...args: readonly string[]): Promise<string> {
     const result = await this.tries(program, ...args);
-    const said = stripVTControlCharacters(result.stdout + result.stderr);
+    const said = bothStreams(result);
     if (result.code !== 0)
       throw new Error(`${[program, ...args].join(" ")} ended with ${result.code}:\n${said}`);
     return said;
@@ -139,4 +139,9 @@ export async function npmOfMachine(): Promise<Readonly<Record<string, string>>> 
     npm_config_globalconfig: await valueOf("globalconfig"),
     npm_config_cache: await valueOf("cache"),
   };
+}
+
+/** What a user sees of a command, without colours. */
+export function bothStreams({ stdout, stderr }: CommandResult): string {
+  return stripVTControlCharacters(stdout + stderr);
 }

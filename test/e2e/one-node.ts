@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { coveyCli } from "../../scripts/covey";
 import type { TerraformProject } from "./terraform-project";
 import { webService } from "./web-service";
 
@@ -9,6 +10,7 @@ export class OneNode {
   /** Contains only the node's data directory. */
   readonly folder = mkdtempSync(join(tmpdir(), "covey-e2e-node-"));
   readonly dataDir = join(this.folder, "n1");
+  readonly covey = coveyCli({ env: { COVEY_CONFIG: join(this.dataDir, "agent.json") } });
 
   constructor(
     readonly name: string,

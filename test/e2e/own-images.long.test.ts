@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import type { ImageOptions } from "@covey/constructs";
-import type { ImageView, StatusView, TaskView } from "../../agent/src/contract/index";
+import type { ImageView, TaskView } from "../../agent/src/contract/index";
 import { describeWith } from "../../agent/test/needs";
 import { attempt, run } from "../../scripts/command";
 import { ensureNewDocker, useContainerdStore } from "../../scripts/lab/containerd-store";
@@ -49,11 +49,10 @@ describeWith("a lab", missingForLab, "own images", () => {
     fs.writeFileSync(progressFile, "");
     expectDone(await cluster.deploy(program, without));
   };
-  const json = async <T>(...words: string[]): Promise<T> =>
-    JSON.parse(await cluster.covey(...words, "--json", "--wait", "60")) as T;
+  const { json } = cluster.covey.with({ flags: ["--wait", "60"] });
   const images = (): Promise<ImageView[]> => json("images");
   const running = async (): Promise<TaskView[]> =>
-    (await json<TaskView[]>("tasks", "web")).filter(({ state }) => state === "TASK_RUNNING");
+    (await json("tasks", "web")).filter(({ state }) => state === "TASK_RUNNING");
   const answers = async (): Promise<Record<string, string>> => {
     const all = (await running()).map(async ({ node, address, ports }) => {
       const { text } = await ask({ host: address, port: ports[0]?.hostPort ?? 0 });
@@ -203,7 +202,7 @@ describeWith("a lab", missingForLab, "own images", () => {
     async () => {
       save("big", randomBytes(24 * mebibyte));
       save("index.html", "three");
-      const master = lab.host((await json<StatusView>("status")).master?.name ?? "");
+      const master = lab.host((await json("status")).master?.name ?? "");
       master.slow(40);
       const before = sent();
       const apply = project.start("apply", "-auto-approve");
@@ -287,7 +286,7 @@ describeWith("a lab", missingForLab, "own images", () => {
     "after the death of the node that took the uploads, a new node runs the service without the folder",
     async () => {
       await deploy();
-      const dead = (await json<StatusView>("status")).master?.name ?? "";
+      const dead = (await json("status")).master?.name ?? "";
       await lab.host(dead).kill();
       fs.renameSync(folder, `${folder}.away`);
       without = [];
@@ -318,7 +317,7 @@ describeWith("a lab", missingForLab, "own images", () => {
   it(
     "a rollback to the first of three versions needs no copy of Docker's, and survives a damaged one",
     async () => {
-      const history = await json<{ version: string; image: string }[]>("history", "web");
+      const history = await json("history", "web");
       const { version = "", image = "" } = history.at(-1) ?? {};
       for (const host of lab.hosts)
         await host.shell("docker container prune -f && docker image prune -af");

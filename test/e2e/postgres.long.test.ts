@@ -149,7 +149,7 @@ async function whole(): Promise<void> {
 }
 
 async function patronictl(...words: string[]): Promise<string> {
-  const [task] = JSON.parse(await place.covey("tasks", "orders", "--json")) as { id: string }[];
+  const [task] = await place.covey.json("tasks", "orders");
   return place.covey("exec", task?.id ?? "", "patronictl", "-c", "/dev/shm/patroni.yml", ...words);
 }
 

@@ -53,8 +53,8 @@ describeWith(
           "n3",
         ),
       );
-      await waitFor({ what: "Consul on n3 to go on alone", deadlineMs: 60_000 }, () => {
-        const said = cluster.command("n3", "recover", "--consul");
+      await waitFor({ what: "Consul on n3 to go on alone", deadlineMs: 60_000 }, async () => {
+        const said = await cluster.coveyOn("n3")("recover", "--consul");
         if (!said.startsWith("Consul had no leader: its server here continues alone"))
           throw new Error(said);
         return true;
@@ -71,7 +71,7 @@ describeWith(
         cluster.withClient((client) => client.services(call())),
       );
       expect(services.map(({ spec }) => spec.name)).toEqual(["early"]);
-      expect(cluster.command("n1", "recover", "--consul")).toContain("has a leader");
+      expect(await cluster.coveyOn("n1")("recover", "--consul")).toContain("has a leader");
     });
   },
 );

@@ -49,7 +49,7 @@ describeWith("Docker", engineProbe, "voters that are lost for good", () => {
         expect(
           (await cluster.withClient((client) => client.status(), "n3")).master,
         ).toBeUndefined();
-        const said = cluster.command("n3", "recover", ...living, "--lost", "n1", "n2");
+        const said = await cluster.coveyOn("n3")("recover", ...living, "--lost", "n1", "n2");
         expect(said).toContain("no longer voters, even if they come back: n1, n2");
         expect(said).toContain("Consul had no leader: its server here continues alone");
         // Consul has restarted and needs some seconds to elect a leader.

@@ -1,6 +1,6 @@
 /** A shop on three hosts, in the words of release 0.2.0: HTTPS, jobs, and volumes of each form. */
-import { httpsExchange } from "../../agent/src/client/index";
-import { ApiClient } from "../../agent/src/contract/index";
+import type { ApiClient } from "../../agent/src/contract/index";
+import { coveyApi } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { ensureOldResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
@@ -96,7 +96,7 @@ export class ReleasedShop {
   async client(): Promise<ApiClient> {
     const { token, tls } = await this.agentConfig();
     const endpoints = this.place.lab.hosts.map(({ address }) => `https://${address}:7440`);
-    return new ApiClient({ endpoints, token, exchange: httpsExchange(tls.ca), timeoutMs: 30_000 });
+    return coveyApi({ endpoints, token, ca: tls.ca, timeoutMs: 30_000 });
   }
 
   /** Runs a script in the directory of a form's volume. */

@@ -31,8 +31,8 @@ const program = (volume: string, renamedFrom?: string) => (cluster: Cluster) => 
   far(cluster, "h3");
 };
 
-async function view(name: string): Promise<VolumeView> {
-  return JSON.parse(await place.covey("volumes", "why", name, "--json")) as VolumeView;
+function view(name: string): Promise<VolumeView> {
+  return place.covey.json("volumes why", name);
 }
 
 const holders = async (name: string) => (await view(name)).members.flatMap(({ tasks }) => tasks);

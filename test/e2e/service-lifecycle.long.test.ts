@@ -6,7 +6,6 @@ import type { ServiceSpec } from "../../agent/src/model/service";
 import { consulBinary } from "../../agent/test/consul/consul-binary";
 import { run } from "../../scripts/command";
 import { processesOf, signalProcess } from "../../scripts/demo/processes";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { waitFor } from "../../scripts/wait";
 import { OneNode } from "./one-node";
 import { expectDone, TerraformProject } from "./terraform-project";
@@ -14,6 +13,7 @@ import { expectDone, TerraformProject } from "./terraform-project";
 jest.setTimeout(300_000);
 
 const place = new OneNode("life", "127.78.1.1");
+const { covey } = place;
 const project = new TerraformProject();
 
 async function containers(): Promise<string[]> {
@@ -173,11 +173,6 @@ async function restartAgent(): Promise<void> {
   await waitFor({ what: "another agent", deadlineMs: 60_000 }, () =>
     [undefined, pid].includes(agent()) ? undefined : true,
   );
-}
-
-function covey(...words: string[]): Promise<string> {
-  const env = { ...projectEnvironment(), COVEY_CONFIG: join(place.dataDir, "agent.json") };
-  return run("covey", words, { env });
 }
 
 function consul(what: "get" | "put", ...words: string[]): string {

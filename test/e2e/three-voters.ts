@@ -1,8 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { run } from "../../scripts/command";
-import { projectEnvironment } from "../../scripts/project-environment";
+import { coveyCli } from "../../scripts/covey";
 import { waitFor } from "../../scripts/wait";
 import { expectDone, TerraformProject } from "./terraform-project";
 
@@ -10,6 +9,15 @@ import { expectDone, TerraformProject } from "./terraform-project";
 export class ThreeVoters {
   readonly project = new TerraformProject();
   private readonly folder = mkdtempSync(join(tmpdir(), "covey-e2e-voters-"));
+  /** Asks a current voter. */
+  readonly covey = coveyCli(() => {
+    const cluster = this.project.attributes("covey_cluster", "c");
+    const [name = ""] = Object.keys(cluster?.["voters"] as Record<string, string>);
+    return {
+      env: { COVEY_CONFIG: join(this.folder, name, "agent.json") },
+      flags: ["--wait", "20"],
+    };
+  });
 
   /** @param net the first three bytes of the voters' addresses: `127.78.11` */
   constructor(
@@ -42,14 +50,6 @@ export class ThreeVoters {
       covey_cluster: { c: { name: this.name, voters: Object.fromEntries(names) } },
       covey_node: Object.fromEntries(names.map(([name]) => [name, node(name)])),
     });
-  }
-
-  /** Runs `covey` against a current voter. */
-  covey(...words: string[]): Promise<string> {
-    const cluster = this.project.attributes("covey_cluster", "c");
-    const [name = ""] = Object.keys(cluster?.["voters"] as Record<string, string>);
-    const env = { ...projectEnvironment(), COVEY_CONFIG: join(this.folder, name, "agent.json") };
-    return run("covey", [...words, "--wait", "20"], { env });
   }
 
   async remove(): Promise<void> {

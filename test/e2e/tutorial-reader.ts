@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runsCdktn } from "../../agent/src/cli/init/toolchain";
 import { attempt, run } from "../../scripts/command";
+import { coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../scripts/images/restic-image";
@@ -25,6 +26,13 @@ export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
 
 /** A new user who follows docs/start/tutorial.md on three hosts of a lab. */
 export class TutorialReader {
+  readonly covey = coveyCli({
+    launch: async (words) => ({
+      code: 0,
+      stdout: await this.type(`npx covey ${words.join(" ")}`),
+      stderr: "",
+    }),
+  });
   readonly lab: Lab;
   #steps: readonly PageStep[] = [];
   #isBaseOurs = false;

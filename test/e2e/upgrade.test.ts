@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { version, type StatusView } from "../../agent/src/contract/index";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
+import { type Covey, coveyCli } from "../../scripts/covey";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { haproxyImage } from "../../scripts/paths";
-import { projectEnvironment } from "../../scripts/project-environment";
 import { waitFor } from "../../scripts/wait";
 import { expectDone, TerraformProject } from "./terraform-project";
 import { ask } from "./traffic";
@@ -117,7 +117,7 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
       async () => {
         const seen = await statusOf(victim);
         if (seen.master?.name === victim) return seen;
-        await covey(victim, "master", "transfer", victim);
+        await coveyOn(victim)("master", "transfer", victim);
         return undefined;
       },
     );
@@ -130,7 +130,7 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
           const seen = await statusOf(name);
           if (seen.term <= term || !seen.master) return undefined;
         }
-        await covey("n1", "roles", "set", "kept", "--weight", "2");
+        await coveyOn("n1")("roles", "set", "kept", "--weight", "2");
         expect(await containers()).toBe(before);
         return true;
       },
@@ -152,17 +152,16 @@ describeWith("docker", dockerProbe, "a cluster of three that release 0.1.0 has c
     expect(await containers()).toBe(before);
     expectDone(await project.plan());
     // Consul's servers have restarted, too.
-    await covey("n1", "roles", "set", "kept", "--weight", "3", "--wait", "30");
-    for (const name of names) expect(await covey(name, "status")).toContain(`, version ${runs}`);
+    await coveyOn("n1")("roles", "set", "kept", "--weight", "3", "--wait", "30");
+    for (const name of names) expect(await coveyOn(name)("status")).toContain(`, version ${runs}`);
   }
 
-  async function statusOf(name: string): Promise<StatusView> {
-    return JSON.parse(await covey(name, "status", "--json")) as StatusView;
+  function statusOf(name: string): Promise<StatusView> {
+    return coveyOn(name).json("status");
   }
 
-  function covey(name: string, ...words: string[]): Promise<string> {
-    const env = { ...projectEnvironment(), COVEY_CONFIG: join(folder, name, "agent.json") };
-    return run("covey", words, { env });
+  function coveyOn(name: string): Covey {
+    return coveyCli({ env: { COVEY_CONFIG: join(folder, name, "agent.json") } });
   }
 
   async function idsOf(...services: string[]): Promise<string[]> {

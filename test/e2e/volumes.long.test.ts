@@ -8,7 +8,6 @@ import {
   Size,
 } from "@covey/constructs";
 import type { Backup } from "../../agent/src/cli/volumes/backups";
-import type { VolumeView } from "../../agent/src/contract/index";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { demoImage } from "../../scripts/paths";
 import { waitFor } from "../../scripts/wait";
@@ -44,12 +43,12 @@ const inside = (name: string, script: string) =>
 const patience = { deadlineMs: 120_000, everyMs: 500 };
 
 async function view(name: string) {
-  const volume = JSON.parse(await place.covey("volumes", "why", name, "--json")) as VolumeView;
+  const volume = await place.covey.json("volumes why", name);
   return { ...volume, ...volume.members[0] };
 }
 
-async function backups(name: string): Promise<Backup[]> {
-  return JSON.parse(await place.covey("volumes", "backups", name, "--json")) as Backup[];
+function backups(name: string): Promise<Backup[]> {
+  return place.covey.json("volumes backups", name);
 }
 
 const makeFiles =

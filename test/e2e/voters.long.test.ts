@@ -48,14 +48,14 @@ describeWith("Docker", engineProbe, "voters that change", () => {
 
     test("one is replaced after its successor was fit for ten seconds, and the status says so", async () => {
       const wanted = [first, stays, "n4"];
-      const told = cluster.command("n5", "voters", "set", ...wanted);
+      const told = await cluster.coveyOn("n5")("voters", "set", ...wanted);
       expect(told).toContain(`wanted: ${[...wanted].sort().join(", ")}`);
       const waits = await voters(cluster, "the wait", ({ doing }) => doing?.includes("fit for"));
       expect(waits.doing).toMatch(/^n4 has been fit for \d of 10 s$/);
       expect(waits.voters.find(({ name }) => name === "n4")).toMatchObject({ state: "joining" });
       expect(waits.electorate).toEqual({ term: 0, version: 0 });
       await settled(cluster, wanted);
-      expect(cluster.command("n5", "voters")).toMatch(/^n4 +voter /m);
+      expect(await cluster.coveyOn("n5")("voters")).toMatch(/^n4 +voter /m);
       expect(cluster.log(replaced)).toContain('"electorate"');
       expect(cluster.containers()).toEqual(tasks);
     });

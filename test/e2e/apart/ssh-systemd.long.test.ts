@@ -6,6 +6,7 @@ import { appendFileSync, chmodSync, copyFileSync, rmSync } from "node:fs";
 import { Resolver } from "node:dns/promises";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
+import { coveyCli } from "../../../scripts/covey";
 import { waitFor } from "../../../scripts/wait";
 import { expectDone, TerraformProject } from "../terraform-project";
 import { ask } from "../traffic";
@@ -57,13 +58,17 @@ describeWith("docker", dockerProbe, "a machine with systemd, over SSH", () => {
     machine.in(`docker ps -q --no-trunc --filter label=covey.task --filter name=covey-${service}`);
   const agentPid = async (): Promise<number> =>
     Number(await machine.in(`systemctl show -p MainPID --value ${unit}`));
-  const covey = (command: string): Promise<string> =>
-    machine.in(`cd ${directory} && "$(cat runtime)" covey.js ${command} --config agent.json`);
+  const covey = coveyCli({
+    launch: async (words) => {
+      const command = `"$(cat runtime)" covey.js ${words.join(" ")} --config agent.json`;
+      return { code: 0, stdout: await machine.in(`cd ${directory} && ${command}`), stderr: "" };
+    },
+  });
 
   /** Waits until the machine's agent is attached and its node takes tasks. */
   async function takesTasks(): Promise<void> {
     await waitFor({ what: "its agent to be back", deadlineMs: 120_000 }, async () => {
-      const nodes = JSON.parse(await covey("nodes --json")) as { readonly name: string }[];
+      const nodes = await covey.json("nodes");
       const own = nodes.find(({ name }) => name === "n1");
       expect(own).toMatchObject({ attached: true, draining: false });
       return true;
@@ -144,7 +149,8 @@ describeWith("docker", dockerProbe, "a machine with systemd, over SSH", () => {
   );
 
   it("hands over its tasks before a shutdown, even if it is the master", async () => {
-    if (!/MASTER +n1 /.test(await covey("status"))) await covey("master transfer n1 --wait 20");
+    if (!/MASTER +n1 /.test(await covey("status")))
+      await covey("master", "transfer", "n1", "--wait", "20");
     await waitFor({ what: "all instances to answer, one there", deadlineMs: 60_000 }, async () => {
       const found = await answering();
       return found.length === instances && found.includes(machine.address);

@@ -3,10 +3,9 @@ import { Resolver } from "node:dns/promises";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { Duration, Size } from "@covey/constructs";
-import { attempt, type CommandResult, run } from "../../../scripts/command";
+import { type CommandResult, run } from "../../../scripts/command";
 import type { LabHost } from "../../../scripts/lab/lab-host";
 import { coveyDir } from "../../../scripts/paths";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { LabCluster } from "../lab-cluster";
 
 const diskMib = 24_576;
@@ -22,6 +21,7 @@ interface Container {
 }
 
 export class Site extends LabCluster {
+  readonly slowCovey = this.covey.with({ deadlineMs: 400_000 });
   constructor() {
     super({ cpus: 8, memory: Size.gibibytes(12), diskMib });
   }
@@ -66,15 +66,9 @@ export class Site extends LabCluster {
     return Promise.all((await this.#containers(service)).map((one) => shellIn(one, script)));
   }
 
-  /** Unlike `covey`, it resolves with any exit code. */
-  ask(...words: string[]): Promise<CommandResult> {
-    const options = { cwd: this.project.dir, env: projectEnvironment(), deadlineMs: 400_000 };
-    return attempt("covey", words, options);
-  }
-
   /** @throws Error if the run fails */
   async runJob(job: string): Promise<CommandResult> {
-    const result = await this.ask("run", job);
+    const result = await this.slowCovey.tries("run", job);
     if (result.code === 0) return result;
     throw new Error(`the job '${job}' has failed: ${(result.stdout + result.stderr).slice(-2000)}`);
   }
@@ -83,7 +77,7 @@ export class Site extends LabCluster {
   async saveEvidence(name: string, heading: string): Promise<string> {
     const file = join(coveyDir, `${name}-${process.pid}.log`);
     for (const command of ["status", "volumes", "tasks"]) {
-      const { stdout, stderr } = await this.ask(command);
+      const { stdout, stderr } = await this.slowCovey.tries(command);
       appendFileSync(file, `=== ${heading}: covey ${command}\n${stdout}${stderr}\n`);
     }
     const logs = `tail -n 200 /var/lib/covey/lab/*/*.log /var/lib/covey/lab/*/consul/*.log

@@ -1,6 +1,5 @@
 /** The cold start that every system must survive. `COVEY_SEED` chooses the outages. */
 import { loadavg } from "node:os";
-import type { StandingProblem, VolumeView } from "../../../agent/src/contract/index";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import { settled } from "../../../scripts/settled";
@@ -91,7 +90,7 @@ class Story {
     await this.#expectWhole();
     await this.#serve("serves on three hosts");
     await this.#expectWhole();
-    const volumes = await this.#json<VolumeView[]>("volumes");
+    const volumes = await this.site.slowCovey.json("volumes");
     expect(volumes.flatMap(({ members }) => members.flatMap((one) => one.oldCopies))).toEqual([]);
   }
 
@@ -144,7 +143,7 @@ class Story {
   /** Smaller sets have no majority without the host, so `replaceAfter` changes nothing for them. */
   #awaitReplaceAfter(host: string): Promise<void> {
     return waitToPass(`replaceAfter to pass for the members on ${host}`, patience, async () => {
-      const summaries = (await this.#json<VolumeView[]>("volumes"))
+      const summaries = (await this.site.slowCovey.json("volumes"))
         .flatMap(({ members }) => (members.length >= 3 ? members : []))
         .filter(({ node }) => node === host)
         .map(({ summary }) => summary);
@@ -178,10 +177,10 @@ class Story {
     );
     await waitToPass("all voters and instances", patience, async () => {
       expect(await Promise.all(this.site.lab.hosts.map(consulVoters))).toEqual([3, 3, 3]);
-      const services = await this.#json<{ spec: { name: string }; phase: string }[]>("services");
+      const services = await this.site.slowCovey.json("services");
       const waiting = services.filter(({ phase }) => phase !== "running");
       expect(waiting.map(({ spec }) => spec.name)).toEqual([]);
-      const problems = await this.#json<StandingProblem[]>("problems");
+      const problems = await this.site.slowCovey.json("problems");
       expect(problems.filter(({ severity }) => severity === "error")).toEqual([]);
     });
     this.#isWhole = true;
@@ -207,10 +206,6 @@ class Story {
       }),
     );
     if (failures.length > 0) throw new Error(failures.join("\n"));
-  }
-
-  async #json<T>(command: string): Promise<T> {
-    return JSON.parse((await this.site.ask(command, "--json")).stdout) as T;
   }
 }
 

@@ -1,6 +1,5 @@
 /** Does what operators do, and tells the checker what each success has promised. */
 import { rmSync, writeFileSync } from "node:fs";
-import type { VolumeView } from "../../../agent/src/contract/index";
 import type { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { CommandFailed } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
@@ -45,14 +44,12 @@ export class Operator {
   /** `afterRun` undoes a fault before the backups are listed. */
   async backUp(subject: Subject, afterRun?: () => Promise<unknown>): Promise<void> {
     const name = this.volumeOf(subject);
-    const failure = await this.covey("run", `backup-${name}`).then(
+    const failure = await this.site.place.covey("run", `backup-${name}`).then(
       () => undefined,
       (error: unknown) => error as Error,
     );
     await afterRun?.();
-    const listed = JSON.parse(await this.covey("volumes", "backups", name, "--json")) as {
-      id: string;
-    }[];
+    const listed = await this.site.place.covey.json("volumes backups", name);
     const added = listed.filter(({ id }) => !this.knownBackups.has(id));
     for (const { id } of added) {
       this.knownBackups.add(id);
@@ -87,7 +84,7 @@ export class Operator {
     const promised = this.checker.promised(subject);
     const backup = this.random.pick(promised);
     const isLatest = backup === promised.at(-1) && this.checker.line === 0;
-    await this.covey(
+    await this.site.place.covey(
       "volumes",
       "restore",
       this.volumeOf(subject),
@@ -98,7 +95,13 @@ export class Operator {
   }
 
   async restoreMistyped(subject: Subject): Promise<void> {
-    await this.covey("volumes", "restore", this.volumeOf(subject), "--backup", "deadbeef");
+    await this.site.place.covey(
+      "volumes",
+      "restore",
+      this.volumeOf(subject),
+      "--backup",
+      "deadbeef",
+    );
     throw new Error("a backup that does not exist was restored");
   }
 
@@ -110,22 +113,22 @@ export class Operator {
     const { oldCopies } = await this.filesMember();
     const kept = oldCopies.find(({ id }) => !before.oldCopies.some((one) => one.id === id));
     expect(kept ? "kept" : "the restore kept no old copy").toBe("kept");
-    await this.covey("volumes", "restore", volume, "--copy", kept!.id);
+    await this.site.place.covey("volumes", "restore", volume, "--copy", kept!.id);
     this.checker.goBack("files", written);
   }
 
   async snapshotAndGoBack(): Promise<void> {
     const [{ volume }, { written }] = [this.site.program, this.checker];
-    await this.covey("volumes", "snapshot", volume);
+    await this.site.place.covey("volumes", "snapshot", volume);
     await this.writeFiles();
     const { snapshots } = await this.filesMember();
-    await this.covey("volumes", "restore", volume, "--snapshot", snapshots.at(-1)!.id);
+    await this.site.place.covey("volumes", "restore", volume, "--snapshot", snapshots.at(-1)!.id);
     this.checker.goBack("files", written);
   }
 
   async deleteOldCopies(): Promise<void> {
     for (const { id } of (await this.filesMember()).oldCopies)
-      await this.covey("volumes", "rm", this.site.program.volume, "--copy", id);
+      await this.site.place.covey("volumes", "rm", this.site.program.volume, "--copy", id);
   }
 
   /** The task zeroes the end of a file between the first copy and the last. */
@@ -146,7 +149,7 @@ export class Operator {
     const to = this.random.pick(this.site.hosts.filter(({ name }) => name !== before.host.name));
     writeFileSync(`${before.root}/tmp/zero-at-stop`, "");
     try {
-      await this.covey("volumes", "move", this.site.program.volume, "--to", to.name);
+      await this.site.place.covey("volumes", "move", this.site.program.volume, "--to", to.name);
       const { storage } = await this.filesMember();
       if (storage === undefined) expect((await this.site.keeper()).host.name).toBe(to.name);
     } finally {
@@ -222,7 +225,7 @@ export class Operator {
     if (site.program.members === 1) await this.changeMembers();
     await this.checker.expectAll();
     const { name } = this.random.pick(await site.databaseHosts("replica"));
-    await this.covey("drain", name, "--deadline", "1");
+    await this.site.place.covey("drain", name, "--deadline", "1");
     await waitFor("the replica to stop", patience, async () => (await site.members()).length === 2);
     await this.writeRows();
     const recycle =
@@ -232,7 +235,7 @@ export class Operator {
     await waitFor("the log to be recycled", patience, () =>
       site.onPrimary((slots + recycle).repeat(12)),
     );
-    await this.covey("undrain", name);
+    await this.site.place.covey("undrain", name);
     await this.backUp("db");
     await site.whole();
   }
@@ -264,7 +267,7 @@ export class Operator {
     await this.change([replaced("fresh", "fresh", 10)]);
     for (let count = 0; count < keptBackups; count++) await this.backUp("files");
     await checker.expectAll();
-    await this.covey("volumes", "restore", site.program.volume, "--backup", files.id);
+    await this.site.place.covey("volumes", "restore", site.program.volume, "--backup", files.id);
     checker.goBack("files", files.holds);
     await site.whole();
   }
@@ -284,8 +287,8 @@ export class Operator {
   }
 
   private async filesMember() {
-    const why = await this.covey("volumes", "why", this.site.program.volume, "--json");
-    return (JSON.parse(why) as VolumeView).members[0]!;
+    const why = await this.site.place.covey.json("volumes why", this.site.program.volume);
+    return why.members[0]!;
   }
 
   private volumeOf(subject: Subject): string {
@@ -294,10 +297,6 @@ export class Operator {
 
   private h1(script: string): Promise<string> {
     return this.site.place.lab.host("h1").shell(script);
-  }
-
-  private covey(...words: string[]): Promise<string> {
-    return this.site.place.covey(...words);
   }
 }
 

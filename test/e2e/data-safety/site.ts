@@ -233,9 +233,7 @@ export class Site {
       return counts.every((count) => count === 3);
     });
     await waitFor("all instances to be healthy", patience, async () => {
-      const services = JSON.parse(await this.place.covey("services", "--json")) as {
-        phase: string;
-      }[];
+      const services = await this.place.covey.json("services");
       return services.every(({ phase }) => phase === "running");
     });
   }

@@ -1,7 +1,6 @@
 /** The shop in a lab of its own. It carries out an edit and reports what happened, but judges nothing. */
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ServiceView, TaskView } from "../../../agent/src/contract/index";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { haproxyImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
@@ -21,6 +20,7 @@ const patience = { deadlineMs: 90_000, everyMs: 500 };
 
 export class Site {
   readonly #place = new LabCluster();
+  readonly #covey = this.#place.covey.with({ flags: ["--cluster", "shop"] });
   readonly #ground: Ground;
   readonly #stacks: Record<Stage, Stack>;
   #customers: Customers | undefined;
@@ -98,10 +98,6 @@ export class Site {
     return { host: this.#place.lab.host("h1").address, port: shopPort };
   }
 
-  #covey(...words: string[]): Promise<string> {
-    return this.#place.covey(...words, "--cluster", "shop");
-  }
-
   #plan(stage: Stage, shop: Shop): Promise<Plan> {
     writeFileSync(join(this.#ground.folder, "code"), shop.code);
     return this.#stacks[stage].plan((stack) => programs[stage](stack, shop, this.#ground));
@@ -156,11 +152,10 @@ export class Site {
 
   /** Waits until no instance starts or stops, so that the late effects of an edit count against it. */
   async #calm(): Promise<void> {
-    const json = async <T>(word: string) => JSON.parse(await this.#covey(word, "--json")) as T[];
     await waitFor("all services to be whole", patience, async () => {
       const [services, tasks] = await Promise.all([
-        json<ServiceView>("services"),
-        json<TaskView>("tasks"),
+        this.#covey.json("services"),
+        this.#covey.json("tasks"),
       ]);
       const busy = [
         ...services

@@ -8,7 +8,6 @@ import { readFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { NodeView, TaskView, VolumeView } from "../../../agent/src/contract/index";
 import { describeWith } from "../../../agent/test/needs";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
@@ -74,10 +73,9 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
   const power = new PowerSwitch(lab);
   let visitors: Visitors | undefined;
 
-  const json = async <T>(...words: string[]) =>
-    JSON.parse(await place.covey(...words, "--json", "--wait", "60")) as T[];
+  const { json } = place.covey.with({ flags: ["--wait", "60"] });
   const copies = async () =>
-    (await json<VolumeView>("volumes")).flatMap(({ members }) =>
+    (await json("volumes")).flatMap(({ members }) =>
       members.map(({ node, oldCopies }) => ({ node, oldCopies })),
     );
   const patience = { deadlineMs: 240_000, everyMs: 1000 };
@@ -137,7 +135,7 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
 
   it("reboots each host once, the master last, although the first stays off for a while", async () => {
     const before = await copies();
-    const [first = "", ...others] = (await json<NodeView>("nodes"))
+    const [first = "", ...others] = (await json("nodes"))
       .sort((a, b) => Number(a.master) - Number(b.master))
       .map(({ name }) => name);
     const visits = (visitors = new Visitors(
@@ -176,9 +174,7 @@ describeWith("a lab", missingForLab, "the tutorial's shop on three hosts", () =>
 
   it("shuts down with a last save to the database, and returns with the boots", async () => {
     await visitors?.stop();
-    const till = (await json<TaskView>("tasks", "till")).find(
-      ({ state }) => state === "TASK_RUNNING",
-    );
+    const till = (await json("tasks", "till")).find(({ state }) => state === "TASK_RUNNING");
     expect((await covey("shutdown", "--yes")).code).toBe(0);
     await waitFor("all hosts to be off", patience, () => lab.hosts.every(({ isUp }) => !isUp));
     await power.stop();

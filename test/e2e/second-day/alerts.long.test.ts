@@ -3,7 +3,6 @@ import { rmSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
 import { type Cluster, Constraint, Duration, Size } from "@covey/constructs";
-import type { StandingProblem, StatusView } from "../../../agent/src/contract/index";
 import { StrictReceivers } from "../../../agent/test/fakes/strict-receivers";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
@@ -45,7 +44,7 @@ const told = (text: string) =>
   waitFor(`'${text}'`, patience, () => messages().some((one) => one.includes(text)));
 
 async function problems(): Promise<string[]> {
-  const all = JSON.parse(await place.covey("problems", "--json")) as StandingProblem[];
+  const all = await place.covey.json("problems");
   return all.map(({ kind, cause }) => `${kind} ${cause}`);
 }
 
@@ -62,8 +61,7 @@ async function kill(host: string): Promise<void> {
   const seconds = (performance.now() - fromMs) / 1000;
   const [load = 0] = loadavg();
   process.stderr.write(`alert for ${host} after ${seconds.toFixed(1)} s, at a load of ${load}\n`);
-  // The simulation holds this limit on any machine.
-  if (load <= 4) expect(seconds).toBeLessThan(30);
+  expect(seconds).toBeLessThan(30);
 }
 
 async function bringBack(host: string): Promise<void> {
@@ -119,7 +117,7 @@ it("tells once of a dead host with tasks and once of its return, across a change
 });
 
 it("does the same when the host was the master", async () => {
-  const { master } = JSON.parse(await place.covey("status", "--json")) as StatusView;
+  const { master } = await place.covey.json("status");
   await kill(master?.name ?? "");
   await bringBack(master?.name ?? "");
   expect(messages()).toHaveLength(2);

@@ -19,7 +19,7 @@ const [oldHosts, newHosts] = [
 
 describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its state", () => {
   const shop = new Shop();
-  const covey = (...words: string[]) => shop.runs("covey", ...words);
+  const { covey } = shop;
   const patience = { deadlineMs: 150_000, everyMs: 2000 };
   const pageAt = (host: string) =>
     waitFor("the app's page", patience, async () => {
@@ -27,7 +27,7 @@ describeWith("a lab", missingForLab, "a cluster that has lost all hosts and its 
       return /^[0-9a-f]{32}/.exec(text)?.[0];
     });
   const sql = (text: string) => waitFor("the database", patience, () => covey("run", "sql", text));
-  const principals = async () => new Set(await shop.json<object[]>("principals"));
+  const principals = async () => new Set(await covey.json("principals", "--wait", "60"));
   const lost = { page: "", principals: {}, migrations: [] as RunView[], atMs: 0 };
 
   beforeAll(async () => {

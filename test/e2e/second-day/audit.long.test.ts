@@ -7,14 +7,11 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import { ExistingCluster, Image } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
-import { httpsExchange } from "../../../agent/src/client/index";
-import type { AuditEntry } from "../../../agent/src/contract/audit";
-import { ApiClient, decodePrincipalKey } from "../../../agent/src/contract/index";
+import { type ApiClient, decodePrincipalKey } from "../../../agent/src/contract/index";
 import { describeWith } from "../../../agent/test/needs";
-import { run } from "../../../scripts/command";
+import { coveyApi, coveyCli } from "../../../scripts/covey";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { expectDone, TerraformProject } from "../terraform-project";
@@ -33,27 +30,22 @@ describeWith("a lab", missingForLab, "the audit log", () => {
   const clients: ApiClient[] = [];
   let ops: ApiClient;
 
-  const asOwner = (...words: string[]) =>
-    cluster.covey(...words, "--wait", "90", "--timeout", "30");
-  const covey = (who: string, ...words: string[]) =>
-    run("covey", words, {
-      cwd: team.dir,
-      env: { ...projectEnvironment(), COVEY_ACCESS_KEY: keys[who] },
-      deadlineMs: 120_000,
-    });
+  const asOwner = cluster.covey.with({ flags: ["--wait", "90", "--timeout", "30"] });
+  const asBob = coveyCli(() => ({
+    cwd: team.dir,
+    env: { COVEY_ACCESS_KEY: keys["bob"] },
+    deadlineMs: 120_000,
+  }));
   const newKey = async (who: string): Promise<ApiClient> => {
     keys[who] = await asOwner("principals", "key", who);
     const { ca, ...key } = decodePrincipalKey(keys[who])!;
-    clients.unshift(new ApiClient({ ...key, exchange: httpsExchange(ca), timeoutMs: 30_000 }));
+    clients.unshift(coveyApi({ ...key, ca, timeoutMs: 30_000 }));
     return clients[0]!;
   };
-  const audit = async (...words: string[]): Promise<AuditEntry[]> =>
-    (await asOwner("audit", "--json", ...words))
-      .split("\n")
-      .filter(Boolean)
-      .map((line) => JSON.parse(line) as AuditEntry);
   const doneBy = async (who: string) =>
-    (await audit("--by", who)).filter(({ outcome }) => outcome === "done").map(({ text }) => text);
+    (await asOwner.json("audit", "--by", who))
+      .filter(({ outcome }) => outcome === "done")
+      .map(({ text }) => text);
   const running = async () =>
     (await ops.tasks("web", patiently()))
       .filter(({ state }) => state === "TASK_RUNNING")
@@ -102,8 +94,8 @@ describeWith("a lab", missingForLab, "the audit log", () => {
       expectDone(await programOf("bob", 1).plan());
       expectDone(await programOf("bob", 2).apply());
       expect(await running()).toContain(first);
-      expect(await covey("bob", "history", "web")).toMatch(/bob[^]*ann/);
-      expect(await covey("bob", "run", "report")).toContain(password);
+      expect(await asBob("history", "web")).toMatch(/bob[^]*ann/);
+      expect(await asBob("run", "report")).toContain(password);
       expect(readFileSync(join(team.dir, "terraform.tfstate"), "utf8")).not.toMatch(/covey1|BEGIN/);
       expect((await doneBy("ann")).sort()).toEqual([
         "deployed image 'app'",
@@ -140,7 +132,9 @@ describeWith("a lab", missingForLab, "the audit log", () => {
       const csv = await asOwner("audit", "--csv");
       expect(csv.match(/"set role 'flood-/g)).toHaveLength(1000);
       expect(csv).not.toContain(password);
-      expect(await audit("--by", "ops", "--until", since.toISOString())).toEqual([]);
+      expect(await asOwner.json("audit", "--by", "ops", "--until", since.toISOString())).toEqual(
+        [],
+      );
     },
     slowMs,
   );
@@ -153,7 +147,7 @@ describeWith("a lab", missingForLab, "the audit log", () => {
         Promise.all(lab.hosts.map((host) => host.shell(`kill -${name} $(pgrep -x consul)`)));
       await signal("STOP");
       try {
-        expect(await covey("bob", "exec", task, "echo", password)).toContain(password);
+        expect(await asBob("exec", task, "echo", password)).toContain(password);
         await expect(ops.putRole({ name: "unlogged", weight: 2 })).rejects.toThrow("the store");
       } finally {
         await signal("CONT");
@@ -162,7 +156,7 @@ describeWith("a lab", missingForLab, "the audit log", () => {
       await waitFor("the command's entry", patience, async () =>
         (await doneBy("bob")).includes(text),
       );
-      const all = await audit();
+      const all = await asOwner.json("audit");
       expect(all.filter(({ kind }) => kind === "task")).toMatchObject([{ program: "echo" }]);
       expect(JSON.stringify(all)).not.toContain(password);
       expect((await ops.roles(patiently())).map(({ name }) => name)).not.toContain("unlogged");
@@ -176,7 +170,7 @@ describeWith("a lab", missingForLab, "the audit log", () => {
       cluster.options = { secretsVersion: 2 };
       expectDone(await cluster.deploy(() => undefined));
       ops = await newKey("ops");
-      await expect(covey("bob", "services")).rejects.toThrow(/certificate/);
+      await expect(asBob("services")).rejects.toThrow(/certificate/);
       await newKey("bob");
       expectDone(await programOf("bob", 2).plan());
     },
@@ -206,7 +200,9 @@ describeWith("a lab", missingForLab, "the audit log", () => {
         stream.isOver = true;
         await Promise.all(callers);
       }
-      const entries = (await audit("--by", "ops")).filter(({ name }) => name.startsWith("stream-"));
+      const entries = (await asOwner.json("audit", "--by", "ops")).filter(({ name }) =>
+        name.startsWith("stream-"),
+      );
       const done = entries.filter(({ outcome }) => outcome === "done").map(({ name }) => name);
       const made = (await ops.roles(patiently())).filter(({ name }) => name.startsWith("stream-"));
       process.stderr.write(

@@ -6,7 +6,6 @@ import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { Duration, Health, Image, Schedule, Size } from "@covey/constructs";
-import type { KeptBackupView } from "../../../agent/src/contract/backup";
 import type * as views from "../../../agent/src/contract/index";
 import { describeWith } from "../../../agent/test/needs";
 import { attempt, run } from "../../../scripts/command";
@@ -14,7 +13,6 @@ import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitToPass } from "../../../scripts/wait";
 import { LabCluster, type Program } from "../lab-cluster";
 import { expectDone } from "../terraform-project";
@@ -64,32 +62,22 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     });
   };
 
-  const tried = (words: string[], password = "sesame") =>
-    attempt("covey", words, {
-      cwd: project.dir,
-      env: { ...projectEnvironment(), COVEY_BACKUP_PASSWORD: password },
-      deadlineMs: 240_000,
-    });
-  const covey = async (...words: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await tried(words);
-    if (code !== 0) throw new Error(`covey ${words.join(" ")} failed: ${stdout}${stderr}`);
-    return stdout.replace(/ +/g, " ");
-  };
-  const json = async <T>(...words: string[]): Promise<T> =>
-    JSON.parse(await covey(...words, "--json", "--wait", "60")) as T;
+  const covey = cluster.covey.with({
+    env: { COVEY_BACKUP_PASSWORD: "sesame" },
+    text: ({ stdout }) => stdout.replace(/ +/g, " "),
+  });
+  const { json } = covey.with({ flags: ["--wait", "60"] });
   const patience = { deadlineMs: 150_000, everyMs: 2000 };
   const running = async (service: string): Promise<views.TaskView[]> =>
-    (await json<views.TaskView[]>("tasks", service)).filter(
-      ({ state }) => state === "TASK_RUNNING",
-    );
+    (await json("tasks", service)).filter(({ state }) => state === "TASK_RUNNING");
   const runs = async (job: string): Promise<string[]> =>
-    (await json<views.RunView[]>("runs", job)).map(({ id }) => id);
+    (await json("runs", job)).map(({ id }) => id);
   const causes = async (): Promise<string[]> =>
-    (await json<views.StandingProblem[]>("problems")).map(({ name, cause }) => `${name} ${cause}`);
+    (await json("problems")).map(({ name, cause }) => `${name} ${cause}`);
   /** The answers of the members that took the statement. */
   const sql = async (statement: string): Promise<string[]> => {
     const all = await Promise.all(
-      (await running("db")).map(({ id }) => tried(["exec", id, "psql", "-Atc", statement])),
+      (await running("db")).map(({ id }) => covey.tries("exec", id, "psql", "-Atc", statement)),
     );
     return all.filter(({ code }) => code === 0).map(({ stdout }) => stdout.trim());
   };
@@ -116,8 +104,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   };
   const snapshots = async (): Promise<string[]> =>
     (await lab.host("h1").shell("ls /tmp/backups/snapshots")).trim().split("\n");
-  const master = async (): Promise<string> =>
-    (await json<views.StatusView>("status")).master?.name ?? "";
+  const master = async (): Promise<string> => (await json("status")).master?.name ?? "";
 
   beforeAll(async () => {
     images.restic = await ensureResticImage(() => undefined);
@@ -147,7 +134,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
 
   it("goes to each voter, to a file, and to a repository that a volume shares", async () => {
     await covey("backup", "lab.backup");
-    const [kept] = await json<KeptBackupView[]>("backups");
+    const [kept] = await json("backups");
     first = kept?.id ?? "";
     expect(kept?.nodes).toEqual(["h1", "h2", "h3"]);
     await covey("run", "backup-db");
@@ -168,7 +155,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   it("names a voter that cannot keep it, until it can", async () => {
     const name = (await master()) === "h2" ? "h3" : "h2";
     await lab.host(name).shell(`cd ${backups} && mkdir draft`);
-    expect((await tried(["backup", "other.backup"])).stderr).toContain(`no copy on ${name}`);
+    expect((await covey.tries("backup", "other.backup")).stderr).toContain(`no copy on ${name}`);
     expect(await causes()).toContain("voters backup-fails");
     await lab.host(name).shell(`rmdir ${backups}/draft`);
     await covey("backup", "other.backup");
@@ -181,12 +168,12 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     await covey("principals", "remove", "ann");
     await covey("principals", "set", "bob", "--may", "read=/");
     await lab.host("h1").shell(`truncate -s -100 ${backups}/${first}.backup`);
-    const asked = await tried(["restore", first]);
+    const asked = await covey.tries("restore", first);
     expect(asked.stderr).toContain("add --yes");
     expect(asked.stdout).toMatch(/add +principal ann .*WORK AGAIN.*\nremove +principal bob/);
     expect(await covey("principals")).not.toContain("ann");
     await covey("restore", first, "--yes");
-    expect((await json<views.Principal[]>("principals")).map(({ name }) => name)).toEqual(["ann"]);
+    expect((await json("principals")).map(({ name }) => name)).toEqual(["ann"]);
     expect((await running("db")).map(({ id }) => id).sort()).toEqual(members);
     expect(await covey("audit")).toMatch(/downloaded a backup.*'bob'.*restored backup/s);
     await serves("271");
@@ -194,11 +181,9 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
   });
 
   it("can be restored twice in a row, which takes the first restore back", async () => {
-    const undo = (await json<KeptBackupView[]>("backups")).findLast(({ id }) =>
-      id.endsWith("undo"),
-    );
+    const undo = (await json("backups")).findLast(({ id }) => id.endsWith("undo"));
     await covey("restore", undo?.id ?? "", "--yes");
-    expect((await json<views.Principal[]>("principals")).map(({ name }) => name)).toEqual(["bob"]);
+    expect((await json("principals")).map(({ name }) => name)).toEqual(["bob"]);
   });
 
   it("fills an emptied store, and takes the nodes' data, which is newer than the repository's", async () => {
@@ -225,7 +210,10 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     expect(await snapshots()).toEqual(expect.arrayContaining(before));
     expect(await snapshots()).toHaveLength(before.length + 1);
 
-    expect((await tried(["restore", "lab.backup"], "wrong")).stderr).toContain("does not open");
+    expect(
+      (await covey.with({ env: { COVEY_BACKUP_PASSWORD: "wrong" } }).tries("restore", "lab.backup"))
+        .stderr,
+    ).toContain("does not open");
     const restoredMs = Date.now();
     const said = await covey("restore", "lab.backup", "--yes");
     expect(said).toContain("volume db it gets its newest backup from its own repository");
@@ -244,7 +232,7 @@ describeWith("a lab", missingForLab, "the cluster's backup", () => {
     await waitToPass("the job's next time", patience, async () =>
       expect(await runs("tick")).not.toEqual(ticks),
     );
-    for (const { id, nominalMs } of await json<views.RunView[]>("runs", "tick"))
+    for (const { id, nominalMs } of await json("runs", "tick"))
       expect(ticks.includes(id) || nominalMs > restoredMs).toBe(true);
     expect(await causes()).toEqual([]);
   });

@@ -6,8 +6,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { useNodeImage } from "../../../provider/test/connection/node-image";
-import { attempt } from "../../../scripts/command";
-import { projectEnvironment } from "../../../scripts/project-environment";
+import { coveyCli } from "../../../scripts/covey";
 import { DockerCluster } from "../docker-cluster";
 import { OneNode } from "../one-node";
 import { expectDone, TerraformProject } from "../terraform-project";
@@ -30,8 +29,8 @@ async function destroy(project: TerraformProject): Promise<void> {
 }
 
 async function recover({ dir }: TerraformProject, ...words: string[]): Promise<string> {
-  const options = { cwd: dir, env: projectEnvironment(), deadlineMs: 240_000 };
-  const { stdout, stderr } = await attempt("covey", ["recover-state", ...words], options);
+  const covey = coveyCli({ cwd: dir, deadlineMs: 240_000 });
+  const { stdout, stderr } = await covey.tries("recover-state", ...words);
   return stdout + stderr;
 }
 

@@ -10,7 +10,7 @@ jest.setTimeout(600_000);
 
 describeWith("a lab", missingForLab, "a lost state", () => {
   const shop = new Shop();
-  const covey = (...words: string[]) => shop.runs("covey", ...words);
+  const { covey } = shop;
   const file = join(shop.folder, "terraform.lab.tfstate.recovery");
   const [copy, backup] = [join(shop.safe, "my copy.txt"), join(shop.safe, "lab.backup")];
   const modeOf = (path: string): string => (fs.statSync(path).mode & 0o777).toString(8);

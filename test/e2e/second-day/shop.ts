@@ -2,9 +2,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { stripVTControlCharacters } from "node:util";
 import type { RunView } from "../../../agent/src/contract/index";
-import { attempt, run } from "../../../scripts/command";
+import { attempt, run, type CommandResult } from "../../../scripts/command";
+import { coveyCli } from "../../../scripts/covey";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../../scripts/images/restic-image";
@@ -12,6 +12,7 @@ import { binDir, demoImage, haproxyImage, repository } from "../../../scripts/pa
 import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
+import { bothStreams } from "../new-user";
 import { expectDone, type Outcome } from "../terraform-project";
 import type { ShopSettings } from "./shop-program";
 
@@ -29,6 +30,8 @@ export class Shop {
     COVEY_PROVIDER_CHECK: "1",
     TF_VAR_backup_password: "it's a $ecret, ü",
   };
+  readonly #options = { cwd: this.folder, env: this.env, deadlineMs: 480_000 };
+  readonly covey = coveyCli({ ...this.#options, text: inOneLine });
   readonly #images = { restic: "", postgres: "", haproxy: haproxyImage };
 
   /** The repository is on h1. */
@@ -71,9 +74,8 @@ export class Shop {
   }
 
   async tries(program: string, ...words: string[]): Promise<Outcome> {
-    const options = { cwd: this.folder, env: this.env, deadlineMs: 480_000 };
-    const { code, stdout, stderr } = await attempt(program, words, options);
-    return { code, text: stripVTControlCharacters(stdout + stderr).replaceAll(/[\s│]+/g, " ") };
+    const result = await attempt(program, words, this.#options);
+    return { code: result.code, text: inOneLine(result) };
   }
 
   async runs(program: string, ...words: string[]): Promise<string> {
@@ -82,12 +84,8 @@ export class Shop {
     return outcome.text;
   }
 
-  async json<T>(...words: string[]): Promise<T> {
-    return JSON.parse(await this.runs("covey", ...words, "--json", "--wait", "60")) as T;
-  }
-
   runsOf(job: string): Promise<RunView[]> {
-    return this.json("runs", job);
+    return this.covey.json("runs", job, "--wait", "60");
   }
 
   /** Runs `covey`, and presses Ctrl-C as soon as the state has a resource of this type. */
@@ -134,4 +132,8 @@ export class Shop {
       await this.#place.down();
     }
   }
+}
+
+function inOneLine(result: CommandResult): string {
+  return bothStreams(result).replaceAll(/[\s│]+/g, " ");
 }

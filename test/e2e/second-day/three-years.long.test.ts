@@ -9,11 +9,10 @@ import { once } from "node:events";
 import { connect as connectHttp2 } from "node:http2";
 import { connect as connectTcp } from "node:net";
 import { connect } from "node:tls";
-import { httpsExchange } from "@covey/agent/client";
-import { ApiClient, type NodeView, type StandingProblem } from "@covey/agent/contract";
 import { renewNodeCertificate } from "@covey/agent/x509";
 import { dayMs, nodeCertificateDays } from "../../../agent/src/model/node/tls";
 import type { TlsTexts } from "../../../agent/src/ports/tls";
+import { coveyApi } from "../../../scripts/covey";
 import { findAgents, moveClock } from "../../../scripts/lab/agents";
 import { demoImage } from "../../../scripts/paths";
 import { waitToPass } from "../../../scripts/wait";
@@ -55,10 +54,9 @@ const onEach = (names: string[], script: string) =>
 const configOf = async (node: string) => JSON.parse(await on(node, "cat agent.json")) as Config;
 const storedOn = async (node: string) =>
   JSON.parse(await on(node, "head -1 state/tls.json")) as TlsTexts;
-const listed = async <T>(what: string) => JSON.parse(await place.covey(what, "--json")) as T[];
 /** The test sets the clocks apart on purpose. */
 const problems = async () =>
-  (await listed<StandingProblem>("problems")).filter(
+  (await place.covey.json("problems")).filter(
     ({ kind, cause }) => (kind === "node" || kind === "cluster") && cause !== "self-test-clock",
   );
 const webContainers = () => onEach(["h2", "h3"], "docker ps -qf name=web");
@@ -140,11 +138,11 @@ function addressesOf(service: string): Promise<string[]> {
 /** Changes the master, stores a new service, and finds its instance on `node` in DNS. */
 async function expectWorking(name: string, node: string): Promise<void> {
   await waitToPass("another master", patience, () => place.covey("master", "transfer"));
-  const client = new ApiClient({
+  const client = coveyApi({
     endpoints: voters.map((voter) => `https://${addressOf(voter)}:7440`),
     token: first.token,
     timeoutMs: 30_000,
-    exchange: httpsExchange(first.tls.ca),
+    ca: first.tls.ca,
   });
   const constraints = [{ attribute: "node", operator: "LIKE", value: node }] as const;
   await waitToPass("a write", patience, () =>
@@ -220,7 +218,7 @@ it("renews when clocks jump, restarts nothing, loses no DNS answer, and passes o
 
 it("lists a node that does not renew as a problem, until it does", async () => {
   await waitToPass("the problem", patience, async () => {
-    const master = (await listed<NodeView>("nodes")).find((node) => node.master);
+    const master = (await place.covey.json("nodes")).find((node) => node.master);
     if (master?.name === "h1") await place.covey("master", "transfer");
     expect(await problems()).toMatchObject([
       { name: "h1", severity: "warning", brief: "its certificate ends in 130 days" },

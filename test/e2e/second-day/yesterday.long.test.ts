@@ -191,9 +191,9 @@ describe("after the death of the host, which was the master", () => {
     ["services", 200],
   ])("answers a reader of %s with %i", async (role, status) => {
     const made = await waitFor("the store", patience, () =>
-      place.covey("principals", "set", `of-${role}`, "--may", `read=${role}`, "--json"),
+      place.covey.json("principals set", `of-${role}`, "--may", `read=${role}`),
     );
-    const { token } = JSON.parse(made) as { token: string };
+    const { token } = made;
     const statusOf = async (path: string, host?: string) =>
       (await open(`/v1/${path}`, host, token)).resume().statusCode;
     for (const host of ["h2", "h3"])

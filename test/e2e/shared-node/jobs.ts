@@ -3,11 +3,12 @@
  * An update that fails leaves the old version running.
  */
 import type { RunView } from "@covey/agent/contract";
-import { attempt, run } from "../../../scripts/command";
+import { run } from "../../../scripts/command";
+import { coveyCli } from "../../../scripts/covey";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
-import { env, place, project, setResources } from "./node";
+import { place, project, setResources } from "./node";
 
 /** Each look starts `covey`, which takes the processor from the jobs. */
 const looks = { deadlineMs: 120_000, everyMs: 1000 };
@@ -43,12 +44,17 @@ function write(migration = "echo tables are ready", shop: Record<string, unknown
   });
 }
 
-const covey = (...args: string[]) => attempt("covey", args, { env });
+const { covey } = place;
+const withoutRemarks = coveyCli({
+  launch: async (words) => {
+    const result = await covey.tries(...words);
+    expect(result.stderr).toBe("");
+    return result;
+  },
+});
 
-async function runs(name: string): Promise<RunView[]> {
-  const { stdout, stderr } = await covey("runs", name, "--json");
-  expect(stderr).toBe("");
-  return JSON.parse(stdout) as RunView[];
+function runs(name: string): Promise<RunView[]> {
+  return withoutRemarks.json("runs", name);
 }
 
 /** The ids of the service's containers. */
@@ -64,19 +70,26 @@ describe("jobs", () => {
   });
 
   it("run on request, with their output and their exit code", async () => {
-    const { code, stdout } = await covey("run", "asked", "--", "x", "monday");
+    const { code, stdout } = await covey.tries("run", "asked", "--", "x", "monday");
     expect(stdout).toContain("asked for monday");
     expect(code).toBe(7);
   });
 
   it("follow a backfill with one run for each of its times, after all of their parents", async () => {
-    const filled = await covey("backfill", "ingest", "--from", "2020-01-01", "--to", "2023-01-01");
+    const filled = await covey.tries(
+      "backfill",
+      "ingest",
+      "--from",
+      "2020-01-01",
+      "--to",
+      "2023-01-01",
+    );
     expect(filled.code).toBe(0);
     const reports = await waitFor({ what: "three reports", ...looks }, async () => {
       const done = (await runs("report")).filter(({ state }) => state === "succeeded");
       return done.length >= 3 ? done.reverse() : undefined;
     });
-    const said = await Promise.all(reports.map(({ id }) => covey("logs", `report/${id}`)));
+    const said = await Promise.all(reports.map(({ id }) => covey.tries("logs", `report/${id}`)));
     expect(said.map(({ stdout }) => stdout.trim())).toEqual(
       [2020, 2021, 2022].map((year) => `${year}-01-01T00:00:00Z`),
     );
@@ -88,13 +101,13 @@ describe("jobs", () => {
   });
 
   it("fail with the cause when no node takes them in time", async () => {
-    const { code, stderr } = await covey("run", "huge");
+    const { code, stderr } = await covey.tries("run", "huge");
     expect(code).not.toBe(0);
     expect(stderr).toMatch(/could not start within 1 s: n1: .*memory/);
   });
 
   it("show all of their output, though their log rotates", async () => {
-    const { code, stdout } = await covey("run", "loud");
+    const { code, stdout } = await covey.tries("run", "loud");
     const numbers = stdout.trimEnd().replaceAll(/ 0+$/gm, "").split("\n");
     const firstWrong = numbers.findIndex((text, index) => text !== String(index + 1));
     expect([code, numbers.length, firstWrong]).toEqual([0, 20_000, -1]);

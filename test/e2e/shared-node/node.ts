@@ -1,6 +1,4 @@
 /** The cluster of one node that the subjects in this folder share, and its Terraform project. */
-import { join } from "node:path";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { OneNode } from "../one-node";
 import { expectDone, TerraformProject } from "../terraform-project";
 
@@ -12,8 +10,6 @@ jest.setTimeout(300_000);
 // The gateway of the node's own Docker network: containers cannot reach loopback addresses.
 export const place = new OneNode("shared", "10.78.31.1");
 export const project = new TerraformProject();
-/** With these variables, `covey` has the cluster's token, as for an operator. */
-export const env = { ...projectEnvironment(), COVEY_CONFIG: join(place.dataDir, "agent.json") };
 
 const resources = {
   cpus: 2,

@@ -1,11 +1,10 @@
 /** An external framework that Terraform admits: what its token allows, and when the token ends. */
 import { createHash } from "node:crypto";
-import { httpsExchange } from "../../../agent/src/client/index";
-import { ApiClient } from "../../../agent/src/contract/index";
 import { docker } from "../../../agent/test/docker/engine";
 import { MesosClient, type CallAnswer } from "../../../agent/test/benches/mesos-client";
 import type { MesosCall, MesosOffer, Resource } from "../../../agent/src/compat/mesos/messages";
 import { decodeAccessKey, type AccessKey } from "../../../provider/src/resources/keys/access-key";
+import { coveyApi } from "../../../scripts/covey";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
@@ -175,7 +174,7 @@ describe("a covey_framework", () => {
 
   it("gets an inverse offer from an operator, who may plan maintenance and drain nodes", async () => {
     const { ca, endpoints, token } = accessKey();
-    const api = new ApiClient({ endpoints, token, exchange: httpsExchange(ca), timeoutMs: 5000 });
+    const api = coveyApi({ endpoints, token, ca, timeoutMs: 5000 });
     const tokens = [createHash("sha256").update("of-the-operator").digest("hex")];
     await api.putPrincipal({ name: "ops", rights: { operate: ["/"] }, tokens });
     api.close();

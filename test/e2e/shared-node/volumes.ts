@@ -1,18 +1,16 @@
 /** A volume on one real node, and what replicated programs need: names and a token for Consul. */
 import { Resolver } from "node:dns/promises";
-import { attempt, run } from "../../../scripts/command";
+import { attempt } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
 import { expectDone } from "../terraform-project";
-import { env, place, project, setResources } from "./node";
+import { place, project, setResources } from "./node";
 
 const named = `covey-e2e-vols-${process.pid}`;
 const cluster = "${covey_cluster.c.access_key}";
 const mounts = [{ volume: "${covey_volume.data.name}", target: "/data" }];
 const web = place.service({ cpus: 0.5, command: ["httpd", "-f", "-p", "80", "-h", "/data"] });
 
-function covey(...words: string[]): Promise<string> {
-  return run("covey", words, { env, deadlineMs: 120_000 });
-}
+const covey = place.covey.with({ deadlineMs: 120_000 });
 const inside = (script: string) => covey("exec", "web", "sh", "-c", script);
 
 // This runs after the cluster is destroyed, when no container has the volume.

@@ -80,8 +80,8 @@ export function allCopiesOn(osds: number, all = osds): Promise<boolean> {
   });
 }
 
-export async function problems(): Promise<StandingProblem[]> {
-  return JSON.parse(await place.covey("problems", "--json")) as StandingProblem[];
+export function problems(): Promise<StandingProblem[]> {
+  return place.covey.json("problems");
 }
 
 export function problem(text: string): Promise<StandingProblem> {
@@ -96,7 +96,7 @@ export async function whole(osds = 5, monitors = 3): Promise<void> {
   await waitFor("all daemons and voters", patience, async () => {
     expect((await ceph<Status>("status")).quorum).toHaveLength(monitors);
     expect(await Promise.all(lab.hosts.slice(0, 3).map(consulVoters))).toEqual([3, 3, 3]);
-    const services = JSON.parse(await place.covey("services", "--json")) as { phase: string }[];
+    const services = await place.covey.json("services");
     return services.every(({ phase }) => phase === "running");
   });
 }

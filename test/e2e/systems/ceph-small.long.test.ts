@@ -128,7 +128,7 @@ it(
   watched(async () => {
     const { node, task } = await ledger.next("site");
     await closeFile(node, task);
-    await place.covey("reboot", "--yes");
+    await place.covey.with({ deadlineMs: 900_000 })("reboot", "--yes");
     expect(power.orders.toSorted()).toEqual(["h1 reboot", "h2 reboot", "h3 reboot"]);
     await expectOneWriterAndAllLines();
     await expectLastFiles(task);

@@ -5,7 +5,6 @@
 import { Constraint, Size } from "@covey/constructs";
 import type { Cluster, DataVolume, DataVolumeProps } from "@covey/constructs";
 import { defaultPorts } from "../../../agent/src/contract/limits";
-import type { VolumeView } from "../../../agent/src/contract/index";
 import { median } from "../../../scripts/bench/figure";
 import { run } from "../../../scripts/command";
 import { waitFor } from "../../../scripts/wait";
@@ -185,8 +184,7 @@ it(
 it(
   "moves a volume onto Ceph and back",
   watched(async () => {
-    const placeOf = async () =>
-      (JSON.parse(await place.covey("volumes", "why", "notes", "--json")) as VolumeView).members[0];
+    const placeOf = async () => (await place.covey.json("volumes why", "notes")).members[0];
     await whole();
     await inTask("notes", "echo first >/data/note && busybox ln /data/note /data/twin");
     await deploy({ isNotesOnCeph: true });
@@ -308,9 +306,7 @@ it(
     await inTask("store", "ceph fs subvolume create covey earlier");
     await deploy({ outside: { key, adopt: "earlier" } });
     await inTask("guest", "echo kept >/data/note && busybox sync /data/note");
-    const [{ node = "" } = {}] = (
-      JSON.parse(await place.covey("volumes", "why", "guest", "--json")) as VolumeView
-    ).members;
+    const [{ node = "" } = {}] = (await place.covey.json("volumes why", "guest")).members;
     await lab.host(node).shell("pkill -KILL -x ceph-fuse");
     await waitFor("the note", patience, async () =>
       (await inTask("guest", "busybox cat /data/note")).includes("kept"),

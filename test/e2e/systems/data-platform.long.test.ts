@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { TaskView } from "../../../agent/src/contract/views";
 import { run } from "../../../scripts/command";
+import { coveyCli } from "../../../scripts/covey";
 import { ensureExampleShopImage } from "../../../scripts/images/example-shop-image";
 import { ensureHadoopImage } from "../../../scripts/images/hadoop-image";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
@@ -35,6 +35,11 @@ function inProject(program: string, ...words: string[]): Promise<string> {
   return run(program, words, { cwd: folder, env, deadlineMs });
 }
 
+const covey = coveyCli(() => ({
+  cwd: folder,
+  env: { LAB_STATE: stateFile(lab.folder) },
+  deadlineMs,
+}));
 const ordersUrl = (): string => `http://${lab.host("h1").address}/orders`;
 
 function post(order: unknown): Promise<Response> {
@@ -50,10 +55,10 @@ function storedOrders(least: number): Promise<typeof orders> {
 
 /** Runs a statement in the shop's database, as the shop does. */
 async function execute(statement: string): Promise<void> {
-  const tasks = JSON.parse(await inProject("covey", "tasks", "shop", "--json")) as TaskView[];
+  const tasks = await covey.json("tasks", "shop");
   const id = tasks.find(({ state }) => state === "TASK_RUNNING")?.id ?? "";
   const program = "import sys, shop\nwith shop.transaction() as sql: sql.execute(sys.argv[1])";
-  await inProject("covey", "exec", id, "python3", "-c", program, statement);
+  await covey("exec", id, "python3", "-c", program, statement);
 }
 
 beforeAll(async () => {
@@ -82,10 +87,7 @@ afterAll(async () => {
 it("is deployed by one command", async () => {
   // cdktf prints Terraform's errors to standard output.
   await inProject("sh", "-c", "cdktf deploy --auto-approve --no-color 2>&1");
-  const services = JSON.parse(await inProject("covey", "services", "--json")) as {
-    spec: { name: string };
-    phase: string;
-  }[];
+  const services = await covey.json("services");
   const running = services.filter(({ phase }) => phase === "running").map(({ spec }) => spec.name);
   expect(running).toEqual(
     expect.arrayContaining(["db", "bus", "zk", "data-datanode", "spark-worker", "shop", "front"]),
@@ -95,7 +97,7 @@ it("is deployed by one command", async () => {
 
 it("takes orders through the load balancer and the queue into the database", async () => {
   // The hourly run would take the orders that the next test counts.
-  await inProject("covey", "jobs", "pause", "archive");
+  await covey("jobs", "pause", "archive");
   for (const order of orders) expect((await post(order)).status).toBe(202);
   expect((await post({ item: "tea", cents: "many" })).status).toBe(400);
   const stored = await storedOrders(orders.length);
@@ -106,23 +108,23 @@ it("takes orders through the load balancer and the queue into the database", asy
 });
 
 it("archives each order in HDFS, and again if a run died before its commit", async () => {
-  expect(await inProject("covey", "run", "archive")).toContain("archived 3 orders");
-  expect(await inProject("covey", "run", "archive")).toContain("archived 0 orders");
+  expect(await covey("run", "archive")).toContain("archived 3 orders");
+  expect(await covey("run", "archive")).toContain("archived 0 orders");
   await execute("update orders set is_archived = false where cents = 450");
   expect((await post({ item: "tea", cents: 70 })).status).toBe(202);
   await storedOrders(orders.length + 1);
-  expect(await inProject("covey", "run", "archive")).toContain("archived 2 orders");
+  expect(await covey("run", "archive")).toContain("archived 2 orders");
 });
 
 it("reports the revenue from HDFS alone, and counts each order once", async () => {
   await execute("delete from orders");
-  const output = await inProject("covey", "run", "report");
+  const output = await covey("run", "report");
   expect(output).toContain("revenue of tea: 900 cents");
   expect(output).toContain('revenue of o\'clock "cake": 1200 cents');
 });
 
 it("has an empty second plan", async () => {
-  await inProject("covey", "jobs", "resume", "archive");
+  await covey("jobs", "resume", "archive");
   expect(await inProject("cdktf", "diff")).toContain("No changes.");
 });
 

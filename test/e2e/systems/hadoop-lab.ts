@@ -77,7 +77,7 @@ export class HadoopLab extends LabCluster {
 
   /** The running tasks of a service, on hosts that are up. */
   async running(service: string): Promise<TaskView[]> {
-    const tasks = JSON.parse(await this.covey("tasks", service, "--json")) as TaskView[];
+    const tasks = await this.covey.json("tasks", service);
     return tasks.filter(({ state, node }) => state === "TASK_RUNNING" && this.lab.host(node).isUp);
   }
 

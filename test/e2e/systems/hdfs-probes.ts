@@ -76,8 +76,8 @@ export class HdfsProbes {
     });
   }
 
-  async problems(): Promise<StandingProblem[]> {
-    return JSON.parse(await this.place.covey("problems", "--json")) as StandingProblem[];
+  problems(): Promise<StandingProblem[]> {
+    return this.place.covey.json("problems");
   }
 
   /** Waits for a standing problem of the NameNodes. */

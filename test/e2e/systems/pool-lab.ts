@@ -14,7 +14,7 @@ export class PoolWatch {
   constructor(private readonly place: LabCluster) {}
 
   async view(name: string): Promise<ServiceView | undefined> {
-    const all = JSON.parse(await this.place.covey("services", "--json")) as ServiceView[];
+    const all = await this.place.covey.json("services");
     return all.find(({ spec }) => spec.name === name);
   }
 
@@ -31,8 +31,8 @@ export class PoolWatch {
     });
   }
 
-  async problems(): Promise<StandingProblem[]> {
-    return JSON.parse(await this.place.covey("problems", "--json")) as StandingProblem[];
+  problems(): Promise<StandingProblem[]> {
+    return this.place.covey.json("problems");
   }
 
   /** Reports each case at once, because a whole run takes long. */

@@ -1,7 +1,7 @@
 /** Faults that users have reported of other autoscalers and schedulers, tried on three hosts. */
 import { Constraint, Duration, Health, Load, Size } from "@covey/constructs";
 import type { Cluster } from "@covey/constructs";
-import type { RunView, StatusView, TaskView } from "../../../agent/src/contract/index";
+import type { TaskView } from "../../../agent/src/contract/index";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
@@ -50,14 +50,11 @@ function deploy(change: Partial<typeof wished>): Promise<Outcome> {
   return place.project.start("apply", "-auto-approve").ended;
 }
 
-const asked = async <T>(...words: string[]): Promise<T> =>
-  JSON.parse(await place.covey(...words, "--json")) as T;
-
 const say = (text: string) =>
   place.covey("exec", "counter", "sh", "-c", `echo '${text}' >/tmp/load`);
 
 async function runningTasks(workload: string): Promise<TaskView[]> {
-  const all = await asked<TaskView[]>("tasks");
+  const all = await place.covey.json("tasks");
   return all.filter(({ id, state }) => id.startsWith(`${workload}.`) && state === "TASK_RUNNING");
 }
 
@@ -148,7 +145,7 @@ it(
     // The container may end before it has answered.
     await place.covey("exec", second.id, "sh", "-c", ": >/tmp/done").catch(String);
     await patient;
-    const [run] = await asked<RunView[]>("runs", "patient");
+    const [run] = await place.covey.json("runs", "patient");
     expect([run?.state, run?.attempts.length]).toEqual(["succeeded", 2]);
   }),
 );
@@ -159,7 +156,7 @@ it(
     await say("30");
     await pool.has("follower", 3);
     await place.covey("exec", "counter", "busybox", "rm", "/tmp/load");
-    const { name = "" } = (await asked<StatusView>("status")).master ?? {};
+    const { name = "" } = (await place.covey.json("status")).master ?? {};
     const others = (await runningTasks("follower")).filter(({ node }) => node !== name);
     await place.lab.host(name).kill();
     await waitFor("the problem of a silent source", patience, async () =>

@@ -141,7 +141,7 @@ it(
 it(
   "follows the use of processors",
   pool.watched(async () => {
-    const [{ id }] = JSON.parse(await place.covey("tasks", "hot", "--json")) as [{ id: string }];
+    const { id } = (await place.covey.json("tasks", "hot"))[0]!;
     await place.covey("exec", id, "sh", "-c", ": >/tmp/busy");
     expect((await pool.has("hot", 2)).scale?.reason).toContain("% of one instance's cpus");
     await place.covey("exec", id, "busybox", "rm", "/tmp/busy");
@@ -153,9 +153,7 @@ it(
   "follows a queue's backlog down to 0, and keeps consumers that have not acknowledged",
   pool.watched(async () => {
     expect((await problemOf("mail")).message).toContain("no such queue");
-    const [{ node }] = JSON.parse(await place.covey("tasks", "bus", "--json")) as [
-      { node: string },
-    ];
+    const { node } = (await place.covey.json("tasks", "bus"))[0]!;
     const connection = await connectTo(place.lab.host(node).address, login);
     try {
       const channel = await connection.createChannel();

@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { Constraint, Duration, File, Health, Load, Size } from "@covey/constructs";
 import type { Cluster } from "@covey/constructs";
-import type { TaskView } from "../../../agent/src/contract/index";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { demoImage } from "../../../scripts/paths";
@@ -132,7 +131,7 @@ it(
     customers.send(8);
     const running = runJob("rounds");
     await pool.has("spark-worker", 3);
-    const tasks = JSON.parse(await place.covey("tasks", "--json")) as TaskView[];
+    const tasks = await place.covey.json("tasks");
     const driver = tasks.find(({ id }) => id.startsWith("rounds."))?.id ?? "";
     await waitFor("a round", patience, async () =>
       (await place.covey("logs", driver)).includes("sums:"),

@@ -110,10 +110,7 @@ async function whole(members: number): Promise<void> {
 }
 
 async function brokerTasks(): Promise<string[]> {
-  const tasks = JSON.parse(await place.covey("tasks", "bus", "--json")) as {
-    id: string;
-    state: string;
-  }[];
+  const tasks = await place.covey.json("tasks", "bus");
   return tasks.filter(({ state }) => state === "TASK_RUNNING").map(({ id }) => id);
 }
 

@@ -4,9 +4,7 @@ import { join } from "node:path";
 import { Constraint, File } from "@covey/constructs";
 import type { SparkApplication } from "@covey/constructs";
 import type { TaskView } from "../../../agent/src/contract/views";
-import { attempt } from "../../../scripts/command";
 import type { CommandResult } from "../../../scripts/command";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import type { LabCluster } from "../lab-cluster";
 
@@ -69,12 +67,11 @@ export function report(what: string, sinceMs: number): void {
 
 export function sparkIn(place: LabCluster, webPassword: string): SparkInLab {
   const runJob = (...words: string[]): Promise<CommandResult> => {
-    const options = { cwd: place.project.dir, env: projectEnvironment(), deadlineMs: 850_000 };
-    return attempt("covey", ["run", ...words], options);
+    return place.covey.with({ deadlineMs: 850_000 }).tries("run", ...words);
   };
 
   const runningTasks = async (service: string): Promise<TaskView[]> => {
-    const tasks = JSON.parse(await place.covey("tasks", service, "--json")) as TaskView[];
+    const tasks = await place.covey.json("tasks", service);
     return tasks.filter(({ state }) => state === "TASK_RUNNING");
   };
 

@@ -7,13 +7,10 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import { Constraint, Duration, Size } from "@covey/constructs";
 import type { Cluster, TopologyProps } from "@covey/constructs";
-import type { StandingProblem } from "../../../agent/src/contract/standing-problem";
 import type { TaskView } from "../../../agent/src/contract/views";
-import { attempt } from "../../../scripts/command";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { repository } from "../../../scripts/paths";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
 import { openToStrangers } from "../open-ports";
@@ -94,7 +91,7 @@ function apply(topologies: Record<string, Partial<TopologyProps> | "removed">): 
 const patience = { deadlineMs: 180_000, everyMs: 1500 };
 
 async function runningTasks(service: string): Promise<TaskView[]> {
-  const tasks = JSON.parse(await place.covey("tasks", service, "--json")) as TaskView[];
+  const tasks = await place.covey.json("tasks", service);
   return tasks.filter(({ state, node }) => state === "TASK_RUNNING" && lab.host(node).isUp);
 }
 
@@ -128,9 +125,7 @@ function readyNimbuses(others: readonly TaskView[] = []): Promise<TaskView[]> {
 }
 
 async function problems(): Promise<string[]> {
-  const options = { cwd: place.project.dir, env: projectEnvironment() };
-  const { stdout } = await attempt("covey", ["problems", "--json"], options);
-  const all = JSON.parse(stdout) as StandingProblem[];
+  const all = await place.covey.json("problems");
   return all.map(({ name, message }) => `${name}: ${message}`);
 }
 

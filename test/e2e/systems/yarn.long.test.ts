@@ -6,10 +6,8 @@ import { loadavg } from "node:os";
 import { join } from "node:path";
 import { Constraint, Duration, File, Size } from "@covey/constructs";
 import type { Cluster, Yarn, YarnProps } from "@covey/constructs";
-import { attempt } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import type { LabHost } from "../../../scripts/lab/lab-host";
-import { projectEnvironment } from "../../../scripts/project-environment";
 import { waitFor } from "../../../scripts/wait";
 import { openToStrangers } from "../open-ports";
 import { expectDone } from "../terraform-project";
@@ -101,9 +99,8 @@ interface Run {
 }
 
 async function runJob(job: string, ...args: string[]): Promise<Run> {
-  const options = { cwd: place.project.dir, env: projectEnvironment(), deadlineMs: 850_000 };
   const words = ["run", job, ...(args.length === 0 ? [] : ["--", ...args])];
-  const { code, stdout, stderr } = await attempt("covey", words, options);
+  const { code, stdout, stderr } = await place.covey.with({ deadlineMs: 850_000 }).tries(...words);
   return { code, output: stdout + stderr };
 }
 
@@ -197,8 +194,7 @@ async function taskIds(service: string): Promise<string[]> {
 
 function problem(text: string): Promise<string> {
   return waitFor(`the problem '${text}'`, patience, async () => {
-    const options = { cwd: place.project.dir, env: projectEnvironment() };
-    const { stdout } = await attempt("covey", ["problems", "--json"], options);
+    const { stdout } = await place.covey.tries("problems", "--json");
     return stdout.includes(text) ? stdout : undefined;
   });
 }
@@ -439,7 +435,7 @@ it(
     const running = runJob("waiting");
     const { id } = await applicationOf("waiting", () => true);
     expect(await problem("applications wait for containers")).toContain(id);
-    const [run] = JSON.parse(await place.covey("runs", "waiting", "--json")) as { id: string }[];
+    const [run] = await place.covey.json("runs", "waiting");
     await place.covey("stop", "waiting", run?.id ?? "");
     expect((await running).output).toContain(`${id} waits for its application master`);
     await applicationOf("waiting", ({ state }) => state === "KILLED");

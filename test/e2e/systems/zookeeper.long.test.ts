@@ -125,7 +125,7 @@ async function expectSessionLives(event: string): Promise<void> {
 }
 
 async function runningTasks(): Promise<TaskView[]> {
-  const tasks = JSON.parse(await place.covey("tasks", "zk", "--json")) as TaskView[];
+  const tasks = await place.covey.json("tasks", "zk");
   return tasks.filter(({ state }) => state === "TASK_RUNNING");
 }
 

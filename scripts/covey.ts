@@ -1,0 +1,110 @@
+/** How tests and scripts talk to a cluster: by the command `covey`, or by the API. */
+import type { Backup } from "../agent/src/cli/volumes/backups";
+import { httpsExchange } from "../agent/src/client/index";
+import type { AuditEntry } from "../agent/src/contract/audit";
+import { ApiClient, type Principal } from "../agent/src/contract/index";
+import type { CheckResult } from "../agent/src/model/node/self-test";
+import { attempt, CommandFailed, type CommandOptions, type CommandResult } from "./command";
+import { projectEnvironment } from "./project-environment";
+
+/** These commands print the answer of the API's call of the same name. */
+type Listing =
+  | "backups"
+  | "images"
+  | "nodes"
+  | "principals"
+  | "problems"
+  | "roles"
+  | "runs"
+  | "services"
+  | "status"
+  | "tasks"
+  | "volumes";
+type Views = {
+  [Call in Listing | "serviceHistory" | "volume"]: Awaited<ReturnType<ApiClient[Call]>>;
+};
+
+/** What each command prints with `--json`. */
+interface Answers extends Pick<Views, Listing> {
+  audit: AuditEntry[];
+  doctor: CheckResult[];
+  history: Views["serviceHistory"];
+  "principals set": { principal: Principal; token?: string };
+  "volumes backups": Backup[];
+  "volumes why": Views["volume"];
+}
+
+interface CoveyOptions extends Pick<CommandOptions, "cwd" | "deadlineMs"> {
+  /** Added to the project's environment. */
+  readonly env?: NodeJS.ProcessEnv;
+  /** Appended to each command. */
+  readonly flags?: readonly string[];
+  /** Makes the text that a call resolves to. Default: standard output. */
+  readonly text?: (result: CommandResult) => string;
+  /** Starts another `covey` than this repository's, with its own folder, environment and deadline. */
+  readonly launch?: (words: string[]) => Promise<CommandResult>;
+}
+
+export interface Covey {
+  /** @throws CommandFailed for an exit code other than 0 */
+  (...words: string[]): Promise<string>;
+  /** Never rejects because of the exit code. */
+  readonly tries: (...words: string[]) => Promise<CommandResult>;
+  /** @throws CommandFailed, except for `doctor`, whose exit code only repeats its answer */
+  readonly json: <Command extends keyof Answers>(
+    command: Command,
+    ...words: string[]
+  ) => Promise<Answers[Command]>;
+  /** A copy in which these options are replaced; variables are added. */
+  readonly with: (options: CoveyOptions) => Covey;
+}
+
+/** Pass a function if the options change, or are not known yet: each command calls it. */
+export function coveyCli(given: CoveyOptions | (() => CoveyOptions)): Covey {
+  const options = typeof given === "function" ? given : () => given;
+  const tries = (...words: string[]): Promise<CommandResult> => {
+    const { launch, flags = [], env, ...rest } = options();
+    const all = [...words, ...flags];
+    return (
+      launch?.(all) ?? attempt("covey", all, { ...rest, env: { ...projectEnvironment(), ...env } })
+    );
+  };
+  const succeeds = async (...words: string[]): Promise<CommandResult> => {
+    const result = await tries(...words);
+    if (result.code !== 0) throw new CommandFailed(["covey", ...words].join(" "), result);
+    return result;
+  };
+  const json: Covey["json"] = async (command, ...words) => {
+    const ask = command === "doctor" ? tries : succeeds;
+    const { stdout } = await ask(...command.split(" "), ...words, "--json");
+    // The audit log is printed as one entry a line.
+    const whole = command === "audit" ? `[${stdout.split("\n").filter(Boolean).join()}]` : stdout;
+    return JSON.parse(whole) as Answers[typeof command];
+  };
+  const text = async (...words: string[]): Promise<string> => {
+    const result = await succeeds(...words);
+    return options().text?.(result) ?? result.stdout;
+  };
+  return Object.assign(text, {
+    tries,
+    json,
+    with: (more: CoveyOptions) =>
+      coveyCli(() => {
+        const base = options();
+        return { ...base, ...more, env: { ...base.env, ...more.env } };
+      }),
+  });
+}
+
+interface ApiAccess {
+  readonly endpoints: readonly string[];
+  readonly token: string;
+  readonly ca: string;
+  /** For one request to one agent. */
+  readonly timeoutMs: number;
+}
+
+/** The caller closes it. */
+export function coveyApi({ ca, ...access }: ApiAccess): ApiClient {
+  return new ApiClient({ ...access, exchange: httpsExchange(ca) });
+}
