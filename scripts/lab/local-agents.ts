@@ -232,10 +232,7 @@ export class LocalAgents {
     );
   }
 
-  /**
-   * Output of a command that runs beside this agent, with its configuration.
-   * @throws Error if the command fails
-   */
+  /** Runs commands beside this agent, with its configuration. */
   coveyOn(name: string): Covey {
     return coveyCli({
       flags: ["--config", this.#configFile(this.agent(name))],

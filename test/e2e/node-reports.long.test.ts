@@ -16,7 +16,6 @@ let client: ApiClient;
 /** Each case burdens the master's node, because a stall costs most there. */
 let master: { readonly name: string; readonly term: number };
 
-type Seen<T> = T | false | undefined;
 const patience = { deadlineMs: 150_000, everyMs: 200 };
 
 const onMaster = (name: string, script: string) => ({
