@@ -81,7 +81,7 @@ const kinds = [
 ] as const;
 
 describe.each(Array.from({ length: rounds }, (_, index) => index + 1))("in round %d", (round) => {
-  it.each(kinds)("a version that %s is taken back", async (kind, script, cause) => {
+  it.each(kinds)("a version that %s is rolled back", async (kind, script, cause) => {
     const good = (await whole()).version;
     write(script, kind === "answers 500" || round % 2 === 0 ? { canary: 1 } : {});
     // Only the canary itself answers 500. The load balancer's own errors are 502 to 504.

@@ -108,7 +108,7 @@ it("a deploy that fails is found, understood and rolled back by clicks alone", a
   await expectShown(page.getByText("All 3 instances are healthy."));
   await page.getByRole("link", { name: "History" }).click();
   await expectShown(page.getByRole("row", { name: /Current.* ann .*Back from version/ }));
-  await expectShown(page.getByRole("row", { name: /Taken back/ }));
+  await expectShown(page.getByRole("row", { name: /Rolled back/ }));
   await viewLink(page, "Activity").click();
   await expectShown(
     page.getByRole("listitem").filter({ hasText: /ann .*back.*web|ann .*web.*back/ }),
@@ -273,7 +273,7 @@ describe("a principal", () => {
     await covey("principals", "set", "jo", "--may", "read=jobs");
     await button(page, "Run now").waitFor({ state: "detached" });
     await covey("principals", "remove", "jo");
-    await expectShown(page.getByText("Your session has ended."));
+    await expectShown(page.getByText("Your session has expired or was revoked."));
   });
 });
 

@@ -151,7 +151,7 @@ describe("a lone volume", () => {
     await cluster.settled();
     expect((await run("backup-data")).state).toBe("succeeded");
     await lose(nodeOf(0));
-    expect((await run("backup-data")).message).toContain(`node ${nodeOf(0)}, which is away`);
+    expect((await run("backup-data")).message).toContain(`node ${nodeOf(0)}, which is unavailable`);
     const listed = await run("restore-data", { [runVariables.list]: "1" }, 0);
     expect([listed.state, listed.task?.volumes]).toEqual(["succeeded", undefined]);
   });

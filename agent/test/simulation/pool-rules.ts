@@ -169,7 +169,7 @@ export class PoolRules {
 }
 
 function takerIn(text: string): string {
-  return /taken back for '(.*)'$/.exec(text)?.[1] ?? "";
+  return /preempted for '(.*)'$/.exec(text)?.[1] ?? "";
 }
 
 function live(kernel: Kernel): KernelTask[] {

@@ -100,7 +100,7 @@ describe("a firm task", () => {
     expect([count("crunch"), cluster.view("crunch").scale?.takenBack]).toEqual([14, 2]);
     expect(world.services().why("crunch")).toMatchObject({
       failures: [],
-      summary: expect.stringContaining("wait for idle room") as string,
+      summary: expect.stringContaining("wait for spare capacity") as string,
     });
     await world.settled(world.services().deleteService("big"));
     await reaches("crunch", 16, 10_000);
@@ -289,13 +289,13 @@ describe("yielding workloads", () => {
     expect(cluster.jobs.job("etl").last?.attempts).toHaveLength(19);
   });
 
-  it("wait for idle room without failing, and say so", async () => {
+  it("wait for spare capacity without failing, and say so", async () => {
     await world.put(firm("all", { instances: 16, cpus: 0.9 }));
     await reaches("all", 16);
     await cluster.putJob({ ...job, name: "etl", yields: true, mayRepeat: true });
     await world.settled(cluster.jobs.startRun("etl", { args: [], env: {} }));
     await world.advance(600_000);
-    expect(cluster.jobs.whyJob("etl").summary).toContain("has enough idle room");
+    expect(cluster.jobs.whyJob("etl").summary).toContain("has enough spare capacity");
     await world.settled(world.services().deleteService("all"));
     await reaches("etl", 1, 10_000);
   });

@@ -49,7 +49,7 @@ describe("a volume", () => {
     world.powerOff(home);
     await cluster.pass(40_000);
     expect(cluster.member("data").state).toBe("unreachable");
-    expect(world.services().why("db").summary).toContain(`volume 'data' lies on node ${home}`);
+    expect(world.services().why("db").summary).toContain(`volume 'data' is on node ${home}`);
     await world.settled(world.masterControl().forget(home));
     await cluster.pass(10_000);
     expect([cluster.member("data").state, rules.uses()]).toEqual(["lost", []]);

@@ -66,7 +66,7 @@ test("a healthy node with data is not reinstalled, and its destroy names the dat
 
   mkdirSync(`${home}.volumes/4f2a`, { recursive: true });
   const { warnings } = await over.destroy(node);
-  expect(warnings.map(({ detail }) => detail).join()).toContain(`It lies in ${home}.volumes on`);
+  expect(warnings.map(({ detail }) => detail).join()).toContain(`It is in ${home}.volumes on`);
 });
 
 describe("three running voters", () => {

@@ -33,7 +33,7 @@ test.each([
 });
 
 test.each([
-  [[], "tells nobody"],
+  [[], "has no receiver or heartbeat"],
   [["hooks.example/s3cret"], "a URL of http or https"],
   [["https://hooks.example:port/s3cret"], "no valid host or port"],
   [[url, url], "receiver 2 has the URL of an earlier one"],

@@ -221,7 +221,7 @@ it("lists a node that does not renew as a problem, until it does", async () => {
     const master = (await place.covey.json("nodes")).find((node) => node.master);
     if (master?.name === "h1") await place.covey("master", "transfer");
     expect(await problems()).toMatchObject([
-      { name: "h1", severity: "warning", brief: "its certificate ends in 130 days" },
+      { name: "h1", severity: "warning", brief: "its certificate expires in 130 days" },
     ]);
   });
   await restartAt(600, ["h1"]);
@@ -248,7 +248,7 @@ it("comes back when the certificates of all voters have ended", async () => {
   await expectWorking("day-2000", "h1");
 });
 
-it("lists a node that still gossips though its certificate has ended", async () => {
+it("lists a node that still gossips though its certificate has expired", async () => {
   await waitToPass("the problem", patience, async () => {
     const problem = (await problems()).find(({ name }) => name === "h4");
     expect(problem?.message).toContain("check its clock");
@@ -262,7 +262,7 @@ it("warns of the authority's end", async () => {
   await waitToPass("the problem", patience, async () => {
     expect(await problems()).toMatchObject([
       { name: "h4", cause: "lost" },
-      { name: "authority", brief: "its certificate ends in 100 days" },
+      { name: "authority", brief: "its certificate expires in 100 days" },
     ]);
   });
 });

@@ -124,7 +124,7 @@ describe("jobs", () => {
       expect((await project.plan()).code).toBe(2);
     });
 
-    it("let a version that crashes be taken back: the last good one serves all the time", async () => {
+    it("let a version that crashes be rolled back: the last good one serves all the time", async () => {
       const before = await containers();
       write("true", { command: ["sh", "-c", "echo no configuration; exit 9"] });
       const applied = await project.apply();

@@ -143,7 +143,7 @@ it(
   pool.watched(async () => {
     const { id } = (await place.covey.json("tasks", "hot"))[0]!;
     await place.covey("exec", id, "sh", "-c", ": >/tmp/busy");
-    expect((await pool.has("hot", 2)).scale?.reason).toContain("% of one instance's cpus");
+    expect((await pool.has("hot", 2)).scale?.reason).toContain("total CPU use of");
     await place.covey("exec", id, "busybox", "rm", "/tmp/busy");
     await pool.has("hot", 1);
   }),

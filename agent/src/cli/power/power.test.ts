@@ -202,7 +202,7 @@ describe("reboot", () => {
     expect([room.deeds, room.host("n3").view.draining]).toEqual([["reboot n3"], true]);
   });
 
-  it("never ignores a voter that is away", () => {
+  it("never ignores a voter that is unavailable", () => {
     const away = { ...sampleNode("n2"), attached: false };
     const faults = (voter: boolean) =>
       machineFaults({ nodes: [{ ...away, voter }], problems: [] }, "n1", ["n2"]);
