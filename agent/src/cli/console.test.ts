@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { waitFor } from "../../../scripts/wait";
 import { CommandLine } from "../../test/benches/command-line";
 import { AgentClient } from "../../test/benches/console-client";
 import { ThreeAgents } from "../../test/benches/three-agents";
-import { eventually } from "../../test/consul/eventually";
 import { ConsoleTunnel } from "../client/console-tunnel";
 import { consolePaths } from "../contract/console";
 
@@ -42,7 +42,7 @@ test("the browser gets the link in a private file, and not the token", async () 
   try {
     await covey.run("console", "--no-open");
     const { out } = await covey.run("console");
-    const opened = await eventually(
+    const opened = await waitFor(
       "the browser",
       () => readFileSync(`${browser}.opened`, "utf8") || undefined,
     );

@@ -3,12 +3,12 @@ import { once } from "node:events";
 import type { IncomingMessage, OutgoingHttpHeaders } from "node:http";
 import { globalAgent, request } from "node:https";
 import { json } from "node:stream/consumers";
+import { waitFor } from "../../../scripts/wait";
 import { readEvents } from "../../src/api/console/event-stream";
 import { consolePaths, type SignIn } from "../../src/contract/console";
 import { taskLabels } from "../../src/model/task/task-labels";
 import type { TaskState } from "../../src/model/task/task";
 import type { ListedTask } from "../../src/ports/control/figures";
-import { eventually } from "../consul/eventually";
 import type { VirtualClock } from "../fakes/virtual-clock";
 import { taskSpec, taskStatus } from "../samples/specs";
 
@@ -93,22 +93,15 @@ export class HeardEvents<Events> {
     name: Name,
     fits: (data: Events[Name]) => boolean = () => true,
   ): Promise<Events[Name]> {
-    return this.until(`an event '${name}'`, () => this.all(name).find(fits));
+    const look = (): unknown => this.all(name).find(fits);
+    return waitFor(`an event '${name}'`, this.patience, look) as Promise<Events[Name]>;
   }
 
-  until<T>(what: string, look: () => T): Promise<Exclude<T, undefined | false>> {
-    return eventually(
-      what,
-      () => {
-        this.clock?.advance(250);
-        return look();
-      },
-      25_000,
-    );
-  }
+  /** Lets simulated time pass during a wait. */
+  readonly patience = { deadlineMs: 25_000, afterPause: (): void => this.clock?.advance(250) };
 
   async ended(): Promise<void> {
-    await this.until("the end of the stream", () => this.isOver);
+    await waitFor("the end of the stream", this.patience, () => this.isOver);
   }
 
   /** Forgets what was heard so far. */

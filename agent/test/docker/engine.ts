@@ -141,18 +141,3 @@ export class TestEngine {
     return log;
   }
 }
-
-/** Calls `probe` every 5 ms until it returns a value. Rejects with `what` at the deadline. */
-export async function eventually<T>(
-  what: string,
-  deadlineMs: number,
-  probe: () => T | undefined | Promise<T | undefined>,
-): Promise<T> {
-  const endMs = performance.now() + deadlineMs;
-  while (performance.now() < endMs) {
-    const value = await probe();
-    if (value !== undefined) return value;
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-  throw new Error(`not within ${deadlineMs} ms: ${what}`);
-}

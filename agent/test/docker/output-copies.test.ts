@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { failFast, waitFor } from "../../../scripts/wait";
 import { openShelf } from "../../src/adapters/disk/shelf";
 import { connectDockerSource } from "../../src/adapters/docker/tasks/output-source";
 import { systemClock } from "../../src/adapters/system/clock";
@@ -19,7 +20,7 @@ import type { OutputQuery } from "../../src/ports/task-output";
 import { TestAuthority } from "../fakes/certificates";
 import { silentLog } from "../fakes/silent-log";
 import { describeWith } from "../needs";
-import { TestEngine, buildTestImage, docker, engineProbe, eventually } from "./engine";
+import { TestEngine, buildTestImage, docker, engineProbe } from "./engine";
 
 jest.setTimeout(60_000);
 
@@ -97,7 +98,7 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
   }
 
   const completed = (task: TaskSpec) =>
-    eventually("a complete copy", 30_000, async () =>
+    waitFor("a complete copy", failFast(30_000), async () =>
       (await keeper.find(task.id))?.isComplete ? true : undefined,
     );
 
@@ -109,8 +110,8 @@ describeWith("docker", engineProbe, "the output of a real container", () => {
     const containerId = await run(task);
     const first = begin();
     first.heard(task, { containerId });
-    await eventually("the beginning", 30_000, async () =>
-      (await copyOf(task)).includes("xxx\n(the rest") ? true : undefined,
+    await waitFor("the beginning", failFast(30_000), async () =>
+      (await copyOf(task)).includes("xxx\n(the rest"),
     );
     first.stop();
     docker("exec", containerId, "sh", "-c", "echo goes on > /go");

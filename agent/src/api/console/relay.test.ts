@@ -2,9 +2,9 @@ import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { createGunzip } from "node:zlib";
 import { WebSocket } from "ws";
+import { waitFor } from "../../../../scripts/wait";
 import { AgentClient, HeardEvents } from "../../../test/benches/console-client";
 import { ThreeAgents } from "../../../test/benches/three-agents";
-import { eventually } from "../../../test/consul/eventually";
 import { samplePrincipal } from "../../../test/fakes/principals";
 import { consolePaths } from "../../contract/console";
 import { relayLimits } from "./relay";
@@ -110,7 +110,7 @@ test("one session cannot take all connections", async () => {
   expect(await browser.ask(status)).toMatchObject({ status: 409 });
   expect(await (await browserOf("ann")).ask(status)).toMatchObject({ status: 200 });
   for (const stream of streams) stream.destroy();
-  await eventually("room again", async () => (await browser.ask(status)).status === 200);
+  await waitFor("room again", async () => (await browser.ask(status)).status === 200);
 });
 
 describe("a terminal", () => {
@@ -122,7 +122,7 @@ describe("a terminal", () => {
     expect(String((await once(socket, "message"))[0])).toBe("\u0001hello");
     socket.send(JSON.stringify({ endOfInput: true }));
     expect(String((await once(socket, "message"))[0])).toBe('{"exitCode":0}');
-    const entry = await eventually("the entry", () => agents.at("n1").control.noted[0]);
+    const entry = await waitFor("the entry", () => agents.at("n1").control.noted[0]);
     expect(entry).toMatchObject({
       by: "ann",
       role: "services",
@@ -148,7 +148,7 @@ describe("a terminal", () => {
     const socket = terminalOf(await browserOf("ann"));
     await once(socket, "open");
     socket.send(JSON.stringify({ command: ["sh"], stdin: true }));
-    await eventually("the command", () => agents.at("n2").exec.sessions[0]);
+    await waitFor("the command", () => agents.at("n2").exec.sessions[0]);
     agents.principals.take([]);
     agents.clock.advance(1000);
     await once(socket, "close");

@@ -1,8 +1,8 @@
+import { waitFor } from "../../../../scripts/wait";
 import { TestAuthority } from "../../../test/fakes/certificates";
 import { MemoryDisk } from "../../../test/fakes/memory-disk";
 import { silentLog as log } from "../../../test/fakes/silent-log";
 import { VirtualClock } from "../../../test/fakes/virtual-clock";
-import { eventually } from "../../../test/consul/eventually";
 import { TlsHolder } from "../../adapters/tls/holder";
 import { createMasterDialer } from "./dialer";
 import { startGrpc } from "./gate";
@@ -31,7 +31,7 @@ test("a running server and client take a further authority, and a closed channel
     expect(await isAnswered()).toBe(false);
     await served.set({ ca });
     expect(await isAnswered()).toBe(true);
-    await eventually(
+    await waitFor(
       "no follower",
       () => ends.length > 0 && ends.every((end) => end.mock.calls.length === 1),
     );

@@ -1,7 +1,7 @@
+import { waitFor } from "../../../../scripts/wait";
 import { AgentClient } from "../../../test/benches/console-client";
 import { ThreeAgents } from "../../../test/benches/three-agents";
 import { samplePrincipal, sha256 } from "../../../test/fakes/principals";
-import { eventually } from "../../../test/consul/eventually";
 import { ControlError } from "../../ports/control";
 import type { ActivityView } from "../../contract/console";
 
@@ -78,7 +78,7 @@ test("without the store, a change is refused, but an urgent one is made and repo
 
   await master.restart();
   agents.elect("n3");
-  await eventually("the entries", () => agents.at("n3").control.noted[1]);
+  await waitFor("the entries", () => agents.at("n3").control.noted[1]);
   expect(agents.at("n3").control.noted).toMatchObject([
     { by: "ann", text: "recovered Consul on node 'n1'", outcome: "done" },
     { by: "ann", text: "asked the master to hand over", outcome: "done" },

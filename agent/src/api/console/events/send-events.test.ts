@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
+import { waitFor } from "../../../../../scripts/wait";
 import { AgentClient, HeardEvents, listedTask } from "../../../../test/benches/console-client";
 import { type Name, ThreeAgents } from "../../../../test/benches/three-agents";
-import { eventually } from "../../../../test/consul/eventually";
 import { samplePrincipal } from "../../../../test/fakes/principals";
 import { serviceSpec } from "../../../../test/samples/specs";
 import { sampleService } from "../../../../test/samples/views";
@@ -145,7 +145,7 @@ test("the number of readers is bounded, and one that leaves makes room", async (
   while (readers.length < streamLimits.events) readers.push(await open());
   expect(await clientAt("n1").ask("/v1/events")).toMatchObject({ status: 409 });
   for (const reader of readers) reader.destroy();
-  await eventually("room again", async () => (await open()).destroy().statusCode === 200);
+  await waitFor("room again", async () => (await open()).destroy().statusCode === 200);
 });
 
 test("a reader that takes nothing is cut off, and the master stops looking", async () => {
@@ -160,6 +160,6 @@ test("a reader that takes nothing is cut off, and the master stops looking", asy
     return control.calls.includes("live tasks");
   };
   expect(looksWithin(streamTimes.stalledMs - 1)).toBe(true);
-  await eventually("the last look", () => !looksWithin(streamTimes.stalledMs));
+  await waitFor("the last look", () => !looksWithin(streamTimes.stalledMs));
   stalled.destroy();
 });

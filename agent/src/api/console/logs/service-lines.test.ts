@@ -1,3 +1,4 @@
+import { waitFor } from "../../../../../scripts/wait";
 import { AgentClient, HeardEvents, listedTask } from "../../../../test/benches/console-client";
 import { type Name, ThreeAgents } from "../../../../test/benches/three-agents";
 import { samplePrincipal } from "../../../../test/fakes/principals";
@@ -22,7 +23,8 @@ const clientAt = (name: Name, principal = "ann") =>
 async function listen(path = "/v1/services/web/lines?tail=7", at: Name = "n3") {
   const events = new HeardEvents<LogEvents>(await clientAt(at).send(path), agents.clock);
   const texts = () => events.all("lines").flatMap((lines) => lines.map(({ text }) => text));
-  const hear = (text: string) => events.until(`the line '${text}'`, () => texts().includes(text));
+  const hear = (text: string) =>
+    waitFor(`the line '${text}'`, events.patience, () => texts().includes(text));
   return { events, texts, hear };
 }
 
