@@ -171,7 +171,7 @@ module.exports = {
       npm: ["commander", "json5", "yaml"],
       node: true,
     },
-    "adapters/acme": { may: ["ports"], npm: ["acme-client"], node: true },
+    "adapters/acme": { may: ["model", "ports"], npm: ["acme-client"], node: true },
     "adapters/docker": {
       may: ["model", "ports", "files", "adapters/system/clock.ts"],
       npm: ["dockerode"],

@@ -1,4 +1,5 @@
 import { Linter } from "eslint";
+import { parser } from "typescript-eslint";
 
 const settings = jest.requireActual<Linter.Config[]>("./one-way.cjs");
 const ways = jest.requireActual<Record<string, { examples: string[] }>>("./second-ways.cjs");
@@ -7,7 +8,7 @@ it.each(Object.entries(ways))("the rule %s finds its examples", (name, { example
   const { plugins = {}, rules = {} } = settings.find((one) => one.name === name) ?? {};
   const isFound = (code: string) =>
     new Linter()
-      .verify(code, { plugins, rules })
+      .verify(code, { plugins, rules, languageOptions: { parser } })
       .some(({ ruleId }) => ruleId === `one-way/${name}`);
   expect(examples).not.toEqual([]);
   expect(examples.filter((code) => !isFound(code))).toEqual([]);

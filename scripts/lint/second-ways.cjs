@@ -6,6 +6,12 @@ const programs = ["{agent,provider}/src/**/*.ts"];
 const product = ["{agent,provider,constructs,console}/src/**/*.{ts,tsx}"];
 const unitTests = "**/*.test.ts";
 const delay = "/(delay|pause|retry|wait|sleep|backoff|again)(In)?(Ms)?$/i";
+const kindAndCause = "/^(cluster|store|node|volume|image|service|job|backup|receiver) [a-z-]+$/";
+
+const functionNamed = (name) =>
+  `:matches(FunctionDeclaration[id.name=${name}], VariableDeclarator[id.name=${name}][init.type=/Function/], MethodDefinition[key.name=${name}], PropertyDefinition[key.name=${name}][value.type=/Function/])`;
+const textWith = (words) =>
+  `:matches(Literal[value=/${words}/i], JSXText[value=/${words}/i], TemplateElement[value.raw=/${words}/i]):not(ImportDeclaration > Literal)`;
 
 module.exports = {
   "time-limit": {
@@ -120,6 +126,80 @@ module.exports = {
       'import { a } from "./parts/links"',
       "links.start()",
     ],
+  },
+  "alert-rule": {
+    message:
+      "Put a cause's rule into its row in contract/problem-table.ts, and read it with alertRuleOf.",
+    files: ["agent/src/frameworks/alerts/**/*.ts"],
+    ignores: [unitTests],
+    selectors: [
+      `:matches(ArrayExpression, Property, BinaryExpression, SwitchCase) > Literal[value=${kindAndCause}]`,
+      "CallExpression[callee.property.name=/^(includes|has)$/] > :matches(Identifier[name='cause'], MemberExpression[property.name='cause'])",
+      "MemberExpression[computed=true]:matches([property.name='cause'], [property.property.name='cause'])",
+      "SwitchStatement:matches([discriminant.name='cause'], [discriminant.property.name='cause'])",
+    ],
+    examples: [
+      '["node lost"]',
+      "causes.includes(problem.cause)",
+      "delays[cause]",
+      "switch (cause) {}",
+    ],
+  },
+  "problem-table": {
+    message: "A cause that Covey itself raises needs a row in contract/problem-table.ts.",
+    files: ["agent/src/**/*.ts"],
+    ignores: [unitTests],
+    selectors: ["CallExpression[callee.name=reportedCause] > Literal"],
+    examples: ['reportedCause("new")'],
+  },
+  vocabulary: {
+    message:
+      "Use the words that people search for: rolled back, preempted, unavailable, expired, requested, is on, autoscales, spare capacity.",
+    files: product,
+    // A changed program would restart the members of users' systems.
+    ignores: [unitTests, "constructs/src/systems/**/program/**"],
+    selectors: [
+      "\\b(take[ns]?|taking|took) (it |them )?back\\b",
+      "\\b(is|are|was|were) away\\b",
+      "\\b(certificate|session|token|lease)s? (has ended|have ended|ends in)\\b",
+      "\\bfirm\\b",
+      "\\bwish(es)?\\b",
+      "\\blies? (on|in|here|there)\\b",
+      "\\bfollows? (its|their|a) load\\b",
+      "\\bidle room\\b",
+    ].map(textWith),
+    examples: ['say("it was taken back")', "say(`node ${name} is away`)"],
+  },
+  wait: {
+    message:
+      "Use waitFor or waitToPass of scripts/wait.ts, and keep the file's deadline in a constant.",
+    files: [unitTests, "**/test/**/*.ts", "scripts/**/*.ts"],
+    ignores: [
+      "scripts/wait.ts",
+      // These wait in simulated time.
+      "agent/test/benches/scheduler-bench.ts",
+      "agent/test/simulation/{cluster-world,image-cluster,volume-cluster}.ts",
+    ],
+    selectors: [
+      `${functionNamed("/^(until|eventually|waitFor|waitUntil|waitToPass|poll)$/")}:has(TSFunctionType)`,
+    ],
+    examples: [
+      "function until(holds: () => boolean) {}",
+      "const eventually = (look: () => void) => {}",
+    ],
+  },
+  "covey-in-tests": {
+    message:
+      "Use the harness's `covey`, or coveyCli of scripts/covey.ts. `covey.json(COMMAND)` returns a typed answer.",
+    files: ["**/test/**/*.ts", "scripts/**/*.ts"],
+    // One reacts to streamed output, and one runs the command in the test's own process.
+    ignores: ["scripts/covey.ts", "test/e2e/reboot/reboot-{shop,ssh}.long.test.ts"],
+    selectors: [
+      functionNamed("covey"),
+      "CallExpression[callee.name=/^(run|attempt)$/][arguments.0.value=covey]",
+      "CallExpression[callee.object.name=JSON][callee.property.name=parse]:has(Identifier[name=/^covey/], Literal[value=/--json/], TemplateElement[value.raw=/--json/])",
+    ],
+    examples: ["function covey() {}", 'run("covey", [])', 'JSON.parse(await lab.covey("nodes"))'],
   },
   markup: {
     message: "Users' text must stay text: build elements instead of markup.",
