@@ -43,7 +43,9 @@ export const subjects: readonly Subject[] = [
     tests: "audit",
   },
   {
-    sources: agent("node/renewal/ adapters/tls/ x509/ wiring/renewal.ts adapters/consul/process/"),
+    sources: agent(
+      "node/renewal/ adapters/tls/ x509/ wiring/parts/renewal.ts adapters/consul/process/",
+    ),
     tests: "three-years",
   },
   {
@@ -103,18 +105,20 @@ export const subjects: readonly Subject[] = [
     tests: "cluster-backup",
   },
   {
-    sources: agent("node/links/ model/link- adapters/consul/catalog/instances.ts wiring/links.ts"),
+    sources: agent(
+      "node/links/ model/link- adapters/consul/catalog/instances.ts wiring/parts/links.ts",
+    ),
     tests: "links",
   },
   {
     sources: agent(
-      "node/links/ adapters/sockets/ adapters/docker/tasks/task-container.ts wiring/links.ts",
+      "node/links/ adapters/sockets/ adapters/docker/tasks/task-container.ts wiring/parts/links.ts",
     ),
     tests: "resets",
   },
   {
     sources: agent(
-      "node/self-test/ adapters/self-test/ wiring/self-test.ts cli/doctor/ frameworks/services/broken-nodes.ts",
+      "node/self-test/ adapters/self-test/ wiring/parts/self-test.ts cli/doctor/ frameworks/services/broken-nodes.ts",
     ),
     tests: "broken-hosts",
   },
@@ -174,7 +178,9 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
-      ...agent("node/firewall/ adapters/firewall/ adapters/docker/bridges.ts wiring/firewall.ts"),
+      ...agent(
+        "node/firewall/ adapters/firewall/ adapters/docker/bridges.ts wiring/parts/firewall.ts",
+      ),
       ...provider("resources/node/firewall.ts connection/install/firewall.ts"),
     ],
     tests: "firewall host-firewalls",
@@ -255,7 +261,7 @@ export const subjects: readonly Subject[] = [
     tests: "any-laptop",
   },
   { sources: ["scripts/demo/", "examples/hello/"], tests: "demo demo-kept" },
-  { sources: ["scripts/test-run/"], tests: "interrupted-tests" },
+  { sources: ["scripts/test.ts", "scripts/test-run/"], tests: "interrupted-tests" },
   {
     sources: ["scripts/test-long.ts", "scripts/test-run/official-", "test/e2e/cold-start/"],
     tests: "official-switch",
