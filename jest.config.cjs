@@ -1,4 +1,4 @@
-/** Projects by what they need: `npx jest --selectProjects unit simulation` needs nothing but Node.js. */
+/** Projects by what they need. `scripts/test-run/rounds.ts` says which command runs each. */
 const notOurs = ["/node_modules/", "/dist/", "/cdktf.out/"];
 const common = {
   rootDir: __dirname,
@@ -12,6 +12,7 @@ const common = {
     ],
   },
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
+  setupFilesAfterEnv: ["<rootDir>/scripts/test-run/equal-buffers.ts"],
   moduleNameMapper: {
     "^@covey/agent/(client|contract|files|x509)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
@@ -28,6 +29,16 @@ const project = (displayName, testMatch, more = {}) => ({
   testMatch: testMatch.map((glob) => `<rootDir>/${glob}`),
   ...more,
 });
+/** Unit tests and simulations that `npm test` leaves out, so that it ends within 8 minutes. */
+const slow = [
+  "agent/src/compat/**/*.test.ts",
+  "agent/test/simulation/broken-*-rules.test.ts",
+  "agent/test/simulation/{alerts,images,jobs,member-stops,pool,shutdown,volumes}.test.ts",
+];
+const quickProject = (displayName, testMatch) => {
+  const all = project(displayName, testMatch);
+  return { ...all, testMatch: [...all.testMatch, ...slow.map((glob) => `!**/${glob}`)] };
+};
 /** Tests that make things outside of their process: Ctrl-C waits until they have removed them. */
 const realProject = (displayName, testMatch, more = {}) =>
   project(displayName, testMatch, {
@@ -39,7 +50,7 @@ module.exports = {
   /** Ends a test that hangs. One that is merely slow, on a machine with other work, must pass. */
   testTimeout: 90_000,
   projects: [
-    project("unit", [
+    quickProject("unit", [
       "agent/src/**/*.test.ts",
       "provider/src/**/*.test.ts",
       "constructs/src/**/*.test.ts",
@@ -47,7 +58,10 @@ module.exports = {
       "scripts/**/*.test.ts",
       "test/e2e/edits/*.test.ts",
     ]),
-    project("simulation", ["agent/test/simulation/**/*.test.ts"]),
+    quickProject("simulation", ["agent/test/simulation/**/*.test.ts"]),
+    project("slow", slow),
+    // Needs no image but the demo's, which setup makes of busybox.
+    realProject("demo", ["test/e2e/demo.test.ts"]),
     // With Terraform, Consul, protoc and rsync, but without containers.
     realProject("programs", [
       "agent/test/{consul,mesos,volumes}/**/*.test.ts",
@@ -60,7 +74,7 @@ module.exports = {
       "agent/test/docker/**/*.test.ts",
       "provider/test/{connection,resources}/**/*.test.ts",
     ]),
-    realProject("e2e", ["test/e2e/*.test.ts"]),
+    realProject("e2e", ["test/e2e/!(demo).test.ts"]),
     realProject("smoke", ["test/e2e/smoke/*.test.ts"]),
     // `npm run test:long` runs them.
     realProject("long", ["{agent,provider,constructs,test}/**/*.long.test.ts"], {

@@ -53,8 +53,8 @@ class Machine {
     chmodSync(file, 0o755);
   }
 
-  setup(env: Readonly<Record<string, string>> = {}): Promise<CommandResult> {
-    return attempt("/usr/bin/sh", [join(this.folder, "scripts/setup")], {
+  setup(env: Readonly<Record<string, string>> = {}, ...args: string[]): Promise<CommandResult> {
+    return attempt("/usr/bin/sh", [join(this.folder, "scripts/setup"), ...args], {
       env: { HOME: this.folder, PATH: this.bin, ...env },
     });
   }
@@ -140,6 +140,48 @@ function readyMachine(tools: Tools): Machine {
   machine.put("node_modules/.bin/tsx", 'echo "uses <$TERRAFORM_BINARY_NAME>"');
   return machine;
 }
+
+describe("setup --optional", () => {
+  let machine: Machine;
+  afterEach(() => {
+    machine.remove();
+  });
+  const missingFile = (): string => join(machine.folder, ".covey/missing");
+
+  describe.each<[string, Tools, string]>([
+    ["without root", { dig: undefined, "apt-get": "exit 0" }, "apt-get install bind9-dnsutils"],
+    ["without access to Docker", { docker: "exit 1", dockerd: "exit 0" }, "join the group"],
+    ["on macOS", { uname: "echo Darwin" }, "this is Darwin"],
+    ["where apt-get fails", { id: "echo 0", "apt-get": "exit 1" }, "zsh, which apt-get could not"],
+  ])("%s", (_name, tools, message) => {
+    beforeEach(() => void (machine = readyMachine(tools)));
+
+    it("installs the npm packages, and lists what is missing", async () => {
+      const { code, stdout } = await machine.setup({}, "--optional");
+      expect(code).toBe(0);
+      expect(stdout).toContain("installing npm packages");
+      expect(stdout).not.toContain("uses <");
+      expect(readFileSync(missingFile(), "utf8")).toContain(message);
+    });
+
+    it("fails in CI", async () => {
+      expect((await machine.setup({ CI: "true" }, "--optional")).code).toBe(1);
+    });
+  });
+
+  it("forgets a missing tool once it is there", async () => {
+    machine = readyMachine({ dig: undefined });
+    await machine.setup({}, "--optional");
+    machine.put("bin/dig", "exit 0");
+    expect((await machine.setup({}, "--optional")).stdout).toContain("uses <");
+    expect(existsSync(missingFile())).toBe(false);
+  });
+
+  it("still needs npm", async () => {
+    machine = readyMachine({ npm: undefined });
+    expect((await machine.setup({}, "--optional")).code).toBe(1);
+  });
+});
 
 describe("the Terraform that setup takes", () => {
   let machine: Machine | undefined;

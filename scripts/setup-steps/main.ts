@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { errorMessage } from "../../agent/src/model/error-message";
 import { build } from "../build";
 import { ensureNodeRuntime } from "../release/node-package";
 import { ensureCdktf } from "./cdktf";
@@ -7,6 +9,7 @@ import { writeEnvironment } from "./environment";
 import { ensureDemoImage } from "./image";
 import { ensureFaketime } from "./faketime";
 import { ensureMirror } from "./mirror";
+import { missingFile } from "./missing";
 import { ensureRegistry } from "./registry";
 import { say } from "./say";
 import { ensureTerraform } from "./terraform";
@@ -21,10 +24,19 @@ async function main(): Promise<void> {
     return path;
   });
   const programs = [consulThenRegistry, ensureTerraform(), ensureCdktf()] as const;
-  const others = [build({ onBuild: say }), docker, ensureNodeRuntime(say)];
+  const built = build({ onBuild: say });
   // Waits for all steps, even if one has failed.
-  for (const step of await Promise.allSettled([...programs, ...others]))
-    if (step.status === "rejected") throw step.reason;
+  const steps = await Promise.allSettled([...programs, built, docker, ensureNodeRuntime(say)]);
+  // A failed build is a fault of the sources, so it is never optional.
+  await built;
+  const faults = steps.flatMap((one) =>
+    one.status === "rejected" ? errorMessage(one.reason) : [],
+  );
+  if (faults.length > 0) {
+    if (!process.argv.includes("--optional")) throw new Error(faults.join("\n"));
+    writeFileSync(missingFile, faults.map((one) => `  - a step of setup: ${one}\n`).join(""));
+    return;
+  }
   ensureMirror();
   const [consul, terraform, cdktf] = await Promise.all(programs);
   writeEnvironment({ consul, terraform, cdktf });
@@ -33,6 +45,6 @@ async function main(): Promise<void> {
 process.on("SIGINT", () => process.exit(130));
 process.on("SIGTERM", () => process.exit(143));
 main().catch((error: unknown) => {
-  process.stderr.write(`setup: ${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(`setup: ${errorMessage(error)}\n`);
   process.exit(1);
 });

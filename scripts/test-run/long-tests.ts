@@ -22,12 +22,12 @@ export function longTestArgs(file: string): string[] {
   return ["--selectProjects", "long", "--runInBand", "--runTestsByPath", file];
 }
 
-/** Tests that `npm test` also runs, but with fewer seeds, examples and rounds. */
+/** Tests that the other two commands also run, but with fewer seeds, examples and rounds. */
 const withAllCounts: readonly LongTest[] = [
   {
     name: "simulations",
-    what: "All seeds of the simulated clusters.",
-    args: ["--selectProjects", "simulation", "--maxWorkers=100%", workerMemoryLimit],
+    what: "All seeds of the simulated clusters, and all examples of the slow unit tests.",
+    args: ["--selectProjects", "simulation", "slow", "--maxWorkers=100%", workerMemoryLimit],
   },
   {
     name: "properties",

@@ -14,6 +14,7 @@ const longest = [
   "test/e2e/upgrade.test.ts",
   "test/e2e/hosts.test.ts",
   "agent/test/docker/backup-scripts.test.ts",
+  "provider/test/resources/retire.test.ts",
   "agent/test/volumes/copies.test.ts",
   "test/e2e/",
   "agent/test/consul/",

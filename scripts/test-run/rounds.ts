@@ -9,21 +9,25 @@ import type { TestRun } from "./test-run";
 /** Projects of jest whose files run side by side. */
 export interface Round {
   readonly projects: readonly [string, ...string[]];
-  /** Its tests keep the processors busy, and would starve real agents in the same round. */
-  readonly needsOnlyNode?: true;
-  /** Each of its files needs the whole machine. */
-  readonly isSerial?: true;
+  /** Only Node.js, or the tools of setup too, or also the images of `scripts/images`. */
+  readonly needs: "node" | "tools" | "images";
+  /** A limit for the number of files that run at the same time. */
+  readonly mostLanes?: number;
 }
 
-/** What `npm test` runs. */
+/** What `npm test` runs. The first round keeps the processors busy, and would starve real agents. */
 export const quickRounds: readonly Round[] = [
-  { projects: ["unit", "simulation"], needsOnlyNode: true },
+  { projects: ["unit", "simulation"], needs: "node" },
+  { projects: ["demo"], needs: "tools" },
 ];
 
 /** What `npm run test:integration` runs. */
 export const integrationRounds: readonly Round[] = [
-  { projects: ["e2e", "integration", "programs"] },
-  { projects: ["smoke"], isSerial: true },
+  { projects: ["slow"], needs: "node" },
+  // The images are built beside it.
+  { projects: ["programs"], needs: "tools", mostLanes: 2 },
+  { projects: ["e2e", "integration"], needs: "images" },
+  { projects: ["smoke"], needs: "images", mostLanes: 1 },
 ];
 
 /** The paths of the projects' test files: those that match a pattern, or all if none is given. */
@@ -42,13 +46,13 @@ export async function testFiles(
  */
 export async function roundsMatching(patterns: readonly string[]): Promise<readonly Round[]> {
   const all = [...quickRounds, ...integrationRounds];
-  const found = await Promise.all(all.map(({ projects }) => testFiles(projects, patterns)));
-  const files = found.flat();
+  const allProjects = all.flatMap(({ projects }) => projects);
   for (const pattern of patterns)
-    if (!files.some((file) => new RegExp(pattern.replace(/^(\^|\.\/)/, ""), "i").test(file)))
+    if ((await testFiles(allProjects, [pattern])).length === 0)
       throw new Error(
         `no test file matches '${pattern}'; for a long test, run \`npm run test:long -- NAME\``,
       );
+  const found = await Promise.all(all.map(({ projects }) => testFiles(projects, patterns)));
   return all.filter((_, index) => found[index]?.length);
 }
 
@@ -58,12 +62,14 @@ export async function runRounds(
   patterns: readonly string[] = [],
 ): Promise<readonly Counts[]> {
   const all: Counts[] = [];
-  for (const { projects, needsOnlyNode, isSerial } of rounds) {
+  for (const { projects, needs, mostLanes = Infinity } of rounds) {
     if (run.isInterrupted) break;
     const options = [
-      `--maxWorkers=${isSerial ? 1 : laneCount()}`,
+      `--maxWorkers=${Math.min(mostLanes, laneCount())}`,
       `--testSequencer=${join(__dirname, "longest-first.cjs")}`,
-      ...(needsOnlyNode ? [workerMemoryLimit] : []),
+      ...(needs === "node"
+        ? [workerMemoryLimit, `--filter=${join(__dirname, "runnable-files.cjs")}`]
+        : []),
     ];
     const args = ["--selectProjects", ...projects, ...options, "--", ...patterns];
     all.push(await runJest({ name: projects[0], args }));

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { coveyDir, repository } from "../paths";
 import { projectEnvironment } from "../project-environment";
 import { countsOf, type Counts, type JestReport } from "./counts";
+import { runVariable } from "./run-processes";
 
 export const jestProgram = join(repository, "node_modules/jest/bin/jest.js");
 
@@ -31,8 +32,8 @@ export async function runJest({ name, args, env = {} }: JestRun): Promise<Counts
       {
         cwd: repository,
         env: { ...projectEnvironment(), ...env },
-        // TestRun handles Ctrl-C, because jest would end without cleaning up.
-        detached: true,
+        // A tracked run handles Ctrl-C, because jest would end without cleaning up.
+        detached: runVariable in process.env,
         stdio: ["ignore", "ignore", "inherit"],
       },
     );

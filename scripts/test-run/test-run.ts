@@ -18,14 +18,18 @@ const endWithinMs = 20_000;
 /** Within this time a second signal is the same one, passed on by a wrapper such as npm or tsx. */
 const sameSignalMs = 1000;
 
-const say = (line: string): void => void process.stderr.write(`test: ${line}\n`);
+export const say = (line: string): void => void process.stderr.write(`test: ${line}\n`);
+
+export interface TestRun {
+  readonly isInterrupted: boolean;
+}
 
 /**
  * One run of the tests. Its temporary folder identifies all that it starts. After Ctrl-C the
  * running test files clean up themselves, because only they know what they have created. The run
  * then ends the remaining processes and removes its files.
  */
-export class TestRun {
+class TrackedRun implements TestRun {
   readonly #folder = mkdtempSync(join(tmpdir(), prefix));
   readonly #files = new FilesUnderWay(this.#folder);
   readonly #atOnce = new AbortController();
@@ -83,8 +87,10 @@ export class TestRun {
 export function inTestRun(work: (run: TestRun) => Promise<number>): void {
   const whole = async (): Promise<number> => {
     mkdirSync(coveyDir, { recursive: true });
+    // Tracking reads /proc. Without Linux, no test runs that would leave anything behind.
+    if (process.platform !== "linux") return work({ isInterrupted: false });
     await clearAbandoned();
-    const run = new TestRun();
+    const run = new TrackedRun();
     try {
       const code = await work(run);
       return run.isInterrupted ? 130 : code;

@@ -1,0 +1,6 @@
+// jest compares two buffers byte by byte, and then key by key, which takes seconds for a megabyte.
+// Buffers that differ are left to jest.
+expect.addEqualityTesters([
+  (a: unknown, b: unknown) =>
+    Buffer.isBuffer(a) && Buffer.isBuffer(b) && a.equals(b) ? true : undefined,
+]);
