@@ -36,7 +36,10 @@ export async function testFiles(
   patterns: readonly string[] = [],
 ): Promise<readonly string[]> {
   const args = ["--selectProjects", ...projects, "--listTests", "--json", "--", ...patterns];
-  const listed = await runProgram(process.execPath, [jestProgram, ...args], { cwd: repository });
+  const listed = await runProgram(process.execPath, [jestProgram, ...args], {
+    cwd: repository,
+    deadlineMs: 300_000,
+  });
   return JSON.parse(listed) as string[];
 }
 
