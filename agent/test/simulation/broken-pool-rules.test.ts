@@ -76,13 +76,10 @@ const faults: [rule: number, fault: string, put: () => unknown][] = [
   [
     6,
     "tenants that rob each other",
-    () => {
-      // jest maps each frame to its source, and only the caller matters.
-      jest.replaceProperty(Error, "stackTraceLimit", 6);
+    () =>
       jest.spyOn(Tenant.prototype, "idleShare", "get").mockImplementation(function (this: Tenant) {
         return new Error().stack?.includes("mayTake") ? 1 : 0;
-      });
-    },
+      }),
   ],
   [
     7,
