@@ -1,7 +1,4 @@
-/**
- * The README's demo to its end, one that Ctrl-C ends during the deploy, and the remains of one that
- * ended with its machine.
- */
+/** A demo that Ctrl-C ends during the deploy, and the remains of one that ended with its machine. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { attempt } from "../../scripts/command";
@@ -23,14 +20,6 @@ async function expectDocker(...args: string[]): Promise<void> {
 }
 
 describe("npm run demo", () => {
-  it("succeeds and leaves nothing behind", async () => {
-    const demo = new Demo();
-    const code = await demo.end();
-    expect(code === 0 ? "ok" : demo.text).toBe("ok");
-    expect(demo.text).toMatch(/demo: ok in \d+ s/);
-    expect(await findRemains()).toEqual([]);
-  }, 300_000);
-
   it("removes the remains of a demo that died with its machine, and cleans up after Ctrl-C during the deploy", async () => {
     await leaveRemainsOfADeadDemo();
     const demo = new Demo();

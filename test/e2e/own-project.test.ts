@@ -19,7 +19,7 @@ const docker = ["-H", `unix://${dockerSocket}`];
  */
 const publicImage = "nginx:stable";
 
-/** `npm test` installs from the package file, `npm run test:long` also from a git URL. */
+/** The test installs from the package file, and in `npm run test:long` also from a git URL. */
 const ways: readonly Way[] = [
   { from: "the package file", engine: "cdktn", terraform: "tofu" },
   ...(isFull ? [{ from: "a git URL", engine: "cdktf", terraform: "terraform" } as const] : []),

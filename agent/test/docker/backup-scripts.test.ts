@@ -13,7 +13,7 @@ import { type Ended, releasedBackupScript, ResticBench } from "./restic-bench";
 jest.setTimeout(600_000);
 
 const images = { current: "", old: "" };
-/** `npm test` takes the old restic only for the backups of 0.2.0. */
+/** `npm run test:integration` takes the old restic only for the backups of 0.2.0. */
 const versions = isFull ? (["current", "old"] as const) : (["current"] as const);
 const again = { COVEY_HAD_BACKUP: "1" };
 const other = { COVEY_DATA: "bb" };

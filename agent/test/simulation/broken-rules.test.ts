@@ -22,7 +22,7 @@ describe("a rule that is broken", () => {
     expect(() => eachSeed([3], fail)).toThrow(
       [
         "seed 3: Error: so it is",
-        "replay: COVEY_SEED=3 npx jest agent/test/simulation/broken-rules.test.ts --selectProjects simulation " +
+        "replay: COVEY_SEED=3 npx jest agent/test/simulation/broken-rules.test.ts " +
           "-t '^a rule that is broken a failing seed \\(of one loop, or another'\\''s\\) names itself, " +
           "and the command that runs this test with it again$'",
       ].join("\n"),

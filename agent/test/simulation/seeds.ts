@@ -63,5 +63,5 @@ function commandOfTest(): string {
   const { testPath = "", currentTestName = "" } = expect.getState();
   const pattern = `^${currentTestName.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}$`;
   const quoted = `'${pattern.replaceAll("'", `'\\''`)}'`;
-  return `npx jest ${relative(root, testPath)} --selectProjects simulation -t ${quoted}`;
+  return `npx jest ${relative(root, testPath)} -t ${quoted}`;
 }
