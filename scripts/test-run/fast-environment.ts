@@ -1,4 +1,3 @@
-import { AsyncLocalStorage } from "node:async_hooks";
 import vm from "node:vm";
 import { TestEnvironment } from "jest-environment-node";
 
@@ -25,20 +24,6 @@ function compileOnce(...given: Parameters<typeof compileFunction>): unknown {
 Object.assign(vm, { compileFunction: compileOnce });
 
 /**
- * The storages that the current test file has used. jest makes one for each file and never disables
- * it. Node.js before 24 copies every enabled storage to every new promise, so each file would be
- * slower than the one before, and stay in memory.
- */
-const storages = new Set<AsyncLocalStorage<unknown>>();
-const runInStorage = Reflect.get(AsyncLocalStorage.prototype, "run");
-Object.assign(AsyncLocalStorage.prototype, {
-  run(this: AsyncLocalStorage<unknown>, ...given: unknown[]): unknown {
-    storages.add(this);
-    return Reflect.apply(runInStorage, this, given);
-  },
-});
-
-/**
  * jest's environment for Node.js, with an ordinary global object. In jest's own, each use of `Math`,
  * `Infinity` or another global goes through C++ and a proxy, which doubles the time of a simulation.
  */
@@ -47,11 +32,5 @@ export default class FastEnvironment extends TestEnvironment {
     Object.assign(vm, { createContext: () => createContext(vm.constants.DONT_CONTEXTIFY) });
     super(...given);
     Object.assign(vm, { createContext });
-  }
-
-  override async teardown(): Promise<void> {
-    await super.teardown();
-    for (const storage of storages) storage.disable();
-    storages.clear();
   }
 }

@@ -8,8 +8,11 @@ import { runVariable } from "./run-processes";
 
 export const jestProgram = join(repository, "node_modules/jest/bin/jest.js");
 
-/** Restarts a large worker between two files, because hundreds of files can fill its heap. */
-export const workerMemoryLimit = "--workerIdleMemoryLimit=2GB";
+/**
+ * Restarts a large worker between two files. jest leaves an AsyncLocalStorage enabled for each file,
+ * and Node.js before 24 copies all of them to each new promise, so an old worker is slow.
+ */
+export const workerMemoryLimit = "--workerIdleMemoryLimit=600MB";
 
 export interface JestRun {
   /** Name of jest's report, `.covey/test-NAME.json`. */
