@@ -16,11 +16,24 @@ import { describeWith } from "../agent/test/needs";
 import { agentBundle } from "../scripts/paths";
 import { waitFor } from "../scripts/wait";
 
-const shells = {
-  bash: 'eval "$(covey completion bash)"',
-  zsh: 'bindkey -e; eval "$(covey completion zsh)"',
-  fish: "covey completion fish | source",
-};
+/** Each has strict settings, the alias `cv`, and the function `deploy`, which Tab must not run. */
+const strict = "set -u; IFS=$'\\n'; alias cv='covey volumes'; deploy() { touch ran; }";
+const setUps = [
+  ["bash", "", `${strict}; eval "$(covey completion bash)"; complete -F _covey cv deploy`],
+  ["zsh", "", `bindkey -e; ${strict}; eval "$(covey completion zsh)"; compdef deploy=covey`],
+  [
+    "zsh",
+    " from fpath",
+    `bindkey -e; covey completion zsh >_covey; fpath+=~; autoload compinit; compinit -u; ${strict}; compdef deploy=covey`,
+  ],
+  [
+    "fish",
+    "",
+    "covey completion fish | source; alias cv='covey volumes'; function deploy -w covey; touch ran; end",
+  ],
+] as const;
+
+const left = "\x02";
 
 const lines = {
   "covey volu\trest\t": "covey volumes restore",
@@ -30,14 +43,19 @@ const lines = {
   "covey import compose sho\t": "covey import compose shop.yaml",
   "~/covey undr\t": "HOME/covey undrain",
   "covey logs '$(touch ran)' --fol\t": "covey logs $(touch ran) --follow",
+  "covey status --ca-file=sho\t": "covey status --ca-file=shop.yaml",
+  "covey jobs --ca-file 'a b' --config c\\ d pau\t": "covey jobs --ca-file a b --config c d pause",
+  [`covey undr h1${left.repeat(3)}\t`]: "covey undrain h1",
+  "cv rest\t": "cv restore",
+  "deploy undr\t": "deploy undrain",
 };
 
 /** These keys go to the start and the end of the line in all three shells. */
 const [start, end] = ["\x01", "\x05"];
 
-for (const [shell, setUp] of Object.entries(shells)) {
+for (const [shell, how, setUp] of setUps) {
   const probe = () => (spawnSync(shell, ["-c", ""]).error ? `install ${shell}` : undefined);
-  describeWith(shell, probe, `completion in ${shell}`, () => {
+  describeWith(shell, probe, `completion in ${shell}${how}`, () => {
     it("completes commands, options, their values and files, and runs nothing", async () => {
       const home = mkdtempSync(join(tmpdir(), "covey-completion-"));
       const file = (name: string) => join(home, name);

@@ -9,7 +9,7 @@ Add one line to your shell's settings:
   zsh, in ~/.zshrc:                     eval "$(covey completion zsh)"
   fish, in ~/.config/fish/config.fish:  covey completion fish | source`;
 
-/** The scripts ask `covey` at each Tab, so one script fits the version of every project. */
+/** The scripts ask `covey` at each Tab, so a saved script still fits after an upgrade. */
 export function registerCompletion(program: Command, terminal: Terminal): void {
   program
     .command("completion")
