@@ -141,7 +141,7 @@ const rows = {
     lost: {
       meaning: "No node has the current data, or its node was declared gone.",
       remedy:
-        "Bring the node or its disk back. Otherwise run `covey volumes restore NAME`, or `covey volumes replace NAME --member N` if other members have the data.",
+        "Bring the node or its disk back. Otherwise run `covey volumes restore NAME --backup latest`, or `covey volumes replace NAME --member N` if other members have the data.",
       page: "guides/restores",
     },
     stuck: {
