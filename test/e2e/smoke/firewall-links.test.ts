@@ -1,0 +1,75 @@
+/** A firewall and a link on two hosts of the lab. The machine that runs the test is a stranger. */
+import { describeWith, dockerProbe } from "../../../agent/test/needs";
+import { missingForLab } from "../../../scripts/lab/lab-programs";
+import { demoImage } from "../../../scripts/paths";
+import { waitFor } from "../../../scripts/wait";
+import { LabCluster, type Program } from "../lab-cluster";
+import { accepts, openToStrangers } from "../open-ports";
+import { expectDone } from "../terraform-project";
+
+jest.setTimeout(420_000);
+
+const [privatePort, publicPort] = [31_100, 31_200];
+const page = "hello from h2";
+
+describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
+  describeWith("a lab", missingForLab, "on two hosts", () => {
+    const cluster = new LabCluster({ voters: 1, firewall: true });
+
+    const program: Program = (on, { Constraint, Health, Size }) => {
+      const small = { image: cluster.image(demoImage), memory: Size.mebibytes(32), killGraceMs: 0 };
+      const web = on.addService("web", {
+        ...small,
+        files: { "/pages/index.html": page },
+        command: ["sh", "-c", "httpd -p 81 -h /pages && httpd -f -p 80 -h /pages"],
+        ports: [
+          { name: "main", port: 80, hostPort: privatePort },
+          { name: "open", port: 81, hostPort: publicPort, public: true },
+        ],
+        health: Health.http("/"),
+        constraints: [Constraint.cluster("node", "h2")],
+      });
+      on.addService("client", {
+        ...small,
+        command: ["sleep", "1d"],
+        links: { backend: web },
+        constraints: [Constraint.cluster("node", "h1")],
+      });
+    };
+
+    const pageForClient = (address: string): Promise<string> =>
+      waitFor({ what: `an answer from ${address}`, deadlineMs: 120_000, everyMs: 500 }, () =>
+        cluster.covey(
+          "exec",
+          "client",
+          "busybox",
+          "timeout",
+          "10",
+          "busybox",
+          "wget",
+          "-qO-",
+          `http://${address}/`,
+        ),
+      );
+
+    beforeAll(async () => {
+      await cluster.up(2, []);
+      expectDone(await cluster.deploy(program));
+    });
+    afterAll(() => cluster.down());
+
+    it("leads a link to a service on the other host", async () => {
+      expect(await pageForClient("backend")).toBe(page);
+    });
+
+    it("refuses a stranger at a port that the other node reaches", async () => {
+      const { address } = cluster.lab.host("h2");
+      expect(await pageForClient(`${address}:${privatePort}`)).toBe(page);
+      expect(await accepts(address, privatePort)).toBe(false);
+    });
+
+    it("opens only the public port to strangers, besides SSH and the API", async () => {
+      expect(await openToStrangers(cluster.lab)).toEqual([`h2:${publicPort}`]);
+    });
+  });
+});
