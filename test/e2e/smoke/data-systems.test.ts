@@ -1,0 +1,70 @@
+/** Each data system in its smallest form: it starts, takes a write and answers a read. */
+import { describeWith, dockerProbe } from "../../../agent/test/needs";
+import { missingForLab } from "../../../scripts/lab/lab-programs";
+import type { Driver } from "../cold-start/driver";
+import { CephDriver } from "../cold-start/drivers/ceph";
+import { HdfsDriver } from "../cold-start/drivers/hdfs";
+import { PostgresDriver } from "../cold-start/drivers/postgres";
+import { RabbitMQDriver } from "../cold-start/drivers/rabbitmq";
+import { SparkDriver } from "../cold-start/drivers/spark";
+import { StormDriver } from "../cold-start/drivers/storm";
+import { YarnDriver } from "../cold-start/drivers/yarn";
+import { ZooKeeperDriver } from "../cold-start/drivers/zookeeper";
+import { SmokeSite } from "./smoke-site";
+
+jest.setTimeout(900_000);
+
+/** If this file runs alone, it builds its images first. */
+const startWithinMs = 1_800_000;
+
+interface Group {
+  readonly title: string;
+  readonly hosts: number;
+  readonly driversOf: (site: SmokeSite) => readonly Driver[];
+}
+
+/** Each has its own lab, because all systems at once starve each other on two processors. */
+const groups: readonly Group[] = [
+  {
+    title: "PostgreSQL and RabbitMQ",
+    hosts: 1,
+    driversOf: (site) => [new PostgresDriver(site), new RabbitMQDriver(site)],
+  },
+  {
+    title: "Hadoop",
+    hosts: 1,
+    driversOf: (site) => {
+      const zookeeper = new ZooKeeperDriver(site);
+      const hdfs = new HdfsDriver(site, zookeeper);
+      return [zookeeper, hdfs, new YarnDriver(site, hdfs)];
+    },
+  },
+  {
+    title: "Spark and Storm",
+    hosts: 1,
+    driversOf: (site) => {
+      const zookeeper = new ZooKeeperDriver(site);
+      return [zookeeper, new SparkDriver(site, zookeeper), new StormDriver(site, zookeeper)];
+    },
+  },
+  // Ceph always keeps three copies.
+  { title: "Ceph", hosts: 3, driversOf: (site) => [new CephDriver(site)] },
+];
+
+describeWith("Docker", dockerProbe, "data systems", () => {
+  for (const { title, hosts, driversOf } of groups)
+    describeWith("a lab", missingForLab, `in the lab of ${title}`, () => {
+      const site = new SmokeSite();
+      const drivers = driversOf(site);
+
+      beforeAll(() => site.startWith(hosts, drivers), startWithinMs);
+      afterAll(async () => {
+        for (const driver of drivers) driver.stop?.();
+        await site.down();
+      });
+
+      it.each(drivers)("$name starts, writes and reads", (driver) =>
+        site.expectWriteAndRead(driver),
+      );
+    });
+});

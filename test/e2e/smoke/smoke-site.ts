@@ -1,0 +1,88 @@
+import type { Cluster, Hdfs } from "@covey/constructs";
+import { errorMessage } from "../../../agent/src/model/error-message";
+import {
+  ensureOldPostgresImage,
+  ensurePostgresImage,
+} from "../../../scripts/images/postgres-image";
+import { waitToPass } from "../../../scripts/wait";
+import type { Driver } from "../cold-start/driver";
+import { Site } from "../cold-start/site";
+import { standInForImages } from "../stand-in-images";
+import { expectDone } from "../terraform-project";
+
+const patience = { deadlineMs: 240_000, everyMs: 2000 };
+
+/** A lab with one voter and a firewall, on which the drivers of the cold starts write and read once. */
+export class SmokeSite extends Site {
+  /** The local image for each name that the hosts know. */
+  readonly #images: Record<string, string> = {};
+
+  /** `startWith` loads all images at once, which spares the registry's compression and copies shared layers once. */
+  override async bring(ensure: Parameters<Site["bring"]>[0]): Promise<string> {
+    // Other integration tests need the old PostgreSQL anyway, and the new one takes minutes to build.
+    const chosen = ensure === ensurePostgresImage ? ensureOldPostgresImage : ensure;
+    const image = await chosen(() => undefined);
+    this.#images[this.image(image)] = image;
+    return this.image(image);
+  }
+
+  /** Starts the hosts, and deploys all systems at once. */
+  async startWith(hosts: number, drivers: readonly Driver[]): Promise<void> {
+    await this.up(hosts, []);
+    this.options = { ...this.options, voters: 1, firewall: { allow: [this.lab.plan.machine] } };
+    for (const driver of drivers) await driver.prepare();
+    await standInForImages(this.lab, this.#images, this.lab.folder);
+    this.project.deadlineMs = 720_000;
+    await this.#withEvidence("deploy", async () => {
+      const outcome = await this.deploy((cluster) => {
+        for (const driver of drivers) driver.declare(withSmallestForms(cluster));
+      });
+      expectDone(outcome);
+    });
+  }
+
+  expectWriteAndRead(driver: Driver): Promise<void> {
+    const { name } = driver;
+    return this.#withEvidence(name, async () => {
+      await waitToPass(`${name} to write`, patience, () => driver.write(1));
+      await waitToPass(`${name} to read`, patience, () => driver.check([1]));
+    });
+  }
+
+  /** Saves the logs of a step that fails, because the lab is removed afterwards. */
+  async #withEvidence(heading: string, step: () => Promise<void>): Promise<void> {
+    await step().catch(async (error: unknown) => {
+      const file = await this.saveEvidence("smoke", heading).catch(errorMessage);
+      process.stderr.write(`The containers' logs: ${file}\n`);
+      throw error;
+    });
+  }
+}
+
+/** The methods that drivers call. Drivers ask for forms that survive a host, and get the smallest ones. */
+function withSmallestForms(cluster: Cluster): Cluster {
+  const methods: Partial<Cluster> = {
+    addPostgres: (name, props) => cluster.addPostgres(name, { ...props, members: 1 }),
+    addRabbitMQ: (name, props) => cluster.addRabbitMQ(name, { ...props, members: 1 }),
+    addZooKeeper: (name, props) => cluster.addZooKeeper(name, { ...props, members: 1 }),
+    addHdfs: (name, { zookeeper: _zookeeper, journalNodes: _journalNodes, ...props } = {}) =>
+      withMemberSize(
+        cluster.addHdfs(name, { ...props, dataNodes: { ...props.dataNodes, members: 1 } }),
+      ),
+    addYarn: (name, props) => cluster.addYarn(name, { ...props, nodeManagers: 1 }),
+    addSpark: (name, { zookeeper: _zookeeper, ...props } = {}) =>
+      cluster.addSpark(name, { ...props, workers: 1 }),
+    addStorm: (name, props) => cluster.addStorm(name, { ...props, nimbuses: 1, supervisors: 1 }),
+    addCeph: cluster.addCeph.bind(cluster),
+    addService: cluster.addService.bind(cluster),
+    addVolume: cluster.addVolume.bind(cluster),
+    addJob: cluster.addJob.bind(cluster),
+  };
+  return methods as Cluster;
+}
+
+/** Works around a bug: a DataNode needs this variable, which the only member of a set does not get. */
+function withMemberSize(hdfs: Hdfs): Hdfs {
+  hdfs.dataNodes.service.resource.addOverride("env.COVEY_MEMBER_MIB", "1024");
+  return hdfs;
+}
