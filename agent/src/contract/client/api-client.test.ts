@@ -1,4 +1,6 @@
+import { Readable } from "node:stream";
 import { ApiClient } from "./api-client";
+import type { Exchange } from "./exchange";
 import { Rounds } from "./rounds";
 
 const unused = (): Promise<never> => Promise.reject(new Error("nothing is sent"));
@@ -9,6 +11,18 @@ const call = { signal: new AbortController().signal };
 const role = { name: "eng/web" };
 
 afterEach(() => jest.restoreAllMocks());
+
+it("names the agent that fails after a redirect", async () => {
+  const location = "https://10.0.0.2:7440/v1/tasks";
+  const send: Exchange["send"] = ({ url }) =>
+    url.href === location
+      ? Promise.reject(new Error("refused"))
+      : Promise.resolve({ status: 307, location, retryAfter: undefined, body: Readable.from([]) });
+  const options = { endpoints, token: "t", exchange: { ...exchange, send }, timeoutMs: 60_000 };
+  await expect(new ApiClient(options).tasks(undefined, {})).rejects.toThrow(
+    "(https://10.0.0.1:7440: redirects to https://10.0.0.2:7440: refused)",
+  );
+});
 
 it.each<[string, () => Promise<unknown>, object]>([
   ["GET /v1/status", () => client.status(call), { of: "agent", body: undefined }],

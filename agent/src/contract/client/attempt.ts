@@ -24,6 +24,8 @@ export interface AttemptOptions {
   readonly token: string;
   readonly timeoutMs: number;
   readonly deadline: AbortSignal | undefined;
+  /** Gets the origin of each agent that is asked, so that a failure can name the last. */
+  readonly asked?: string[];
 }
 
 export type Answer =
@@ -75,6 +77,7 @@ async function follow(
   const headers = headersOf(options.token, body);
   const { method } = call;
   const found = await followRedirects(start, async (url): Promise<Answer | URL> => {
+    options.asked?.push(url.origin);
     const request = { method, url, headers, body, signal: options.signal };
     const answer = await options.exchange.send(request);
     if (call.stream === true && answer.status === 200)

@@ -76,8 +76,9 @@ export class Rounds {
     const isForMaster = call.of === "master";
     for (const endpoint of endpoints) {
       if (deadline?.aborted === true) break;
+      const asked: string[] = [];
       try {
-        const answer = await requestOnce(endpoint, call, { ...this.#options, deadline });
+        const answer = await requestOnce(endpoint, call, { ...this.#options, deadline, asked });
         if (answer.kind === "value") {
           this.#endpoints.answered(endpoint, answer.origin, isForMaster);
           return { kind: "done", value: answer.value };
@@ -89,7 +90,7 @@ export class Rounds {
       } catch (error) {
         if (error instanceof ApiError) throw error;
         this.#endpoints.failed(endpoint);
-        attempts.push({ endpoint, reason: explainFault(error) });
+        attempts.push({ endpoint, reason: reasonOf(error, asked) });
         cause = error;
         again ||= !isCertificateFault(error);
       }
@@ -112,6 +113,12 @@ export class Rounds {
       throw error;
     }
   }
+}
+
+function reasonOf(error: unknown, asked: readonly string[]): string {
+  const target = asked.slice(1).at(-1);
+  const fault = explainFault(error);
+  return target === undefined ? fault : `redirects to ${target}: ${fault}`;
 }
 
 type RoundResult =

@@ -63,7 +63,7 @@ function lackOf(what: Unplaced, refusals: readonly Refusal[]): [string, string] 
       `Loosen 'constraints', ${countedBy ? `lower '${countedBy}', ` : ""}or add a node that meets them`,
     ];
   if (refusals.some(({ rule }) => rule === "volume"))
-    return [`no node has the volumes and the room for ${oneOf(what)}`, "See 'covey volumes why'"];
+    return [`no node has the volumes and capacity for ${oneOf(what)}`, "See 'covey volumes why'"];
   return [`no node takes ${oneOf(what)}`, "Free or add a node, or ask for less"];
 }
 

@@ -160,7 +160,7 @@ function waysOut({ volume, number, member }: Seen): string {
   if (members === 2)
     return `let it start empty elsewhere while the other member is healthy, by 'covey volumes replace ${name} --member ${number}'`;
   if (members < 2)
-    return `give up its present data by 'covey volumes restore ${name}', from a backup or an old copy`;
+    return `give up its present data by 'covey volumes restore ${name}' with '--backup latest' or '--copy ID'`;
   if (member.replaceable)
     return `let another node take it, which none has done so far (${member.problem ?? "add a node, or see 'covey why' for its service"})`;
   return `let it start empty elsewhere while most members are healthy, after ${replaceAfterMs / 1000} s or by 'covey volumes replace ${name} --member ${number}'`;
