@@ -38,6 +38,13 @@ describe("HDFS", () => {
     });
   });
 
+  it("tells a single DataNode its size, which several learn from the agent", () => {
+    const sizeOf = (members: number) =>
+      declared({ dataNodes: { members, size: Size.gibibytes(2) } }).find("service", "data-datanode")
+        .env["COVEY_MEMBER_MIB"];
+    expect([sizeOf(1), sizeOf(2)]).toEqual(["2048", undefined]);
+  });
+
   it("deploys ZooKeeper and the JournalNodes, then the NameNodes, the DataNodes and the clients", () => {
     const { find } = declared({}, "failover");
     const nameNodes = find("service", "data-namenode");

@@ -117,7 +117,7 @@ function formOf({ hasFailover }: Layout): string {
 
 export function addDataNodes(cluster: Ground, layout: Layout, nameNodes: MemberSet): MemberSet {
   const { props, ports, title } = layout;
-  const { memory = Size.gibibytes(1) } = props.dataNodes ?? {};
+  const { memory = Size.gibibytes(1), size = Size.gibibytes(20) } = props.dataNodes ?? {};
   const heapMib = product(checkedMemory(title, "dataNodes.memory", memory, 512), 0.4);
   const set = addMembers(cluster, layout, "datanode", {
     own: props.dataNodes,
@@ -126,12 +126,16 @@ export function addDataNodes(cluster: Ground, layout: Layout, nameNodes: MemberS
     cpus: 1,
     memory,
     volume: {
-      size: Size.gibibytes(20),
+      size,
       names: true,
       ...(layout.replication === 1 && { essential: true }),
     },
     sharedPorts: [ports.dataNodeWeb, ports.dataNode, ports.dataNodeAdmin],
-    env: daemonEnv(heapMib),
+    env: {
+      ...daemonEnv(heapMib),
+      // The agent sets it only where a volume has several members.
+      ...(layout.dataNodeCount === 1 && { COVEY_MEMBER_MIB: `${size.toMebibytes()}` }),
+    },
     ...(props.rackAttribute !== undefined && { nodeEnv: { RACK: props.rackAttribute } }),
     mayStop: { command: step("may_stop") },
     beforeStop: { command: step("hand_over") },
