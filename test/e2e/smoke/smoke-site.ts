@@ -1,4 +1,4 @@
-import type { Cluster, Hdfs } from "@covey/constructs";
+import type { Cluster } from "@covey/constructs";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import {
   ensureOldPostgresImage,
@@ -66,9 +66,7 @@ function withSmallestForms(cluster: Cluster): Cluster {
     addRabbitMQ: (name, props) => cluster.addRabbitMQ(name, { ...props, members: 1 }),
     addZooKeeper: (name, props) => cluster.addZooKeeper(name, { ...props, members: 1 }),
     addHdfs: (name, { zookeeper: _zookeeper, journalNodes: _journalNodes, ...props } = {}) =>
-      withMemberSize(
-        cluster.addHdfs(name, { ...props, dataNodes: { ...props.dataNodes, members: 1 } }),
-      ),
+      cluster.addHdfs(name, { ...props, dataNodes: { ...props.dataNodes, members: 1 } }),
     addYarn: (name, props) => cluster.addYarn(name, { ...props, nodeManagers: 1 }),
     addSpark: (name, { zookeeper: _zookeeper, ...props } = {}) =>
       cluster.addSpark(name, { ...props, workers: 1 }),
@@ -79,10 +77,4 @@ function withSmallestForms(cluster: Cluster): Cluster {
     addJob: cluster.addJob.bind(cluster),
   };
   return methods as Cluster;
-}
-
-/** Works around a bug: a DataNode needs this variable, which the only member of a set does not get. */
-function withMemberSize(hdfs: Hdfs): Hdfs {
-  hdfs.dataNodes.service.resource.addOverride("env.COVEY_MEMBER_MIB", "1024");
-  return hdfs;
 }
