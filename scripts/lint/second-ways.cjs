@@ -104,12 +104,12 @@ module.exports = {
       "agent/src/adapters/grpc/**",
     ],
     selectors: [
-      "CallExpression[callee.property.name=/^(addService|make(Unary|\\w+Stream)Request)$/]",
+      "CallExpression[callee.property.name=/^(addService|make(Unary|\\w+Stream)Request)$/][arguments.length>1]",
       "ClassDeclaration[superClass.name=PeerClient]",
     ],
     examples: [
       "server.addService(a, b)",
-      "client.makeUnaryRequest()",
+      "client.makeUnaryRequest(path, encode)",
       "class A extends PeerClient {}",
     ],
   },

@@ -6,7 +6,7 @@ import type { ConsulStoreOptions } from "../adapters/consul/store/store";
 import type { DockerOptions } from "../adapters/docker/docker";
 import { readGpus, readMachine } from "../adapters/system/machine";
 import { raisePriority } from "../adapters/system/priority";
-import { TlsHolder } from "../adapters/tls/holder";
+import type { TlsHolder } from "../adapters/tls/holder";
 import { defaultElection } from "../cluster/election/election";
 import { membershipPresets } from "../cluster/membership/options";
 import { reservedByNode } from "../config/reserved";

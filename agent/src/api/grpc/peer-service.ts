@@ -7,11 +7,15 @@ import type { BlobPart } from "../../model/image/blob";
 
 export type CallTypes<Calls> = Record<keyof Calls, [request: unknown, answer: unknown]>;
 
+type CallTable<Calls extends CallTypes<Calls>> = {
+  readonly [Name in keyof Calls]: PeerCall<Calls[Name][0], Calls[Name][1]>;
+};
+
 /** Older agents use the same table, so calls and fields may be added but not changed. */
 export interface PeerService<Calls extends CallTypes<Calls>, Streams = unknown> {
   /** As gRPC names it: `covey.images.v1.Blobs`. */
   readonly name: string;
-  readonly calls: { readonly [Name in keyof Calls]: PeerCall<Calls[Name][0], Calls[Name][1]> };
+  readonly calls: CallTable<Calls>;
   /** Streams of bytes in both directions, each with the header that carries its request as JSON. */
   readonly streams?: Readonly<Record<keyof Streams, string>>;
   /** Its answers have megabytes. */

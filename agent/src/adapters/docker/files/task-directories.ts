@@ -84,7 +84,7 @@ export class TaskDirectories {
     try {
       for (const { name, content, mode } of entries) {
         // A container that is first started after a power cut must not find empty files.
-        // eslint-disable-next-line no-restricted-syntax -- The whole folder is the draft.
+        // eslint-disable-next-line one-way/durable-write -- The whole folder is the draft.
         await writeFile(join(draft, name), content, { flush: true });
         await chmod(join(draft, name), mode);
       }

@@ -39,11 +39,7 @@ function reasonOf(
     ];
   const seen = loadWords(on, load);
   if (need > max) return ["max", `${seen} needs ${need}, but max is ${max}`];
-  if (need > wish)
-    return [
-      "load",
-      `${seen} is within 10% of the target for ${wish} ${wish === 1 ? "instance" : "instances"}`,
-    ];
+  if (need > wish) return ["load", `${seen} is within 10% of the target for ${instances(wish)}`];
   if (need === wish) return ["load", `${seen} needs ${need}`];
   if (wish === min) return ["min", `${seen} needs ${need}, but min is ${min}`];
   const why = gap ? `the figure may be too low: ${gap.why}` : earlierWords(forStreams, downAfterMs);
@@ -51,6 +47,10 @@ function reasonOf(
     gap ? "silent" : "earlier-load",
     `${seen} needs ${need}, but it keeps ${wish}, because ${why}`,
   ];
+}
+
+function instances(count: number): string {
+  return count === 1 ? "1 instance" : `${count} instances`;
 }
 
 function earlierWords(forStreams: number, downAfterMs: number): string {
