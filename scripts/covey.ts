@@ -24,7 +24,7 @@ type Views = {
   [Call in Listing | "serviceHistory" | "volume"]: Awaited<ReturnType<ApiClient[Call]>>;
 };
 
-/** What each command prints with `--json`. */
+/** Each command prints this answer with `--json`. */
 interface Answers extends Pick<Views, Listing> {
   audit: AuditEntry[];
   doctor: CheckResult[];

@@ -7,7 +7,7 @@ type Pages = Repository["pages"];
 export interface ManualRules {
   /** The most words in the hand-written pages of each folder of `docs`. */
   readonly budgets: Readonly<Record<string, number>>;
-  /** What people search for, in lower case. Each must be in a heading. */
+  /** People search for these lower-case terms. Each must be in a heading. */
   readonly terms: readonly string[];
   /** Private phrases, each with what to write instead. */
   readonly banned: Readonly<Record<string, string>>;

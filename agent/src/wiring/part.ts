@@ -10,7 +10,7 @@ import type { CoveyNode } from "../runtime/node";
 import type { Peers } from "./peers";
 import type { PlacedConfig } from "./settings";
 
-/** What every part gets. */
+/** Each part is made from this context. */
 export interface PartContext {
   readonly config: PlacedConfig;
   readonly log: RootLog;
@@ -29,9 +29,9 @@ interface Ending {
 
 /** One ability of a node, such as its firewall or its images. `parts/index.ts` lists them. */
 export interface NodePart {
-  /** What it answers to other agents. Calls may come before `start`. */
+  /** Other agents call these services. Calls may come before `start`. */
   readonly services?: readonly Served[];
-  /** What it gives to the HTTP API. */
+  /** The part adds these options to the HTTP API. */
   readonly api?: Partial<ApiOptions>;
   /** The agent listens, but the node has neither joined the mesh nor looked for its tasks. */
   readonly start?: () => Promise<void> | void;

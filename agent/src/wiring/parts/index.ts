@@ -20,7 +20,7 @@ import { volumesPart } from "./volumes";
 
 export interface Parts {
   readonly all: Required<NodePart>;
-  /** What the node's core and the built-in frameworks need from single parts. */
+  /** The core and the built-in frameworks get these members from single parts. */
   readonly world: Pick<NodeWorld, "containers" | "volumes">;
   readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul">;
   readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
