@@ -59,8 +59,10 @@ export interface CopyKeeper {
   find(task: string): Promise<CopyState | undefined>;
 }
 
-/** The API's path to copies, for tasks whose container is gone. */
+/** The API's path to copies, for tasks whose container is gone or out of reach. */
 export interface OutputArchive {
+  /** Asks the node about the task, and tells whether it failed to answer. */
+  isSilent(node: string, taskId: string): Promise<boolean>;
   /** The node with the best copy. undefined: no node that answers has one. */
   holderOf(taskId: string): Promise<string | undefined>;
   /** This node's own copy. undefined: it has none. */

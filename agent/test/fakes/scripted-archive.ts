@@ -7,6 +7,11 @@ export class ScriptedArchive implements OutputArchive {
   readonly holders = new Map<string, string>();
   readonly copies = new Map<string, string>();
   readonly queries: OutputQuery[] = [];
+  readonly silent = new Set<string>();
+
+  isSilent(node: string): Promise<boolean> {
+    return Promise.resolve(this.silent.has(node));
+  }
 
   holderOf(taskId: string): Promise<string | undefined> {
     return Promise.resolve(this.holders.get(taskId));

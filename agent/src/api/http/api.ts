@@ -326,6 +326,7 @@ const noOutput: TaskOutput = {
 };
 
 const noArchive: OutputArchive = {
+  isSilent: () => Promise.resolve(false),
   holderOf: () => Promise.resolve(undefined),
   read: () => Promise.resolve(undefined),
 };

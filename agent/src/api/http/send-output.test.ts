@@ -109,6 +109,30 @@ describe("the output of a task whose container is gone", () => {
   );
 });
 
+describe("the output of a task whose node is silent but not yet dead", () => {
+  beforeEach(() => {
+    const { control, archive } = agents.at("n1");
+    control.taskViews.push({ ...sampleTask(task, ""), node: "n2", state: "TASK_FINISHED" });
+    archive.silent.add("n2");
+  });
+
+  it.each(["n1", "n3"] as const)("comes from the copy on %s", async (holder) => {
+    await agents.at("n2").api.close();
+    copyOn(holder);
+    expect(await read(agents.client("n3").logs(task, {}))).toBe("copied\n");
+  });
+
+  it("is refused with the reason if there is no copy", async () => {
+    await expect(agents.client("n1").logs(task, {})).rejects.toThrow(
+      "ran on n2, whose agent does not answer, and no copy of its output was found",
+    );
+  });
+
+  it("is still asked of that node while the task runs", async () => {
+    expect(await read(agents.client("n1").logs("web.1", {}))).toBe("one\ntwo ü\n");
+  });
+});
+
 describe("the output of a run", () => {
   function attempt(number: number, part: string | undefined, startedMs?: number): AttemptView {
     const id = `${job}.${run}.${part ?? "0"}.${number}`;

@@ -8,6 +8,7 @@ import type * as z from "zod";
 import type { logsSchema } from "../../contract/index";
 import { jobsRole } from "../../model/job";
 import { servicesRole } from "../../model/sharing/role";
+import { isTerminal } from "../../model/task/task";
 import type { Control } from "../../ports/control";
 import type { History } from "../../ports/history";
 import type { OutputArchive } from "../../ports/output-copies";
@@ -69,7 +70,35 @@ export async function sendOutput(
 }
 
 /**
- * The copy of an instance's last lines, for a task whose container was not found. Throws `refusal`
+ * As `otherPlace`, but the master sends no reader of an ended task to a silent node, which the mesh
+ * declares dead only later. The reader of a running task waits for its node: a copy would end early.
+ */
+export async function outputPlace(
+  { control, archive }: TaskWorld,
+  path: string,
+  { id, at }: { readonly id: string; readonly at: string | undefined },
+): Promise<string> {
+  const url = otherPlace(control(), path, { id, at });
+  const { master } = control();
+  const node = master?.placeOf(id);
+  const isLive = master?.tasks().some((one) => one.id === id && !isTerminal(one.state));
+  if (node === undefined || isLive === true || !(await archive.isSilent(node, id))) return url;
+  throw refuse(
+    503,
+    "unreachable",
+    `task '${clip(id)}' ran on ${node}, whose agent does not answer, and no copy of its output was found: try again when the node is back`,
+    { headers: { "retry-after": "2" } },
+  );
+}
+
+function isOutOfReach(refusal: unknown): boolean {
+  return (
+    refusal instanceof ProblemError && ["not-found", "unreachable"].includes(refusal.problem.code)
+  );
+}
+
+/**
+ * The copy of an instance's last lines, for a task whose container is out of reach. Throws `refusal`
  * if that has another reason, or if there is no copy.
  */
 export async function keptLines(
@@ -78,8 +107,7 @@ export async function keptLines(
   { id, query }: { readonly id: string; readonly query: OutputQuery },
   refusal: unknown,
 ): Promise<readonly OutputLine[]> {
-  const isGone = refusal instanceof ProblemError && refusal.problem.code === "not-found";
-  const lines = isGone ? await history.lines(id, query) : undefined;
+  const lines = isOutOfReach(refusal) ? await history.lines(id, query) : undefined;
   if (!lines) throw refusal;
   guard.accessOf(request.raw).demand("read", servicesRole, `look into task '${id}'`);
   return lines;
@@ -133,14 +161,15 @@ export async function mayBeRead(
 
 /** The URL at the agent that has the container or the best copy. undefined: this one has the copy. */
 async function nextPlace(
-  { control, archive }: TaskWorld,
+  world: TaskWorld,
   { id, query: { at, copy: _copy, ...query } }: AskedOutput,
 ): Promise<string | undefined> {
+  const { control, archive } = world;
   const path = `/v1/tasks/${encodeURIComponent(id)}/logs?${searchOf(query)}`;
   try {
-    return otherPlace(control(), path, { id, at });
+    return await outputPlace(world, path, { id, at });
   } catch (error) {
-    if (!(error instanceof ProblemError) || error.problem.code !== "not-found") throw error;
+    if (!isOutOfReach(error)) throw error;
     const holder = await archive.holderOf(id);
     const { agent } = control();
     if (holder === agent.status().node) return undefined;

@@ -32,6 +32,8 @@ const ranges = {
 const askedAtOnce = 32;
 /** A node that has just died must not make the reader give up. */
 const answerMs = 4000;
+/** The reader waits 5 seconds, and may have spent 2 on the silent node of the task. */
+const linesMs = 2000;
 
 /** Asks all nodes and joins their answers. Neighbours change, so any node may hold a part. */
 export class ClusterHistory implements History {
@@ -50,7 +52,7 @@ export class ClusterHistory implements History {
 
   async lines(task: string, query: OutputQuery): Promise<OutputLine[] | undefined> {
     if (!instanceNameOf(task)) return undefined;
-    const { answers } = await this.askAll("readOutput", { task });
+    const { answers } = await this.askAll("readOutput", { task }, linesMs);
     const copies = answers.flatMap(({ copy }) => copy ?? []);
     const best = copies.find((one) => !copies.some((other) => isLater(other, one)));
     return best && linesIn(best, query);
@@ -67,15 +69,14 @@ export class ClusterHistory implements History {
   private async askAll<Call extends HistoryCall>(
     call: Call,
     request: HistoryCalls[Call][0],
+    limitMs = answerMs,
   ): Promise<{ answers: HistoryCalls[Call][1][]; silent: string[] }> {
     const { clock, ask } = this.world;
     const nodes = this.world.nodes();
     const turns = new Semaphore(askedAtOnce);
     const answers = new Map<string, HistoryCalls[Call][1]>();
     const askOne = async (node: string) => answers.set(node, await ask(node, call, request));
-    await Promise.all(
-      nodes.map((node) => turns.run(() => withinMs(clock, answerMs, askOne(node)))),
-    );
+    await Promise.all(nodes.map((node) => turns.run(() => withinMs(clock, limitMs, askOne(node)))));
     return { answers: [...answers.values()], silent: nodes.filter((node) => !answers.has(node)) };
   }
 }

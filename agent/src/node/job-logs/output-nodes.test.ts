@@ -21,19 +21,20 @@ describe("the nodes that keep copies", () => {
   let copies: Map<string, CopyState>;
   let asked: string[];
 
-  function nodes(): OutputNodes {
+  function nodes(hanging?: string): OutputNodes {
     const shelf = new MemoryShelf(clock);
     const keeper = new OutputKeeper({ clock, log: silentLog, shelf });
     const dial = (node: string): CopyKeeper => ({
       keep: () => Promise.resolve(upTo(0)),
       find: (of) => {
+        if (node === hanging) return new Promise(() => undefined);
         const address = addressOf(node);
         asked.push(address);
         const found = of === task ? copies.get(address) : undefined;
         return found ? Promise.resolve(found) : Promise.reject(new Error("no answer"));
       },
     });
-    return new OutputNodes({ self: "n1", keeper, members: () => members, dial });
+    return new OutputNodes({ self: "n1", clock, keeper, members: () => members, dial });
   }
 
   const addressOf = (name: string) =>
@@ -65,6 +66,15 @@ describe("the nodes that keep copies", () => {
     expect(await nodes().holderOf(task)).toBe("n3");
     copies.set(addressOf("n4"), upTo(5, true));
     expect(await nodes().holderOf(task)).toBe("n4");
+  });
+
+  it("are silent if they fail or hang, and one that hangs hides no copy", async () => {
+    copies.set(addressOf("n3"), upTo(9));
+    const all = nodes("n2");
+    const silent = Promise.all(["n1", "n2", "n3", "n4"].map((node) => all.isSilent(node, task)));
+    const holder = all.holderOf(task);
+    await clock.advanceSettled(2000);
+    expect([await silent, await holder]).toEqual([[false, true, false, true], "n3"]);
   });
 
   it("are not asked for the output of services", async () => {

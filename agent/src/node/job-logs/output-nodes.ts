@@ -1,12 +1,14 @@
 import type { Member } from "../../model/mesh/member";
 import { isOlder } from "../../model/node/version-order";
 import { attemptNameOf } from "../../model/task/output-copies";
+import { type Clock, withinMs } from "../../ports/clock";
 import type { CopyKeeper, CopyState, OutputArchive } from "../../ports/output-copies";
 import type { OutputKeeper } from "./output-keeper";
 
 interface NodesWorld {
   /** This node. */
   readonly self: string;
+  readonly clock: Clock;
   readonly keeper: OutputKeeper;
   members(): readonly Member[];
   dial(node: string): CopyKeeper;
@@ -16,6 +18,8 @@ interface NodesWorld {
 const firstVersion = "0.2.0";
 /** How many nodes are asked for a copy at a time. */
 const askedAtOnce = 8;
+/** A node that has just died must not make the reader give up. */
+const answerMs = 2000;
 
 /** The nodes that can keep copies, and the connection to each. */
 export class OutputNodes implements OutputArchive {
@@ -32,6 +36,11 @@ export class OutputNodes implements OutputArchive {
       keep: async (piece) => this.reach(node).keep(piece),
       find: async (task) => this.reach(node).find(task),
     };
+  }
+
+  async isSilent(node: string, taskId: string): Promise<boolean> {
+    const canBeAsked = this.world.members().some((one) => one.record.name === node && canKeep(one));
+    return canBeAsked && (await this.answerOf(node, taskId)) === undefined;
   }
 
   async holderOf(taskId: string): Promise<string | undefined> {
@@ -51,10 +60,18 @@ export class OutputNodes implements OutputArchive {
   }
 
   private async ask(node: string, task: string): Promise<Found | undefined> {
-    const state = await this.keeperOn(node)
-      .find(task)
-      .catch(() => undefined);
+    const state = (await this.answerOf(node, task))?.state;
     return state && { node, state };
+  }
+
+  /** undefined: the node does not answer in time. */
+  private async answerOf(node: string, task: string): Promise<Answer | undefined> {
+    let answer: Answer | undefined;
+    const find = async (): Promise<void> => {
+      answer = { state: await this.keeperOn(node).find(task) };
+    };
+    await withinMs(this.world.clock, answerMs, find());
+    return answer;
   }
 
   private reach(node: string): CopyKeeper {
@@ -66,6 +83,10 @@ export class OutputNodes implements OutputArchive {
       );
     return this.world.dial(node);
   }
+}
+
+interface Answer {
+  readonly state: CopyState | undefined;
 }
 
 interface Found {

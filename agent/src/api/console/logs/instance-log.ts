@@ -43,7 +43,9 @@ export class InstanceLog {
     const { signal } = this.over;
     for (let attempt = 0; !signal.aborted; attempt++) {
       try {
-        await this.read(query);
+        // The master finds a copy if the node is silent. Every other attempt needs no master.
+        const viaMaster = attempt % 2 === 1 && !this.listener.isLive();
+        await this.read(this.urlOf(query, viaMaster));
         this.become(undefined, true);
         return;
       } catch (error) {
@@ -60,10 +62,10 @@ export class InstanceLog {
   }
 
   /** Resolves at the end of the log. */
-  private async read(query: LinesQuery): Promise<void> {
+  private async read(url: URL): Promise<void> {
     const { authorization } = this.listener;
     const asked = { headers: { authorization }, signal: this.over.signal };
-    const { message } = await this.world.asker.ask(this.urlOf(query), asked);
+    const { message } = await this.world.asker.ask(url, asked);
     if (message.statusCode !== 200) throw this.explained(await refusalIn(message));
     this.become(undefined, false);
     // `since` includes the lines of that very millisecond, which were passed on already.
@@ -107,17 +109,18 @@ export class InstanceLog {
     return isGone ? agent.status().node : node;
   }
 
-  private urlOf(query: LinesQuery): URL {
+  private urlOf(query: LinesQuery, viaMaster: boolean): URL {
     const { id } = this.task;
-    const node = this.nodeToAsk();
-    const api = this.world.control().agent.apiOf(node);
+    const { agent } = this.world.control();
+    const node = viaMaster ? agent.status().node : this.nodeToAsk();
+    const api = agent.apiOf(node);
     if (api === undefined) throw new Error(`the mesh does not know node '${node}'`);
     const { tail, since } =
       this.last.count === 0
         ? query
         : { tail: resumedTail, since: new Date(this.last.atMs).toISOString() };
     const url = new URL(`/v1/tasks/${encodeURIComponent(id)}/lines`, api);
-    url.searchParams.set("at", node);
+    if (!viaMaster) url.searchParams.set("at", node);
     url.searchParams.set("tail", String(tail));
     if (since !== undefined) url.searchParams.set("since", since);
     return url;

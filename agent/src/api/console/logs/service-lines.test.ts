@@ -2,7 +2,9 @@ import { waitFor } from "../../../../../scripts/wait";
 import { AgentClient, HeardEvents, listedTask } from "../../../../test/benches/console-client";
 import { type Name, ThreeAgents } from "../../../../test/benches/three-agents";
 import { samplePrincipal } from "../../../../test/fakes/principals";
+import { sampleTask } from "../../../../test/samples/views";
 import type { LogEvents } from "../../../contract/console";
+import { noHistory } from "../../http/history-routes";
 import { mergeLimits } from "./merged-logs";
 
 const ann = samplePrincipal("ann", { read: ["services"] });
@@ -55,6 +57,24 @@ describe("the lines of a service", () => {
         .at(-1)
         ?.tasks.map(({ task }) => task),
     ).toEqual(["web.1", "web.2"]);
+  });
+
+  test("come from the copy of an ended instance whose node is silent", async () => {
+    const time = "2026-01-01T00:00:00Z";
+    const line = { stream: "stdout", time, text: Buffer.from("kept"), isEnd: true } as const;
+    await agents.close();
+    agents = await ThreeAgents.start({
+      history: { ...noHistory, lines: () => Promise.resolve([line]) },
+    });
+    agents.principals.take([ann]);
+    const { control, archive } = agents.at("n1");
+    control.taskViews = [{ ...sampleTask("web.1", "web"), node: "n2", state: "TASK_FAILED" }];
+    control.ended = [listedTask("web.1", { state: "TASK_FAILED" })];
+    archive.silent.add("n2");
+    await agents.at("n2").api.close();
+    const { texts, hear } = await listen();
+    await hear("kept");
+    expect(texts()).toEqual(["kept"]);
   });
 
   test("go on without a master, and nothing is repeated under the next", async () => {

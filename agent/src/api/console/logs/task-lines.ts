@@ -3,8 +3,8 @@ import type { FastifyReply, FastifyRequest } from "fastify";
 import type { LogEvents, LogLine } from "../../../contract/console";
 import type { OutputLine } from "../../../ports/task-output";
 import { parseQuery, partOf } from "../../http/input";
-import { keptLines, mayBeRead, type TaskWorld } from "../../http/send-output";
-import { asked, otherPlace, taskId } from "../../http/task-place";
+import { keptLines, mayBeRead, outputPlace, type TaskWorld } from "../../http/send-output";
+import { asked, taskId } from "../../http/task-place";
 import type { StreamLimit } from "../event-stream";
 import { taskLinesSchema } from "../../../contract/requests";
 
@@ -25,8 +25,7 @@ export async function sendTaskLines(
     ? await asked(() => world.output.lines(id, query, over.signal))
     : undefined;
   try {
-    if (!log)
-      return await reply.redirect(otherPlace(world.control(), request.url, { id, at }), 307);
+    if (!log) return await reply.redirect(await outputPlace(world, request.url, { id, at }), 307);
   } catch (error) {
     log = [await keptLines(world, request, { id, query }, error)];
   }
