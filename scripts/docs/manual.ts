@@ -20,12 +20,12 @@ const decisions = "docs/decisions/";
 
 export const manualRules: ManualRules = {
   budgets: {
-    start: 8000,
-    guides: 20_000,
-    operations: 21_000,
-    systems: 14_500,
-    reference: 16_500,
-    internals: 11_500,
+    start: 7000,
+    guides: 19_000,
+    operations: 19_500,
+    systems: 13_000,
+    reference: 15_500,
+    internals: 10_500,
   },
   terms: [
     "autoscaling",
