@@ -45,6 +45,7 @@ module.exports = {
     "node/worker": { may: ["model", "ports", "node/reconcile"] },
     "node/volume-keeper": { may: ["model", "ports"] },
     "node/firewall": { may: ["model", "ports"] },
+    "node/encryption": { may: ["model", "ports"] },
     "node/images": { may: ["model", "ports"] },
     "node/renewal": { may: ["model", "ports"] },
     "node/links": { may: ["model", "ports"] },
@@ -186,6 +187,7 @@ module.exports = {
     "adapters/udp": { may: ["model", "ports"], npm: ["@msgpack/msgpack"], node: true },
     "adapters/volumes": { may: ["model", "ports", "files"], node: true },
     "adapters/firewall": { may: ["model", "ports", "adapters/tls"], node: true },
+    "adapters/wireguard": { may: ["model", "ports", "adapters/firewall"], node: true },
     "adapters/self-test": {
       may: ["model", "ports", "adapters/docker"],
       npm: ["dockerode"],
