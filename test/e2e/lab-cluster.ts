@@ -25,6 +25,8 @@ export interface LabClusterOptions {
   readonly diskMib?: number;
   /** With a firewall, the machine that runs the test is a stranger. @default none */
   readonly firewall?: ClusterProps["firewall"];
+  /** @default none */
+  readonly encryption?: ClusterProps["encryption"];
   /** @default false */
   readonly prepare?: boolean;
   /** @default none */
@@ -91,6 +93,7 @@ export class LabCluster {
       ...(this.options.backup && { backup: this.options.backup }),
       ...(this.options.notify !== undefined && { notify: this.options.notify }),
       ...(firewall && { firewall }),
+      ...(this.options.encryption && { encryption: this.options.encryption }),
       prepare: this.options.prepare === true,
     });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;

@@ -29,8 +29,18 @@ export function showStatus(status: StatusView): string {
       ["MEMBERS", counts.join(", ")],
       ["CONSUL", status.consul ?? "ok"],
       ["DOCKER", status.docker ?? "ok"],
+      ...(status.encryption ? [["NETWORK", showEncryption(status.encryption)]] : []),
     ],
   );
+}
+
+function showEncryption({ state, waitsFor }: NonNullable<StatusView["encryption"]>): string {
+  const words = {
+    encrypted: "encrypted",
+    incomplete: "plain traffic is possible",
+    "switching-off": "switching to plain traffic",
+  };
+  return words[state] + (waitsFor.length > 0 ? `; waiting for ${waitsFor.join(", ")}` : "");
 }
 
 export function showNodes(nodes: readonly NodeView[]): string {

@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { allowedNetwork } from "../model/node/firewall";
 import { garbageDefaults } from "../model/node/garbage";
+import { wireguard } from "../model/node/wireguard";
 import { containerPatterns } from "../model/task/container";
 import { itemSetsSchema } from "./item-sets";
 import { defaultPorts, isReachableName, limits } from "./limits";
@@ -191,6 +192,13 @@ export const agentConfigSchema = z
     consul: consulSchema,
     /** Closes the ports of Covey and of its tasks to strangers. undefined: they are open. */
     firewall: firewallSchema.optional(),
+    /** Sends the traffic between nodes through WireGuard. undefined: it is plain. */
+    encryption: z
+      .strictObject({
+        /** Of the tunnel. undefined: it follows from the MTU of the node's interface. */
+        mtu: z.number().int().min(wireguard.mtu.least).max(wireguard.mtu.most).optional(),
+      })
+      .optional(),
     /** Keeps an active ufw or firewalld open for the cluster and its listeners. */
     opensHostFirewall: z.boolean().optional(),
     mesos: z

@@ -14,6 +14,12 @@ export {
   linksFile,
   linksTable,
 } from "../model/node/firewall";
+export {
+  encryptionTable,
+  removeWireguard,
+  wireguard,
+  wireguardOwner,
+} from "../model/node/wireguard";
 export { isPublicAddress } from "../model/private-address";
 export { isFailure, selfTestName } from "../model/node/self-test";
 export {

@@ -123,6 +123,13 @@ const rows = {
     "self-test-clock": selfTest(
       "The node's clock differs from those of its peers by more than 10 s.",
     ),
+    "self-test-encryption": {
+      meaning:
+        "The node's WireGuard does not reach another node, so traffic between their tasks is blocked. As a warning: the encryption has been switching on or off for 2 minutes.",
+      remedy:
+        "Open UDP port 7443, lower the MTU, repair the device or finish the deploy, as the message says.",
+      page: "operations/encryption",
+    },
     "self-test-consul": {
       meaning: "Consul's data files are not in the form that Covey expects.",
       remedy: "Upgrade Covey, or use a tested version of Consul.",

@@ -1,5 +1,6 @@
 import type { ScaleView } from "./scale";
 import type { MemberStatus } from "../model/mesh/member";
+import type { EncryptionView } from "../model/node/encryption";
 import type { CheckResult } from "../model/node/self-test";
 import type { Resources } from "../model/sharing/resources";
 import type { Refusal } from "../model/sharing/scheduler";
@@ -104,6 +105,8 @@ export interface StatusView {
   readonly consul: string | undefined;
   /** undefined: Docker answers; otherwise the reason. */
   readonly docker: string | undefined;
+  /** undefined: the asked node has no encryption. */
+  readonly encryption?: EncryptionView | undefined;
 }
 
 /** `GET /v1/agent`: this agent itself; never redirected. */

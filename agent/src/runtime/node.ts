@@ -178,7 +178,10 @@ export class CoveyNode {
   }
 
   /** Takes no tasks while something is missing on this node. Undefined: nothing is. */
-  lacks(what: "consul" | "firewall" | "host firewall", reason: string | undefined): void {
+  lacks(
+    what: "consul" | "firewall" | "host firewall" | "encryption",
+    reason: string | undefined,
+  ): void {
     this.worker.lacks(what, reason);
   }
 

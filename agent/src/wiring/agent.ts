@@ -98,8 +98,17 @@ async function startAgent(config: PlacedConfig, log: RootLog, start: Start): Pro
   const { address, ports, tls, token, secrets } = config;
   const peers = new Peers({ tls, log }, () => node);
   const [docker, store] = [dockerOptions(config, log), accessToStore(config, log)];
-  const context: PartContext = { config, log, disk, docker, store, peers, node: () => node };
-  const firewall = await firewallPart(context, hasRunBefore);
+  const context: PartContext = {
+    config,
+    log,
+    disk,
+    docker,
+    store,
+    peers,
+    hasRunBefore,
+    node: () => node,
+  };
+  const firewall = await firewallPart(context);
   // A second agent of this node fails here, before its parts touch the files of the first.
   const transport = await openMesh(config, log);
   const parts = partsOf(context, firewall);

@@ -18,6 +18,8 @@ export interface PartContext {
   readonly docker: DockerOptions;
   readonly store: ConsulStoreOptions;
   readonly peers: Peers;
+  /** An agent of this node has run on this machine. */
+  readonly hasRunBefore: boolean;
   /** The node is made after its parts, so only their hooks and handlers may call this. */
   readonly node: () => CoveyNode;
 }

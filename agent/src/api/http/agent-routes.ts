@@ -3,6 +3,7 @@ import { pingPath, recoverSchema } from "../../contract/index";
 import { leaveSchema } from "../../contract/requests";
 import { type Route, serve } from "../../contract/route";
 import { api } from "../../contract/routes";
+import type { EncryptionView } from "../../model/node/encryption";
 import type { AgentControl } from "../../ports/control";
 import { parseBody } from "./input";
 
@@ -22,7 +23,6 @@ export const agentRoutes: readonly AgentRoute[] = [
   // Polled by load balancers; only the fact of an answer counts.
   { method: "GET", url: "/health", open: true, answer: () => undefined },
   { method: "GET", url: pingPath, open: true, answer: () => "pong" },
-  serve(api.status, (agent) => agent.status()),
   serve(api.agent, (agent) => agent.agent()),
   serve(api.members, (agent) => agent.members()),
   {
@@ -50,4 +50,13 @@ export const agentRoutes: readonly AgentRoute[] = [
 
 function leaveOptions(request: FastifyRequest): { readonly stopTasks: boolean } {
   return parseBody(leaveSchema, request, "the leave request");
+}
+
+export type ViewEncryption = () => EncryptionView | undefined;
+
+export function statusRoute(encryption: ViewEncryption | undefined): AgentRoute {
+  return serve(api.status, (agent: AgentControl) => ({
+    ...agent.status(),
+    encryption: encryption?.(),
+  }));
 }

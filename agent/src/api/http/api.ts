@@ -29,7 +29,7 @@ import { doerOf } from "../../ports/control/watch";
 import { audited, type KeepReport } from "../access/audited";
 import { ofNode } from "../access/recorded-master";
 import { addMasterRoute } from "./add-master-route";
-import { type AgentRoute, agentRoutes } from "./agent-routes";
+import { type AgentRoute, agentRoutes, statusRoute, type ViewEncryption } from "./agent-routes";
 import { AgentAsker } from "./ask-agent";
 import { auditRoutes, openOutbox, type OutboxParts } from "./audit-routes";
 import { answerBrokenRequest } from "./broken-request";
@@ -70,6 +70,7 @@ export interface ApiOptions {
   /** undefined: this agent lacks the authority's key. */
   readonly sign?: SignRenewal | undefined;
   readonly selfTest?: SelfTestControl;
+  readonly encryption?: ViewEncryption;
   readonly log: Log;
   /** undefined: this agent has no tasks. */
   readonly output?: TaskOutput | undefined;
@@ -141,6 +142,7 @@ export function createApi(options: ApiOptions): Api {
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [
     ...agentRoutes,
+    statusRoute(options.encryption),
     renewalRoute(options.sign),
     ...selfTestRoutes(options.selfTest),
     digestKeyRoute(options.token, secrets),

@@ -12,6 +12,8 @@ export const firewall = {
   file: "firewall",
 } as const;
 
+export const usualSshPort = 22;
+
 const octet = /(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)/.source;
 const ipv4Network = new RegExp(`^(${octet}\\.){3}${octet}(/(3[0-2]|[12]?\\d))?$`);
 const ipv6Network = /^([\da-f:.]+)(\/(12[0-8]|1[01]\d|[1-9]?\d))?$/i;

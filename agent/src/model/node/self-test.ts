@@ -20,7 +20,8 @@ export type NodeCheck =
   | "inbound"
   | "peers"
   | "clock"
-  | "consul";
+  | "consul"
+  | "encryption";
 
 /** A result of this agent's own self-test. The table of problems has a row for each check. */
 export interface NodeCheckResult extends CheckResult {

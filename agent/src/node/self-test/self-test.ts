@@ -34,6 +34,8 @@ export interface SelfTestWorld {
   };
   /** Checks that other parts of the agent make by themselves. */
   readonly others?: () => readonly NodeCheckResult[];
+  /** Resolves when `others` are up to date. */
+  readonly testOthers?: () => Promise<void> | undefined;
   /** `failures` has changed. */
   readonly changed: () => void;
 }
@@ -94,7 +96,8 @@ export class SelfTest {
     this.isAsked = true;
     this.mustTest ||= always;
     if (always)
-      this.askedPeers ??= Promise.resolve(this.peerRound)
+      this.askedPeers ??= Promise.resolve(this.world.testOthers?.())
+        .then(() => this.peerRound)
         .then(() => this.checkPeers(true))
         .finally(() => (this.askedPeers = undefined));
     await withinMs(clock, answerWithinMs, Promise.all([this.look(), this.askedPeers]));

@@ -9,20 +9,18 @@ import { systemClock } from "../../adapters/system/clock";
 import { taskPorts } from "../../adapters/system/machine";
 import { membershipPresets } from "../../cluster/membership/options";
 import type { AgentConfig } from "../../contract/index";
-import { firewallTable } from "../../model/node/firewall";
+import { firewallTable, usualSshPort } from "../../model/node/firewall";
 import { Firewall, type FirewallOptions } from "../../node/firewall/firewall";
 import { HostOpenings } from "../../node/firewall/host-openings";
 import { removeFormerRules } from "../../node/firewall/kept-facts";
 import type { NodePart, PartContext } from "../part";
 
-const usualSshPort = 22;
-
 /**
  * Sets the node's rules, or removes those of a firewall that was switched off. With `prepare` it also
  * opens the machine's own firewall.
  */
-export async function firewallPart(context: PartContext, hasRunBefore: boolean): Promise<NodePart> {
-  const { config, disk, log } = context;
+export async function firewallPart(context: PartContext): Promise<NodePart> {
+  const { config, disk, log, hasRunBefore } = context;
   const world = { disk, log };
   const { address, node, ports, tls, docker } = config;
   const name = firewallTable(config.cluster, node);

@@ -7,6 +7,7 @@ import { NodeBackups } from "./backups";
 import { compatPart } from "./compat";
 import { consolePart } from "./console";
 import { consulPart } from "./consul";
+import { encryptionPart } from "./encryption";
 import { historyPart } from "./history";
 import { imagesPart } from "./images";
 import { linksPart } from "./links";
@@ -32,6 +33,7 @@ export interface Parts {
  */
 export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const consul = consulPart(context);
+  const encryption = encryptionPart(context);
   const images = imagesPart(context);
   const containers = connectDocker({
     ...context.docker,
@@ -40,11 +42,13 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
   });
   const volumes = volumesPart(context, containers);
   const backups = new NodeBackups(context, images);
-  const selfTest = new NodeSelfTest(context, consul.managed);
+  const selfTest = new NodeSelfTest(context, consul.managed, encryption.core);
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
   return {
     all: combine([
+      // It comes first, because a volume on Ceph sends data as soon as it is mounted.
+      encryption,
       images,
       volumes,
       historyPart(context, containers),

@@ -1,6 +1,7 @@
 /** Joins the self-test's core with Docker, `nft` and the APIs of other agents. */
 import { createHash } from "node:crypto";
 import { resolve as absolute } from "node:path";
+import { consulPeerPorts } from "../../adapters/consul/process/managed-consul";
 import type { DockerOptions } from "../../adapters/docker/docker";
 import { nftTable } from "../../adapters/firewall/nftables";
 import { connect, hearGreeting, resolve } from "../../adapters/self-test/attempts";
@@ -18,6 +19,7 @@ import type { MemberRecord } from "../../model/mesh/member";
 import { type CallBackView, selfTestName, type SelfTestView } from "../../model/node/self-test";
 import { isOlder } from "../../model/node/version-order";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
+import type { Encryption } from "../../node/encryption/encryption";
 import { noFacts } from "../../node/links/facts";
 import { rulesOf } from "../../node/links/rules";
 import { ContainerTest } from "../../node/self-test/container-test";
@@ -31,8 +33,6 @@ import type { NodePart, PartContext } from "../part";
 import type { PlacedConfig } from "../settings";
 
 const firstVersion = "0.4.0";
-/** The ports of a managed Consul: its servers' RPC, and its gossip. */
-const consulPorts = [8300, 8301];
 /** A supervisor kills an agent that takes 10 s to stop. */
 const cleansUpWithinMs = 4000;
 
@@ -52,6 +52,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
   constructor(
     { config, docker, node }: PartContext,
     managed: { readonly mismatch: string | undefined } | undefined,
+    encryption: Encryption | undefined,
   ) {
     const { address, resources, consul } = config;
     this.config = config;
@@ -71,7 +72,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     );
     const ports = [
       ...Object.values(config.ports),
-      ...(consul.mode === "managed" ? consulPorts : []),
+      ...(consul.mode === "managed" ? consulPeerPorts.tcp : []),
     ];
     this.core = new SelfTest({
       clock,
@@ -79,10 +80,13 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       fingerprint: () => this.fingerprint().catch(() => "Docker does not answer"),
       container: this.container,
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
-      others: () =>
-        managed?.mismatch
-          ? [{ check: "consul", status: "warning", message: managed.mismatch }]
-          : [],
+      others: () => [
+        ...(encryption?.checks() ?? []),
+        ...(managed?.mismatch
+          ? [{ check: "consul", status: "warning", message: managed.mismatch } as const]
+          : []),
+      ],
+      testOthers: () => encryption?.test(),
       changed: () => node().selfTested(this.core.failures),
     });
   }

@@ -13,6 +13,8 @@ function portBehind(dnsPort: number): number {
 
 /** Consul's defaults: RPC between servers and clients, gossip, and gossip between datacenters. */
 const peerPorts = [8300, 8301, 8302];
+/** The ports that Consul uses within a datacenter: its servers' RPC, and its gossip. */
+export const consulPeerPorts = { tcp: [8300, 8301], udp: [8301] } as const;
 
 /** All ports on which the node's Consul and its name server listen. */
 export function consulPortsOf(ports: Pick<ManagedConsulOptions, "httpPort" | "dnsPort">): number[] {

@@ -1,0 +1,147 @@
+/**
+ * Decides a machine's device, routes and packet rules. Routes and packet rules each prevent plain
+ * traffic alone, so the loss of one leaks nothing.
+ */
+import type { Announcement } from "../../model/node/encryption";
+import { set } from "../../model/node/packet-rules";
+import { protocolNumbers, wireguard } from "../../model/node/wireguard";
+import type { KeyPair, WireguardSettings } from "../../ports/wireguard";
+import { routesTo } from "./stages";
+
+/** Ports whose traffic is encrypted already. They bypass the tunnel, so elections do not need it. */
+export type Bypass = Readonly<Record<"tcp" | "udp", readonly number[]>>;
+
+interface Facts {
+  readonly own: Announcement;
+  readonly peers: readonly Announcement[];
+  readonly bypass: Bypass;
+}
+
+const { device, probePort, priorities, routingTables } = wireguard;
+const transports = ["tcp", "udp"] as const;
+/** A task may call its own site at a floating address, which the tunnel does not carry. */
+const webPorts = [80, 443];
+/** keepalived would give a floating address to two machines without VRRP, and ESP is encrypted. */
+const plainProtocols = { vrrp: 112, esp: 50 };
+const tcpHeaderBytes = 40;
+/** Both chains see a packet as it is on the wire: before DNAT, and after masquerading. */
+const hooks = { in: "prerouting priority -120", out: "postrouting priority 200" };
+
+export function settingsOf(facts: Facts, { privateKey, publicKey }: KeyPair): WireguardSettings {
+  const { own, peers } = facts;
+  const known = [own, ...peers].flatMap((one) => one.mtu ?? []);
+  const mtu = known.length > 0 ? Math.min(...known) : wireguard.mtu.usual;
+  const keyed = peers.flatMap(({ address, publicKey: key }) =>
+    key === undefined ? [] : [{ address, publicKey: key }],
+  );
+  return {
+    device: { privateKey, publicKey, mtu, peers: keyed },
+    packetRules: tunnelRules(own, mtu) + (own.stage === "sealed" ? seal(facts) : ""),
+    routingRules: routingRules(facts),
+    routed: peers.filter(({ stage }) => routesTo(own.stage, stage)).map(({ address }) => address),
+  };
+}
+
+/**
+ * The rules match ports and no packet marks, which other software uses too and which reverse-path
+ * filtering ignores. systemd-networkd deletes foreign rules unless their protocol is `kernel`.
+ */
+function routingRules({ own, peers, bypass }: Facts): string[] {
+  const { tcp, udp } = protocolNumbers;
+  const [skip, fromHere] = [`goto ${priorities.end}`, `from ${own.address}`];
+  const at = (priority: number, rules: readonly string[]): string[] =>
+    rules.map((rule) => `priority ${priority} ${rule} protocol kernel`);
+  const ports = transports.flatMap((name) =>
+    bypass[name].flatMap((port) => [
+      `from all ipproto ${protocolNumbers[name]} dport ${port} ${skip}`,
+      // A container's answer still has its own address and port here, and must not match.
+      `${fromHere} ipproto ${protocolNumbers[name]} sport ${port} ${skip}`,
+    ]),
+  );
+  const ssh = sshEnds([own, ...peers], bypass).map(([address, port]) =>
+    address === own.address
+      ? `${fromHere} ipproto ${tcp} sport ${port} ${skip}`
+      : `from all to ${address} ipproto ${tcp} dport ${port} ${skip}`,
+  );
+  // A sealed node's probes take the routes of all other traffic, and so test them too.
+  const probes = `${fromHere} ipproto ${udp} dport ${probePort} lookup ${routingTables.probes}`;
+  return [
+    ...at(priorities.end, ["from all nop"]),
+    ...at(priorities.bypass, [...ports, ...ssh, ...(own.stage === "sealed" ? [] : [probes])]),
+    // A rule for all protocols would match ARP, whose requests strict filtering would then drop.
+    ...at(
+      priorities.tunnel,
+      Object.values(protocolNumbers).map(
+        (one) => `from all ipproto ${one} lookup ${routingTables.peers}`,
+      ),
+    ),
+    ...at(priorities.ownAddress, [`${fromHere} goto ${priorities.tunnel}`]),
+    ...at(
+      priorities.otherAddress,
+      webPorts.map((port) => `from all iif lo ipproto ${tcp} sport ${port} ${skip}`),
+    ),
+  ];
+}
+
+/** A node may be the jump host of another, also while the tunnel between them is broken. */
+function sshEnds(nodes: readonly Announcement[], bypass: Bypass): [string, number][] {
+  return nodes.flatMap(({ address, sshPort }): [string, number][] =>
+    sshPort === undefined || bypass.tcp.includes(sshPort) ? [] : [[address, sshPort]],
+  );
+}
+
+/** Containers have the MTU of Docker's bridge, so their TCP segments are clamped. */
+function tunnelRules({ address }: Announcement, mtu: number): string {
+  const clamp = `tcp flags & syn == syn tcp option maxseg size set ${mtu - tcpHeaderBytes}`;
+  return `chain clamp {
+  type filter hook forward priority -150; policy accept;
+  iifname "${device}" ${clamp}
+  oifname "${device}" ${clamp}
+}
+chain probes {
+  type filter hook input priority 0; policy accept;
+  ip daddr ${address} udp dport ${probePort} iifname != "${device}" drop
+}
+`;
+}
+
+/**
+ * A connection bypasses by its server's port, so a chosen source port opens nothing. The last rule
+ * drops the node's probe to itself, by which `isSealed` sees that the table is there.
+ */
+function seal({ own, peers, bypass }: Facts): string {
+  const web = `{ ${webPorts.join(", ")} }`;
+  const ssh = sshEnds([own, ...peers], bypass).map((end) => end.join(" . "));
+  const sets = [
+    set(
+      "peers",
+      "ipv4_addr",
+      peers.map(({ address }) => address),
+    ),
+    set("ssh_ends", "ipv4_addr . inet_service", ssh),
+    ...transports.map((name) => set(`${name}_ports`, "inet_service", bypass[name])),
+  ];
+  return `${sets.join("")}chain plain {
+  udp sport @udp_ports udp dport @udp_ports accept
+  ct direction original udp dport @udp_ports accept
+  ct direction reply udp sport @udp_ports accept
+  ct direction original tcp dport @tcp_ports accept
+  ct direction reply tcp sport @tcp_ports accept
+  ct direction original ip daddr . tcp dport @ssh_ends accept
+  ct direction reply ip saddr . tcp sport @ssh_ends accept
+  ip saddr @peers ip daddr != ${own.address} tcp dport ${web} fib daddr type local accept
+  ip daddr @peers ip saddr != ${own.address} tcp sport ${web} ct direction reply accept
+  meta l4proto { ${Object.values(plainProtocols).join(", ")} } accept
+  counter drop
+}
+chain from_peers {
+  type filter hook ${hooks.in}; policy accept;
+  iifname != "${device}" ip saddr @peers goto plain
+}
+chain to_peers {
+  type filter hook ${hooks.out}; policy accept;
+  oifname != "${device}" ip daddr @peers goto plain
+  ip daddr ${own.address} udp dport ${probePort} drop
+}
+`;
+}

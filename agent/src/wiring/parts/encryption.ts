@@ -1,0 +1,90 @@
+/** Joins the encryption's core with WireGuard and the other agents. */
+import { createHash } from "node:crypto";
+import { consulPeerPorts } from "../../adapters/consul/process/managed-consul";
+import { systemClock } from "../../adapters/system/clock";
+import { wireguardMachine } from "../../adapters/wireguard/machine";
+import { encryptionService } from "../../api/grpc/encryption-service";
+import { serve } from "../../api/grpc/peer-server";
+import type { Announcement, Roster } from "../../model/node/encryption";
+import { usualSshPort } from "../../model/node/firewall";
+import { encryptionTable, wireguard } from "../../model/node/wireguard";
+import { Encryption, type EncryptionOptions } from "../../node/encryption/encryption";
+import { readStored } from "../../node/encryption/stored";
+import type { NodePart, PartContext } from "../part";
+
+interface EncryptionPart extends NodePart {
+  /** undefined: the node has no encryption. */
+  readonly core?: Encryption;
+}
+
+export function encryptionPart(context: PartContext): EncryptionPart {
+  const core = coreOf(context);
+  const off: Announcement = { address: context.config.address, stage: "off" };
+  // A node without encryption answers too, because it may be the master during a switch.
+  const services = [
+    serve(encryptionService, {
+      Exchange: async (said, from) => core?.exchange(from, said) ?? off,
+      Roster: () => Promise.resolve(rosterOf(context)),
+    }),
+  ];
+  if (!core) return { services };
+  return {
+    core,
+    services,
+    api: { encryption: () => core.view() },
+    start: () => core.start(),
+    stop: () => core.stop(),
+    beforeTaskStarts: () => core.beforeTaskStarts(),
+    memberChanged: () => void core.update(),
+  };
+}
+
+function coreOf(context: PartContext): Encryption | undefined {
+  const { config, disk, log, peers, node } = context;
+  const stored = readStored(disk, log);
+  if (!config.encryption && stored === undefined) return undefined;
+  const client = peers.client(encryptionService);
+  return new Encryption(
+    {
+      clock: systemClock,
+      disk,
+      log,
+      machine: wireguardMachine(encryptionTable(config.cluster, config.node), config.address),
+      members: () => peers.members(),
+      exchange: (name, own) => client.call(name, "Exchange", own),
+      roster: async () => {
+        const master = node().control().agent.master();
+        if (!master) throw new Error("no master is known");
+        return client.call(master.view.name, "Roster", {});
+      },
+      lacks: (reason) => node().lacks("encryption", reason),
+    },
+    optionsOf(context),
+    stored,
+  );
+}
+
+function optionsOf({ config, hasRunBefore }: PartContext): EncryptionOptions {
+  const { node, address, ports } = config;
+  // An external Consul may talk in plain text.
+  const consul = config.consul.mode === "managed" ? consulPeerPorts : { tcp: [], udp: [] };
+  return {
+    node,
+    address,
+    hasRunBefore,
+    wanted: config.encryption,
+    sshPort: config.firewall?.sshPort,
+    secrets: createHash("sha256").update(config.declaredTls.ca).digest("hex"),
+    bypass: {
+      tcp: [usualSshPort, ...Object.values(ports), ...consul.tcp],
+      udp: [wireguard.port, ports.mesh, ...consul.udp],
+    },
+  };
+}
+
+function rosterOf({ node }: PartContext): Roster {
+  const { master } = node().control();
+  if (!master) throw new Error("it is not the master");
+  const nodes = master.nodes().filter(({ gone, status }) => !gone && status !== "left");
+  return Object.fromEntries(nodes.map(({ name, address }) => [name, address]));
+}
