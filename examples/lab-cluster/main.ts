@@ -18,7 +18,13 @@ const lab = JSON.parse(readFileSync(file, "utf8")) as Lab;
 class LabCluster extends TerraformStack {
   constructor(scope: Construct, id: string) {
     super(scope, id);
-    const cluster = new Cluster(this, "lab", { voters: 3, mesh: "lan" });
+    const allowed = process.env["LAB_ALLOW"];
+    const cluster = new Cluster(this, "lab", {
+      voters: 3,
+      mesh: "lan",
+      ...(allowed !== undefined && { firewall: { allow: [allowed] } }),
+      ...(process.env["LAB_ENCRYPTION"] !== undefined && { encryption: true }),
+    });
     const hosts = lab.hosts.map(({ address, hostKey }) =>
       Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
     );

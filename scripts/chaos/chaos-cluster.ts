@@ -31,8 +31,14 @@ export class ChaosCluster {
   #access: Access | undefined;
   #exchange: Exchange | undefined;
 
-  /** @param folder for the lab and Terraform's state */
-  constructor(folder: string) {
+  /**
+   * @param folder for the lab and Terraform's state
+   * @param protection encryption implies the firewall, which admits this machine
+   */
+  constructor(
+    folder: string,
+    readonly protection: "none" | "firewall" | "encryption" = "none",
+  ) {
     this.#project = join(folder, "chaos-terraform");
     this.lab = new Lab(join(folder, "lab"));
   }
@@ -42,7 +48,10 @@ export class ChaosCluster {
     // Removes the state of an earlier lab, which no longer exists.
     rmSync(this.#project, { recursive: true, force: true });
     mkdirSync(this.#project, { recursive: true });
-    await synthesizeExample(this.#project, this.lab.folder, webInstances);
+    await synthesizeExample(this.#project, this.lab.folder, webInstances, {
+      ...(this.protection !== "none" && { LAB_ALLOW: this.lab.plan.machine }),
+      ...(this.protection === "encryption" && { LAB_ENCRYPTION: "1" }),
+    });
     await terraform(this.#project, signal, "init");
     await terraform(this.#project, signal, "apply", "-auto-approve");
     this.#access = readAccess(join(this.#project, "terraform.tfstate"));

@@ -80,6 +80,21 @@ describe("the judge of a healed cluster", () => {
     expect(judged(inOrder())).toEqual([]);
   });
 
+  it("expects every agent of a cluster with encryption to say that it is encrypted", () => {
+    const views: StatusView["encryption"][] = [
+      { state: "encrypted", waitsFor: [] },
+      { state: "incomplete", waitsFor: ["n3"] },
+    ];
+    const hosts = nodes.map((node, index) => ({
+      ...host(node),
+      status: status({ encryption: views[index] }),
+    }));
+    expect(judged({ ...inOrder(), hosts, wantsEncryption: true })).toEqual([
+      "the encryption of n2 is incomplete, and waits for [n3]",
+      "n3 has no encryption",
+    ]);
+  });
+
   it("expects as many instances of a service that scales as it wants", () => {
     const wanting = (wish: number): Picture => {
       const scale = { wish } as ServiceView["scale"];

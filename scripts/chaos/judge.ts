@@ -14,6 +14,7 @@ import {
 export function complaints(picture: Picture, ledger: Ledger): readonly string[] {
   return [
     ...ofAgents(picture),
+    ...(picture.wantsEncryption ? picture.hosts.flatMap(ofEncryption) : []),
     ...ledger.services.flatMap((name) => ofService(picture, name, ledger.possible(name))),
     ...ofStrangers(picture, ledger),
     ...ofContainers(picture),
@@ -51,6 +52,13 @@ function ofAgents({ hosts }: Picture): readonly string[] {
     ...(status.docker === undefined ? [] : [`Docker of ${node}: ${status.docker}`]),
   ]);
   return [...split, ...each];
+}
+
+function ofEncryption({ node, status: { encryption } }: HostPicture): readonly string[] {
+  if (!encryption) return [`${node} has no encryption`];
+  const { state, waitsFor } = encryption;
+  if (state === "encrypted") return [];
+  return [`the encryption of ${node} is ${state}, and waits for [${waitsFor.join(" ")}]`];
 }
 
 /**

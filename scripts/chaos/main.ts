@@ -1,7 +1,7 @@
 /**
  * `npm run chaos -- [--minutes N] [--seed S] [--round R] [--hosts 5] [--folder DIR] [--json]
- * [--verbose]`: applies random faults to a cluster in a lab under load and checks its invariants.
- * Exits with 0 only if none was broken. See docs/internals/lab.md
+ * [--verbose] [--encryption]`: applies random faults to a cluster in a lab under load and checks its
+ * invariants. Exits with 0 only if none was broken. See docs/internals/lab.md
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -27,6 +27,7 @@ interface Options {
   readonly round: number;
   readonly hosts: number;
   readonly folder: string | undefined;
+  readonly encryption: boolean;
   readonly json: boolean;
   readonly verbose: boolean;
 }
@@ -40,6 +41,7 @@ function parseOptions(): Options {
       round: text,
       hosts: text,
       folder: text,
+      encryption: { type: "boolean", default: false },
       json: { type: "boolean", default: false },
       verbose: { type: "boolean", default: false },
     },
@@ -57,6 +59,7 @@ function parseOptions(): Options {
     round: whole("round", 1, 1),
     hosts: whole("hosts", 5, 4),
     folder: values.folder === undefined ? undefined : resolve(values.folder),
+    encryption: values.encryption,
     json: values.json,
     verbose: values.verbose,
   };
@@ -68,7 +71,7 @@ async function chaos(options: Options, signal: AbortSignal): Promise<number> {
   const { seed, round, hosts, minutes } = options;
   const folder = options.folder ?? join(process.env["TMPDIR"] ?? "/tmp", "chaos");
   const story = new Story(say, options.verbose);
-  const cluster = new ChaosCluster(folder);
+  const cluster = new ChaosCluster(folder, options.encryption ? "encryption" : "none");
   cluster.lab.refuseWhereThere();
   try {
     story.tell(`seed ${seed}: ${hosts} hosts, ${minutes} min of faults`);
@@ -101,7 +104,8 @@ async function tell(
   writeFileSync(file, `${story.last(Infinity).join("\n")}\n\n${error.message}\n\n${logs}`);
   say(["", ...story.last(linesOfStory), "", `violated: ${error.message}`].join("\n"));
   say(`the whole story, with the agents' logs: ${file}`);
-  say(`again: npm run chaos -- --minutes ${minutes} --seed ${seed} --hosts ${hosts}`);
+  const flag = options.encryption ? " --encryption" : "";
+  say(`again: npm run chaos -- --minutes ${minutes} --seed ${seed} --hosts ${hosts}${flag}`);
 }
 
 async function main(): Promise<number> {

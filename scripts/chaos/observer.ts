@@ -20,7 +20,7 @@ export function takePicture(cluster: ChaosCluster, services: readonly string[]):
       client.services(),
       client.tasks(),
     ]);
-    return { hosts, services: found, tasks };
+    return { hosts, services: found, tasks, wantsEncryption: cluster.protection === "encryption" };
   });
 }
 

@@ -27,6 +27,8 @@ export interface Picture {
   /** As the master reports them. */
   readonly services: readonly ServiceView[];
   readonly tasks: readonly TaskView[];
+  /** The cluster was deployed with encryption. */
+  readonly wantsEncryption?: boolean;
 }
 
 /** Environment variable with the service's revision. */

@@ -19,6 +19,7 @@ export async function synthesizeExample(
   folder: string,
   labFolder: string,
   instances: number,
+  variables: Readonly<Record<string, string>> = {},
 ): Promise<void> {
   await run("tsx", [program], {
     cwd: folder,
@@ -27,6 +28,7 @@ export async function synthesizeExample(
       CDKTF_OUTDIR: folder,
       LAB_STATE: stateFile(labFolder),
       WEB_INSTANCES: String(instances),
+      ...variables,
     },
   });
   const text = readFileSync(join(folder, "stacks/lab-cluster/cdk.tf.json"), "utf8");
