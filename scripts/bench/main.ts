@@ -11,6 +11,7 @@ import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
 import { benchOf, formatComparison } from "./earlier";
 import { runElectionBench } from "./election";
+import { runEncryptionBench } from "./encryption/encryption";
 import { formatPage, formatRows, toRow, type Figure } from "./figure";
 import { runJobsBench } from "./jobs";
 import { runMasterKillBench } from "./master-kill";
@@ -149,6 +150,12 @@ const benches: readonly Bench[] = [
       "a lab of five hosts: one with ten tasks dies, until they run elsewhere and it is gone from DNS",
     defaultRounds: 10,
     run: runNodeKillBench,
+  },
+  {
+    name: "encryption",
+    about: "labs: the tunnel's throughput beside WireGuard by hand, and its cost for an idle agent",
+    defaultRounds: 19,
+    run: runEncryptionBench,
   },
   {
     name: "own-code",

@@ -5,12 +5,21 @@ const ticksPerSecond = 100;
 
 /** CPU time that the process has used so far, in user mode and in the kernel. */
 export function processorMs(pid: number): number {
+  return sumOfTimesMs(pid, 2);
+}
+
+/** As `processorMs`, with the time of the children that it has reaped. */
+export function processorMsWithChildren(pid: number): number {
+  return sumOfTimesMs(pid, 4);
+}
+
+function sumOfTimesMs(pid: number, count: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-  // The fields after the name, which may contain spaces: utime and stime are the 14th and 15th of
-  // all.
+  // The fields after the name, which may contain spaces: utime, stime, cutime and cstime are the
+  // 14th to 17th of all.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-  const [user, system] = [Number(fields[11]), Number(fields[12])];
-  return ((user + system) / ticksPerSecond) * 1000;
+  const ticks = fields.slice(11, 11 + count).reduce((sum, one) => sum + Number(one), 0);
+  return (ticks / ticksPerSecond) * 1000;
 }
 
 /** Resident memory in MB (10^6 bytes). */
