@@ -15,7 +15,10 @@ const installed = [
 ];
 
 /** The guest's repository has these packages and their dependencies. */
-const offered = ["docker.io", "docker-cli", "nftables", "rsync", "ca-certificates", "xz-utils"];
+const offered = [
+  ...["docker.io", "docker-cli", "nftables", "rsync", "ca-certificates", "xz-utils"],
+  ...["wireguard-tools", "wireguard-go"],
+];
 
 const packageOfTool = {
   mmdebstrap: "mmdebstrap",

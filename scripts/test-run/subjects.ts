@@ -198,7 +198,13 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: ["scripts/guest/", "test/e2e/guest/", ...provider("connection/keep-running/")],
-    tests: "guest",
+    tests: "guest guest-encryption",
+  },
+  {
+    sources: agent(
+      "node/encryption/ adapters/wireguard/ model/node/wireguard.ts model/node/encryption.ts api/grpc/encryption-service.ts wiring/parts/encryption.ts",
+    ),
+    tests: "encryption guest-encryption cloud",
   },
   {
     sources: system("postgres"),

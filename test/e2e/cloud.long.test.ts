@@ -1,7 +1,8 @@
 /** The tutorial and a day's commands on three hosts behind NAT, where only SSH leads to the API. */
 import { attempt } from "../../scripts/command";
 import { load, newPage, openBrowser, visit } from "../../scripts/console/browser";
-import { waitFor } from "../../scripts/wait";
+import { receivedInTunnel } from "../../scripts/lab/tunnel-bytes";
+import { waitFor, waitToPass } from "../../scripts/wait";
 import { button, expectShown, watchForFaults } from "./console-browser";
 import { engine, TutorialReader } from "./tutorial-reader";
 
@@ -21,6 +22,12 @@ afterAll(() => reader.leave());
 async function taskOf(service: string, node: string): Promise<string> {
   const tasks = await reader.covey.json("tasks", service);
   return tasks.find((task) => task.node === node && task.state === "TASK_RUNNING")!.id;
+}
+
+function untilEncrypted(): Promise<void> {
+  return waitToPass("the state 'encrypted'", settles, async () => {
+    expect((await reader.covey.json("status")).encryption).toMatchObject({ state: "encrypted" });
+  });
 }
 
 /** The local port in the output of `covey forward`. */
@@ -51,6 +58,24 @@ it("the tutorial leads from an empty folder to a restored database", async () =>
 it("the doctor finds no fault, and names the way to the API", async () => {
   await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));
   expect(await reader.type("npx covey doctor")).toContain("ssh root@203.0.113.");
+});
+
+it("the cluster is encrypted, and the database replicates through the tunnel", async () => {
+  expect(await reader.type("cat main.ts")).toContain("encryption: true");
+  await untilEncrypted();
+  const received = async (): Promise<number> => {
+    const each = await Promise.all(reader.lab.hosts.map((host) => receivedInTunnel(host)));
+    return each.reduce((sum, bytes) => sum + bytes);
+  };
+  const before = await received();
+  const [rows, rowBytes] = [20_000, 1000];
+  await reader.during("npx covey forward 0:db", untilStopped, async (said) => {
+    const fill = `create table filler as select repeat('x', ${rowBytes}) from generate_series(1, ${rows})`;
+    await reader.type(`${psqlFor(said)} -c "${fill}" -c 'drop table filler'`);
+  });
+  await waitToPass("the rows to pass the tunnel", settles, async () => {
+    expect((await received()) - before).toBeGreaterThan(rows * rowBytes);
+  });
 });
 
 it("exec and forward carry megabytes both ways, and more connections than sshd has sessions", async () => {
@@ -139,5 +164,6 @@ it("with the first host dead, a running forward and new commands work", async ()
 it("the host returns, and a destroy leaves no container", async () => {
   await reader.lab.boot("h1");
   await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));
+  await untilEncrypted();
   expect(await reader.remove()).toBe("");
 });

@@ -25,6 +25,7 @@ const patiently = { deadlineMs: 1_800_000, everyMs: 5000 };
 /** Prints what a node could leave behind, and the administrator's rules. */
 const traces = `ufw show added
   iptables -S ufw-user-input
+  ip -4 rule; ip -oneline link | grep covey || true
   find /etc /run /tmp /usr/local /var/lib /var/log /var/spool /root /home -iname '*covey*' -prune
   pgrep -af 'covey|consul' || true`;
 
