@@ -5,12 +5,13 @@ import { type Construct, Fn, Lazy, Token } from "./engine";
 import { Cluster as ClusterResource } from "./generated/cluster";
 import { Framework } from "./framework";
 import type { FrameworkProps } from "./framework";
+import { given } from "./given";
 import type { Host } from "./host";
 import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import { Node } from "./node";
-import type { Firewall, NodeOptions } from "./node";
+import type { Encryption, Firewall, NodeOptions } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
@@ -88,9 +89,16 @@ export interface ClusterProps {
   /**
    * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load
    * balancers and `public` ports stay open. Each node needs root and the program `nft`.
-   * @default false
+   * @default true with `encryption`, else false
    */
   readonly firewall?: boolean | Firewall;
+  /**
+   * Sends the traffic between nodes through WireGuard, and switches `firewall` on. Each node needs
+   * a machine of its own (`Host.ssh`), root, and WireGuard's tools, which `prepare` installs. UDP
+   * port 7443 must be open between the nodes.
+   * @default false
+   */
+  readonly encryption?: boolean | Encryption;
   /**
    * Prepares each machine that is reached by `Host.ssh`: installs Docker, nftables and rsync if they
    * are missing, and opens an active ufw or firewalld for the cluster and its listeners. It needs
@@ -130,6 +138,7 @@ export class Cluster extends DeployTarget {
   readonly resource: ClusterResource;
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly firewall: Firewall | undefined;
+  private readonly encryption: Encryption | undefined;
   private readonly prepare: ClusterProps["prepare"];
   private readonly isNetworkTrusted: boolean;
   private readonly allRoles: Role[] = [];
@@ -140,7 +149,8 @@ export class Cluster extends DeployTarget {
     super(scope, id, props.name ?? id, props.movedFrom);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
-    this.firewall = firewallOf(this.name, props.firewall);
+    this.encryption = encryptionOf(this.name, props);
+    this.firewall = firewallOf(this.name, props.firewall ?? this.encryption !== undefined);
     this.prepare = props.prepare;
     this.isNetworkTrusted = props.trustedNetwork === true;
     const cluster = {
@@ -198,6 +208,7 @@ export class Cluster extends DeployTarget {
       host,
       joinKey: this.resource.joinKey,
       ...(this.firewall && { firewall: this.firewall }),
+      ...(this.encryption && { encryption: this.encryption }),
     });
     // A node can join only once the voters have elected a master.
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
@@ -359,13 +370,32 @@ export class Cluster extends DeployTarget {
 }
 
 /** Systems ask at synth whether there is a firewall, so only `allow` may be a late value. */
-function firewallOf(cluster: string, firewall: boolean | Firewall = false): Firewall | undefined {
+function firewallOf(cluster: string, firewall: boolean | Firewall): Firewall | undefined {
   if (isLate(firewall))
     throw new Error(
       `cluster '${cluster}': firewall is known only at the deploy, but must be true, false or an object; its 'allow' may be known later`,
     );
   if (firewall === false) return undefined;
   return firewall === true || !firewall.allow ? {} : { allow: listOf(firewall.allow) };
+}
+
+/** It decides whether there is a firewall, so only `mtu` may be a late value. */
+function encryptionOf(cluster: string, props: ClusterProps): Encryption | undefined {
+  const { encryption = false, firewall, trustedNetwork } = props;
+  if (isLate(encryption))
+    throw new Error(
+      `cluster '${cluster}': encryption is known only at the deploy, but must be true, false or an object; its 'mtu' may be known later`,
+    );
+  if (encryption === false) return undefined;
+  if (firewall === false)
+    throw new Error(
+      `cluster '${cluster}' has 'firewall: false', but encryption needs the firewall: remove 'firewall: false' or 'encryption'`,
+    );
+  if (firewall === undefined && trustedNetwork === true)
+    throw new Error(
+      `cluster '${cluster}' has 'trustedNetwork', but encryption needs the firewall, which closes the tasks' ports to trusted machines too: name those that need them, as in 'firewall: { allow: ["10.0.0.0/16"] }', or set 'firewall: true' if none does`,
+    );
+  return encryption === true ? {} : given(encryption, "mtu");
 }
 
 function checkedVoters(cluster: string, voters: number): number {

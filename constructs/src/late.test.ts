@@ -202,6 +202,7 @@ describe("whatever Terraform knows only later", () => {
       commandImage: "sh",
       consul,
       firewall: { allow: ["10.1.0.0/16"] },
+      encryption: { mtu: 1370 },
       prepare: true,
     };
     expectAllMayBeLate(sample, (scope, props) => {

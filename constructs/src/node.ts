@@ -1,6 +1,7 @@
 import { Construct } from "./engine";
 import { Node as NodeResource } from "./generated/node";
 import type { NodeResources as NodeResourcesConfig, NodeResourcesReserved } from "./generated/node";
+import { given } from "./given";
 import type { Host } from "./host";
 import { checked, holdsAny, listOf, mapOf, whenKnown } from "./late";
 import type { Late } from "./late";
@@ -56,6 +57,14 @@ export interface Firewall {
   readonly allow?: readonly string[];
 }
 
+export interface Encryption {
+  /**
+   * MTU of the tunnel. Set it if the path between nodes carries less than their interfaces do.
+   * @default the interface's MTU minus 80, at most 1420
+   */
+  readonly mtu?: number;
+}
+
 export interface NodeOptions {
   /** Resources that the node offers to tasks. @default all of the machine's */
   readonly resources?: NodeResources;
@@ -90,6 +99,8 @@ export interface NodeProps extends NodeOptions {
   readonly joinKey: string;
   /** The cluster's firewall. @default none */
   readonly firewall?: Firewall;
+  /** The cluster's encryption. @default none */
+  readonly encryption?: Encryption;
 }
 
 /** One machine of a cluster. Made by `Cluster.addNode`. */
@@ -118,6 +129,7 @@ export class Node extends Construct {
       ...props.host.connection,
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
+      ...given(props, "encryption"),
       ...(dataDir === undefined ? {} : { dataDir }),
       ...(dockerSocket === undefined ? {} : { dockerSocket }),
       ...(consulBinary === undefined ? {} : { consulBinary }),

@@ -37,6 +37,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly dockerSocket?: string;
   /**
+  * Sends the traffic between nodes through WireGuard, on UDP port 7443. Set it on all nodes of a cluster. It needs `firewall`, one node per machine, and WireGuard's tools, which `prepare` installs.
+  */
+  readonly encryption?: NodeEncryption;
+  /**
   * Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.
   */
   readonly firewall?: NodeFirewall;
@@ -1165,6 +1169,100 @@ export class NodeDockerOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get subnetInput() {
     return this._subnet;
+  }
+}
+export interface NodeEncryption {
+  /**
+  * MTU of the tunnel. Default: that of the node's interface minus 80, at most 1420.
+  */
+  readonly mtu?: number;
+}
+
+export function nodeEncryptionToTerraform(struct?: NodeEncryption | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    mtu: cdktf.numberToTerraform(struct!.mtu),
+  }
+}
+
+
+export function nodeEncryptionToHclTerraform(struct?: NodeEncryption | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    mtu: {
+      value: cdktf.numberToHclTerraform(struct!.mtu),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "number",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class NodeEncryptionOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): NodeEncryption | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._mtu !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.mtu = this._mtu;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: NodeEncryption | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._mtu = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._mtu = value.mtu;
+    }
+  }
+
+  // mtu - computed: false, optional: true, required: false
+  private _mtu?: number;
+  public get mtu() {
+    return this.getNumberAttribute('mtu');
+  }
+  public set mtu(value: number) {
+    this._mtu = value;
+  }
+  public resetMtu() {
+    this._mtu = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get mtuInput() {
+    return this._mtu;
   }
 }
 export interface NodeFirewall {
@@ -2808,6 +2906,7 @@ export class Node extends cdktf.TerraformResource {
     this._dataDir = config.dataDir;
     this._docker.internalValue = config.docker;
     this._dockerSocket = config.dockerSocket;
+    this._encryption.internalValue = config.encryption;
     this._firewall.internalValue = config.firewall;
     this._local.internalValue = config.local;
     this._name = config.name;
@@ -2944,6 +3043,22 @@ export class Node extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get dockerSocketInput() {
     return this._dockerSocket;
+  }
+
+  // encryption - computed: false, optional: true, required: false
+  private _encryption = new NodeEncryptionOutputReference(this, "encryption");
+  public get encryption() {
+    return this._encryption;
+  }
+  public putEncryption(value: NodeEncryption) {
+    this._encryption.internalValue = value;
+  }
+  public resetEncryption() {
+    this._encryption.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get encryptionInput() {
+    return this._encryption.internalValue;
   }
 
   // firewall - computed: false, optional: true, required: false
@@ -3099,6 +3214,7 @@ export class Node extends cdktf.TerraformResource {
       data_dir: cdktf.stringToTerraform(this._dataDir),
       docker: nodeDockerToTerraform(this._docker.internalValue),
       docker_socket: cdktf.stringToTerraform(this._dockerSocket),
+      encryption: nodeEncryptionToTerraform(this._encryption.internalValue),
       firewall: nodeFirewallToTerraform(this._firewall.internalValue),
       local: nodeLocalToTerraform(this._local.internalValue),
       name: cdktf.stringToTerraform(this._name),
@@ -3153,6 +3269,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      encryption: {
+        value: nodeEncryptionToHclTerraform(this._encryption.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "NodeEncryption",
       },
       firewall: {
         value: nodeFirewallToHclTerraform(this._firewall.internalValue),

@@ -9,6 +9,7 @@ const node = {
   ssh,
   docker: null,
   firewall: null,
+  encryption: null,
   docker_socket: "/run/docker.sock",
   config_hash: "a",
 };

@@ -138,8 +138,10 @@ function planAddress(
 function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unknown {
   const { name, address, data_dir, docker_socket, docker, resources, attributes, prepare } = plan;
   const given = { name, address, data_dir, docker_socket, docker, resources, attributes, prepare };
+  const { encryption } = plan;
   const firewall = planFirewall(plan);
-  if (key === undefined || !allKnown(given) || isUnknown(firewall)) return UNKNOWN;
+  if (key === undefined || !allKnown(given) || !allKnown(encryption) || isUnknown(firewall))
+    return UNKNOWN;
   if (given.address === null || given.data_dir === null) return UNKNOWN;
   return configHash(
     agentConfig(
@@ -151,6 +153,7 @@ function planConfigHash(plan: NodePlan, key: JoinKey | undefined): string | Unkn
         resources: offeredResources(given.resources, given.docker),
         key,
         firewall,
+        encryption,
       },
       { certificate: { certificate: "", privateKey: "" }, network: undefined, consulBinary: "/" },
     ),

@@ -10,6 +10,7 @@ import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn, deferrable } from "../waiting";
 import type { Deadline } from "../waiting";
+import { refuseImpossibleEncryption } from "./encryption";
 import { refuseImpossibleFirewall } from "./firewall";
 import { firewallOf } from "./install/agent-config";
 import type { NodeFacts } from "./install/agent-config";
@@ -79,6 +80,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       throw new PluginError(summary, detail, path);
     }
     if (request.prior) await refuseHarmfulMove(context, planned.plan, request.prior);
+    refuseImpossibleEncryption(planned.plan);
     refuseImpossibleFirewall(planned.plan);
     await checkMachine(context, planned.plan, request.prior);
     return planned.plan;
@@ -315,6 +317,7 @@ function factsOf(plan: NodeModel): NodeFacts {
     attributes: plan.attributes,
     key: decodeJoinKey(plan.cluster),
     firewall: firewallOf(plan.firewall, plan.ssh?.port),
+    encryption: plan.encryption,
     prepare: plan.prepare,
   };
 }

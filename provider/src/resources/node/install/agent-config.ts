@@ -22,6 +22,7 @@ export interface NodeFacts {
   readonly key: JoinKey;
   /** undefined: the node has no firewall. */
   readonly firewall?: RawAgentConfig["firewall"];
+  readonly encryption?: NodeModel["encryption"];
   readonly prepare?: NodeModel["prepare"];
 }
 
@@ -69,6 +70,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     consul: consulOf(key, machine.consulBinary ?? "/nonexistent"),
     ...(key.commandImage !== undefined && { mesos: { commandImage: key.commandImage } }),
     ...(facts.firewall && { firewall: facts.firewall }),
+    ...encryptionConfig(facts),
     ...(facts.prepare === true && { opensHostFirewall: true }),
     preset: key.mesh,
   };
@@ -130,6 +132,11 @@ function hashOf(config: object): string {
 function without(value: unknown, ...names: readonly string[]): unknown {
   if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).filter(([name]) => !names.includes(name)));
+}
+
+function encryptionConfig({ encryption }: NodeFacts): Pick<RawAgentConfig, "encryption"> {
+  if (!encryption) return {};
+  return { encryption: encryption.mtu === null ? {} : { mtu: encryption.mtu } };
 }
 
 function resourcesOf(resources: NodeModel["resources"]): NonNullable<RawAgentConfig["resources"]> {

@@ -83,6 +83,7 @@ async function nodeModel(
     resources: resourcesOf(config.resources ?? {}),
     attributes: isEmpty(config.attributes ?? {}) ? null : (config.attributes ?? null),
     firewall: firewallModel(config),
+    encryption: encryptionModel(config),
     prepare: config.opensHostFirewall ?? null,
     api: apiOf(config.address),
   };
@@ -92,6 +93,10 @@ function firewallModel({ firewall }: RawAgentConfig): NodeModel["firewall"] {
   if (!firewall) return null;
   const { allow = [] } = firewall;
   return { allow: allow.length === 0 ? null : allow };
+}
+
+function encryptionModel({ encryption }: RawAgentConfig): NodeModel["encryption"] {
+  return encryption ? { mtu: encryption.mtu ?? null } : null;
 }
 
 interface Place {

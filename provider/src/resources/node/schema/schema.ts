@@ -10,19 +10,19 @@ import {
   types,
 } from "../../../plugin";
 import type { Model, PlanModel } from "../../../plugin";
-import { allowedNetwork, containerPatterns, limits } from "@covey/agent/contract";
+import { allowedNetwork, containerPatterns, limits, wireguard } from "@covey/agent/contract";
 import type { Fields } from "@covey/agent/contract";
 import type { NodeName } from "../../../connection";
 import { attributesOf } from "../../defined/attributes";
 import { nodeTimeouts } from "../../timeouts";
-import { absolutePath, dnsLabel, hostAddress, localPath } from "../../validators";
+import { absolutePath, dnsLabel, hostAddress, localPath, whole } from "../../validators";
 import { dockerAttribute } from "./docker-schema";
 import { portRanges } from "./port-ranges";
 import { reservedAttribute, reservesWhatItOffers } from "./reserved-schema";
 import { reservesOfferedItems, rulesOfSets } from "./sets-schema";
 import { sshAttribute } from "./ssh-schema";
 
-const { bool, list, map, single, string } = attributes;
+const { bool, list, map, number, single, string } = attributes;
 const { gpu } = containerPatterns;
 
 const network = custom<string>(allowedNetwork.rule, (text) =>
@@ -117,6 +117,19 @@ export const nodeSchema = {
         optional: true,
         description:
           "Closes the ports of Covey and of its tasks to machines that are no nodes. SSH, the API, load balancers and public ports stay open. Set it on all nodes of a cluster. It needs `ssh`, root and the program `nft`.",
+      },
+    ),
+    encryption: single(
+      {
+        mtu: number({
+          optional: true,
+          validators: whole(wireguard.mtu.least, wireguard.mtu.most),
+          description: `MTU of the tunnel. Default: that of the node's interface minus 80, at most ${wireguard.mtu.usual}.`,
+        }),
+      },
+      {
+        optional: true,
+        description: `Sends the traffic between nodes through WireGuard, on UDP port ${wireguard.port}. Set it on all nodes of a cluster. It needs \`firewall\`, one node per machine, and WireGuard's tools, which \`prepare\` installs.`,
       },
     ),
     prepare: bool({
