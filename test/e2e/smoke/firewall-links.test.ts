@@ -1,4 +1,4 @@
-/** A firewall and a link on two hosts of the lab. The machine that runs the test is a stranger. */
+/** A firewall, encryption and a link on two hosts of the lab. The machine that runs the test is a stranger. */
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
@@ -14,7 +14,7 @@ const page = "hello from h2";
 
 describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
   describeWith("a lab", missingForLab, "on two hosts", () => {
-    const cluster = new LabCluster({ voters: 1, firewall: true });
+    const cluster = new LabCluster({ voters: 1, firewall: true, encryption: true });
 
     const program: Program = (on, { Constraint, Health, Size }) => {
       const small = { image: cluster.image(demoImage), memory: Size.mebibytes(32), killGraceMs: 0 };
@@ -60,6 +60,12 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
 
     it("leads a link to a service on the other host", async () => {
       expect(await pageForClient("backend")).toBe(page);
+    });
+
+    it("has sealed both nodes, and routes their traffic through WireGuard", async () => {
+      expect((await cluster.covey.json("status")).encryption?.state).toBe("encrypted");
+      const route = `ip route get ${cluster.lab.host("h2").address} ipproto tcp dport ${privatePort}`;
+      expect(await cluster.lab.host("h1").shell(route)).toContain("dev covey-wg");
     });
 
     it("refuses a stranger at a port that the other node reaches", async () => {
