@@ -52,7 +52,10 @@ export class Encryption {
   private readonly last = { stored: "", set: "" };
   private mtu: number = wireguard.mtu.usual;
   private mustRepair = true;
-  /** The file is lost, and the kernel still protects peers that this agent does not know. */
+  /**
+   * The file is lost, and the kernel still protects peers that this agent does not know. The node
+   * announces nothing, so that the peers keep its old key.
+   */
   private isBlind = false;
   private machineFault: string | undefined;
   private diskFault: string | undefined;
@@ -88,8 +91,10 @@ export class Encryption {
   async start(): Promise<void> {
     const { clock, machine } = this.world;
     this.isBlind = typeof this.stored !== "object" && (await machine.isSealed());
-    if (this.isBlind)
+    if (this.isBlind) {
       this.state = { ...this.state, stage: firstStage("sealed", !!this.options.wanted) };
+      this.own = { ...this.own, stage: this.state.stage };
+    }
     this.timers = [
       every(clock, checkEveryMs, () => void this.check()),
       every(clock, repairEveryMs, () => void this.repair()),
@@ -106,7 +111,8 @@ export class Encryption {
   /** Answers a peer when its announcement has been applied. */
   async exchange(from: string, said: Announcement): Promise<Announcement> {
     if (this.own.stage === "off") return this.own;
-    if (this.timers.length === 0) throw new Error("its agent is starting or stopping");
+    if (this.timers.length === 0 || this.isBlind)
+      throw new Error("its agent is starting or stopping");
     this.peers.hear(from, said);
     await this.update();
     return this.own;
@@ -148,22 +154,26 @@ export class Encryption {
   private async check(): Promise<void> {
     const { machine, log } = this.world;
     this.probes.testSome();
-    if ((this.machineFault ?? this.diskFault) !== undefined) return this.repair();
+    if (this.machineFault !== undefined) return this.repair();
+    if (this.diskFault !== undefined) await this.update();
     if (this.own.stage !== "sealed" || (await machine.isSealed())) return;
     log.warn("somebody has removed the encryption's packet rules: setting them again");
+    this.isBlind = false;
     return this.repair();
   }
 
   private async step(): Promise<void> {
     const before = this.own.stage;
     this.isBlind &&= !this.peers.isComplete;
-    const next = this.nextState();
+    const { peers } = this.situation();
+    const next = this.nextState(peers);
     if (next.stage === "off") return this.switchOff();
     if (!this.isBlind) {
-      this.store(next);
-      await this.set();
+      this.store(next, peers);
+      if (this.maySet()) await this.set();
+      this.peers.tell(this.own);
     }
-    this.peers.tell(this.own);
+    this.peers.confirm();
     this.refuse(this.refusalNow());
     if (this.own.stage === before) return;
     this.world.log.info("the encryption has reached a stage", { stage: this.own.stage });
@@ -171,10 +181,9 @@ export class Encryption {
     void this.update();
   }
 
-  private nextState(): Omit<Stored, "peers"> {
+  private nextState(peers: Situation["peers"]): Omit<Stored, "peers"> {
     const { stage, keys, isNew } = this.state;
     const { isComplete } = this.peers;
-    const { peers } = this.situation();
     const up = peers.filter(({ isUp }) => isUp);
     const isConnected =
       up.every(({ isTold }) => isTold) &&
@@ -193,13 +202,18 @@ export class Encryption {
     return this.machineFault === undefined || stage === "unsealed" || stage === "unrouted";
   }
 
+  /** An agent without encryption removes a device only if it finds the file. */
+  private maySet(): boolean {
+    return this.stored !== undefined || this.last.stored !== "" || this.state.stage !== "prepared";
+  }
+
   private newKeys(): Stored["keys"] {
     return { ...this.world.machine.newKeys(), secrets: this.options.secrets };
   }
 
   /** A full disk delays the next stage, but new peers are still protected. */
-  private store(next: Omit<Stored, "peers">): void {
-    const peers = Object.fromEntries(this.peers.list().map(({ name, said }) => [name, said]));
+  private store(next: Omit<Stored, "peers">, known: Situation["peers"]): void {
+    const peers = Object.fromEntries(known.map(({ name, said }) => [name, said]));
     const text = JSON.stringify([next, peers]);
     try {
       if (text !== this.last.stored) this.world.disk.write(wireguard.file, { ...next, peers });
@@ -290,11 +304,12 @@ export class Encryption {
       knowsPeers: this.last.set !== "" && (this.peers.isComplete || !this.state.isNew),
       mtu: this.mtu,
       fault: this.machineFault,
+      diskFault: this.diskFault,
       peers: this.peers.list().map((peer) => ({
-        ...peer,
         stage: peer.isUp && peer.isHeard ? peer.said.stage : undefined,
         isReached: this.probes.isReached(peer),
         fault: this.probes.faultOf(peer),
+        ...peer,
       })),
     };
   }

@@ -37,12 +37,16 @@ export interface Peer {
 
 interface Entry {
   said: Announcement;
+  /** Counts the announcements that brought news. */
   heard: number;
-  /** The peer's incarnation and this node's announcement, at the last exchange. */
-  told?: string;
+  /** The peer's incarnation and this node's `edition`, at the last exchange. */
+  told?: string | undefined;
   isBeingCalled?: boolean;
   failures: number;
 }
+
+const isSame = (a: Announcement, b: Announcement | undefined): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
 
 /**
  * The other nodes and their announcements. The mesh adds a node, but only the master removes one:
@@ -55,6 +59,8 @@ export class KnownPeers {
   private readonly calls = new Semaphore(callsAtOnce);
   private living = new Map<string, Member>();
   private own: Announcement | undefined;
+  /** Counts the changes of `own`, which may return to a value that a peer has replaced since. */
+  private edition = 0;
   private isAskingMaster = false;
   private rosterFailures = 0;
 
@@ -88,15 +94,25 @@ export class KnownPeers {
   /** @throws Error if the announcement is malformed */
   hear(name: string, said: Announcement): void {
     if (!isAnnouncement(said)) throw new Error(`the announcement of node '${name}' is malformed`);
-    this.put(name, said).heard += 1;
+    const known = this.entries.get(name);
+    if (known?.heard && isSame(known.said, said)) return;
+    const entry = this.put(name, said);
+    entry.heard += 1;
+    // A call that has missed its deadline may arrive after a later one. Only an answer is fresh.
+    entry.told = undefined;
   }
 
-  /** Calls the peers that lack this announcement, and the master if a node may have been removed. */
+  /** Calls the peers that lack this announcement. */
   tell(own: Announcement): void {
+    if (!isSame(own, this.own)) this.edition += 1;
     this.own = own;
     for (const [name, entry] of this.entries)
       if (this.isUp(name) && !entry.isBeingCalled && entry.told !== this.newsFor(name))
         void this.call(name, entry, own);
+  }
+
+  /** Calls the master if a node may be unknown, or may have been removed. */
+  confirm(): void {
     const isInDoubt = [...this.entries.keys()].some((name) => !this.living.has(name));
     if (!this.isAskingMaster && (isInDoubt || !this.isComplete)) void this.askMaster();
   }
@@ -106,9 +122,10 @@ export class KnownPeers {
     return member?.status === "alive" && member.record.pausing !== true;
   }
 
-  /** An agent that has restarted has a new incarnation, and may have lost what it was told. */
+  /** A restarted agent may have lost what it was told. A reinstalled one may repeat an incarnation. */
   private newsFor(name: string): string {
-    return JSON.stringify([this.living.get(name)?.incarnation, this.own]);
+    const { incarnation = 0, changedAtMs = 0 } = this.living.get(name) ?? {};
+    return `${incarnation} ${changedAtMs} ${this.edition}`;
   }
 
   private add(name: string, address: string): void {
@@ -128,13 +145,17 @@ export class KnownPeers {
 
   private async call(name: string, entry: Entry, own: Announcement): Promise<void> {
     const { clock, log, exchange } = this.world;
-    const [news, heard] = [this.newsFor(name), entry.heard];
     entry.isBeingCalled = true;
     try {
-      const said = await this.calls.run(() => exchange(name, own));
-      // The peer's own call may have brought a later announcement in the meantime.
-      if (entry.heard === heard) this.hear(name, said);
-      entry.told = news;
+      await this.calls.run(async () => {
+        const [news, heard] = [this.newsFor(name), entry.heard];
+        const said = await exchange(name, this.own ?? own);
+        // The peer's own call has said something else, and only another answer tells what holds.
+        if (entry.heard !== heard && !isSame(said, entry.said)) return;
+        // Another node may have taken the address.
+        if (this.entries.get(name) === entry) this.hear(name, said);
+        entry.told = news;
+      });
       entry.failures = 0;
     } catch (error) {
       log.debug("cannot exchange WireGuard keys", { node: name, why: errorMessage(error) });

@@ -42,7 +42,7 @@ export function firstStage(stored: Stage, isWanted: boolean): Stage {
 
 /** @param areAll the master has confirmed that the cluster has no other nodes */
 export function nextStage(stage: Stage, peers: readonly PeerProgress[], areAll: boolean): Stage {
-  // These two follow a single peer, because traffic with it is one-sided until they do.
+  // These two follow a single peer, which has seen that all nodes are far enough.
   if (isAt("prepared", "ready", "routing")({ stage }) && peers.some(isAt("sealed")))
     return "sealed";
   if (stage === "ready" && peers.some(routes)) return "routing";
@@ -56,7 +56,10 @@ export function waitsFor(stage: Stage, peers: readonly PeerProgress[]): string[]
 
 /** A sealed node routes even a peer without a key into the tunnel, where its packets are dropped. */
 export function routesTo(own: Stage, peer: Stage): boolean {
+  // Both ends decide alike, so their path is symmetric even if one cannot take its next step.
+  const ends = [{ stage: own }, { stage: peer }];
   return (
-    own === "sealed" || (routes({ stage: own }) && (peer === "ready" || routes({ stage: peer })))
+    own === "sealed" ||
+    (ends.some(routes) && ends.every((end) => end.stage === "ready" || routes(end)))
   );
 }

@@ -1,4 +1,3 @@
-import { errorMessage } from "../../model/error-message";
 import { type Announcement, type Stage, stages } from "../../model/node/encryption";
 import { isIpv4 } from "../../model/node/packet-rules";
 import { wireguard } from "../../model/node/wireguard";
@@ -21,13 +20,11 @@ export function readStored(disk: Disk, log: Log): Stored | "damaged" | undefined
   try {
     const found = (disk.read(wireguard.file) ?? undefined) as Stored | undefined;
     if (found === undefined || isStored(found)) return found;
-    throw new Error("it has another form");
-  } catch (error) {
-    log.warn("the encryption's file is unreadable: making new keys", {
-      error: errorMessage(error),
-    });
-    return "damaged";
+  } catch {
+    // The parser's error quotes the file, which has the private key.
   }
+  log.warn("the encryption's file is unreadable: making new keys");
+  return "damaged";
 }
 
 function isStored({ stage, keys, peers }: Stored): boolean {

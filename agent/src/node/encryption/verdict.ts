@@ -19,6 +19,8 @@ export interface Situation {
   readonly mtu: number;
   /** Why the machine cannot be set. */
   readonly fault: string | undefined;
+  /** Why the node's file cannot be written. */
+  readonly diskFault: string | undefined;
   readonly peers: readonly (Peer & PeerProgress & { readonly fault: PathFault | undefined })[];
 }
 
@@ -33,10 +35,14 @@ export function viewOf({ node, stage, knowsPeers, fault, peers }: Situation): En
 }
 
 export function checkOf(situation: Situation): NodeCheckResult {
-  const { stage, fault, peers, mtu, atStageForMs } = situation;
+  const { stage, fault, diskFault, peers, mtu, atStageForMs } = situation;
   const check = "encryption";
   const faults = fault ?? pathFaults(situation).join("; ");
   if (faults !== "") return { check, status: "error", message: faults };
+  if (diskFault !== undefined) {
+    const message = `its encryption cannot store its state (${diskFault}): free or repair the disk of the agent's state folder`;
+    return { check, status: "error", message };
+  }
   if (stage !== "sealed") {
     const status = atStageForMs < switchWithinMs ? "skipped" : "warning";
     return { check, status, message: delayOf(viewOf(situation)) };
