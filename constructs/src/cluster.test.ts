@@ -20,6 +20,32 @@ function resources(stack: TerraformStack, type: string): Record<string, unknown>
 
 const three = [Host.local(), Host.local(), Host.local()];
 
+describe("a cluster's encryption", () => {
+  const allow = ["10.1.0.0/16"];
+  it.each([
+    [{ encryption: false }, [undefined, undefined]],
+    [{ encryption: true }, [{}, {}]],
+    [
+      { encryption: { mtu: 1300 }, trustedNetwork: true, firewall: { allow } },
+      [{ mtu: 1300 }, { allow }],
+    ],
+  ])("with %j gives every node the encryption and firewall %j", (props, expected) => {
+    const stack = newStack();
+    new Cluster(stack, "prod", { voters: 1, ...props }).addNodes("node", three);
+    const found = resources(stack, "covey_node").map((one) => [one["encryption"], one["firewall"]]);
+    expect(found).toEqual([expected, expected, expected]);
+  });
+
+  it.each([
+    [{ firewall: false }, "remove 'firewall: false'"],
+    [{ trustedNetwork: true }, "firewall: { allow:"],
+  ])("is refused with %j", (props, wayOut) => {
+    expect(
+      () => new Cluster(newStack(), "prod", { voters: 1, encryption: true, ...props }),
+    ).toThrow(wayOut);
+  });
+});
+
 describe("a cluster's firewall", () => {
   it.each([
     [undefined, undefined],

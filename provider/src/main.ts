@@ -42,6 +42,7 @@ const hashes = new ProgramHashes();
 const consul = consulSupply(setting);
 const plannedJobs = new Map<string, readonly string[]>();
 const voterTurns = new VoterTurns();
+const encryptedMachines = new Map<string, string>();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
@@ -122,6 +123,7 @@ function dataOf(accessKey: string | undefined): ProviderData {
     contacts,
     plannedJobs,
     voterTurns,
+    encryptedMachines,
     warnedClusters,
     now: () => new Date(),
   };

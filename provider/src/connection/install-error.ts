@@ -4,6 +4,7 @@ export type InstallField =
   | "cluster"
   | "consul_binary"
   | "data_dir"
+  | "encryption"
   | "firewall"
   | "docker"
   | "docker_socket"

@@ -79,6 +79,8 @@ export interface ProviderData {
    * each job alone, so only this map can show a cycle.
    */
   readonly plannedJobs: Map<string, readonly string[]>;
+  /** The node with encryption that this process has planned for each machine. */
+  readonly encryptedMachines: Map<string, string>;
   readonly voterTurns: VoterTurns;
   /** Names of the clusters about whose missing voters this process has warned. */
   readonly warnedClusters: Set<string>;

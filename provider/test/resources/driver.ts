@@ -85,6 +85,7 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     nodeTiming: { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 },
     plannedJobs: new Map(),
     voterTurns: new VoterTurns(),
+    encryptedMachines: new Map(),
     warnedClusters: new Set(),
     now: () => new Date(),
     ...over,

@@ -72,6 +72,16 @@ describe("a node's firewall", () => {
     expect(await hashOf({ firewall: { allow: [UNKNOWN] } })).toBe(UNKNOWN);
   });
 
+  test("may have encryption, which is part of the configuration with its MTU", async () => {
+    const hashes = await Promise.all(
+      [null, {}, { mtu: 1300 }, { mtu: UNKNOWN }].map((encryption) =>
+        hashOf({ firewall: {}, encryption }),
+      ),
+    );
+    expect(new Set(hashes).size).toBe(4);
+    expect(hashes[3]).toBe(UNKNOWN);
+  });
+
   test.each(["10.1.0.0/33", "example.org", "10.1.0.1 }", ""])("cannot allow '%s'", async (one) => {
     const found = await terraform.validate({ ...remote, firewall: { allow: [one] } });
     expect(JSON.stringify(found)).toContain("is not an address or a network such as");

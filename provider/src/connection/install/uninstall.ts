@@ -15,6 +15,8 @@ export interface Remains {
   readonly dockerSocket: string;
   /** The tables of the node's packet rules. */
   readonly tables?: readonly FirewallPlace[];
+  /** Runs after the tables are gone, because they would drop the plain traffic. */
+  readonly removeTunnel?: () => Promise<void>;
   /** The name of the container and image that stay if the agent is killed during its self-test. */
   readonly selfTest?: string;
 }
@@ -24,7 +26,7 @@ const stopGraceMs = 10_000;
 /**
  * Removes everything that a node left on its machine. The order prevents a later step from being
  * undone: the supervisor or unit, the
- * agent, its Consul, its containers, its network, its packet rules, its directory, and parent folders that are then
+ * agent, its Consul, its containers, its network, its packet rules, its tunnel, its directory, and parent folders that are then
  * empty. Missing parts are no error, so
  * the next removal finishes an interrupted one.
  */
@@ -42,6 +44,7 @@ export async function removeRemains(connection: Connection, remains: Remains): P
   const own = (await engine.networks()).filter((network) => network.name === networkName(name));
   for (const network of own) await engine.removeNetwork(network.name);
   for (const table of remains.tables ?? []) await removeFirewall(connection, table);
+  await remains.removeTunnel?.();
   await connection.remove(paths.directory);
   await removeEmptyParents(connection, paths.directory, name.cluster);
 }

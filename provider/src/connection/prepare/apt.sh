@@ -14,6 +14,13 @@ refuse_to_touch_docker() {
 install_by_apt() {
   # One broken source fails the update, although the others may have the packages.
   when_unlocked apt-get -q update || true
+  # Older releases lack wireguard-go. The check after the installation names the way out.
+  for package; do
+    shift
+    if [ "$package" != wireguard-go ] || apt-cache show "$package" >/dev/null 2>&1; then
+      set -- "$@" "$package"
+    fi
+  done
   case " $* " in
   *" docker.io "*)
     # Debian 13 has the command line in a package of its own; before, docker.io contains it.

@@ -7,7 +7,7 @@ export interface Survey {
   readonly release: string;
   readonly isRoot: boolean;
   readonly installer: "apt" | "dnf" | undefined;
-  /** Names of `programs`. */
+  /** Names of programs. */
   readonly missing: readonly string[];
   /** An earlier installation still runs, or was killed. */
   readonly isInterrupted: boolean;
@@ -17,6 +17,10 @@ export interface Survey {
   /** Docker labels containers, and SELinux enforces the labels. */
   readonly hasSelinuxLabels: boolean;
   readonly firewall: "ufw" | "firewalld" | undefined;
+  /** The same by whatever name the machine is reached. */
+  readonly identity: string | undefined;
+  /** What the trial of WireGuard did not get: rules by port, a TUN device, or wireguard-go's start. */
+  readonly wireguardLacks: "rules" | "tun" | "start" | undefined;
 }
 
 /** The programs that the agent runs, and that a minimal system may lack. */
@@ -27,8 +31,23 @@ export const programs = [
   { name: "tar", apt: "tar", dnf: "tar", use: "unpacking artifacts" },
 ] as const;
 
-function missingPrograms({ missing }: Survey): (typeof programs)[number][] {
-  return programs.filter(({ name }) => missing.includes(name));
+export const wireguardPrograms = [
+  { name: "wg", apt: "wireguard-tools", dnf: "wireguard-tools", use: "encryption" },
+  { name: "ip", apt: "iproute2", dnf: "iproute", use: "encryption" },
+] as const;
+
+/** It counts as missing only if the kernel has no WireGuard. Red Hat's family does not package it. */
+const wireguardGo = {
+  name: "wireguard-go",
+  apt: "wireguard-go",
+  dnf: undefined,
+  use: "encryption, because the kernel has no WireGuard",
+} as const;
+
+const allPrograms = [...programs, ...wireguardPrograms, wireguardGo];
+
+function missingPrograms({ missing }: Survey): typeof allPrograms {
+  return allPrograms.filter(({ name }) => missing.includes(name));
 }
 
 function lacksDocker({ docker, isDockerDown }: Survey): boolean {
@@ -37,7 +56,7 @@ function lacksDocker({ docker, isDockerDown }: Survey): boolean {
 
 export function packagesFor(survey: Survey): string[] {
   const { installer = "apt" } = survey;
-  const others = missingPrograms(survey).map((program) => program[installer]);
+  const others = new Set(missingPrograms(survey).flatMap((program) => program[installer] ?? []));
   return [...(lacksDocker(survey) ? dockerPackages(survey) : []), ...others];
 }
 
@@ -92,6 +111,43 @@ export function engineFaultsOf({ docker, installer, hasSelinuxLabels }: Survey):
     "Docker runs with 'selinux-enabled', so tasks may not use their volumes, files and secrets: remove that option from /etc/docker/daemon.json or from the unit that 'systemctl cat docker' shows, and restart Docker",
   ];
 }
+
+/**
+ * Why the machine cannot have encryption, with the way out.
+ * @param installs `prepare` has yet to install the missing packages
+ */
+export function wireguardObstacleOf(survey: Survey, installs: boolean): string | undefined {
+  const { isRoot, wireguardLacks, installer } = survey;
+  if (!isRoot) return "encryption needs root: log in as root, or set 'sudo: true'";
+  if (wireguardLacks) return wireguardFaults[wireguardLacks];
+  const missing = [...wireguardPrograms, wireguardGo]
+    .filter(
+      (one) => survey.missing.includes(one.name) && !(installs && installer && one[installer]),
+    )
+    .map(({ name }) => name);
+  if (missing.length === 0) return undefined;
+  const needs = { ...survey, missing, isDockerDown: false };
+  return (
+    [
+      `${lacksOf(needs).join("; ")}.`,
+      ...(missing.includes(wireguardGo.name)
+        ? [`If the system has no package wireguard-go, ${otherKernel}.`]
+        : []),
+      // Terraform does not wrap indented lines, so they can be copied.
+      commandsFor(needs).map(
+        (one) => `Set 'prepare: true' on the cluster, or run as root there:\n  ${one}\n`,
+      )[0] ?? "Install what is missing.",
+    ].join(" ") + "\nThen deploy again"
+  );
+}
+
+const otherKernel = "boot a kernel with WireGuard (Linux 5.6 or newer)";
+const wireguardFaults = {
+  rules:
+    "'ip rule' cannot route by port (ipproto, dport): use Linux and iproute2 4.17 or newer, with CONFIG_IP_MULTIPLE_TABLES",
+  tun: `the kernel has no WireGuard, and /dev/net/tun, which wireguard-go needs, does not work: enable TUN for this machine, or ${otherKernel}`,
+  start: `the kernel has no WireGuard, and wireguard-go does not start: run 'wireguard-go -f trial' there to see why, or ${otherKernel}`,
+};
 
 /** Why `prepare` cannot do its work on this machine. */
 export function obstaclesOf(survey: Survey): string[] {

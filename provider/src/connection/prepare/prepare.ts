@@ -4,7 +4,7 @@ import type { CommandResult, Connection, Operation } from "../connection";
 import { InstallError } from "../install-error";
 import { withVariables } from "../shell/quoting";
 import scripts from "./generated.json";
-import { dockerRepository, packagesFor, programs } from "./needs";
+import { dockerRepository, packagesFor, programs, wireguardPrograms } from "./needs";
 import type { Survey } from "./needs";
 
 const step = "prepare the machine";
@@ -16,9 +16,15 @@ const surveyDeadlineMs = 60_000;
 const dockerStartMs = 60_000;
 
 /** Changes nothing. */
-export async function surveyMachine(connection: Connection, socket: string): Promise<Survey> {
-  const words = ["-c", scripts.survey, "sh", socket, ...programs.map(({ name }) => name)];
+export async function surveyMachine(
+  connection: Connection,
+  socket: string,
+  withWireguard: boolean,
+): Promise<Survey> {
+  const needed = [...programs, ...(withWireguard ? wireguardPrograms : [])];
+  const words = ["-c", scripts.survey, "sh", socket, ...needed.map(({ name }) => name)];
   const lines = (await connection.run("/bin/sh", words, surveyDeadlineMs)).stdout.split("\n");
+  if (withWireguard) lines.push(...(await tryWireguard(connection)));
   const all = (name: string): string[] =>
     lines.flatMap((line) => (line.startsWith(`${name}=`) ? line.slice(name.length + 1) : []));
   const oneOf = <T extends string>(name: string, ...values: readonly T[]): T | undefined =>
@@ -35,7 +41,15 @@ export async function surveyMachine(connection: Connection, socket: string): Pro
     isDockerDown: isUsual && (await isDown(connection)),
     hasSelinuxLabels: all("selinux").length > 0,
     firewall: oneOf("firewall", "ufw", "firewalld"),
+    identity: all("identity")[0],
+    wireguardLacks: oneOf("lacks", "rules", "tun", "start"),
   };
+}
+
+/** A machine that gives no namespaces tells nothing, and its agent reports what fails. */
+async function tryWireguard(connection: Connection): Promise<string[]> {
+  const words = ["unshare", "-nmpf", "timeout", "40", "/bin/sh", "-c", scripts.wireguard];
+  return (await connection.run("env", words, surveyDeadlineMs)).stdout.split("\n");
 }
 
 /** cloud-init may still set apt's sources or install Docker. Its own failures are not Covey's. */

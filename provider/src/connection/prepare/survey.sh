@@ -9,6 +9,9 @@ shift
 echo "system=${ID:-}"
 echo "version=${VERSION_ID:-}"
 echo "user=$(id -u)"
+# Containers share the boot of their machine, but not its network.
+boot=$(cat /proc/sys/kernel/random/boot_id) && network=$(readlink /proc/self/ns/net) &&
+  echo "identity=$boot $network"
 # Either package manager can be installed on the other family, where it manages nothing.
 case " ${ID:-} ${ID_LIKE:-} " in
 *" debian "* | *" ubuntu "*) has apt-get && echo installer=apt ;;

@@ -1,13 +1,89 @@
-/** What a plan says about a node's encryption without a look at its machine. */
+/** Refuses a node that cannot have encryption, and tells what a switch means. */
+import { encryptionTable, wireguard, wireguardOwner } from "@covey/agent/contract";
+import { InstallError } from "../../connection";
+import type { Connection } from "../../connection";
+import { wireguardObstacleOf } from "../../connection/prepare";
+import type { Survey } from "../../connection/prepare";
 import { isUnknown, PluginError } from "../../plugin";
-import type { NodePlan } from "./schema/schema";
+import { allKnown } from "../known";
+import type { Context } from "./engine-of";
+import type { NodeModel, NodePlan } from "./schema/schema";
+import { attempt, programsOn } from "./system-programs";
+
+type Named = Pick<NodePlan, "id" | "name">;
+
+const step = "prepare the encryption";
+const onlyOne = "A machine can have only one node with encryption";
 
 export function hasEncryption({ encryption }: Pick<NodePlan, "encryption">): boolean {
   return encryption !== null && !isUnknown(encryption);
 }
 
-export function refuseImpossibleEncryption(plan: NodePlan): void {
-  if (!hasEncryption(plan)) return;
+/** The part of the plan that needs no look at the machine. */
+export function planEncryption(
+  context: Context,
+  plan: NodePlan,
+  prior: NodeModel | undefined,
+): void {
+  const isOn = hasEncryption(plan);
+  if (isOn) refuseImpossible(context, plan);
+  if (prior?.status !== "alive" || isUnknown(plan.encryption) || isOn === hasEncryption(prior))
+    return;
+  // The summary names no node, so that Terraform folds the warnings of many nodes into one.
+  context.diagnostics.warn(
+    `The deploy switches encryption ${isOn ? "on" : "off"}`,
+    `UDP port ${wireguard.port} must be open between the nodes${isOn ? "" : " until the switch is done"}. No task restarts, but open connections of containers may reset once. 'covey status' shows when it is done.`,
+  );
+}
+
+/**
+ * Checks the machine of a node that gets encryption, and changes nothing.
+ * @param installs `prepare` has yet to install the missing packages
+ */
+export async function checkEncryption(
+  context: Context,
+  connection: Connection,
+  node: Named,
+  { survey, installs }: { readonly survey: Survey; readonly installs: boolean },
+): Promise<void> {
+  if (survey.identity !== undefined) claim(context, node, survey.identity);
+  const obstacle = wireguardObstacleOf(survey, installs) ?? (await whyTaken(connection, node));
+  if (obstacle !== undefined)
+    throw new InstallError(step, `On ${connection.description}, ${obstacle}`, "encryption");
+}
+
+async function whyTaken(connection: Connection, { id, name }: Named): Promise<string | undefined> {
+  const owner = await wireguardOwner(programsOn(connection, step, "deploy"));
+  if (owner !== undefined) {
+    // While the cluster is not known, it may be the owner's.
+    const cluster = typeof id === "string" ? id.split("/")[0] : owner.split("_")[1];
+    if (owner === encryptionTable(cluster ?? "", String(name))) return undefined;
+    return `the device ${wireguard.device} belongs to '${owner}'. ${onlyOne}: remove the other node by a deploy of its own, or use another machine`;
+  }
+  // WireGuard listens at every address, so a socket at any of them is in its way.
+  const { stdout } = await attempt(connection, "cat", "/proc/net/udp", "/proc/net/udp6");
+  const bound = [...stdout.matchAll(/^ *\d+: \w+:(\w+)/gm)].map(([, hex = ""]) =>
+    Number.parseInt(hex, 16),
+  );
+  const port = [wireguard.port, wireguard.probePort].find((one) => bound.includes(one));
+  if (port === undefined) return undefined;
+  return `UDP port ${port} is in use, and encryption needs it: stop the program that 'ss -aunp sport = :${port}' shows`;
+}
+
+/** Terraform plans each node alone, so only the process sees two nodes on one machine. */
+function claim({ providerData }: Context, node: Named, machine: string): void {
+  const own = typeof node.id === "string" ? node.id : node.name;
+  if (isUnknown(own)) return;
+  const other = providerData.encryptedMachines.get(machine) ?? own;
+  if (other !== own && other !== node.name)
+    throw refusal(
+      node,
+      `Node '${other}' is on the same machine. ${onlyOne}: give each its own machine`,
+    );
+  providerData.encryptedMachines.set(machine, own);
+}
+
+function refuseImpossible(context: Context, plan: NodePlan): void {
   if (plan.ssh === null)
     throw refusal(
       plan,
@@ -18,9 +94,12 @@ export function refuseImpossibleEncryption(plan: NodePlan): void {
       plan,
       "It has no firewall, so strangers would reach its ports past the tunnel. Set 'firewall = {}' on every node",
     );
+  const { ssh } = plan;
+  if (allKnown(ssh))
+    claim(context, plan, [ssh.host, ssh.port, ssh.jump?.host, ssh.jump?.port].join());
 }
 
-function refusal({ name }: NodePlan, text: string): PluginError {
+function refusal({ name }: Named, text: string): PluginError {
   return new PluginError(
     `Node '${String(name)}' cannot have encryption`,
     `${text}, or remove 'encryption'.`,

@@ -1,34 +1,43 @@
 import {
+  encryptionTable,
   firewall,
   firewallTable,
   linksFile,
   linksTable,
+  removeWireguard,
   selfTestName,
+  wireguard,
 } from "@covey/agent/contract";
 import type { Connection, FirewallPlace, NodePaths } from "../../connection";
 import { isUnknown, PluginError } from "../../plugin";
 import { nameOf } from "./schema/schema";
 import type { NodeModel, NodePlan } from "./schema/schema";
+import { programsOn } from "./system-programs";
 
 /**
- * The tables that the node may have set. The agent's files tell of rules that Terraform's state does
- * not know: those of links, and a firewall's after an interrupted apply. The self-test's table stays if
+ * The tables and the tunnel that the node may have set. The agent's files tell of rules that Terraform's state does
+ * not know: those of links, and the others after an interrupted apply. The self-test's table stays if
  * the agent is killed during a test.
  */
 export async function rulesLeftBy(
   state: NodeModel,
   connection: Connection,
   { directory }: NodePaths,
-): Promise<FirewallPlace[]> {
+): Promise<{ tables: FirewallPlace[]; removeTunnel?: () => Promise<void> }> {
   const has = async (file: string): Promise<boolean> =>
     (await connection.readFile(`${directory}/state/${file}.json`)) !== undefined;
   const { cluster, node } = nameOf(state);
   const hasFirewall = state.firewall !== null || (await has(firewall.file));
-  return [
+  const hasTunnel = state.encryption !== null || (await has(wireguard.file));
+  const owner = encryptionTable(cluster, node);
+  const tables = [
+    ...(hasTunnel ? [owner] : []),
     ...(hasFirewall ? [firewallTable(cluster, node)] : []),
     ...((await has(linksFile)) ? [linksTable(cluster, node)] : []),
     selfTestName(cluster, node),
   ].map((table) => ({ table, path: firewall.path }));
+  const run = programsOn(connection, "remove the node's WireGuard", "destroy");
+  return { tables, ...(hasTunnel && { removeTunnel: () => removeWireguard(run, owner) }) };
 }
 
 /** Only a machine that is reached over SSH can have a firewall. */

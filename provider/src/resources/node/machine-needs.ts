@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { firewall } from "@covey/agent/contract";
-import { checkFirewall, InstallError } from "../../connection";
+import { checkFirewall, InstallError, nodePaths } from "../../connection";
 import type { Connection } from "../../connection";
 import {
   awaitCloudInit,
@@ -15,9 +15,10 @@ import {
   surveyMachine,
 } from "../../connection/prepare";
 import type { Survey } from "../../connection/prepare";
-import { isUnknown, PluginError } from "../../plugin";
+import { isUnknown, PluginError, present } from "../../plugin";
 import { allKnown } from "../known";
 import { isIpv4 } from "../validators";
+import { checkEncryption, hasEncryption } from "./encryption";
 import type { Context } from "./engine-of";
 import { explained, operationOf } from "./explained";
 import { openingCommands } from "./host-firewall";
@@ -32,6 +33,7 @@ const loginThroughJumpWithinMs = 5_000;
 
 interface Candidate extends Pick<NodeModel, "name" | "prepare" | "docker_socket"> {
   readonly address: NodePlan["address"];
+  readonly encryption: NodePlan["encryption"];
   /** The node does not run on this machine yet. */
   readonly isNew: boolean;
 }
@@ -45,7 +47,7 @@ export async function checkMachine(
   plan: NodePlan,
   prior: NodeModel | undefined,
 ): Promise<void> {
-  const { ssh, name, prepare, docker_socket, address } = plan;
+  const { ssh, name, prepare, docker_socket, address, encryption } = plan;
   if (ssh === null && prepare === true) throw notOverSsh(plan);
   if (ssh === null || !allKnown(ssh)) return;
   if (isUnknown(name) || isUnknown(prepare) || isUnknown(docker_socket)) return;
@@ -53,11 +55,14 @@ export async function checkMachine(
   if (isUnchanged(plan, before)) return;
   const look = async (connection: Connection): Promise<void> => {
     if (!(await exists(connection, ssh))) return;
-    const node = { name, prepare, docker_socket, address, isNew: !before };
-    const { missing } = await judged(context, connection, node);
+    const node = { name, prepare, docker_socket, address, encryption, isNew: !before };
+    const survey = await judged(context, connection, node);
+    const installs = prepare === true;
+    if (gets("encryption", plan, before))
+      await checkEncryption(context, connection, plan, { survey, installs });
     if (isKnownIpv4(address) && address !== before?.address)
       await refuseMissingAddress(connection, address);
-    if (getsFirewall(plan, before) && !(prepare === true && missing.includes("nft")))
+    if (gets("firewall", plan, before) && !(installs && survey.missing.includes("nft")))
       await checkFirewall(connection, firewall);
   };
   await explained(name, () =>
@@ -65,7 +70,8 @@ export async function checkMachine(
       .use(targetOf({ ssh }), operationOf(context), look)
       .catch((error: unknown) => {
         if (!(error instanceof InstallError)) throw error;
-        if (["address", "firewall", "prepare"].includes(error.field ?? "")) throw error;
+        if (["address", "encryption", "firewall", "prepare"].includes(error.field ?? ""))
+          throw error;
       }),
   );
 }
@@ -74,8 +80,12 @@ function isKnownIpv4(address: NodePlan["address"]): address is string {
   return typeof address === "string" && isIpv4(address);
 }
 
-function getsFirewall(plan: NodePlan, before: NodeModel | undefined): boolean {
-  return plan.firewall !== null && !isUnknown(plan.firewall) && !before?.firewall;
+function gets(
+  part: "firewall" | "encryption",
+  plan: NodePlan,
+  before: NodeModel | undefined,
+): boolean {
+  return plan[part] !== null && !isUnknown(plan[part]) && !before?.[part];
 }
 
 function isUnchanged(plan: NodePlan, before: NodeModel | undefined): boolean {
@@ -90,16 +100,33 @@ export async function prepareMachine(
   plan: NodeModel,
   isNew: boolean,
 ): Promise<void> {
-  const node = { ...plan, isNew };
+  const getsEncryption = hasEncryption(plan) && !(await hasEncryptedAgent(connection, plan));
+  const look = async (installs: boolean): Promise<Survey> => {
+    const survey = await judged(context, connection, { ...plan, isNew });
+    if (getsEncryption) await checkEncryption(context, connection, plan, { survey, installs });
+    return survey;
+  };
   if (plan.prepare !== true) {
-    if (isNew && plan.ssh !== null) await judged(context, connection, node);
+    if (getsEncryption || (isNew && plan.ssh !== null)) await look(false);
     return;
   }
   await awaitCloudInit(connection);
-  const survey = await judged(context, connection, node);
+  const survey = await look(true);
+  if (!(await installMissing(connection, survey, operationOf(context)))) return;
+  // Only `ip` tells whether the kernel has WireGuard.
+  if (survey.missing.includes("ip"))
+    await installMissing(connection, await look(true), operationOf(context));
   // Only a Docker that runs tells its settings.
-  if (await installMissing(connection, survey, operationOf(context)))
-    await judged(context, connection, node);
+  await look(false);
+}
+
+/** Such an agent holds the ports itself, and reports its own faults. */
+async function hasEncryptedAgent(
+  connection: Connection,
+  { data_dir }: NodeModel,
+): Promise<boolean> {
+  const config = await connection.readFile(nodePaths(present(data_dir, "data_dir")).config);
+  return /"encryption":\s*\{/.test(config ?? "");
 }
 
 /**
@@ -107,7 +134,7 @@ export async function prepareMachine(
  * @throws InstallError if `prepare` cannot make the machine ready
  */
 async function judged(context: Context, connection: Connection, node: Candidate): Promise<Survey> {
-  const survey = await surveyMachine(connection, node.docker_socket);
+  const survey = await surveyMachine(connection, node.docker_socket, hasEncryption(node));
   const faults = engineFaultsOf(survey);
   const refusals = [...obstaclesOf(survey), ...(node.isNew ? faults : [])];
   const place = `On ${connection.description}:\n`;

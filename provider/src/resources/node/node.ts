@@ -10,7 +10,7 @@ import { nodeTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
 import { deadlineIn, deferrable } from "../waiting";
 import type { Deadline } from "../waiting";
-import { refuseImpossibleEncryption } from "./encryption";
+import { planEncryption } from "./encryption";
 import { refuseImpossibleFirewall } from "./firewall";
 import { firewallOf } from "./install/agent-config";
 import type { NodeFacts } from "./install/agent-config";
@@ -80,7 +80,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       throw new PluginError(summary, detail, path);
     }
     if (request.prior) await refuseHarmfulMove(context, planned.plan, request.prior);
-    refuseImpossibleEncryption(planned.plan);
+    planEncryption(context, planned.plan, request.prior);
     refuseImpossibleFirewall(planned.plan);
     await checkMachine(context, planned.plan, request.prior);
     return planned.plan;

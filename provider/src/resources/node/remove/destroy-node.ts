@@ -95,9 +95,9 @@ async function attempt(
     await context.providerData.machines.use(targetOf(state), operationOf(heeding), (connection) => {
       const { name } = removal;
       const takeOff = async (): Promise<void> => {
-        const tables = await rulesLeftBy(state, connection, paths);
+        const rules = await rulesLeftBy(state, connection, paths);
         const selfTest = selfTestName(name.cluster, name.node);
-        await removeRemains(connection, { name, paths, dockerSocket, tables, selfTest });
+        await removeRemains(connection, { name, paths, dockerSocket, ...rules, selfTest });
         if (state.ssh !== null) await removeSecrets(connection, name);
         // Also without `prepare`, which may have been on before. Then the user may not be root.
         if (state.ssh !== null)
