@@ -15,6 +15,11 @@ import { ClusterMap } from "../nodes/cluster-map";
 import { type Concern, needingAttention, nextStepOf, underWay } from "./concerns";
 
 const firstConcerns = 6;
+const encryptionWords = {
+  encrypted: "network encrypted",
+  incomplete: "plain traffic is possible",
+  "switching-off": "switching to plain traffic",
+};
 
 export function OverviewPage(): VNode {
   if (!live.nodes.isKnown)
@@ -36,6 +41,7 @@ export function OverviewPage(): VNode {
 
 function Counts(): VNode {
   const master = cluster.value?.master?.name;
+  const encryption = cluster.value?.encryption;
   return (
     <>
       <span>{counted(live.nodes.size, "node")}</span>
@@ -43,6 +49,7 @@ function Counts(): VNode {
       <span>{counted(live.jobs.size, "job")}</span>
       <span>{counted(live.tasks.size, "task")}</span>
       <span>{master === undefined ? "no master" : `master ${master}`}</span>
+      {encryption && <span>{encryptionWords[encryption.state]}</span>}
     </>
   );
 }
