@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { wireguard } from "../../contract/index";
 import { parseObject } from "../look";
 import { UsageError } from "../usage-error";
 import type { Machine } from "./machine";
@@ -23,7 +24,7 @@ export function planProgram(around: Surroundings, wish: Wish): Step & { readonly
   const text = file === undefined ? undefined : around.read(file);
   if (file !== undefined && text !== undefined && imports(text, "covey"))
     return { file, files: {}, lines: compareHosts(file, text, wish.machines) };
-  const warnings = wish.machines.length === 0 ? checkLocalNodes(around) : [];
+  const warnings = wish.machines.length === 0 ? checkLocalNodes(around) : portToOpen(wish);
   const { files, lines } =
     file !== undefined && text === undefined
       ? { files: { [file]: programOf(wish) }, lines: [`wrote ${file}: ${describe(wish)}`] }
@@ -105,6 +106,13 @@ function fileOf({ folder, read }: Surroundings): string | undefined {
 
 function imports(text: string, name: string): boolean {
   return new RegExp(`["']${name}["']`).test(text);
+}
+
+function portToOpen({ machines }: Wish): string[] {
+  if (machines.length === 1) return [];
+  return [
+    `the nodes encrypt their traffic: your provider's firewall must also let UDP port ${wireguard.port} pass between them`,
+  ];
 }
 
 function describe(wish: Wish): string {

@@ -1,5 +1,5 @@
 import { consolePaths } from "../../contract/console";
-import { defaultPorts } from "../../contract/index";
+import { defaultPorts, wireguard } from "../../contract/index";
 import { isPrivateAddress } from "../../model/private-address";
 import type { Machine } from "./machine";
 import type { OwnApp } from "./own-app";
@@ -23,10 +23,11 @@ export interface Wish {
 }
 
 const localNodes = 3;
+const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes, and switches their firewall on.`;
 const firewallRemark =
   "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
 const prepareRemark =
-  "`prepare` installs missing Docker, nftables and rsync, and opens an active ufw or firewalld.";
+  "`prepare` installs missing Docker, nftables, rsync and WireGuard, and opens an active ufw or firewalld.";
 
 /** The largest of 1, 3, 5 and 7 that is not above the number of nodes. */
 export function votersAmong(nodes: number): number {
@@ -72,8 +73,8 @@ function clusterOf(wish: Wish): string {
   const isLocal = wish.machines.length === 0;
   // Other machines cannot reach the addresses of local nodes.
   const ofLocal = wish.isCompose ? ", trustedNetwork: true" : "";
-  const ofMachines = isLocal ? ofLocal : ', mesh: "lan", firewall: true, prepare: true';
-  return `// ${survival(voters)}${isLocal ? "" : `\n// ${firewallRemark}\n// ${prepareRemark}`}
+  const ofMachines = isLocal ? ofLocal : ', mesh: "lan", encryption: true, prepare: true';
+  return `// ${survival(voters)}${isLocal ? "" : `\n// ${encryptionRemark}\n// ${firewallRemark}\n// ${prepareRemark}`}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
