@@ -104,3 +104,9 @@ it.each([
     `supervise: sh -c ended with exit code ${code}, and starts again in 1 s\n`,
   ]);
 });
+
+it("tells the firewall the ports that members choose, and refuses an impossible range", () => {
+  const { service } = built({}, { env: { A: "a" }, chosenPorts: [[6000, 6500], "ephemeral"] });
+  expect(service.env).toEqual({ A: "a", COVEY_CHOSEN_PORTS: "6000-6500,ephemeral" });
+  expect(() => built({}, { chosenPorts: [[9, 8]] })).toThrow("Store 'kv': chosenPorts has [9, 8]");
+});

@@ -53,6 +53,12 @@ export interface MemberDefinition
   readonly passwords?: Readonly<Record<string, string | undefined>>;
   /** Directories in memory, path to size, for what members write outside the volume. @default none */
   readonly scratch?: Readonly<Record<string, Size>>;
+  /**
+   * TCP ports among which the programs choose by themselves. A firewall closes them on the members'
+   * nodes. `"ephemeral"` stands for those that the kernel gives out for port 0.
+   * @default none
+   */
+  readonly chosenPorts?: readonly (readonly [number, number] | "ephemeral")[];
   /** These are deployed before the members, and destroyed after them. @default none */
   readonly after?: readonly (MemberSet | Service)[];
   /** Time from the signal TERM, which asks a member to end, to KILL. @default 60000 */
@@ -136,7 +142,7 @@ export class MemberSet {
   #serviceProps(props: MemberProps, definition: MemberDefinition): ServiceProps {
     const { dataAt, program, start, scratch = {}, container, ...rest } = definition;
     const { kind: _kind, title: _title, members: _members, volume: _volume, ...more } = rest;
-    const { passwords: _passwords, after: _after, formerImages, ...service } = more;
+    const { passwords: _passwords, after: _after, formerImages, chosenPorts, ...service } = more;
     return {
       killGraceMs: 60_000,
       ...service,
@@ -145,6 +151,12 @@ export class MemberSet {
       instances: this.members,
       volumes: [this.volume.at(dataAt)],
       network: "host",
+      ...(chosenPorts && {
+        env: {
+          ...service.env,
+          COVEY_CHOSEN_PORTS: chosenPorts.map((one) => choiceOf(this.title, one)).join(),
+        },
+      }),
       secrets: { ...service.secrets, ...this.#passwords },
       files: {
         ...(program !== undefined && { [programPath]: File.program(program) }),
@@ -177,6 +189,16 @@ function withRename(title: string, props: MemberProps, all: MemberDefinition): M
     env: { ...rest.env, RENAMED_FROM: props.renamedFrom },
     files: { ...rest.files, [script]: File.program(afterRename) },
   };
+}
+
+function choiceOf(title: string, choice: readonly [number, number] | "ephemeral"): string {
+  if (choice === "ephemeral") return choice;
+  const [first, last] = choice;
+  if (choice.every(Number.isInteger) && first >= 1 && first <= last && last <= 65_535)
+    return `${first}-${last}`;
+  throw new RangeError(
+    `${title}: chosenPorts has [${first}, ${last}]; give the first and the last port as plain numbers from 1 to 65535, such as [6000, 6500]`,
+  );
 }
 
 function hostName(service: string, member: number | string | undefined): string {

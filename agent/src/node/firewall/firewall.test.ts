@@ -125,6 +125,7 @@ const options: FirewallOptions = {
   doors: [22, 7440],
   ownPorts: [7441],
   ranges: [{ begin: 31_000, end: 32_000 }],
+  ephemeralPorts: { range: "40000-50000", reserved: ["45000"] },
   voters: ["10.0.0.1"],
   network: "bridge",
   learnMs: 0,
@@ -341,4 +342,23 @@ describe("the machine's own firewall", () => {
     await machine.pass(10_000);
     expect(machine.lacking).toBeUndefined();
   });
+});
+
+it("closes the ports that a task chooses from before its start until it is gone, also after a boot", async () => {
+  const closed = () =>
+    ["chosen", "ephemeral", "reserved"].map((one) => machine.table.elements(`${one}_ports`));
+  const expected = [["6000-6500", "7000"], ["40000-50000"], ["45000"]];
+  const env = { COVEY_CHOSEN_PORTS: "6000-6500,7000-7000,ephemeral" };
+  const agent = await machine.start();
+  await agent.beforeStart(machine.launch({ network: "host", env }, 31_001));
+  expect(closed()).toEqual(expected);
+
+  machine.tasks = undefined;
+  await machine.table.remove();
+  await machine.start();
+  expect(closed()).toEqual(expected);
+
+  machine.tasks = [];
+  await machine.pass(5000);
+  expect(machine.table.rules).not.toContain("chosen");
 });

@@ -3,6 +3,7 @@ import { firewall } from "../../model/node/firewall";
 import type { Disk } from "../../ports/disk";
 import type { PacketTable } from "../../ports/firewall";
 import type { Log } from "../../ports/log";
+import { isChoice } from "./chosen-ports";
 import type { FirewallFacts } from "./rules";
 
 export const noFacts: FirewallFacts = {
@@ -62,7 +63,8 @@ export async function removeFormerRules(
 
 function isFacts(value: unknown): value is FirewallFacts {
   const { nodes, bridges, taskBridges, ports } = value as Record<keyof FirewallFacts, unknown>;
-  const { open, published, hosted } = (ports ?? {}) as Record<string, unknown>;
+  const { open, published, hosted, chosen = [] } = (ports ?? {}) as Record<string, unknown>;
+  if (!Array.isArray(chosen) || !chosen.every(isChoice)) return false;
   const hold = (type: string, lists: readonly unknown[]): boolean =>
     lists.every((list) => Array.isArray(list) && list.every((one) => typeof one === type));
   return hold("string", [nodes, bridges, taskBridges]) && hold("number", [open, published, hosted]);

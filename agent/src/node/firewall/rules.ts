@@ -1,4 +1,5 @@
 import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
+import { ephemeral } from "./chosen-ports";
 import type { TaskPorts } from "./task-ports";
 
 /** The part of the rules that the node's configuration decides. */
@@ -13,6 +14,8 @@ export interface FirewallTerms {
   readonly ownPorts: readonly number[];
   /** The ports that the node offers to tasks. */
   readonly ranges: readonly { readonly begin: number; readonly end: number }[];
+  /** The kernel gives out the ports of this range, `32768-60999`, but never the reserved ones. */
+  readonly ephemeralPorts: { readonly range: string; readonly reserved: readonly string[] };
 }
 
 /** The part of the rules that changes while the agent runs. */
@@ -67,6 +70,7 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
     set("host_ports", "inet_service", hosted),
     chains(address, fronts),
     frontGuard(fronts),
+    chosenGuard(terms, facts.ports),
   ].join("");
 }
 
@@ -107,4 +111,34 @@ function frontGuard(fronts: readonly string[]): string {
   type filter hook input priority 0; policy accept;
 ${fronts.map((front) => `  ${front} goto members_only\n`).join("")}}
 `;
+}
+
+/**
+ * These ranges are wide, so the rules spare what they can: UDP, and the ports that Docker forwards
+ * to containers, which never come to the input hook.
+ */
+function chosenGuard({ ephemeralPorts }: FirewallTerms, { chosen = [] }: TaskPorts): string {
+  if (chosen.length === 0) return "";
+  // Old versions of nftables refuse a range of one port.
+  const ports = (name: string, all: readonly string[]): string =>
+    intervals(
+      name,
+      "inet_service",
+      all.map((one) => one.replace(/^(\d+)-\1$/, "$1")),
+    );
+  const fixed = chosen.filter((one) => one !== ephemeral);
+  return [
+    ports("chosen_ports", fixed),
+    ports("reserved_ports", ephemeralPorts.reserved),
+    ports("ephemeral_ports", chosen.includes(ephemeral) ? [ephemeralPorts.range] : []),
+    `chain chosen {
+  type filter hook input priority 0; policy accept;
+  tcp dport @doors accept
+  tcp dport @public_ports accept
+  tcp dport @chosen_ports goto members_only
+  tcp dport @reserved_ports accept
+  tcp dport @ephemeral_ports goto members_only
+}
+`,
+  ].join("");
 }

@@ -63,3 +63,23 @@ it("opens a front only for its protocol, and only if it is public", () => {
     openFronts: [{ protocol: "udp", port: 53 }],
   });
 });
+
+it("closes chosen ports only for tasks on the host's network, also for ended ones", () => {
+  const env = { COVEY_CHOSEN_PORTS: "ephemeral, 6000-6500" };
+  const ended = task({ network: "host", env }, "TASK_FAILED");
+  expect(taskPortsOf([ended, ended]).chosen).toEqual(["6000-6500", "ephemeral"]);
+  expect(taskPortsOf([task({ network: "bridge", env })]).chosen).toBeUndefined();
+});
+
+it.each(["", "0", "010", "9-8", "1-65536", "1-2-3", "ssh", "1 }"])(
+  "keeps the choice '%s' out of the rules",
+  (text) => {
+    const env = { COVEY_CHOSEN_PORTS: `${text},5552` };
+    expect(taskPortsOf([task({ network: "host", env })]).chosen).toEqual(["5552"]);
+  },
+);
+
+it("does not take a user's own Spark, RabbitMQ or Ceph for Covey's", () => {
+  const env = { SPARK_WORKER_CORES: "2", ERL_EPMD_PORT: "4369", CEPH_SETTINGS: "{}" };
+  expect(taskPortsOf([task({ network: "host", env })]).chosen).toBeUndefined();
+});

@@ -1,6 +1,7 @@
 import { balancerAttributesVariable } from "../../model/node/firewall";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
 import { publicSharedPortsOf, sharedPortsOf } from "../../model/task/task-labels";
+import { chosenPortsOf } from "./chosen-ports";
 
 /** The ports of a node's tasks. Each list is sorted. */
 export interface TaskPorts {
@@ -10,6 +11,8 @@ export interface TaskPorts {
   readonly published: readonly number[];
   /** Tasks on the host's network may listen on these at any address of the machine. */
   readonly hosted: readonly number[];
+  /** Tasks on the host's network choose among these TCP ports; see `isChoice`. Absent: none. */
+  readonly chosen?: readonly string[];
   /** Strangers may reach a task at these ports, which are also the node's own. Absent: none. */
   readonly openFronts?: readonly { readonly protocol: string; readonly port: number }[];
 }
@@ -36,10 +39,12 @@ export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
       fronts.every((one) => one.public === true || one.port !== port || one.protocol !== protocol),
     )
     .map(({ protocol, port }) => ({ protocol, port }));
+  const chosen = tasks.flatMap(({ spec }) => (spec.network === "host" ? chosenPortsOf(spec) : []));
   return {
     open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
     published: sorted([...on("bridge"), ...fronts.map(({ port }) => port)]),
     hosted: on("host"),
+    ...(chosen.length > 0 && { chosen: [...new Set(chosen)].sort() }),
     ...(openFronts.length > 0 && { openFronts }),
   };
 }

@@ -2,6 +2,7 @@
 import { isIPv4 } from "node:net";
 import { consulPortsOf } from "../../adapters/consul/process/managed-consul";
 import { bridgesOf } from "../../adapters/docker/bridges";
+import { readEphemeralPorts } from "../../adapters/firewall/ephemeral-ports";
 import { hostFirewall } from "../../adapters/firewall/host-firewall";
 import { hearKnocks, knocker } from "../../adapters/firewall/knock";
 import { nftTable } from "../../adapters/firewall/nftables";
@@ -56,6 +57,7 @@ function optionsOf(config: AgentConfig, hasRunBefore: boolean): FirewallOptions 
     doors: [usualSshPort, sshPort, ports.api],
     ownPorts: ownPortsOf(config),
     ranges: config.resources.ports ?? [taskPorts],
+    ephemeralPorts: readEphemeralPorts(),
     voters: Object.values(config.voters).filter((host) => isIPv4(host)),
     network: docker.network ?? "bridge",
     // One member finds the node in the first interval, and tells of all others in the second.

@@ -1,0 +1,64 @@
+/** The agent knows the systems by their containers, so a change of those must not open a port. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { chosenPortsOf } from "../../../agent/src/node/firewall/chosen-ports";
+import { type Resource, synthesized } from "../../test/synthesized";
+
+type Marks = Parameters<typeof chosenPortsOf>[0];
+
+const chosenBy = ({ env = {}, container }: Partial<Resource>): string =>
+  chosenPortsOf({ env, container: container as Marks["container"] }).join();
+
+const [ofCeph, ofBrokers] = ["6800-7568", "6000-6500,35672-35682"];
+
+const find = synthesized(
+  (cluster) => {
+    cluster.addCeph("ceph");
+    cluster.addRabbitMQ("bus");
+    cluster.addRabbitMQ("things", { plugins: ["rabbitmq_shovel", "rabbitmq_web_mqtt"] });
+    cluster.addSpark("spark");
+    cluster.addYarn("yarn", { storage: cluster.addHdfs("data") });
+  },
+  { trustedNetwork: true },
+);
+
+it.each([
+  ["ceph-osd", ofCeph],
+  ["ceph-mgr", ofCeph],
+  ["ceph-mds", ofCeph],
+  ["ceph-coordinator", ""],
+  ["bus", ofBrokers],
+  ["things", `${ofBrokers},1883,15675`],
+  ["spark", ""],
+  ["spark-worker", "ephemeral"],
+  ["yarn", ""],
+  ["yarn-nodemanager", "ephemeral"],
+  ["data-datanode", ""],
+])("closes for the service %s the ports '%s'", (name, ports) => {
+  expect(chosenBy(find("service", name))).toBe(ports);
+});
+
+it("follows the range in Ceph's settings", () => {
+  const settings = { ms_bind_port_max: "6900" };
+  const narrow = synthesized((cluster) => void cluster.addCeph("ceph", { settings }));
+  expect(chosenBy(narrow("service", "ceph-osd"))).toBe("6800-6900");
+});
+
+it("knows the containers of release 0.3.0", () => {
+  const text = readFileSync(join(__dirname, "../../test/released/0.3.0.json"), "utf8");
+  const { resource } = JSON.parse(text) as {
+    resource: { covey_service: Record<string, Resource> };
+  };
+  const services = Object.values(resource.covey_service).filter((one) => chosenBy(one) !== "");
+  expect(services.map(({ name }) => name).sort()).toEqual([
+    "bus",
+    "ceph-mds",
+    "ceph-mgr",
+    "ceph-osd",
+    "own-bus",
+    "own-spark-worker",
+    "spark-worker",
+    "spark-worker",
+    "yarn-nodemanager",
+  ]);
+});
