@@ -33,6 +33,8 @@ export class Site extends LabCluster {
     await this.up(4, []);
     await standInForImages(this.lab, images, this.lab.folder);
     for (const { name } of this.lab.hosts) await this.makeStrict(name);
+    // A link on the host's network needs it.
+    await this.on("h1", `ip route add default via ${this.lab.plan.registry}`);
     this.project.deadlineMs = 500_000;
     await this.change({});
     // The server makes this text, so only its replication carries it.
