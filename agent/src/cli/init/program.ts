@@ -23,7 +23,7 @@ export interface Wish {
 }
 
 const localNodes = 3;
-const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes, and switches their firewall on.`;
+const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes.`;
 const firewallRemark =
   "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
 const prepareRemark =
@@ -73,7 +73,9 @@ function clusterOf(wish: Wish): string {
   const isLocal = wish.machines.length === 0;
   // Other machines cannot reach the addresses of local nodes.
   const ofLocal = wish.isCompose ? ", trustedNetwork: true" : "";
-  const ofMachines = isLocal ? ofLocal : ', mesh: "lan", encryption: true, prepare: true';
+  const ofMachines = isLocal
+    ? ofLocal
+    : ', mesh: "lan", firewall: true, encryption: true, prepare: true';
   return `// ${survival(voters)}${isLocal ? "" : `\n// ${encryptionRemark}\n// ${firewallRemark}\n// ${prepareRemark}`}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.

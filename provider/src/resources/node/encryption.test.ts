@@ -127,6 +127,12 @@ it("does not look for WireGuard without encryption", async () => {
   expect(commands.join()).not.toMatch(/\bwg\b|wireguard/);
 });
 
+it("warns if the firewall goes with the encryption", async () => {
+  const { plan, warnings } = machine();
+  await plan({ encryption: null, firewall: null }, node());
+  expect(warnings).toContain("The deploy removes the firewall too");
+});
+
 it("warns only of a living node's switch", async () => {
   const { plan, warnings } = machine();
   await plan();

@@ -34,6 +34,11 @@ export function planEncryption(
     `The deploy switches encryption ${isOn ? "on" : "off"}`,
     `UDP port ${wireguard.port} must be open between the nodes${isOn ? "" : " until the switch is done"}. No task restarts, but open connections of containers may reset once. 'covey status' shows when it is done.`,
   );
+  if (plan.firewall === null)
+    context.diagnostics.warn(
+      "The deploy removes the firewall too",
+      "Strangers then reach the ports of Covey and its tasks. To keep it, set 'firewall: true' on the cluster.",
+    );
 }
 
 /**
