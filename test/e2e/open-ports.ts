@@ -1,5 +1,6 @@
 import { connect } from "node:net";
 import { defaultPorts } from "../../agent/src/contract/limits";
+import { run } from "../../scripts/command";
 import type { Lab } from "../../scripts/lab/lab";
 import type { LabHost } from "../../scripts/lab/lab-host";
 
@@ -19,20 +20,38 @@ export function accepts(address: string, port: number): Promise<boolean> {
   });
 }
 
+/** As `accepts`, from the lab's switch. That is a stranger also where `allow` has the test's machine. */
+export function acceptsFromSwitch(lab: Lab): typeof accepts {
+  return (address, port) => {
+    const attempt = ["bash", "-c", ': <"/dev/tcp/$0/$1"', address, `${port}`];
+    const [program, ...args] = lab.lan.network.command(
+      "timeout",
+      `${acceptsWithinMs / 1000}`,
+      ...attempt,
+    );
+    return run(program, args, { deadlineMs: 60_000 }).then(
+      () => true,
+      () => false,
+    );
+  };
+}
+
 /**
- * The TCP ports that listen on the lab's running hosts and that the test's machine can reach, but
+ * The TCP ports that listen on the lab's running hosts and that a stranger can reach, but
  * for SSH and the API. Each entry is like `h1:9870`.
  */
-export async function openToStrangers(lab: Lab): Promise<string[]> {
-  const found = await Promise.all(lab.hosts.filter(({ isUp }) => isUp).map(openOn));
+export async function openToStrangers(lab: Lab, reaches = accepts): Promise<string[]> {
+  const found = await Promise.all(
+    lab.hosts.filter(({ isUp }) => isUp).map((host) => openOn(host, reaches)),
+  );
   return found.flat();
 }
 
-async function openOn(host: LabHost): Promise<string[]> {
+async function openOn(host: LabHost, reaches: typeof accepts): Promise<string[]> {
   // Docker's proxy listens on each published port, so the list has those of containers too.
   const sockets = await host.shell("ss --no-header --listening --tcp --numeric");
   const listening = new Set([...sockets.matchAll(/:(\d+)\s/g)].map(([, port]) => Number(port)));
   const ports = [...listening].filter((port) => !openByDesign.includes(port)).sort((a, b) => a - b);
-  const accepted = await Promise.all(ports.map((port) => accepts(host.address, port)));
+  const accepted = await Promise.all(ports.map((port) => reaches(host.address, port)));
   return ports.filter((_, index) => accepted[index]).map((port) => `${host.name}:${port}`);
 }

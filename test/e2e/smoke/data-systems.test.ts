@@ -1,4 +1,4 @@
-/** Each data system in its smallest form: it starts, takes a write and answers a read. */
+/** Each data system in its smallest form: it starts, takes a write, answers a read and lets no stranger in. */
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import type { Driver } from "../cold-start/driver";
@@ -20,6 +20,10 @@ const startWithinMs = 1_800_000;
 interface Group {
   readonly title: string;
   readonly hosts: number;
+  /** Ports that the systems may choose, but not in so short a test. 0: one that the kernel gives out. */
+  readonly closed: readonly number[];
+  /** Ports that the systems leave to other programs. */
+  readonly open: readonly number[];
   readonly driversOf: (site: SmokeSite) => readonly Driver[];
 }
 
@@ -27,11 +31,15 @@ interface Group {
 const groups: readonly Group[] = [
   {
     title: "PostgreSQL and RabbitMQ",
+    closed: [6500, 35_682],
+    open: [7568],
     hosts: 1,
     driversOf: (site) => [new PostgresDriver(site), new RabbitMQDriver(site)],
   },
   {
     title: "Hadoop",
+    closed: [0],
+    open: [6500],
     hosts: 1,
     driversOf: (site) => {
       const zookeeper = new ZooKeeperDriver(site);
@@ -41,6 +49,8 @@ const groups: readonly Group[] = [
   },
   {
     title: "Spark and Storm",
+    closed: [0],
+    open: [6500],
     hosts: 1,
     driversOf: (site) => {
       const zookeeper = new ZooKeeperDriver(site);
@@ -48,11 +58,17 @@ const groups: readonly Group[] = [
     },
   },
   // Ceph always keeps three copies.
-  { title: "Ceph", hosts: 3, driversOf: (site) => [new CephDriver(site)] },
+  {
+    title: "Ceph",
+    closed: [7568],
+    open: [0],
+    hosts: 3,
+    driversOf: (site) => [new CephDriver(site)],
+  },
 ];
 
 describeWith("Docker", dockerProbe, "data systems", () => {
-  for (const { title, hosts, driversOf } of groups)
+  for (const { title, hosts, closed, open, driversOf } of groups)
     describeWith("a lab", missingForLab, `in the lab of ${title}`, () => {
       const site = new SmokeSite();
       const drivers = driversOf(site);
@@ -63,8 +79,14 @@ describeWith("Docker", dockerProbe, "data systems", () => {
         await site.down();
       });
 
-      it.each(drivers)("$name starts, writes and reads", (driver) =>
+      it.each(drivers)("$name starts, writes and reads, closed to strangers", (driver) =>
         site.expectWriteAndRead(driver),
       );
+
+      it("closes the ports that the systems may choose, and no others", async () => {
+        const ports = [...closed, ...open];
+        const reached = await Promise.all(ports.map((port) => site.strangerReaches(port)));
+        expect(ports.filter((_, index) => reached[index])).toEqual(open);
+      });
     });
 });

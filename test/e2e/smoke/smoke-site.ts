@@ -1,12 +1,17 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Cluster } from "@covey/constructs";
 import { errorMessage } from "../../../agent/src/model/error-message";
 import {
   ensureOldPostgresImage,
   ensurePostgresImage,
 } from "../../../scripts/images/postgres-image";
-import { waitToPass } from "../../../scripts/wait";
+import { waitFor, waitToPass } from "../../../scripts/wait";
 import type { Driver } from "../cold-start/driver";
 import { Site } from "../cold-start/site";
+import { accepts, acceptsFromSwitch, openToStrangers } from "../open-ports";
 import { standInForImages } from "../stand-in-images";
 import { expectDone } from "../terraform-project";
 
@@ -44,9 +49,50 @@ export class SmokeSite extends Site {
   expectWriteAndRead(driver: Driver): Promise<void> {
     const { name } = driver;
     return this.#withEvidence(name, async () => {
-      await waitToPass(`${name} to write`, patience, () => driver.write(1));
+      const written = waitToPass(`${name} to write`, patience, () => driver.write(1));
+      expect(await this.#openDuring(written)).toEqual([]);
       await waitToPass(`${name} to read`, patience, () => driver.check([1]));
     });
+  }
+
+  /** Listens on h1 as a program that chooses its port, and says whether a stranger gets through. */
+  async strangerReaches(wanted: number): Promise<boolean> {
+    const host = this.lab.host("h1");
+    const [program, ...args] = host.enterCommand([
+      "perl",
+      "-e",
+      readFileSync(join(__dirname, "listen.pl"), "utf8"),
+      `${wanted}`,
+    ]);
+    const listener = spawn(program, args, { stdio: ["pipe", "pipe", "inherit"] });
+    try {
+      const port = Number(
+        String(await once(listener.stdout, "data", { signal: AbortSignal.timeout(60_000) })),
+      );
+      expect(await accepts(host.address, port)).toBe(true);
+      return await acceptsFromSwitch(this.lab)(host.address, port);
+    } finally {
+      listener.stdin.end();
+    }
+  }
+
+  /** Scans again and again, because the ports of a job listen only while it runs. */
+  async #openDuring(work: Promise<unknown>): Promise<string[]> {
+    const open = new Set<string>();
+    // Each attempt starts a process, so each port gets one.
+    const tried: Record<string, Promise<boolean>> = {};
+    const reaches: typeof accepts = (address, port) =>
+      (tried[`${address}:${port}`] ??= acceptsFromSwitch(this.lab)(address, port));
+    let isDone = false;
+    const scans = waitFor(
+      { what: "the write to end", deadlineMs: 720_000, everyMs: 1000 },
+      async () => {
+        for (const one of await openToStrangers(this.lab, reaches)) open.add(one);
+        return isDone;
+      },
+    );
+    await Promise.all([scans, work.finally(() => (isDone = true))]);
+    return [...open];
   }
 
   /** Saves the logs of a step that fails, because the lab is removed afterwards. */
