@@ -3,7 +3,7 @@
  * leaves. The steps build on each other.
  */
 import { describeWith, dockerProbe } from "../../agent/test/needs";
-import { findAgents } from "../../scripts/lab/agents";
+import { findAgents, findSupervisors, startAgents } from "../../scripts/lab/agents";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { waitFor, waitToPass } from "../../scripts/wait";
 import { capture, paths } from "./encryption/capture";
@@ -71,6 +71,7 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
       await site.start();
       wire = await capture(site.lab);
     }, 1_200_000);
+    beforeEach(() => void process.stderr.write(`${expect.getState().currentTestName}\n`));
     afterAll(() => site.down());
 
     it("is off by default: the switch reads the text of every path", async () => {
@@ -151,8 +152,13 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
         await site.on("h2", findAgents),
         await site.on("h2", "ip link show covey-wg"),
       ];
-      await site.on("h2", `kill -${signal} ${pid}`);
-      await waitFor("a new agent", patience, async () => (await site.on("h2", findAgents)) !== pid);
+      await site.on("h2", `kill -KILL $(${findSupervisors}); kill -${signal} ${pid}`);
+      await waitFor(
+        "the agent to end",
+        patience,
+        async () => (await site.on("h2", `${findAgents} || true`)) === "",
+      );
+      await site.on("h2", startAgents());
       await expectHealed();
       expect(await site.on("h2", "ip link show covey-wg")).toBe(device);
     });

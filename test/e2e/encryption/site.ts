@@ -13,7 +13,7 @@ import { expectDone } from "../terraform-project";
 
 export const voters = ["h1", "h2", "h3"];
 export const webPort = 31_100;
-export const patience = { deadlineMs: 180_000, everyMs: 1000 };
+export const patience = { deadlineMs: 180_000, everyMs: 2500 };
 const read = (name: string): string => readFileSync(join(__dirname, name), "utf8");
 const containerOf = (service: string): string => `$(docker ps -q --filter name=^covey-${service})`;
 

@@ -13,7 +13,7 @@ busybox mkdir -p /answers
 for target; do
   while :; do
     ask "${target%=*}" "${target#*=}" && : >"/answers/$target"
-    busybox sleep 0.5
+    busybox sleep 1
   done &
 done
 wait
