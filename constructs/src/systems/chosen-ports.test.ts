@@ -7,7 +7,7 @@ import { type Resource, synthesized } from "../../test/synthesized";
 type Marks = Parameters<typeof chosenPortsOf>[0];
 
 const chosenBy = ({ env = {}, container }: Partial<Resource>): string =>
-  chosenPortsOf({ env, container: container as Marks["container"] }).join();
+  chosenPortsOf({ env, container: container as Marks["container"] }, true).join();
 
 const [ofCeph, ofBrokers] = ["6800-7568", "6000-6500,35672-35682"];
 

@@ -28,11 +28,12 @@ const cephDaemons = ["/program/osd.py", "/program/server.py"];
  * variable. A new variable would restart the members of Covey's systems, so those are known by what
  * their containers carry in every release.
  */
-export function chosenPortsOf({ env, container }: Marks): string[] {
+export function chosenPortsOf({ env, container }: Marks, closesPlugins: boolean): string[] {
   const has = (...names: string[]): boolean => names.every((name) => name in env);
   const chosen = listIn(env["COVEY_CHOSEN_PORTS"]);
+  const plugins = closesPlugins ? listIn(env["PLUGINS"]) : [];
   if (has("BROKERS", "ERL_EPMD_PORT", "PLUGINS"))
-    chosen.push(...ofBrokers, ...listIn(env["PLUGINS"]).flatMap((one) => ofPlugins.get(one) ?? []));
+    chosen.push(...ofBrokers, ...plugins.flatMap((one) => ofPlugins.get(one) ?? []));
   if (has("CEPH_SETTINGS") && container?.entrypoint?.some((word) => cephDaemons.includes(word)))
     chosen.push(cephRangeOf(env["CEPH_SETTINGS"]));
   // Executors beyond a worker's ports, and YARN's applications other than MapReduce, ask for port 0.

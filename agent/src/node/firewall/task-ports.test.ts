@@ -83,3 +83,10 @@ it("does not take a user's own Spark, RabbitMQ or Ceph for Covey's", () => {
   const env = { SPARK_WORKER_CORES: "2", ERL_EPMD_PORT: "4369", CEPH_SETTINGS: "{}" };
   expect(taskPortsOf([task({ network: "host", env })]).chosen).toBeUndefined();
 });
+
+it("leaves the ports of RabbitMQ's plugins to outside clients, unless it is told to close them", () => {
+  const env = { BROKERS: "3", ERL_EPMD_PORT: "4369", PLUGINS: "rabbitmq_mqtt" };
+  const brokers = [task({ network: "host", env })];
+  expect(taskPortsOf(brokers).chosen).toEqual(["35672-35682", "6000-6500"]);
+  expect(taskPortsOf(brokers, true).chosen).toContain("1883");
+});

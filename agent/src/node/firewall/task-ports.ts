@@ -21,7 +21,7 @@ export interface TaskPorts {
  * A port is open only if all live tasks that have it call it public: an instance shares ports with
  * its successor. An ended task's ports stay closed, because its container may still run.
  */
-export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
+export function taskPortsOf(tasks: readonly TaskRecord[], closesPlugins = false): TaskPorts {
   const live = tasks.filter(({ status }) => !isTerminal(status.state)).map(({ spec }) => spec);
   const closed = new Set(
     live.flatMap((spec) => {
@@ -39,7 +39,9 @@ export function taskPortsOf(tasks: readonly TaskRecord[]): TaskPorts {
       fronts.every((one) => one.public === true || one.port !== port || one.protocol !== protocol),
     )
     .map(({ protocol, port }) => ({ protocol, port }));
-  const chosen = tasks.flatMap(({ spec }) => (spec.network === "host" ? chosenPortsOf(spec) : []));
+  const chosen = tasks.flatMap(({ spec }) =>
+    spec.network === "host" ? chosenPortsOf(spec, closesPlugins) : [],
+  );
   return {
     open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
     published: sorted([...on("bridge"), ...fronts.map(({ port }) => port)]),
