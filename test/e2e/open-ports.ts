@@ -1,4 +1,5 @@
 import { connect } from "node:net";
+import { join } from "node:path";
 import { defaultPorts } from "../../agent/src/contract/limits";
 import { run } from "../../scripts/command";
 import type { Lab } from "../../scripts/lab/lab";
@@ -22,17 +23,10 @@ export function accepts(address: string, port: number): Promise<boolean> {
 
 /** As `accepts`, from the lab's switch. That is a stranger also where `allow` has the test's machine. */
 export function acceptsFromSwitch(lab: Lab): typeof accepts {
-  return (address, port) => {
-    const attempt = ["bash", "-c", ': <"/dev/tcp/$0/$1"', address, `${port}`];
-    const [program, ...args] = lab.lan.network.command(
-      "timeout",
-      `${acceptsWithinMs / 1000}`,
-      ...attempt,
-    );
-    return run(program, args, { deadlineMs: 60_000 }).then(
-      () => true,
-      () => false,
-    );
+  return async (address, port) => {
+    const words = [join(__dirname, "connect.pl"), address, `${port}`, `${acceptsWithinMs / 1000}`];
+    const [program, ...args] = lab.lan.network.command("perl", ...words);
+    return (await run(program, args, { deadlineMs: 60_000 })) === "open";
   };
 }
 
