@@ -137,8 +137,13 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
     it("lets a node's containers reach another node's API, and a floating address", async () => {
       const floating = site.lab.plan.host(200);
       await site.on("h1", `ip address add ${floating}/32 dev eth0`);
+      await site.on("h1", `echo hello >/tmp/index.html; busybox httpd -p ${floating}:443 -h /tmp`);
       expect(
-        await site.inTask("h2", "web", `busybox timeout 20 busybox wget -qO- http://${floating}/`),
+        await site.inTask(
+          "h2",
+          "web",
+          `busybox timeout 20 busybox wget -qO- http://${floating}:443/`,
+        ),
       ).toBe("hello\n");
       await site.inTask(
         "h2",
@@ -170,6 +175,7 @@ describeWith("Docker", dockerProbe, "the encrypted network", () => {
         "the routing rules",
         "for n in 77 74 75 76 78; do while ip rule del priority $n; do :; done; done",
       ],
+      ["the bypass", "while ip rule del priority 74; do :; done"],
       ["the packet rules", "nft delete table inet covey_lab_h2_encryption"],
       [
         "device and packet rules",

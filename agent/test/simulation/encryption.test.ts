@@ -211,6 +211,16 @@ describe("an encrypted cluster", () => {
       expect(cluster.badPairs()).toEqual([]);
     }));
 
+  it("repairs the machine of a node that has lost all peers", () =>
+    encrypted((cluster, host) => {
+      host.faults.add("mesh");
+      host.restart();
+      cluster.run(settleMs);
+      host.sets = 0;
+      cluster.run(11_000);
+      expect(host.sets).toBeGreaterThan(1);
+    }));
+
   it("notices a node that is reinstalled without encryption", () =>
     encrypted((cluster, host) => {
       const first = cluster.join(true);

@@ -154,7 +154,10 @@ export class Encryption {
   private async check(): Promise<void> {
     const { machine, log } = this.world;
     this.probes.testSome();
-    if (this.machineFault !== undefined) return this.repair();
+    // Without its bypass a node loses all peers, and then no probe tells of the damage.
+    const peers = this.peers.list();
+    const isAlone = peers.length > 0 && !peers.some(({ isUp }) => isUp);
+    if (isAlone || this.machineFault !== undefined) return this.repair();
     if (this.diskFault !== undefined) await this.update();
     if (this.own.stage !== "sealed" || (await machine.isSealed())) return;
     log.warn("somebody has removed the encryption's packet rules: setting them again");
