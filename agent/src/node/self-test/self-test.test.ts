@@ -19,7 +19,7 @@ beforeEach(async () => {
   others = [];
   const run = (): NodeCheckResult[] => {
     machine.runs += 1;
-    return [{ check: "dns", status: machine.status(), message: "" }];
+    return [{ check: "inbound", status: machine.status(), message: "" }];
   };
   selfTest = new SelfTest({
     clock,
@@ -58,6 +58,17 @@ test("an unknown file of Consul is a problem without waiting for the next test",
   others = [{ check: "consul", status: "warning", message: "unknown form" }];
   await clock.advanceSettled(minuteMs);
   expect([machine.runs, selfTest.failures]).toEqual([1, others]);
+});
+
+test("a broken tunnel is one problem, and its repair leaves none", async () => {
+  others = [{ check: "encryption", status: "error", message: "closed" }];
+  Object.assign(machine, { rules: "drop", status: () => "error" });
+  await clock.advanceSettled(10 * minuteMs);
+  expect(selfTest.failures).toEqual(others);
+  others = [];
+  machine.status = () => "ok";
+  await clock.advanceSettled(3 * minuteMs);
+  expect(reports).toEqual([1, 0]);
 });
 
 test("a check that fails once is no problem", async () => {

@@ -107,7 +107,11 @@ export class SelfTest {
 
   private checks(): NodeCheckResult[] {
     const { peers, others } = this.world;
-    return [...this.results, ...peers.results, ...(others?.() ?? [])];
+    const more = others?.() ?? [];
+    // The excuse stays until the next test, which may come long after the tunnel's repair.
+    if (more.some(({ check, status }) => check === "encryption" && status === "error"))
+      this.results = this.results.map(excusedByTunnel);
+    return [...this.results, ...peers.results, ...more];
   }
 
   private checkPeers(always: boolean): Promise<void> {
@@ -189,6 +193,13 @@ const mayBeTheMachine: ReadonlySet<TaskStatus["reason"]> = new Set([
   "container-exited",
   "unhealthy",
 ] as const);
+
+/** Other nodes reach a task's port through the tunnel, whose own problem has the right remedy. */
+function excusedByTunnel(result: NodeCheckResult): NodeCheckResult {
+  return result.check === "inbound" && isFailure(result)
+    ? { ...result, status: "skipped", message: "it needs the encrypted network" }
+    : result;
+}
 
 function isNew(result: NodeCheckResult, before: readonly NodeCheckResult[]): boolean {
   return isFailure(result) && !before.some((one) => one.check === result.check && isFailure(one));
