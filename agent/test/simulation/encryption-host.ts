@@ -36,6 +36,7 @@ export class Host {
   kernel: WireguardSettings | undefined;
   file = "null";
   sets = 0;
+  refusal: string | undefined;
   core: Encryption | undefined;
   process: ClockView | undefined;
   private incarnation = 0;
@@ -73,7 +74,7 @@ export class Host {
     const clock = (this.process = this.world.clock.view());
     const { name: node, address, secrets, hasRunBefore } = this;
     const [disk, log] = [this.disk(), this.log()];
-    const stored = readStored(disk, log);
+    const stored = readStored(disk, log, this.kernel !== undefined);
     clock.after(0, () => (this.hasRunBefore ||= !this.faults.has("disk")));
     if (!this.isWanted && stored === undefined) {
       this.hasTasks = true;
@@ -81,6 +82,7 @@ export class Host {
     }
     const lacks = (reason: string | undefined): void => {
       this.world.publish(reason);
+      this.refusal = reason;
       if (reason === undefined) void this.startTask();
     };
     const [wanted, bypass] = [this.isWanted ? {} : undefined, { tcp: [22], udp: [1] }];

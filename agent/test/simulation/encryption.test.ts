@@ -193,10 +193,19 @@ describe("an encrypted cluster", () => {
     }),
   );
 
+  it("switches off a node whose file is missing", () =>
+    encrypted((cluster, host) => {
+      host.file = "null";
+      cluster.deploy(false, [host]);
+      converge(cluster, false);
+    }));
+
   it("gives a new node no task before its tunnel works", () =>
     encrypted((cluster) => {
       const host = cluster.join(true);
       host.faults.add("udp");
+      cluster.run(2000);
+      expect(host.refusal).toContain("UDP port 7443");
       cluster.run(settleMs);
       host.restart();
       cluster.run(settleMs);

@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { errorMessage } from "../../model/error-message";
 import { wireguard } from "../../model/node/wireguard";
 import type { WireguardDevice } from "../../ports/wireguard";
@@ -22,6 +23,15 @@ export async function listLinks(): Promise<Link[]> {
   return JSON.parse(await run("ip", "-json", "-details", "address", "show")) as Link[];
 }
 
+/** As `wireguardOwner`, but it starts no program, because nodes without encryption ask too. */
+export function deviceOwner(): string | undefined {
+  try {
+    return readFileSync(`/sys/class/net/${name}/ifalias`, "utf8").trim();
+  } catch {
+    return undefined;
+  }
+}
+
 /**
  * The device has the node's own address, so that masquerading gives it to the containers' packets.
  * @param found undefined: the machine has no device
@@ -42,6 +52,14 @@ export async function setDevice(
     ...(addresses.includes(address) ? [] : [`address add ${address}/32 dev ${name}`]),
     ...addresses.filter((one) => one !== address).map((one) => `address del ${one}/32 dev ${name}`),
   ]);
+}
+
+/** Another program may take the port while the machine boots. `wg` and `ip` do not name it. */
+export function explainTakenPort(error: unknown): never {
+  if (!/Address (already )?in use/.test(errorMessage(error))) throw error;
+  throw new Error(
+    `UDP port ${port} is in use; stop the program that 'ss -aunp sport = :${port}' shows`,
+  );
 }
 
 async function create(): Promise<void> {

@@ -2,10 +2,10 @@ import { generateKeyPairSync } from "node:crypto";
 import { removeWireguard, wireguard } from "../../model/node/wireguard";
 import type { KeyPair, WireguardMachine } from "../../ports/wireguard";
 import { nftTable } from "../firewall/nftables";
-import { listLinks, setDevice } from "./device";
+import { explainTakenPort, listLinks, setDevice } from "./device";
 import { Echo } from "./echo";
 import { run } from "./programs";
-import { setRoutes } from "./routes";
+import { checkRoutes, setRoutes } from "./routes";
 
 const keyBytes = 32;
 
@@ -37,11 +37,17 @@ export function wireguardMachine(owner: string, address: string): WireguardMachi
         );
       const faults: unknown[] = [];
       const note = (error: unknown): void => void faults.push(error);
-      await setDevice({ owner, address }, settings.device, found).catch(note);
+      await setDevice({ owner, address }, settings.device, found)
+        .catch(explainTakenPort)
+        .catch(note);
       await setRoutes(address, settings).catch(note);
       await table.replace(settings.packetRules).catch(note);
       await echo.open().catch(note);
       if (faults.length > 0) throw faults[0];
+      await checkRoutes(
+        address,
+        settings.device.peers.map((peer) => peer.address),
+      );
       return { isNewDevice: found?.flags.includes("UP") !== true };
     },
     async remove() {

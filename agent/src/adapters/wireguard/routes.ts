@@ -1,8 +1,8 @@
-import { listRoutingRules, wireguard } from "../../model/node/wireguard";
+import { listRoutingRules, protocolNumbers, wireguard } from "../../model/node/wireguard";
 import type { WireguardSettings } from "../../ports/wireguard";
-import { ipBatch, run } from "./programs";
+import { feed, ipBatch, run } from "./programs";
 
-const { device, routingTables } = wireguard;
+const { device, priorities, probePort, routingTables } = wireguard;
 
 /** The kernel removes a lost device's routes, so an `unreachable` route stands behind each. */
 export async function setRoutes(
@@ -27,4 +27,23 @@ export async function setRoutes(
     ]),
     ...stale.map(([route]) => `route del ${route} ${table}`),
   ]);
+}
+
+/**
+ * The kernel puts a rule without a priority, such as wg-quick's, before all others.
+ * @throws Error if such a rule leads a probe past the device
+ */
+export async function checkRoutes(address: string, peers: readonly string[]): Promise<void> {
+  const earlier = [...(await run("ip", "-4", "rule", "show")).matchAll(/^(\d+):\s+(.*\S)/gm)]
+    .filter(([, at, rule]) => Number(at) < priorities.bypass && rule !== "from all lookup local")
+    .map(([, at = "", rule = ""]) => `'${at}: ${rule}'`);
+  if (earlier.length === 0) return;
+  const probe = `from ${address} ipproto ${protocolNumbers.udp} dport ${probePort}`;
+  const questions = peers.map((peer) => `route get ${peer} ${probe}\n`).join("");
+  // Without an answer, the probes judge the path.
+  const ways = await feed(questions, "ip", "-4", "-batch", "-").catch(() => "");
+  if ([...ways.matchAll(/ dev (\S+)/g)].some(([, name]) => name !== device))
+    throw new Error(
+      `another program's routing rules lead past the tunnel (${earlier.join(", ")}); give them a priority above ${priorities.end}, as in 'ip rule add priority 100 ...'`,
+    );
 }

@@ -290,7 +290,9 @@ export class Encryption {
     if (!isNew)
       return ["prepared", "ready", "unrouted"].includes(stage) ? undefined : this.machineFault;
     const { status, message } = checkOf(this.situation());
-    return status === "error" ? message : "it waits for the encrypted network";
+    if (status === "error") return message;
+    // A deploy may give up on a service before the probes have a verdict.
+    return `it waits for the encrypted network, which needs UDP port ${wireguard.port} open between the nodes`;
   }
 
   private refuse(reason: string | undefined): void {

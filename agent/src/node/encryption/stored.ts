@@ -15,15 +15,22 @@ export interface Stored {
   readonly peers: Readonly<Record<string, Announcement>>;
 }
 
-/** undefined: the node has no encryption. */
-export function readStored(disk: Disk, log: Log): Stored | "damaged" | undefined {
+/**
+ * undefined: the node has no encryption.
+ * @param hasDevice the machine has this node's device, so a missing file was lost
+ */
+export function readStored(
+  disk: Disk,
+  log: Log,
+  hasDevice: boolean,
+): Stored | "damaged" | undefined {
   try {
     const found = (disk.read(wireguard.file) ?? undefined) as Stored | undefined;
-    if (found === undefined || isStored(found)) return found;
+    if (found === undefined ? !hasDevice : isStored(found)) return found;
   } catch {
     // The parser's error quotes the file, which has the private key.
   }
-  log.warn("the encryption's file is unreadable: making new keys");
+  log.warn("the encryption's file is missing or unreadable: making new keys");
   return "damaged";
 }
 

@@ -35,6 +35,7 @@ describe("the encryption's verdict", () => {
       { peers: "h g f e d c b".split(" ").map((name) => ({ ...peer, name })) },
     ],
     ["error", "between a and b: open UDP port 7443", withPeer({ fault: closed })],
+    ["error", "accept the interface covey-wg", withPeer({ fault: closed })],
     ["error", "'encryption: { mtu: 1370 }'", withPeer({ fault: { fitting: 1370 } })],
     ["error", "the other node cannot set up", broken],
     ["error", "deploy the same 'encryption'", withPeer({ stage: "off" })],

@@ -76,7 +76,7 @@ function pathFaults({ node, stage, peers, mtu }: Situation): string[] {
     ...sentence(
       failed.filter((one) => !narrow.includes(one)),
       (pair) =>
-        `no encrypted packet passes ${pair}: open UDP port ${wireguard.port} in both directions, in the machines' firewalls and in your provider's`,
+        `no encrypted packet passes ${pair}: open UDP port ${wireguard.port} in both directions, in the machines' firewalls and in your provider's. If it is open, let the machines' firewalls accept the interface ${wireguard.device}`,
     ),
     ...sentence(
       narrow,

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { consulPeerPorts } from "../../adapters/consul/process/managed-consul";
 import { systemClock } from "../../adapters/system/clock";
+import { deviceOwner } from "../../adapters/wireguard/device";
 import { wireguardMachine } from "../../adapters/wireguard/machine";
 import { encryptionService } from "../../api/grpc/encryption-service";
 import { serve } from "../../api/grpc/peer-server";
@@ -41,7 +42,8 @@ export function encryptionPart(context: PartContext): EncryptionPart {
 
 function coreOf(context: PartContext): Encryption | undefined {
   const { config, disk, log, peers, node } = context;
-  const stored = readStored(disk, log);
+  const owner = encryptionTable(config.cluster, config.node);
+  const stored = readStored(disk, log, deviceOwner() === owner);
   if (!config.encryption && stored === undefined) return undefined;
   const client = peers.client(encryptionService);
   return new Encryption(
@@ -49,7 +51,7 @@ function coreOf(context: PartContext): Encryption | undefined {
       clock: systemClock,
       disk,
       log,
-      machine: wireguardMachine(encryptionTable(config.cluster, config.node), config.address),
+      machine: wireguardMachine(owner, config.address),
       members: () => peers.members(),
       exchange: (name, own) => client.call(name, "Exchange", own),
       roster: async () => {
