@@ -22,7 +22,7 @@ export const manualRules: ManualRules = {
   budgets: {
     start: 7000,
     guides: 19_000,
-    operations: 19_500,
+    operations: 20_500,
     systems: 13_000,
     reference: 15_500,
     internals: 10_500,
