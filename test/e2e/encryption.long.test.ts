@@ -6,14 +6,14 @@ import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { findAgents, findSupervisors, startAgents } from "../../scripts/lab/agents";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { waitFor, waitToPass } from "../../scripts/wait";
-import { capture, paths } from "./encryption/capture";
+import { type Capture, capture, paths } from "./encryption/capture";
 import { patience, Site, voters, webPort } from "./encryption/site";
 import { expectDone } from "./terraform-project";
 
 jest.setTimeout(600_000);
 
 const site = new Site({ firewall: true });
-let wire: Awaited<ReturnType<typeof capture>>;
+let wire: Capture;
 
 const traces =
   "{ ip link; ip rule; ip route show table all; nft list tables; ps -eo args; } | grep -E '[c]ovey-wg|^7[4-8]:|[t]able 744|[_]encryption' || true";

@@ -18,7 +18,7 @@ async function each(count: number, story: Story, size = 4): Promise<void> {
 }
 
 /** Restarts as few agents as possible, because a restart would hide a stuck one. */
-function converge(cluster: EncryptedCluster, isWanted: boolean): void {
+function expectConverged(cluster: EncryptedCluster, isWanted: boolean): void {
   const late = cluster.hosts.filter((host) => host.isWanted !== isWanted);
   cluster.heal();
   cluster.run(6000);
@@ -93,11 +93,11 @@ describe("switching the encryption", () => {
       cluster.deploy(true);
       for (let round = 0; round < 2; round++) {
         trouble(cluster, 10);
-        converge(cluster, true);
+        expectConverged(cluster, true);
       }
       cluster.deploy(false);
       trouble(cluster, 5);
-      converge(cluster, cluster.random.chance(0.3));
+      expectConverged(cluster, cluster.random.chance(0.3));
     }));
 
   it("leaves each pair a path when deploys are interrupted and reversed", () =>
@@ -108,7 +108,7 @@ describe("switching the encryption", () => {
         cluster.run(20_000);
         expect(cluster.badPairs()).toEqual([]);
       }
-      converge(cluster, cluster.random.chance(0.5));
+      expectConverged(cluster, cluster.random.chance(0.5));
     }));
 
   it("converges although announcements overtake each other", () =>
@@ -116,7 +116,7 @@ describe("switching the encryption", () => {
       cluster.loss = 0.3;
       cluster.deploy(true);
       cluster.run(settleMs);
-      converge(cluster, true);
+      expectConverged(cluster, true);
     }));
 
   it.each(["prepared", "ready", "routing"])("leaves each pair a path if a disk fills at %s", (at) =>
@@ -127,7 +127,7 @@ describe("switching the encryption", () => {
       cluster.run(settleMs);
       expect(cluster.badPairs()).toEqual([]);
       expect(host.core?.checks()[0]?.message).toContain("no space left");
-      converge(cluster, true);
+      expectConverged(cluster, true);
     }),
   );
 
@@ -153,7 +153,7 @@ describe("switching the encryption", () => {
     each(
       1,
       (cluster) => {
-        converge(cluster, true);
+        expectConverged(cluster, true);
         expect(cluster.calls).toBeLessThan(7 * manyNodes ** 2);
       },
       manyNodes,
@@ -163,9 +163,9 @@ describe("switching the encryption", () => {
 describe("an encrypted cluster", () => {
   const encrypted = (story: Story): Promise<void> =>
     each(5, (cluster, host) => {
-      converge(cluster, true);
+      expectConverged(cluster, true);
       story(cluster, host);
-      converge(cluster, true);
+      expectConverged(cluster, true);
     });
 
   it("makes no calls while idle, and sets a machine every five minutes", () =>
@@ -197,7 +197,7 @@ describe("an encrypted cluster", () => {
     encrypted((cluster, host) => {
       host.file = "null";
       cluster.deploy(false, [host]);
-      converge(cluster, false);
+      expectConverged(cluster, false);
     }));
 
   it("gives a new node no task before its tunnel works", () =>

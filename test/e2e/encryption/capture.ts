@@ -9,8 +9,15 @@ import { waitFor } from "../../../scripts/wait";
 export const paths = ["balancer", "dns", "link", "port", "replication"];
 const knownText = new RegExp(`known-text-(${paths.join("|")}|[\\da-f-]{36})`, "g");
 
+export interface Capture {
+  /** The paths whose text was readable since the last call. */
+  take(): Promise<string[]>;
+  /** Resolves with tcpdump's counts. */
+  stop(): Promise<string>;
+}
+
 /** Reads every packet that passes the lab's switch. */
-export async function capture(lab: Lab) {
+export async function capture(lab: Lab): Promise<Capture> {
   if (findProgram("tcpdump") === undefined) await installPackages(["tcpdump"]);
   const [program, ...words] = lab.lan.network.command(
     ..."tcpdump -i br0 -B 524288 -U -w -".split(" "),
@@ -25,8 +32,8 @@ export async function capture(lab: Lab) {
     tail = (tail + chunk).slice(-50);
   });
   return {
-    /** The paths whose text was readable since the last call. A fresh text proves that the capture is that far. */
     async take(): Promise<string[]> {
+      // A fresh text proves that the capture has read all earlier packets.
       const fence = randomUUID();
       await waitFor("the capture", { deadlineMs: 60_000, everyMs: 500 }, async () => {
         await lab
@@ -36,7 +43,6 @@ export async function capture(lab: Lab) {
       });
       return paths.filter((path) => seen.delete(path));
     },
-    /** Resolves with tcpdump's counts. */
     async stop(): Promise<string> {
       child.kill();
       await ended;
