@@ -10,7 +10,15 @@ import { waitFor } from "../../wait";
 import { formatRows, toRow, type Figure } from "../figure";
 import { processorMsWithChildren } from "../process-cost";
 import { withScratch } from "../scratch";
-import { coveysTunnel, pidOn, streamMbits, tunnelByHand, wireguardGo, type Tunnel } from "./tunnel";
+import {
+  coveysTunnel,
+  iperf,
+  pidOn,
+  streamMbits,
+  tunnelByHand,
+  wireguardGo,
+  type Tunnel,
+} from "./tunnel";
 
 const hosts = 3;
 /** An agent repairs its encryption once in this time. */
@@ -57,7 +65,7 @@ async function throughput(
   signal: AbortSignal,
 ): Promise<Figure[]> {
   for (const tunnel of [ours, byHand]) {
-    await tunnel.receiver.shell("iperf3 --server --daemon </dev/null >/dev/null 2>&1");
+    await tunnel.receiver.shell(`${iperf} --server --daemon </dev/null >/dev/null 2>&1`);
     await waitFor("a first stream", { deadlineMs: 30_000, signal }, () => streamMbits(tunnel));
   }
   const turns: { own: number; other: number }[] = [];

@@ -15,6 +15,8 @@ export interface Tunnel {
 }
 
 export const wireguardGo = /^\S*wireguard-go /;
+/** The bench's own temporary folder does not exist in a host. */
+export const iperf = "TMPDIR=/tmp iperf3";
 const streamSeconds = 2;
 const byHand = { device: "wg0", port: 51_820, keyFile: "/run/wg0.key" };
 const inner = { sender: "192.168.77.1", receiver: "192.168.77.2" };
@@ -77,7 +79,7 @@ async function createDevice(host: LabHost, modelPid: number | undefined): Promis
  */
 export async function streamMbits({ sender, receiver, device, address }: Tunnel): Promise<number> {
   const before = await receivedInTunnel(receiver, device);
-  const said = await sender.shell(`iperf3 --client ${address} --time ${streamSeconds} --json`);
+  const said = await sender.shell(`${iperf} --client ${address} --time ${streamSeconds} --json`);
   const { end, error = "no result" } = JSON.parse(said) as {
     error?: string;
     end: { sum_received?: { bytes: number; bits_per_second: number } };
