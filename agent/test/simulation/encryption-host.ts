@@ -23,7 +23,7 @@ export interface Surroundings {
 }
 
 export function seals(kernel: WireguardSettings | undefined): boolean {
-  return kernel?.packetRules.includes("chain from_peers") ?? false;
+  return kernel?.packetRules.includes("ip saddr @peers goto plain") ?? false;
 }
 
 /** A machine with its kernel, its disk and its agent. */

@@ -21,7 +21,7 @@ export function encryptionTable(cluster: string, node: string): string {
 }
 
 /** Numbers work on a machine without /etc/protocols too. */
-export const protocolNumbers = { icmp: 1, tcp: 6, udp: 17, sctp: 132 } as const;
+export const protocolNumbers = { tcp: 6, udp: 17, icmp: 1, sctp: 132 } as const;
 
 /** Covey's routing rules on the machine, as the words that follow `ip rule add`. */
 export async function listRoutingRules(run: RunProgram): Promise<string[]> {

@@ -45,7 +45,7 @@ describe("probes", () => {
   it("test one sound path at a time, and no agent that is down", async () => {
     const { clock, probes, sent } = new Network();
     probes.follow([a, b, { ...peer("c"), isUp: false }], 1420);
-    for (const expected of [["a", "b"], ["a"], ["b"]]) {
+    for (const expected of [["a", "b"], ["a"], [], ["b"]]) {
       await clock.advanceSettled(0);
       expect(sent.splice(0)).toEqual(expected);
       probes.testSome();

@@ -59,9 +59,9 @@ export class Probes {
     }
   }
 
-  /** Tests the failed paths and one other, so that an idle node's work does not grow with the cluster. */
+  /** Tests the failed paths and at every second call one other. An idle node's work must stay small in any cluster. */
   testSome(): void {
-    const next = this.turn++ % this.paths.size;
+    const next = (this.turn++ / 2) % this.paths.size;
     for (const [index, [address, path]] of [...this.paths].entries())
       if (index === next || !path.isReached) void this.test(address, path);
   }

@@ -18,11 +18,14 @@ interface Facts {
 }
 
 const { device, probePort, priorities, routingTables } = wireguard;
-const transports = ["tcp", "udp"] as const;
+/** The kernel tries the rules in turn for each packet, so those for WireGuard's own come first. */
+const transports = ["udp", "tcp"] as const;
 /** A task may call its own site at a floating address, which the tunnel does not carry. */
 const webPorts = [80, 443];
 /** keepalived would give a floating address to two machines without VRRP, and ESP is encrypted. */
 const plainProtocols = { vrrp: 112, esp: 50 };
+/** Nearly all packets match this or the device, which is cheaper than a look into a set. */
+const isWireguard = `udp sport ${wireguard.port} udp dport ${wireguard.port}`;
 const tcpHeaderBytes = 40;
 /** Both chains see a packet as it is on the wire: before DNAT, and after masquerading. */
 const hooks = { in: "prerouting priority -120", out: "postrouting priority 200" };
@@ -36,7 +39,7 @@ export function settingsOf(facts: Facts, { privateKey, publicKey }: KeyPair): Wi
   );
   return {
     device: { privateKey, publicKey, mtu, peers: keyed },
-    packetRules: tunnelRules(own, mtu) + (own.stage === "sealed" ? seal(facts) : ""),
+    packetRules: (own.stage === "sealed" ? seal(facts) : "") + tunnelRules(own, mtu),
     routingRules: routingRules(facts),
     routed: peers.filter(({ stage }) => routesTo(own.stage, stage)).map(({ address }) => address),
   };
@@ -52,7 +55,7 @@ function routingRules({ own, peers, bypass }: Facts): string[] {
   const at = (priority: number, rules: readonly string[]): string[] =>
     rules.map((rule) => `priority ${priority} ${rule} protocol kernel`);
   const ports = transports.flatMap((name) =>
-    bypass[name].flatMap((port) => [
+    rangesOf(bypass[name]).flatMap((port) => [
       `from all ipproto ${protocolNumbers[name]} dport ${port} ${skip}`,
       // A container's answer still has its own address and port here, and must not match.
       `${fromHere} ipproto ${protocolNumbers[name]} sport ${port} ${skip}`,
@@ -83,6 +86,14 @@ function routingRules({ own, peers, bypass }: Facts): string[] {
   ];
 }
 
+/** Neighbouring ports share one rule. */
+function rangesOf(ports: readonly number[]): string[] {
+  const lastFrom = (port: number): number => (ports.includes(port + 1) ? lastFrom(port + 1) : port);
+  return [...new Set(ports)]
+    .filter((port) => !ports.includes(port - 1))
+    .map((first) => (lastFrom(first) === first ? `${first}` : `${first}-${lastFrom(first)}`));
+}
+
 /** A node may be the jump host of another, also while the tunnel between them is broken. */
 function sshEnds(nodes: readonly Announcement[], bypass: Bypass): [string, number][] {
   return nodes.flatMap(({ address, sshPort }): [string, number][] =>
@@ -91,16 +102,19 @@ function sshEnds(nodes: readonly Announcement[], bypass: Bypass): [string, numbe
 }
 
 /** Containers have the MTU of Docker's bridge, so their TCP segments are clamped. */
-function tunnelRules({ address }: Announcement, mtu: number): string {
+function tunnelRules({ address, stage }: Announcement, mtu: number): string {
   const clamp = `tcp flags & syn == syn tcp option maxseg size set ${mtu - tcpHeaderBytes}`;
   return `chain clamp {
   type filter hook forward priority -150; policy accept;
   iifname "${device}" ${clamp}
   oifname "${device}" ${clamp}
 }
-chain probes {
-  type filter hook input priority 0; policy accept;
-  ip daddr ${address} udp dport ${probePort} iifname != "${device}" drop
+chain incoming {
+  type filter hook ${hooks.in}; policy accept;
+  iifname "${device}" accept
+  ${isWireguard} accept
+  ip daddr ${address} udp dport ${probePort} drop
+  ${stage === "sealed" ? "ip saddr @peers goto plain" : ""}
 }
 `;
 }
@@ -134,13 +148,11 @@ function seal({ own, peers, bypass }: Facts): string {
   meta l4proto { ${Object.values(plainProtocols).join(", ")} } accept
   counter drop
 }
-chain from_peers {
-  type filter hook ${hooks.in}; policy accept;
-  iifname != "${device}" ip saddr @peers goto plain
-}
-chain to_peers {
+chain outgoing {
   type filter hook ${hooks.out}; policy accept;
-  oifname != "${device}" ip daddr @peers goto plain
+  oifname "${device}" accept
+  ${isWireguard} accept
+  ip daddr @peers goto plain
   ip daddr ${own.address} udp dport ${probePort} drop
 }
 `;

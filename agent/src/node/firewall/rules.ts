@@ -36,6 +36,7 @@ const beforeDnat = -110;
  * The content of the node's table, in the language of nftables. `accept` only ends this table's
  * verdict: Docker's and the administrator's rules still apply.
  *
+ * - Most packets come from nodes, so the first rule spares them the others.
  * - Only answers pass for their connection's sake. So a stranger's connection ends when the rules
  *   come, or when its node is removed.
  * - The node's own ports and its range are closed at its address alone, because another node, or
@@ -86,6 +87,7 @@ function chains(address: string, fronts: readonly string[]): string {
 }
 chain ports {
   type filter hook prerouting priority ${beforeDnat}; policy accept;
+  ip saddr @nodes accept
   meta l4proto != { tcp, udp } accept
   tcp dport @doors accept
 ${fronts.map((front) => `  ${front} accept\n`).join("")}  ip daddr ${address} th dport @own_ports goto members_only
