@@ -195,7 +195,7 @@ export const agentConfigSchema = z
     /** Sends the traffic between nodes through WireGuard. undefined: it is plain. */
     encryption: z
       .strictObject({
-        /** Of the tunnel. undefined: it follows from the MTU of the node's interface. */
+        /** The tunnel's MTU. undefined: it follows from the MTU of the node's interface. */
         mtu: z.number().int().min(wireguard.mtu.least).max(wireguard.mtu.most).optional(),
       })
       .optional(),

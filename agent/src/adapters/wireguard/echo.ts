@@ -6,7 +6,7 @@ import { wireguard } from "../../model/node/wireguard";
 
 const { probePort } = wireguard;
 const answerWithinMs = 4000;
-/** Of IP and UDP. */
+/** IP and UDP add these headers. */
 const headerBytes = 28;
 const idBytes = 36;
 

@@ -12,7 +12,7 @@ export const wireguard = {
   /** The agent writes this file in its state folder before it changes the machine. */
   file: "encryption",
   routingTables: { peers: 7443, probes: 7444 },
-  /** Of the routing rules. They come before those of cloud-init, Tailscale and the clouds' agents. */
+  /** The routing rules come before those of cloud-init, Tailscale and the clouds' agents. */
   priorities: { bypass: 74, ownAddress: 75, otherAddress: 76, tunnel: 77, end: 78 },
 } as const;
 

@@ -28,7 +28,7 @@ export function readStored(
     const found = (disk.read(wireguard.file) ?? undefined) as Stored | undefined;
     if (found === undefined ? !hasDevice : isStored(found)) return found;
   } catch {
-    // The parser's error quotes the file, which has the private key.
+    // The node recovers by itself, so the remedy in the disk's error would mislead.
   }
   log.warn("the encryption's file is missing or unreadable: making new keys");
   return "damaged";

@@ -19,7 +19,7 @@ export interface Survey {
   readonly firewall: "ufw" | "firewalld" | undefined;
   /** The same by whatever name the machine is reached. */
   readonly identity: string | undefined;
-  /** What the trial of WireGuard did not get: rules by port, a TUN device, or wireguard-go's start. */
+  /** The trial of WireGuard lacked rules by port, a TUN device, or wireguard-go's start. */
   readonly wireguardLacks: "rules" | "tun" | "start" | undefined;
 }
 
