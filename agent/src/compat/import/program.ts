@@ -11,6 +11,8 @@ import {
   type Value,
 } from "../../contract/text/typescript";
 import { isDistinctive, isSecret, passwordsIn, precedesPassword } from "./secrets";
+import { Summary } from "./summary";
+import { UniqueNames } from "./unique-names";
 
 export interface Imported {
   readonly program: string;
@@ -48,13 +50,13 @@ export class Program {
   private readonly secrets: Secret[] = [];
   private readonly secretsByValue = new Map<string, Expression>();
   private readonly distinctive: string[] = [];
-  private readonly summary: string[] = [];
-  private readonly identifiers = new Set([...reservedWords.split(" "), ...functions]);
-  private readonly secretNames = new Set(reservedVariables.split(" "));
+  private readonly summary = new Summary();
+  private readonly identifiers = new UniqueNames("", [...reservedWords.split(" "), ...functions]);
+  private readonly secretNames = new UniqueNames("_", reservedVariables.split(" "));
 
   /** @param functionName of the function that the program exports */
   constructor(private readonly functionName: string) {
-    this.identifiers.add(functionName);
+    this.identifiers.take(functionName);
   }
 
   /** Adds a statement. Its variable is declared only if other code uses it. */
@@ -79,7 +81,7 @@ export class Program {
   /** Adds a line to the summary, and returns the text for a comment. */
   remark(owner: string, text: string): string {
     const safe = this.withoutPasswords(text);
-    this.summary.push(`${owner}: ${safe}`);
+    this.summary.add(safe, owner);
     return safe;
   }
 
@@ -89,9 +91,9 @@ export class Program {
   }
 
   leaveOut(name: string, why: string): void {
-    const text = `${name} is left out: ${this.withoutPasswords(why)}`;
+    const text = `TODO ${name} is left out: ${this.withoutPasswords(why)}`;
     const last = this.statements.at(-1);
-    this.summary.push(text);
+    this.summary.add(text);
     this.statements.push({ comments: [text], isAttached: !!last && last.value === undefined });
   }
 
@@ -187,7 +189,7 @@ export class Program {
     const settings = secrets.map(({ name, source }) => `set TF_VAR_${name} to ${source}`);
     return {
       program: `${importsOf(used)}${top}\n${head} {${body && "\n"}${body}}\n`,
-      summary: [...new Set(this.summary), ...settings].map((line) =>
+      summary: [...this.summary.lines(), ...settings].map((line) =>
         escapedUnseen(line.replace(/\s+/g, " ")),
       ),
       variables: secrets.map(({ name }) => name),
@@ -197,7 +199,7 @@ export class Program {
   private declared(wanted: string, source: string, declare: Secret["declare"]): Expression {
     const words = wordsOf(wanted).join("_").slice(0, 60);
     const plain = /^[a-z]/.test(words) ? words : `secret_${words}`;
-    const name = unused(plain, "_", this.secretNames);
+    const name = this.secretNames.take(plain);
     const variable = this.identifier(name);
     this.secrets.push({ name, variable, source, declare });
     return named(variable);
@@ -215,7 +217,7 @@ export class Program {
       .map((word, index) => (index === 0 ? word : word.charAt(0).toUpperCase() + word.slice(1)))
       .join("")
       .slice(0, 48);
-    return unused(/^[a-z]/.test(camel) ? camel : `the${camel}`, "", this.identifiers);
+    return this.identifiers.take(/^[a-z]/.test(camel) ? camel : `the${camel}`);
   }
 }
 
@@ -223,14 +225,6 @@ function wordsOf(name: string): string[] {
   const parted = name.replace(/([a-z])([A-Z])/g, "$1 $2").toLowerCase();
   // 'db' and 'DB_PASSWORD' make 'db_password'.
   return (parted.match(/[a-z\d]+/g) ?? []).filter((word, index, all) => word !== all[index - 1]);
-}
-
-/** Takes the name, with a number if it is taken: 'step-1' and 'step1' must stay two. */
-function unused(plain: string, separator: string, taken: Set<string>): string {
-  let name = plain;
-  for (let count = 2; taken.has(name); count++) name = `${plain}${separator}${count}`;
-  taken.add(name);
-  return name;
 }
 
 function textOf(all: readonly Statement[], used: ReadonlySet<string>, indent: string): string {

@@ -78,7 +78,7 @@ describe("names", () => {
 
   test("a service that is used on an unknown port is a TODO, and still orders the deploy", () => {
     const { of, todos } = imported({ web: { image, depends_on: ["api"] }, api: { image } });
-    expect(todos).toEqual(["api: TODO port: none is known: set it, or web cannot connect"]);
+    expect(todos).toEqual(["TODO api: port: none is known: set it, or web cannot connect"]);
     expect(of("web")).toContain('links: { api: "api" }, dependsOn: [api]');
   });
 
@@ -220,7 +220,7 @@ test("each key without a match is a comment in its service and a line of the sum
   const { of, summary, program } = imported({ web: { image, ...lost } });
   for (const key of Object.keys(lost)) {
     expect(of("web")).toContain(key);
-    expect(summary).toContainEqual(expect.stringMatching(`^web: (TODO )?${key}`));
+    expect(summary).toContainEqual(expect.stringMatching(`^(TODO )?web: ${key}`));
   }
   expect(program + summary.join()).not.toContain("secret-value");
 });
