@@ -58,6 +58,11 @@ export interface ContainerOptions {
    * @default none
    */
   readonly tmpfs?: Readonly<Record<string, Size>>;
+  /**
+   * Mount options for paths of `tmpfs`, such as `{ "/run": ["exec", "mode=1777", "uid=1000"] }`.
+   * @default Docker's: noexec, nosuid and nodev
+   */
+  readonly tmpfsOptions?: Readonly<Record<string, readonly string[]>>;
   /** Paths of the node and Docker volumes to mount. @default none */
   readonly volumes?: readonly Volume[];
   /** Devices of the node, such as `/dev/fuse`. @default none */
@@ -66,6 +71,11 @@ export interface ContainerOptions {
   readonly extraHosts?: Readonly<Record<string, string>>;
   /** The container's host name. @default chosen by Docker, different for each instance */
   readonly hostname?: string;
+  /**
+   * Names that lead to the container's own address, at any port. Only this container sees them.
+   * @default none
+   */
+  readonly aliases?: readonly string[];
   /** DNS search domains that are tried before `service.consul`. @default none */
   readonly dnsSearch?: readonly string[];
   /** A Docker network that exists on every node, instead of the node's own. @default the node's */
@@ -92,11 +102,12 @@ export interface ContainerOptions {
 
 /**
  * The options as configuration of the Terraform resource.
- * @throws Error for a path that is not absolute, or two mounts at the same path
+ * @throws Error for a path that is not absolute, two mounts at the same path, or options without a tmpfs
  */
 export function containerConfig(title: string, options: ContainerOptions): ServiceContainer {
   checkMounts(title, options);
-  const { shm, tmpfs, volumes, logs, ulimits, extraHosts, sysctls, ...words } = options;
+  const { shm, tmpfs, tmpfsOptions, volumes, ...others } = options;
+  const { logs, ulimits, extraHosts, sysctls, aliases, ...words } = others;
   const { capAdd, capDrop, stopSignal, devices, dnsSearch, entrypoint, logDriver, ...same } = words;
   return {
     ...same,
@@ -109,11 +120,29 @@ export function containerConfig(title: string, options: ContainerOptions): Servi
     ...(ulimits && { ulimits: itemsOf(ulimits) }),
     ...mapsConfig({ extraHosts, sysctls }),
     ...(shm && { shmMib: shm.toMebibytes() }),
-    ...(tmpfs && {
-      tmpfs: Object.entries(tmpfs).map(([path, size]) => ({ path, sizeMib: size.toMebibytes() })),
-    }),
+    ...(aliases && { aliases: listOf(aliases) }),
+    ...tmpfsConfig(title, { tmpfs, tmpfsOptions }),
     ...(volumes && { volumes: itemsOf(volumes) }),
     ...outputConfig({ logs, logDriver }),
+  };
+}
+
+function tmpfsConfig(
+  title: string,
+  { tmpfs, tmpfsOptions = {} }: Given<"tmpfs" | "tmpfsOptions">,
+): ServiceContainer {
+  const stray = Object.keys(tmpfsOptions).find((path) => tmpfs?.[path] === undefined);
+  if (stray !== undefined)
+    throw new Error(
+      `${title}: tmpfsOptions has the path '${stray}', but tmpfs does not; add it to tmpfs with its size`,
+    );
+  if (!tmpfs) return {};
+  return {
+    tmpfs: Object.entries(tmpfs).map(([path, size]) => ({
+      path,
+      sizeMib: size.toMebibytes(),
+      ...(tmpfsOptions[path] && { options: listOf(tmpfsOptions[path]) }),
+    })),
   };
 }
 

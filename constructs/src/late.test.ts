@@ -256,6 +256,8 @@ describe("whatever Terraform knows only later", () => {
       sysctls: { "net.core.somaxconn": "9" },
       runtime: "runc",
       tmpfs: { "/t": MiB },
+      tmpfsOptions: { "/t": ["exec"] },
+      aliases: ["me"],
       volumes: [{ source: "/s", target: "/d", readOnly: true }],
       devices: ["/dev/fuse"],
       extraHosts: { db: "10.0.0.9" },

@@ -49,6 +49,18 @@ describe("the container options of a service", () => {
       { tmpfs: [{ path: "/", sizeMiB: 1 }] },
       "container.tmpfs.0.path: must be an absolute path without '..', other than '/'",
     ],
+    [
+      "an address as alias",
+      { aliases: ["10.0.0.1"] },
+      "container.aliases.0: must be a host's name",
+    ],
+    ["one alias twice", { aliases: ["db", "DB"] }, "'DB' already names the alias 'db'"],
+    ["an alias without a network", { aliases: ["db"], network: "none" }, "need an address"],
+    ...["size=1g", "exec,size=1g", "bind", "mode=999"].map((one): [string, object, string] => [
+      `the tmpfs option ${one}`,
+      { tmpfs: [{ path: "/run", sizeMiB: 1, options: [one] }] },
+      "container.tmpfs.0.options.0: must be ro, rw",
+    ]),
     ["a path that is no device", { devices: ["/etc/shadow"] }, "a path below /dev"],
     ["a capability with CAP_", { capAdd: ["CAP_NET_ADMIN"] }, "a capability without CAP_"],
     [

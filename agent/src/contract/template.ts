@@ -12,6 +12,7 @@ interface Template {
   readonly container?:
     | {
         readonly network?: string | undefined;
+        readonly aliases?: readonly string[] | undefined;
         readonly extraHosts?: readonly { readonly name: string }[] | undefined;
       }
     | undefined;
@@ -34,7 +35,12 @@ function memoryProblems({ memMiB, memLimitMiB = memMiB }: Template): RuleProblem
 }
 
 function networkProblems({ container, ports = [], links = {} }: Template): RuleProblem[] {
-  if (container?.network !== "none" || ports.length + Object.keys(links).length === 0) return [];
+  if (container?.network !== "none") return [];
+  if (container.aliases?.length) {
+    const message = "need an address, but the container's network is none: remove one of the two";
+    return [{ path: ["container", "aliases"], message }];
+  }
+  if (ports.length + Object.keys(links).length === 0) return [];
   const message = "is none, so there can be no ports and no links: remove them, or leave it out";
   return [{ path: ["container", "network"], message }];
 }
@@ -44,12 +50,17 @@ function linkProblems({ links = {}, container }: Template): RuleProblem[] {
   const holders = new Map([["localhost", "the container itself"]]);
   for (const { name } of container?.extraHosts ?? [])
     holders.set(name.toLowerCase(), "one of the container's extra hosts");
-  return Object.keys(links).flatMap((name) => {
+  const claim = (kind: string, name: string, path: RuleProblem["path"]): RuleProblem[] => {
     const holder = holders.get(name.toLowerCase());
-    holders.set(name.toLowerCase(), `the link '${name}'`);
-    const message = `'${name}' already names ${holder ?? ""}: choose another name for the link`;
-    return holder === undefined ? [] : [{ path: ["links", name], message }];
-  });
+    holders.set(name.toLowerCase(), `the ${kind} '${name}'`);
+    const message = `'${name}' already names ${holder ?? ""}: choose another name for the ${kind}`;
+    return holder === undefined ? [] : [{ path, message }];
+  };
+  const aliases = container?.aliases ?? [];
+  return [
+    ...aliases.flatMap((name, index) => claim("alias", name, ["container", "aliases", index])),
+    ...Object.keys(links).flatMap((name) => claim("link", name, ["links", name])),
+  ];
 }
 
 function secretEnvProblems({ env, nodeEnv = {}, provision = {} }: Template): RuleProblem[] {

@@ -297,7 +297,12 @@ function mountsOf(
   return {
     ...(shmMiB === undefined ? {} : { ShmSize: shmMiB * mebibyte }),
     ...(tmpfs && {
-      Tmpfs: Object.fromEntries(tmpfs.map(({ path, sizeMiB }) => [path, `size=${sizeMiB}m`])),
+      Tmpfs: Object.fromEntries(
+        tmpfs.map(({ path, sizeMiB, options = [] }) => [
+          path,
+          [`size=${sizeMiB}m`, ...options].join(","),
+        ]),
+      ),
     }),
     // Not `Binds`: with those the engine makes a directory of its own where the source is missing.
     ...((sandbox || mounts.length > 0) && {

@@ -36,6 +36,16 @@ export const containerPatterns = {
     regex: /^(?=.{1,253}$)[A-Za-z0-9]([A-Za-z0-9-]{0,62})(\.[A-Za-z0-9][A-Za-z0-9-]{0,62})*$/,
     rule: "a host's name: letters, digits, '-' and '.'",
   },
+  /** The name of a link, or an alias. Compose allows underscores in them. */
+  linkName: {
+    regex: /^(?=.{1,253}$)(?![\d.]+$)\w[\w-]{0,62}(\.\w[\w-]{0,62})*$/,
+    rule: "a host's name: letters, digits, '_', '-' and '.', and no IP address",
+  },
+  tmpfsOption: {
+    regex:
+      /^(r[ow]|(no)?(exec|suid|dev|(dir|rel|strict)?atime)|mode=0?[0-7]{1,4}|[ug]id=\d{1,10}|nr_inodes=\d{1,10}[kKmMgG]?)$/,
+    rule: "ro, rw, mode=OCTAL, uid=NUMBER, gid=NUMBER, nr_inodes=NUMBER, or one of exec, suid, dev, atime, diratime, relatime and strictatime, with or without 'no' before it",
+  },
   logDriver: {
     regex: /^(?!none$)[a-z0-9][\w./:-]{0,127}$/,
     rule: "a log driver of Docker's, such as syslog or journald; 'none' would leave nothing for covey logs",
@@ -205,6 +215,14 @@ export const containerFields = {
           max: limits.memoryMiB,
           says: "Its size; what it holds counts as the instance's memory.",
         }),
+        options: list({
+          optional: true,
+          wire: 3,
+          since: "0.4.0",
+          of: text({ pattern: patterns.tmpfsOption }),
+          max: limits.tmpfsOptions,
+          says: "Mount options, such as `exec` or `uid=1000`. Docker's `noexec`, `nosuid` and `nodev` hold unless their opposite is listed.",
+        }),
       },
     }),
     says: "Directories in memory.",
@@ -248,6 +266,14 @@ export const containerFields = {
     pattern: patterns.hostName,
     max: 63,
     says: "Default: a random one for each instance.",
+  }),
+  aliases: list({
+    optional: true,
+    wire: 25,
+    since: "0.4.0",
+    of: text({ pattern: patterns.linkName }),
+    max: limits.aliases,
+    says: "Names that lead to the container's own address, at any port. Only this container sees them.",
   }),
   dnsSearch: list({
     optional: true,

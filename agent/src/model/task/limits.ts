@@ -19,6 +19,8 @@ export const taskLimits = {
 export const headerLimits = { entries: 16 } as const;
 
 export const containerLimits = {
+  aliases: 32,
+  tmpfsOptions: 16,
   listed: 32,
   capabilities: 64,
   memoryMiB: taskLimits.memoryMiB,

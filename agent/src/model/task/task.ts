@@ -194,10 +194,7 @@ export const templateFields = {
     optional: true,
     wire: 52,
     since: "0.3.0",
-    keys: {
-      regex: /^(?=.{1,253}$)(?![\d.]+$)\w[\w-]{0,62}(\.\w[\w-]{0,62})*$/,
-      rule: "a host's name: letters, digits, '_', '-' and '.', and no IP address",
-    },
+    keys: containerPatterns.linkName,
     of: text({
       pattern: {
         regex: /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,

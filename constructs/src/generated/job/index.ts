@@ -839,6 +839,10 @@ export class JobContainerLogsOutputReference extends cdktf.ComplexObject {
 }
 export interface JobContainerTmpfs {
   /**
+  * Mount options, such as `exec` or `uid=1000`. Docker's `noexec`, `nosuid` and `nodev` hold unless their opposite is listed.
+  */
+  readonly options?: string[];
+  /**
   * The path in the container.
   */
   readonly path: string;
@@ -854,6 +858,7 @@ export function jobContainerTmpfsToTerraform(struct?: JobContainerTmpfs | cdktf.
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    options: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.options),
     path: cdktf.stringToTerraform(struct!.path),
     size_mib: cdktf.numberToTerraform(struct!.sizeMib),
   }
@@ -866,6 +871,12 @@ export function jobContainerTmpfsToHclTerraform(struct?: JobContainerTmpfs | cdk
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    options: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.options),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     path: {
       value: cdktf.stringToHclTerraform(struct!.path),
       isBlock: false,
@@ -904,6 +915,10 @@ export class JobContainerTmpfsOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._options !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.options = this._options;
+    }
     if (this._path !== undefined) {
       hasAnyValues = true;
       internalValueResult.path = this._path;
@@ -919,6 +934,7 @@ export class JobContainerTmpfsOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._options = undefined;
       this._path = undefined;
       this._sizeMib = undefined;
     }
@@ -929,9 +945,26 @@ export class JobContainerTmpfsOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._options = value.options;
       this._path = value.path;
       this._sizeMib = value.sizeMib;
     }
+  }
+
+  // options - computed: false, optional: true, required: false
+  private _options?: string[];
+  public get options() {
+    return this.getListAttribute('options');
+  }
+  public set options(value: string[]) {
+    this._options = value;
+  }
+  public resetOptions() {
+    this._options = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get optionsInput() {
+    return this._options;
   }
 
   // path - computed: false, optional: false, required: true
@@ -1331,6 +1364,10 @@ export class JobContainerVolumesList extends cdktf.ComplexList {
 }
 export interface JobContainer {
   /**
+  * Names that lead to the container's own address, at any port. Only this container sees them.
+  */
+  readonly aliases?: string[];
+  /**
   * Capabilities beside Docker's defaults, such as `NET_ADMIN`, or `ALL`.
   */
   readonly capAdd?: string[];
@@ -1434,6 +1471,7 @@ export function jobContainerToTerraform(struct?: JobContainer | cdktf.IResolvabl
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    aliases: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.aliases),
     cap_add: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.capAdd),
     cap_drop: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.capDrop),
     cpu_hard_limit: cdktf.booleanToTerraform(struct!.cpuHardLimit),
@@ -1468,6 +1506,12 @@ export function jobContainerToHclTerraform(struct?: JobContainer | cdktf.IResolv
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    aliases: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.aliases),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     cap_add: {
       value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.capAdd),
       isBlock: false,
@@ -1636,6 +1680,10 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._aliases !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.aliases = this._aliases;
+    }
     if (this._capAdd !== undefined) {
       hasAnyValues = true;
       internalValueResult.capAdd = this._capAdd;
@@ -1739,6 +1787,7 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._aliases = undefined;
       this._capAdd = undefined;
       this._capDrop = undefined;
       this._cpuHardLimit = undefined;
@@ -1771,6 +1820,7 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._aliases = value.aliases;
       this._capAdd = value.capAdd;
       this._capDrop = value.capDrop;
       this._cpuHardLimit = value.cpuHardLimit;
@@ -1796,6 +1846,22 @@ export class JobContainerOutputReference extends cdktf.ComplexObject {
       this._volumes.internalValue = value.volumes;
       this._workdir = value.workdir;
     }
+  }
+
+  // aliases - computed: false, optional: true, required: false
+  private _aliases?: string[];
+  public get aliases() {
+    return this.getListAttribute('aliases');
+  }
+  public set aliases(value: string[]) {
+    this._aliases = value;
+  }
+  public resetAliases() {
+    this._aliases = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get aliasesInput() {
+    return this._aliases;
   }
 
   // cap_add - computed: false, optional: true, required: false

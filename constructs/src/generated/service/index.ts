@@ -1193,6 +1193,10 @@ export class ServiceContainerLogsOutputReference extends cdktf.ComplexObject {
 }
 export interface ServiceContainerTmpfs {
   /**
+  * Mount options, such as `exec` or `uid=1000`. Docker's `noexec`, `nosuid` and `nodev` hold unless their opposite is listed.
+  */
+  readonly options?: string[];
+  /**
   * The path in the container.
   */
   readonly path: string;
@@ -1208,6 +1212,7 @@ export function serviceContainerTmpfsToTerraform(struct?: ServiceContainerTmpfs 
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    options: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.options),
     path: cdktf.stringToTerraform(struct!.path),
     size_mib: cdktf.numberToTerraform(struct!.sizeMib),
   }
@@ -1220,6 +1225,12 @@ export function serviceContainerTmpfsToHclTerraform(struct?: ServiceContainerTmp
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    options: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.options),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     path: {
       value: cdktf.stringToHclTerraform(struct!.path),
       isBlock: false,
@@ -1258,6 +1269,10 @@ export class ServiceContainerTmpfsOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._options !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.options = this._options;
+    }
     if (this._path !== undefined) {
       hasAnyValues = true;
       internalValueResult.path = this._path;
@@ -1273,6 +1288,7 @@ export class ServiceContainerTmpfsOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._options = undefined;
       this._path = undefined;
       this._sizeMib = undefined;
     }
@@ -1283,9 +1299,26 @@ export class ServiceContainerTmpfsOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._options = value.options;
       this._path = value.path;
       this._sizeMib = value.sizeMib;
     }
+  }
+
+  // options - computed: false, optional: true, required: false
+  private _options?: string[];
+  public get options() {
+    return this.getListAttribute('options');
+  }
+  public set options(value: string[]) {
+    this._options = value;
+  }
+  public resetOptions() {
+    this._options = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get optionsInput() {
+    return this._options;
   }
 
   // path - computed: false, optional: false, required: true
@@ -1685,6 +1718,10 @@ export class ServiceContainerVolumesList extends cdktf.ComplexList {
 }
 export interface ServiceContainer {
   /**
+  * Names that lead to the container's own address, at any port. Only this container sees them.
+  */
+  readonly aliases?: string[];
+  /**
   * Capabilities beside Docker's defaults, such as `NET_ADMIN`, or `ALL`.
   */
   readonly capAdd?: string[];
@@ -1788,6 +1825,7 @@ export function serviceContainerToTerraform(struct?: ServiceContainer | cdktf.IR
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    aliases: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.aliases),
     cap_add: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.capAdd),
     cap_drop: cdktf.listMapper(cdktf.stringToTerraform, false)(struct!.capDrop),
     cpu_hard_limit: cdktf.booleanToTerraform(struct!.cpuHardLimit),
@@ -1822,6 +1860,12 @@ export function serviceContainerToHclTerraform(struct?: ServiceContainer | cdktf
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    aliases: {
+      value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.aliases),
+      isBlock: false,
+      type: "list",
+      storageClassType: "stringList",
+    },
     cap_add: {
       value: cdktf.listMapperHcl(cdktf.stringToHclTerraform, false)(struct!.capAdd),
       isBlock: false,
@@ -1990,6 +2034,10 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._aliases !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.aliases = this._aliases;
+    }
     if (this._capAdd !== undefined) {
       hasAnyValues = true;
       internalValueResult.capAdd = this._capAdd;
@@ -2093,6 +2141,7 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._aliases = undefined;
       this._capAdd = undefined;
       this._capDrop = undefined;
       this._cpuHardLimit = undefined;
@@ -2125,6 +2174,7 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._aliases = value.aliases;
       this._capAdd = value.capAdd;
       this._capDrop = value.capDrop;
       this._cpuHardLimit = value.cpuHardLimit;
@@ -2150,6 +2200,22 @@ export class ServiceContainerOutputReference extends cdktf.ComplexObject {
       this._volumes.internalValue = value.volumes;
       this._workdir = value.workdir;
     }
+  }
+
+  // aliases - computed: false, optional: true, required: false
+  private _aliases?: string[];
+  public get aliases() {
+    return this.getListAttribute('aliases');
+  }
+  public set aliases(value: string[]) {
+    this._aliases = value;
+  }
+  public resetAliases() {
+    this._aliases = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get aliasesInput() {
+    return this._aliases;
   }
 
   // cap_add - computed: false, optional: true, required: false
