@@ -43,6 +43,8 @@ export type Rule = Guards & {
 interface Port {
   /** Port on the nodes' addresses, outside the range that nodes give to tasks. */
   readonly port: number;
+  /** Listens only on 127.0.0.1 of the nodes, for a proxy on the same machine. @default false */
+  readonly loopback?: boolean;
   /**
    * How an instance is chosen: in turn, by the fewest connections, or by the client's address.
    * @default "roundrobin"
@@ -94,7 +96,7 @@ export function listenerConfig(balancer: string, listener: Listener): LoadBalanc
     throw new Error(`${where} has no service and no rules; name a service, or add rules`);
   return {
     port,
-    ...given(listener, "mode", "balance", "tls", "http2", "acceptProxy", "sendProxy"),
+    ...given(listener, "mode", "loopback", "balance", "tls", "http2", "acceptProxy", "sendProxy"),
     ...given(listener as HttpListener, "sticky", "gzip", "stripAuthorization", ...guards),
     ...(service !== undefined && { service: nameOf(service) }),
     ...(holdsAny(rules) && {

@@ -178,7 +178,7 @@ export class LoadBalancer extends Construct {
 
   /**
    * URL of the first listener, or of the one at `port`. With HTTPS it names the first domain, or
-   * else the host of your own certificate.
+   * else the host of your own certificate. With `loopback` it names 127.0.0.1.
    * @throws Error if no listener has the port
    */
   url(port: number | undefined = this.ports[0]): string {
@@ -188,9 +188,10 @@ export class LoadBalancer extends Construct {
         `load balancer '${this.name}' does not listen on port ${port}; it has ${this.ports.join(", ")}`,
       );
     const secure = this.#httpsPortOf(listener);
+    const local = listener.loopback ? "127.0.0.1" : undefined;
     if (secure === undefined)
-      return `${listener.mode ?? "http"}://${this.hostname}:${listener.port}`;
-    return `https://${this.#domain}${secure === 443 ? "" : `:${secure}`}`;
+      return `${listener.mode ?? "http"}://${local ?? this.hostname}:${listener.port}`;
+    return `https://${local ?? this.#domain}${secure === 443 ? "" : `:${secure}`}`;
   }
 
   get #domain(): string {

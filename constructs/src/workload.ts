@@ -29,6 +29,16 @@ export interface VolumeMount {
    * @default false
    */
   readonly snapshot?: boolean | Late;
+  /**
+   * Mounts only this folder or file, such as `"a/b"`. If it is missing, it becomes an empty folder.
+   * @default the whole volume
+   */
+  readonly subpath?: string;
+  /**
+   * An empty volume or subpath first gets the image's files at `target`, with their owners and modes.
+   * @default false
+   */
+  readonly copyFromImage?: boolean | Late;
 }
 
 /** A file that a node fetches before an instance starts. */

@@ -69,12 +69,25 @@ export function mountProblems(task: {
   readonly volumes?: readonly VolumeMount[] | undefined;
   readonly everywhere?: boolean | undefined;
 }): RuleProblem[] {
-  const names = (task.volumes ?? []).map(({ volume }) => volume);
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
+  const { volumes: mounts = [] } = task;
+  const snapshots = mounts.filter(({ snapshot }) => snapshot);
+  const mixed = mounts.find(
+    ({ volume, snapshot }) => !snapshot && snapshots.some((one) => one.volume === volume),
+  )?.volume;
+  const filled = snapshots.find(({ copyFromImage }) => copyFromImage)?.volume;
   return [
-    ...problemIf(twice, "volumes", `'${twice ?? ""}' is mounted twice: name each volume once`),
     ...problemIf(
-      task.everywhere && names.length > 0,
+      mixed,
+      "volumes",
+      `'${mixed ?? ""}' is mounted with and without snapshot: set it on all mounts of that volume, or on none`,
+    ),
+    ...problemIf(
+      filled,
+      "volumes",
+      `a snapshot of '${filled ?? ""}' cannot get the image's files: remove copyFromImage or snapshot`,
+    ),
+    ...problemIf(
+      task.everywhere && mounts.length > 0,
       "volumes",
       "contradict everywhere, because instances with volumes have numbers: use instances, or container.volumes",
     ),

@@ -1,6 +1,6 @@
 /** Where and when tasks with volumes can start, as schedulers read it from the stored volumes. */
 import { readStored } from "../../model/definition/read";
-import type { VolumeMount } from "../../model/volume/mount";
+import { oncePerVolume, type VolumeMount } from "../../model/volume/mount";
 import {
   awaitsStop,
   follows,
@@ -52,7 +52,9 @@ export const restoreVariable = "COVEY_RESTORE_ID";
 
 /** The same for all members. undefined: none of these volumes holds restored data. */
 export function restoreIdOf(volumes: Volumes, mounts: readonly VolumeMount[]): string | undefined {
-  const ids = mounts.flatMap(({ volume }) => volumes.get(volume)?.states[0]?.restoreId ?? []);
+  const ids = oncePerVolume(mounts).flatMap(
+    ({ volume }) => volumes.get(volume)?.states[0]?.restoreId ?? [],
+  );
   return ids.length > 0 ? ids.join("-") : undefined;
 }
 
@@ -96,7 +98,8 @@ export class VolumeNeed {
       if (!volume || volume.removed)
         this.missing ??= `there is no volume '${mount.volume}': declare it, or do not mount it`;
       else if (!member || number >= volume.members) this.missing ??= tooFew(volume);
-      else this.uses.push({ volume, number, member, mount });
+      else if (this.uses.every((use) => use.volume !== volume))
+        this.uses.push({ volume, number, member, mount });
     }
   }
 

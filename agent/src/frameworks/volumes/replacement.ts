@@ -2,6 +2,7 @@
  * Replaces a member whose node is unavailable. The member keeps its copy until another node has made a new
  * one for a task that waits there, so a node that returns before that returns to its data.
  */
+import { oncePerVolume } from "../../model/volume/mount";
 import {
   advanced,
   type Member,
@@ -97,7 +98,7 @@ async function switchAll({ registry, volume: own }: Pass, task: LiveTask): Promi
   await registry.update(() => {
     if (registry.volumes.get(own.name) !== own) return [];
     const changed: Volume[] = [];
-    for (const { volume: name, member: number = 0 } of task.spec.volumes ?? []) {
+    for (const { volume: name, member: number = 0 } of oncePerVolume(task.spec.volumes)) {
       const volume = registry.get(name);
       const member = volume.states[number];
       if (!member || isSettled(member)) continue;

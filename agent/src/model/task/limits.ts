@@ -8,7 +8,8 @@ export const taskLimits = {
   envValueBytes: 32 * 1024,
   commandWords: 256,
   memoryMiB: 16 * 1024 * 1024,
-  volumes: 8,
+  /** Mounts: several may be of one volume. */
+  volumes: 32,
   dnsNames: 8,
   problems: 8,
   links: 32,

@@ -28,11 +28,33 @@ export const mountFields = {
   }),
   /** Which member of the volume the task uses. Its scheduler sets it. */
   member: whole({ wire: 5, internal: true, optional: true, min: 0, max: membersMax }),
+  subpath: text({
+    wire: 6,
+    since: "0.4.0",
+    optional: true,
+    pattern: {
+      regex: /^(?!\/|([^\0]*\/)?\.\.(\/|$))[^\0\n]{1,1024}$/,
+      rule: "a path within the volume, such as 'a/b', without '..' and without a leading '/'",
+    },
+    says: "Mounts only this folder or file of the volume. If it is missing, it becomes an empty folder.",
+  }),
+  copyFromImage: flag({
+    wire: 7,
+    since: "0.4.0",
+    optional: true,
+    unless: false,
+    says: "An empty volume or subpath first gets the image's files at `target`, with their owners and modes.",
+  }),
 } as const;
 
 export type VolumeMount = StoredOf<typeof mountFields>;
 
-/** How the task mounts this member of a volume. undefined: it does not. */
+/** The first mount of each volume. All mounts of a volume agree in `member` and `snapshot`. */
+export function oncePerVolume(mounts: readonly VolumeMount[] = []): VolumeMount[] {
+  return mounts.filter((mount) => mounts.find(({ volume }) => volume === mount.volume) === mount);
+}
+
+/** The task's first mount of this member of a volume. undefined: it has none. */
 export function mountOf(
   task: { readonly volumes?: readonly VolumeMount[] | undefined },
   volume: string,

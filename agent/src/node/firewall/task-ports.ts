@@ -68,8 +68,11 @@ function listenersOf({ env, labels }: TaskSpec): number[] {
   const attributes = env[balancerAttributesVariable];
   if (attributes === undefined) return [];
   try {
-    const { stats } = JSON.parse(attributes) as { readonly stats?: { port?: unknown } | null };
-    return sharedPortsOf(labels).filter((port) => port !== stats?.port);
+    const { stats, loopback_ports: local = [] } = JSON.parse(attributes) as {
+      readonly stats?: { port?: unknown } | null;
+      readonly loopback_ports?: readonly unknown[];
+    };
+    return sharedPortsOf(labels).filter((port) => port !== stats?.port && !local.includes(port));
   } catch {
     return [];
   }

@@ -78,7 +78,7 @@ function Facts({ service }: { readonly service: ServiceView }): VNode {
       <span>
         {formatCpus(cpus)} and {formatSize(memMiB)} each
       </span>
-      {volumes.map(({ volume }) => (
+      {[...new Set(volumes.map(({ volume }) => volume))].map((volume) => (
         <span>
           volume <a href={links.volume(volume)}>{volume}</a>
         </span>

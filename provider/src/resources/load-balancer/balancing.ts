@@ -49,6 +49,7 @@ export interface Listener extends Guards {
   readonly rules: readonly Rule[] | null;
   readonly balance: string;
   readonly sticky: boolean;
+  readonly loopback?: boolean | null;
   readonly tls?: boolean | null;
   readonly http2?: boolean | null;
   readonly gzip?: boolean | null;

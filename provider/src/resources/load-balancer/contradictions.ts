@@ -189,6 +189,8 @@ function portsProblem(
     return `Port ${plain} is https.http_port, which speaks plain HTTP: move its listener with "tcp" or tls to another port.`;
   if (web.some(({ port, tls }) => port === secure && tls === false))
     return `Port ${secure} is https.port, but its listener sets tls to false: remove that, or set another https.port.`;
+  if (domains && (web.find(({ port }) => port === plain) ?? web[0])?.loopback)
+    return `The authority checks https.domains at port ${plain}, which listens only on loopback: remove loopback, or give your own certificates.`;
   if (web.length > 0 || (!domains && listeners.some(({ tls }) => tls))) return undefined;
   return `No listener has port ${secure} or ${plain}: give one of them to a listener, or set https.port to the port that serves TLS.`;
 }

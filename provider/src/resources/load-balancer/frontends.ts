@@ -68,7 +68,7 @@ const figuresSection = [
 function frontendSection(balancing: Balancing, frontend: Frontend, host: string): string[] {
   const { https, name } = balancing;
   const { port, listener, kind } = frontend;
-  const bind = `${host}:${port}`;
+  const bind = `${listener.loopback ? "127.0.0.1" : host}:${port}`;
   const serving = servingLines(listener, balancing);
   if (!https) return [...headLines(frontend, bind), ...serving];
   if (kind === "tls") {

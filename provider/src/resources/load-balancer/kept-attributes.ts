@@ -7,6 +7,7 @@ import { modelOf } from "../defined/convert";
 import { variables } from "./balancing";
 import type { Guards } from "./balancing";
 import { acmeFields } from "./https-schema";
+import { frontendsOf } from "./ports";
 import type { LoadBalancerModel } from "./schema";
 
 const names = [
@@ -36,6 +37,7 @@ const noRuleOptions = { allow: null, users: null, rate_limit: null, http2: null 
 export const noListenerOptions = {
   ...noRuleOptions,
   strip_authorization: null,
+  loopback: null,
   tls: null,
   gzip: null,
   accept_proxy: null,
@@ -44,12 +46,15 @@ export const noListenerOptions = {
 
 export function keptText({ stats, https, ...model }: LoadBalancerModel): string {
   const shown = { ...model, stats: stats && { ...stats, password: null } };
+  const local = frontendsOf({ ...model, https }).filter(({ listener }) => listener.loopback);
   const kept = {
     ...Object.fromEntries(names.map((name) => [name, shown[name]])),
     ...Object.fromEntries(
       Object.entries(model).filter(([name, value]) => name in noOptions && value !== null),
     ),
     ...(https && { https: { port: https.port, http_port: https.http_port } }),
+    // No attribute: the nodes' firewalls read it.
+    ...(local.length > 0 && { loopback_ports: local.map(({ port }) => port) }),
   };
   return JSON.stringify(kept, (name, value: unknown) => {
     if (name === "users" || (value === null && name in noListenerOptions)) return undefined;
@@ -92,7 +97,8 @@ function withUsers<T extends Guards>(found: T, prior: Guards | undefined): T {
 
 function parse(text: string): Kept | undefined {
   try {
-    const found = JSON.parse(text) as Kept;
+    const found = JSON.parse(text) as Kept & { loopback_ports?: unknown };
+    delete found.loopback_ports;
     return names.every((name) => name in found) ? found : undefined;
   } catch {
     return undefined;

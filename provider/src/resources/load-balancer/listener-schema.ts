@@ -141,6 +141,10 @@ export const listenersAttribute = listNested(
       validators: whole(1, 65535),
       description: "Port on the nodes, outside the range that nodes give to tasks.",
     }),
+    loopback: bool({
+      optional: true,
+      description: "Listen only on 127.0.0.1 of the nodes, for a proxy on the same machine.",
+    }),
     mode: string({
       optional: true,
       default: "http",

@@ -29,7 +29,10 @@ export function frontendsOf({ listeners, https }: Listening): Frontend[] {
   });
 }
 
+/** DNS names the first port, so those on loopback follow the other listeners. */
 export function portsOf(balancing: Listening & Pick<Balancing, "stats">): number[] {
   const { stats } = balancing;
-  return [...frontendsOf(balancing), ...(stats ? [stats] : [])].map(({ port }) => port);
+  const rank = ({ listener }: Frontend): number => (listener.loopback ? 1 : 0);
+  const frontends = frontendsOf(balancing).sort((a, b) => rank(a) - rank(b));
+  return [...frontends, ...(stats ? [stats] : [])].map(({ port }) => port);
 }

@@ -58,7 +58,7 @@ export async function warnOfEarlierData(
   const known = { name, image, former, volumes };
   if (prior || !allKnown(known) || !known.former?.length) return;
   if (known.former.includes(known.image)) return;
-  for (const { volume } of known.volumes ?? []) {
+  for (const volume of new Set(known.volumes?.map((mount) => mount.volume))) {
     if (await hasWriter(context, cluster, volume)) continue;
     if (getsData(context, volume) || (await hasData(context, cluster, volume)))
       context.diagnostics.warn(
