@@ -174,7 +174,7 @@ module.exports = {
     },
     "adapters/acme": { may: ["model", "ports"], npm: ["acme-client"], node: true },
     "adapters/docker": {
-      may: ["model", "ports", "files", "adapters/system/clock.ts"],
+      may: ["model", "ports", "files", "adapters/system/clock.ts", "adapters/volumes/program.ts"],
       npm: ["dockerode"],
       node: true,
     },

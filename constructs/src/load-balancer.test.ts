@@ -58,6 +58,13 @@ describe("a load balancer", () => {
     });
   });
 
+  it("names 127.0.0.1 for a listener on loopback", () => {
+    const listeners = [{ port: 8080, service: "web", loopback: true }];
+    const front = cluster().addLoadBalancer("front", { listeners });
+    expect(front.url()).toBe("http://127.0.0.1:8080");
+    expect(JSON.stringify(front.resource.toTerraform())).toContain('"loopback":true');
+  });
+
   it("says where it is found", () => {
     const front = cluster().addLoadBalancer("front", {
       listeners: [

@@ -361,6 +361,27 @@ describe("a load balancer with HTTPS and guards", () => {
 });
 
 describe("a load balancer", () => {
+  it("listens only on loopback, and hands that socket over", async () => {
+    const local = { host: "127.0.0.1", port: 28_420 };
+    const apply = async (sticky: boolean): Promise<void> => {
+      const listener = { port: local.port, service: "${covey_service.web.name}", loopback: true };
+      write([], false, { listeners: [{ ...listener, sticky }], address: "any", stats: null });
+      expectDone(await project.apply());
+      await waitFor(
+        { what: "the old instance to end", deadlineMs: 60_000 },
+        async () => (await containersOf("front")).length === 1,
+      );
+    };
+    await apply(false);
+    await expect(ask({ ...local, host: address })).rejects.toThrow("ECONNREFUSED");
+    const traffic = new Traffic(local);
+    await traffic.flows(50);
+    await apply(true).finally(() => traffic.stop());
+    expect([traffic.failures, traffic.cutOff]).toEqual([[], 0]);
+    expect((await ask(local)).headers).toHaveProperty("set-cookie");
+    expectDone(await project.plan());
+  }, 360_000);
+
   it("leaves nothing behind when everything is destroyed", async () => {
     expectDone(await project.destroy());
     expect(await containersOf("front")).toEqual([]);

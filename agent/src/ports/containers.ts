@@ -21,6 +21,19 @@ export interface Mount {
   readonly source: string;
   readonly target: string;
   readonly readOnly: boolean;
+  /** undefined: the source is mounted whole, and as it is. */
+  readonly part?: VolumePart | undefined;
+}
+
+/** The folder or file of a volume that a task mounts. */
+export interface VolumePart {
+  readonly task: string;
+  readonly volume: string;
+  /** The subpath, name by name. Empty: the volume's root. */
+  readonly names: readonly string[];
+  readonly copyFromImage: boolean;
+  /** The source must not change, so a missing subpath is not made there. */
+  readonly frozen: boolean;
 }
 
 export interface ContainerEnd {
@@ -161,7 +174,8 @@ export interface Containers {
   ): Promise<PulledImage[]>;
   /** The container is named and labelled after the task. A second one throws `name-taken`. */
   create(spec: TaskSpec, mounts?: readonly Mount[]): Promise<string>;
-  start(id: string): Promise<void>;
+  /** `mounts`: the same as at its creation. */
+  start(id: string, mounts?: readonly Mount[]): Promise<void>;
   /** Freezes or thaws its processes. Succeeds if that is so already, or if it does not run. */
   pause(id: string, paused: boolean): Promise<void>;
   /** Sends TERM, and KILL after `graceMs`. Succeeds if the container has stopped already. */

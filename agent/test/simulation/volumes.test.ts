@@ -44,6 +44,18 @@ describe("a volume", () => {
     await deployed();
   });
 
+  it("needs its room once, however often a task mounts it", async () => {
+    await cluster.declare("data", { sizeMiB: 1000 });
+    const volumes = Array.from({ length: 32 }, (_, n) => ({
+      volume: "data",
+      target: `/${n}`,
+      subpath: `${n}`,
+    }));
+    await world.put({ ...db, volumes });
+    await cluster.settled();
+    expect(cluster.member("data").node).toBeDefined();
+  });
+
   it("waits for its node, even one that was declared gone, and goes on when it is back", async () => {
     const [home] = await deployed({ replaceAfterMs: 1000 });
     world.powerOff(home);

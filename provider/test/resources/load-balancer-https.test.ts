@@ -43,6 +43,20 @@ test("keys and passwords are only in the service's secrets, and the next plan is
   expect(await terraform.isSettled(wanted, await terraform.read(made))).toBe(false);
 });
 
+test("a listener on loopback keeps both of its ports there, and tells the firewall", async () => {
+  const listeners = [
+    { ...web, loopback: true },
+    { ...web, port: 81 },
+  ];
+  const wanted = { ...config, address: "any", listeners, https: { certificates: [own] } };
+  const made = await terraform.apply(wanted);
+  const binds = JSON.stringify(made.state?.["haproxy_config"]).match(/(?<=bind )[\d.*]+:\d+/g);
+  expect(binds).toEqual(["127.0.0.1:443", "127.0.0.1:80", "*:81"]);
+  expect(cluster.puts[0]).toMatchObject({ sharedPorts: [81, 443, 80] });
+  expect(JSON.stringify(cluster.puts[0])).toMatch(/loopback_ports\W+443,80\]/);
+  expect(await terraform.isSettled(wanted, await terraform.read(made))).toBe(true);
+});
+
 const locked = createPrivateKey(own.key)
   .export({ type: "pkcs8", format: "pem", cipher: "aes-128-cbc", passphrase: "secret" })
   .toString();
@@ -52,6 +66,7 @@ test.each<[string, Model]>([
   ["has no domains and no certificates", { https: {} }],
   ["there is no certificate", { listeners: [{ ...web, tls: true }] }],
   ["No listener has port 443 or 80", { https: { domains }, listeners: [{ ...web, port: 81 }] }],
+  ["only on loopback", { https: { domains }, listeners: [{ ...web, loopback: true }] }],
   ["must differ", { https: { domains }, stats: { port: 443 } }],
   ["speaks plain HTTP", { https: { domains }, listeners: [{ ...web, mode: "tcp" }] }],
   ["without a wildcard", { https: { domains: ["*.shop.test"] } }],

@@ -7,7 +7,12 @@ import { place, project, setResources } from "./node";
 
 const named = `covey-e2e-vols-${process.pid}`;
 const cluster = "${covey_cluster.c.access_key}";
-const mounts = [{ volume: "${covey_volume.data.name}", target: "/data" }];
+const volume = "${covey_volume.data.name}";
+const mounts = [
+  { volume, target: "/data" },
+  { volume, target: "/note", subpath: "note", read_only: true },
+  { volume, target: "/bin", subpath: "./image/bin/", copy_from_image: true },
+];
 const web = place.service({ cpus: 0.5, command: ["httpd", "-f", "-p", "80", "-h", "/data"] });
 
 const covey = place.covey.with({ deadlineMs: 120_000 });
@@ -39,11 +44,13 @@ describe("a service with a volume", () => {
     // The new default does not exist, so the apply would fail if the service took it.
     const kept = { ...web, image: "covey-demo:next-default", former_images: [web["image"]] };
     const image = "${covey_service.web.image}";
-    const read = { name: "read", cluster, image, command: ["cat", "/data/note"] };
+    const read = { name: "read", cluster, image, command: ["cat", "/data/note", "/note"] };
     setResources("volumes", {
       covey_volume: { data },
       covey_service: { web: { ...kept, volumes: mounts, dns_names, problems, consul_token: true } },
-      covey_job: { read: { ...read, volumes: [{ ...mounts[0], snapshot: true }] } },
+      covey_job: {
+        read: { ...read, volumes: mounts.slice(0, 2).map((one) => ({ ...one, snapshot: true })) },
+      },
     });
     expectDone(await project.apply());
     expect(await inside("cat /data/note; echo $COVEY_MEMBER")).toBe("from before\n0\n");
@@ -51,6 +58,10 @@ describe("a service with a volume", () => {
     const plan = await project.plan();
     expectDone(plan);
     expect(plan.text).toContain("Service 'web' stays on");
+  });
+
+  it("mounts a file of the volume, and a subfolder with the image's files", async () => {
+    expect(await inside("/data/image/bin/busybox cat /note")).toBe("from before\n");
   });
 
   it("has a name for each member, and one that follows a check", async () => {

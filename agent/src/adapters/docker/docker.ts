@@ -42,6 +42,7 @@ import { defaultOpenFiles } from "./open-files";
 import { Sandboxes } from "./volumes/sandboxes";
 import { label } from "./spec-label";
 import { TaskFiles } from "./files/task-files";
+import { VolumeParts } from "./volumes/parts/volume-parts";
 import { VolumeDirectories } from "./volumes/volume-directories";
 
 export interface DockerOptions extends NodePlace {
@@ -93,6 +94,7 @@ class DockerContainers implements Containers {
   private readonly ooms = new Ooms(kernelOoms());
   private openFiles: { readonly limit: number | undefined; readonly untilMs: number } | undefined;
   private readonly volumes: VolumeDirectories;
+  private readonly parts: VolumeParts;
   /**
    * The containers that ran at the last listing, by id: their details stay valid while they run.
    * Each event, and each gap in the events, discards them: if a container ends while the disk is
@@ -108,6 +110,7 @@ class DockerContainers implements Containers {
     this.files = new TaskFiles(this.docker, this.engine, options);
     this.sandboxes = new Sandboxes(this.engine);
     this.volumes = new VolumeDirectories(options.volumes);
+    this.parts = new VolumeParts(options);
     this.execs = new ExecRunner(this.docker);
     this.gpus = new Gpus(this.docker, this.engine, { ...options, ownLabels: this.ownLabels() });
     this.artifacts = new ArtifactFiles({ node: options.node, directory: options.artifactsDir });
@@ -117,6 +120,7 @@ class DockerContainers implements Containers {
   async list(): Promise<FoundContainer[]> {
     // An event during this listing replaces the map, so what is found here is then not kept.
     const { running } = this;
+    await this.parts.sweep();
     const sweep = await this.files.sweeping();
     const labelled = await this.engine.call("listing containers", (abortSignal) =>
       this.docker.listContainers({
@@ -164,20 +168,23 @@ class DockerContainers implements Containers {
         `task id '${spec.id}' is no name for a container: 1 to 200 of A-Z, a-z, 0-9, '_', '.', '-', not starting with one of the last three`,
       );
     await ensureNamedVolumes(spec, this.engine, this.options);
-    const volumes = [...mounts, ...(await this.volumes.mountsOf(spec))];
+    const all = [...mounts, ...(await this.volumes.mountsOf(spec))];
     const artifacts = await this.artifacts.mountsOf(spec);
     const home = await this.sandboxes.homeOf(spec);
     const chosen = await this.images.choose(spec);
-    const given = { volumes, artifacts, home, openFiles: this.openFilesLimit(), ...chosen };
-    const created = await this.gpus.with(spec.gpus, (gpus) =>
-      this.files.with(spec, (files) =>
-        this.engine.call(
-          `creating container ${containerName(spec.id)}`,
-          (signal) => this.dialCreate(spec, { ...given, files, gpus }, signal),
-          { image: spec.image },
+    const given = { artifacts, home, openFiles: this.openFilesLimit(), ...chosen };
+    await this.parts.copyFrom(chosen.image, all);
+    const create = (volumes: readonly Mount[]) =>
+      this.gpus.with(spec.gpus, (gpus) =>
+        this.files.with(spec, (files) =>
+          this.engine.call(
+            `creating container ${containerName(spec.id)}`,
+            (signal) => this.dialCreate(spec, { ...given, volumes, files, gpus }, signal),
+            { image: spec.image },
+          ),
         ),
-      ),
-    );
+      );
+    const created = await this.parts.pinned(all, create);
     if (created.warnings.length > 0)
       this.options.log.warn("Docker warns of a container", {
         task: spec.id,
@@ -186,12 +193,14 @@ class DockerContainers implements Containers {
     return created.id;
   }
 
-  async start(id: string): Promise<void> {
-    await this.files.beforeStart(id);
-    await this.sandboxes.beforeStart(id);
-    await this.engine.call(`starting container ${short(id)}`, (abortSignal) =>
-      this.docker.getContainer(id).start({ abortSignal }).catch(fine(304)),
-    );
+  start(id: string, mounts: readonly Mount[] = []): Promise<void> {
+    return this.parts.pinned(mounts, async () => {
+      await this.files.beforeStart(id);
+      await this.sandboxes.beforeStart(id);
+      await this.engine.call(`starting container ${short(id)}`, (abortSignal) =>
+        this.docker.getContainer(id).start({ abortSignal }).catch(fine(304)),
+      );
+    });
   }
 
   async pause(id: string, paused: boolean): Promise<void> {

@@ -23,7 +23,7 @@ export const label = {
   secretAccess: "covey.secret-access",
   /** The GPUs of the node that the task has, separated by commas. */
   gpus: "covey.gpus",
-  /** The container is no task: it mounts the copy with this id from a shared storage. */
+  /** The container is no task: it mounts the copy with this id from a shared storage, or fills a volume. */
   mount: "covey.mount",
 } as const;
 

@@ -36,6 +36,10 @@ it("opens a load balancer's listeners, but not its statistics or its status", ()
   expect(taskPortsOf([balancer('{"stats":null}')]).open).toEqual([80, 443, 8404]);
 });
 
+it("opens no listener on loopback", () => {
+  expect(taskPortsOf([balancer('{"loopback_ports":[443,80]}')]).open).toEqual([8404]);
+});
+
 it.each(["", "null", "{"])("opens nothing for the unreadable attributes '%s'", (attributes) => {
   expect(taskPortsOf([balancer(attributes)]).open).toEqual([]);
 });

@@ -1,9 +1,10 @@
 import { errorMessage } from "../../model/error-message";
 import type { TaskSpec } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
+import { oncePerVolume, type VolumeMount } from "../../model/volume/mount";
 import type { LocalCopy } from "../../model/volume/order";
 import { jobsOf } from "../../model/volume/volume";
-import { ContainerError, type Mount } from "../../ports/containers";
+import { ContainerError, type Mount, type VolumePart } from "../../ports/containers";
 import { driverFor, type TaskVolumes, type VolumeDriver } from "../../ports/volumes";
 import type { LocalCopies } from "./local-copies";
 import { snapshotFor, type Snapshots } from "./snapshots";
@@ -26,7 +27,7 @@ export class TaskMounts implements TaskVolumes {
     ended: Promise<void>,
   ): Promise<void> {
     const over = ended.then(() => true);
-    for (const { volume, snapshot } of task.volumes ?? []) {
+    for (const { volume, snapshot } of oncePerVolume(task.volumes)) {
       told(`waits for volume '${volume}': see 'covey volumes why ${volume}'`);
       await refusing(volume, this.copies.load());
       let copy: LocalCopy | undefined;
@@ -38,20 +39,23 @@ export class TaskMounts implements TaskVolumes {
     }
   }
 
-  mounts(task: TaskSpec): Promise<Mount[]> {
-    return Promise.all(
-      (task.volumes ?? []).map(async ({ volume, target, readOnly, snapshot }) => {
-        await refusing(volume, this.copies.load());
-        const copy = this.claimed(task, volume);
-        if (!copy)
-          throw new ContainerError("refused", `the task has lost its claim on volume '${volume}'`);
-        const name = snapshot ? snapshotFor(task.id) : undefined;
-        const source = driverFor(this.driver, copy).mount(copy, name);
-        const mayWrite = !readOnly && !snapshot && !copy.readOnly;
-        if (mayWrite) this.snapshots.writerStarts(copy);
-        return { source: await refusing(volume, source), target, readOnly: !mayWrite };
-      }),
-    );
+  /** One by one, or two mounts of one volume could each attach its shared storage anew. */
+  async mounts(task: TaskSpec): Promise<Mount[]> {
+    const mounts: Mount[] = [];
+    for (const wish of task.volumes ?? []) {
+      const { volume, target, readOnly, snapshot } = wish;
+      await refusing(volume, this.copies.load());
+      const copy = this.claimed(task, volume);
+      if (!copy)
+        throw new ContainerError("refused", `the task has lost its claim on volume '${volume}'`);
+      const name = snapshot ? snapshotFor(task.id) : undefined;
+      const source = driverFor(this.driver, copy).mount(copy, name);
+      const mayWrite = ![readOnly, snapshot, copy.readOnly].some(Boolean);
+      const part = partOf(task.id, wish);
+      if (mayWrite || part?.frozen === false) this.snapshots.writerStarts(copy);
+      mounts.push({ source: await refusing(volume, source), target, readOnly: !mayWrite, part });
+    }
+    return mounts;
   }
 
   isPaused(containerId: string): boolean {
@@ -61,6 +65,14 @@ export class TaskMounts implements TaskVolumes {
   private claimed({ id }: TaskSpec, name: string): LocalCopy | undefined {
     return this.copies.claimedBy(id).find(({ volume }) => volume === name);
   }
+}
+
+export function partOf(task: string, mount: VolumeMount): VolumePart | undefined {
+  const { volume, subpath = "", copyFromImage = false, snapshot: frozen = false } = mount;
+  const names = subpath.split("/").filter((name) => name !== "" && name !== ".");
+  return names.length > 0 || copyFromImage
+    ? { task, volume, names, copyFromImage, frozen }
+    : undefined;
 }
 
 function refusing<T>(volume: string, work: Promise<T>): Promise<T> {

@@ -45,8 +45,8 @@ export class CountedContainers implements Containers {
     return this.counted("create", this.engine.create(spec, mounts));
   }
 
-  start(id: string): Promise<void> {
-    return this.counted("start", this.engine.start(id));
+  start(id: string, mounts?: readonly Mount[]): Promise<void> {
+    return this.counted("start", this.engine.start(id, mounts));
   }
 
   pause(id: string, paused: boolean): Promise<void> {

@@ -84,7 +84,8 @@ const executors: Executors = {
     }
     task.startUnknown = true;
     // Urgent, or no task of a large deploy would run before all their containers are created.
-    const start = (): Promise<void> => world.containers.start(step.containerId);
+    const start = (mounts: readonly Mount[]): Promise<void> =>
+      world.containers.start(step.containerId, mounts);
     const started = withMounts(task, world, start, "urgent");
     await endingOn(task, "container-start-failed", started);
     task.startUnknown = false;
