@@ -241,6 +241,9 @@ describeWith(
           "'x' is a symbolic link",
         );
         expect(fs.existsSync(pin)).toBe(false);
+        inVolume("rm a/x; touch a/x");
+        expect(() => execFileSync("sh", words, { stdio: "pipe" })).toThrow("exist");
+        expect(inVolume(`cat ${outside}/x`)).toBe("outside");
         await engine.connect().list();
       });
 

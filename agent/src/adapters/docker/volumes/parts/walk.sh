@@ -47,7 +47,8 @@ pin() {
   (umask 077 && mkdir -p "${1%/*}")
   case $last in
     . | '') mkdir -m 755 "$1.mount" ;;
-    *) : >"$1.mount" ;;
+    # If an earlier pin is still mounted there, a plain `>` would empty the volume's file.
+    *) (set -C && : >"$1.mount") ;;
   esac
   if [ -n "$last" ]; then
     mount --bind "./$last" "$1.mount"
