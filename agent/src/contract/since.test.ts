@@ -80,6 +80,13 @@ describe("a value", () => {
     expect(newestPart("roles", newest, table)).toBeUndefined();
   });
 
+  it.each(["services", "jobs"])("of %s needs new agents past the limits of old ones", (kind) => {
+    const list = (length: number) => Array.from({ length }, () => ({}));
+    const map = (length: number) => Object.fromEntries(list(length).entries());
+    const all = [{ volumes: list(8), links: map(32) }, { volumes: list(9) }, { links: map(33) }];
+    expect(all.map((one) => newestPart(kind, one)?.since)).toEqual(["0.3.0", "0.4.0", "0.4.0"]);
+  });
+
   it("waits for older agents, by name; of a version that is none nothing is known", () => {
     const part = { part: "services.health.headers", since: "0.10.0" };
     const agents = [

@@ -12,7 +12,8 @@ import { recordFields } from "../model/volume/record";
  * and prints the line to add.
  *
  * A part is named by its kind and the field's path, with `[]` for lists and `=` before a word:
- * `services.health.headers`, `services.constraints[].operator=AT_LEAST`. Parts of tasks are listed
+ * `services.health.headers`, `services.constraints[].operator=AT_LEAST`. `>8` is a list or map
+ * with more than eight entries. Parts of tasks are listed
  * under `services`, whoever launches the task. Version 0.1.0 knew all other parts.
  */
 export const since: Readonly<Record<string, string | Dispensable>> = {
@@ -20,11 +21,15 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "services.ports[].outside": "0.3.0",
   "services.ports[].front": "0.3.0",
   "services.container.network=none": "0.3.0",
+  "services.volumes>8": "0.4.0",
+  "services.links>32": "0.4.0",
   "principals.sealedToken": "0.3.0",
   "maintenance.shutdowns": "0.4.0",
   ...definedSince("alerts", notifyFields),
   ...definedSince("jobs", jobFields),
   "jobs.container.network=none": "0.3.0",
+  "jobs.volumes>8": "0.4.0",
+  "jobs.links>32": "0.4.0",
   ...definedSince("volumes", recordFields),
 };
 
@@ -66,6 +71,8 @@ export interface NewerPart {
 /** The table as a tree, so that a task is not walked where the table has no entry. */
 interface Branch {
   part?: NewerPart;
+  /** Older agents refuse more entries. */
+  larger?: { readonly than: number; readonly part: NewerPart };
   /** By `.FIELD`, `[]` or `=WORD`. */
   readonly steps: Map<string, Branch>;
   /** The `.FIELD` steps once more, by the field's name. */
@@ -78,8 +85,11 @@ function treeOf(table: typeof since): Branch {
   const root: Branch = { steps: new Map(), fields: new Map() };
   for (const [part, first] of Object.entries(table)) {
     if (typeof first !== "string") continue;
-    const steps = part.match(/=.*|\[\]|\.?[^.[=]+/g) ?? [];
-    steps.reduce(branchAt, root).part = { part, since: first };
+    const [path = "", most] = part.split(">");
+    const steps = path.match(/=.*|\[\]|\.?[^.[=]+/g) ?? [];
+    const branch = steps.reduce(branchAt, root);
+    if (most === undefined) branch.part = { part, since: first };
+    else branch.larger = { than: Number(most), part: { part, since: first } };
   }
   trees.set(table, root);
   return root;
@@ -105,7 +115,7 @@ export function newestPart(
 
 function newestIn(branch: Branch | undefined, value: unknown): NewerPart | undefined {
   if (!branch || value === undefined) return undefined;
-  let newest = branch.part;
+  let newest = partAt(branch, value);
   if (Array.isArray(value)) {
     const items = branch.steps.get("[]");
     for (const item of value) newest = newer(newest, newestIn(items, item));
@@ -115,6 +125,10 @@ function newestIn(branch: Branch | undefined, value: unknown): NewerPart | undef
       newest = newer(newest, newestIn(branch.fields.get(name), value[name]));
   } else if (typeof value === "string") newest = newer(newest, branch.steps.get(`=${value}`)?.part);
   return newest;
+}
+
+function partAt({ part, larger }: Branch, value: unknown): NewerPart | undefined {
+  return larger && Object.keys(value ?? {}).length > larger.than ? larger.part : part;
 }
 
 function newer(one: NewerPart | undefined, other: NewerPart | undefined): NewerPart | undefined {

@@ -12,7 +12,7 @@ export const taskLimits = {
   volumes: 32,
   dnsNames: 8,
   problems: 8,
-  links: 32,
+  links: 64,
   labels: 64,
   labelBytes: 4096,
 } as const;
