@@ -1,4 +1,5 @@
-/** Reads the ports that a Dockerfile exposes (docs.docker.com/reference/dockerfile). */
+/** Reads what a Dockerfile says about its image (docs.docker.com/reference/dockerfile). */
+import { posix } from "node:path";
 import { taskLimits } from "../../model/task/limits";
 
 export interface ExposedPort {
@@ -13,6 +14,13 @@ export interface Exposed {
   readonly unread: readonly string[];
 }
 
+export interface Copy {
+  /** In the build's folder. */
+  readonly source: string;
+  /** In the image. */
+  readonly target: string;
+}
+
 interface Stage {
   /** The image that its first ancestor starts from. */
   readonly base: string;
@@ -20,6 +28,12 @@ interface Stage {
   readonly env: Map<string, string>;
   readonly args: Map<string, string | undefined>;
   readonly exposed: (ExposedPort | string)[];
+  readonly copies: Copy[];
+  readonly volumes: string[];
+  /** undefined: the base image decides. */
+  workdir: string | undefined;
+  /** The words of HEALTHCHECK, from `CMD` or `CMD-SHELL` on. undefined: the base image decides. */
+  check: readonly string[] | undefined;
 }
 
 /** The values of `--build-arg`. */
@@ -32,14 +46,14 @@ export function exposedBy(dockerfile: string): Exposed {
   return exposedIn(findStage(instructionsOf(plainText(dockerfile)), undefined, new Map()));
 }
 
-/** The ports and the base image of a build with this target and these arguments. */
+/** The result of a build with this target and these arguments. */
 export function stageOf(
   dockerfile: string,
   target: string | undefined,
   given: Given,
-): Exposed & { readonly base: string } {
+): Exposed & Pick<Stage, "base" | "copies" | "volumes" | "check"> {
   const stage = findStage(instructionsOf(plainText(dockerfile)), target, given);
-  return { ...exposedIn(stage), base: stage.base };
+  return { ...stage, ...exposedIn(stage) };
 }
 
 function exposedIn({ exposed }: Stage): Exposed {
@@ -115,6 +129,7 @@ function findStage(
     const [keyword = "", ...words] = wordsOf(instruction);
     if (keyword.toUpperCase() !== "FROM") {
       follow(stage, keyword.toUpperCase(), words, head);
+      followFiles(stage, keyword.toUpperCase(), words);
       for (const [name, value] of given) if (stage.args.has(name)) stage.args.set(name, value);
       continue;
     }
@@ -127,12 +142,8 @@ function findStage(
 }
 
 function stageFrom(base: Stage | undefined, image = ""): Stage {
-  return {
-    base: base?.base ?? image,
-    env: new Map(base?.env),
-    args: new Map(base?.args),
-    exposed: [...(base?.exposed ?? [])],
-  };
+  const empty = { env: new Map(), args: new Map(), exposed: [], copies: [], volumes: [] };
+  return structuredClone(base) ?? { ...empty, base: image, workdir: undefined, check: undefined };
 }
 
 function lookupIn({ env, args }: Stage): Lookup {
@@ -145,6 +156,7 @@ function follow(stage: Stage, keyword: string, words: readonly string[], head: S
     stage.exposed.push(
       ...words.flatMap<ExposedPort | string>((word) => portsIn(expand(word, lookup)) ?? [word]),
     );
+  if (keyword === "HEALTHCHECK") stage.check = checkIn(words);
   if (keyword === "ARG")
     for (const [name, value] of assignments(words, lookup))
       stage.args.set(name, value ?? head.args.get(name) ?? stage.args.get(name));
@@ -152,6 +164,37 @@ function follow(stage: Stage, keyword: string, words: readonly string[], head: S
     const [first = "", ...rest] = words;
     const pairs = first.includes("=") ? words : [`${first}=${rest.join(" ")}`];
     for (const [name, value = ""] of assignments(pairs, lookup)) stage.env.set(name, value);
+  }
+}
+
+function followFiles(stage: Stage, keyword: string, words: readonly string[]): void {
+  const given = words.filter((word) => !word.startsWith("--"));
+  const paths = (listIn(given) ?? given).map((word) => expand(word, lookupIn(stage)));
+  const last = paths.at(-1) ?? "";
+  const start = last.startsWith("/") ? "/" : stage.workdir;
+  const target = start && posix.resolve(start, last);
+  const isFromFolder = !words.some((word) => word.startsWith("--from"));
+  if (keyword === "WORKDIR") stage.workdir = target;
+  if (keyword === "VOLUME") stage.volumes.push(...paths.map((path) => posix.resolve("/", path)));
+  if (["COPY", "ADD"].includes(keyword) && isFromFolder && target !== undefined)
+    stage.copies.push(...paths.slice(0, -1).map((source) => ({ source, target })));
+}
+
+function checkIn(words: readonly string[]): string[] {
+  const start = words.findIndex((word) => word.toUpperCase() === "CMD");
+  if (start === -1) return [];
+  const command = words.slice(start + 1);
+  const list = listIn(command);
+  return list ? ["CMD", ...list] : ["CMD-SHELL", command.join(" ")];
+}
+
+/** undefined: the words are no list in JSON. */
+function listIn(words: readonly string[]): string[] | undefined {
+  try {
+    const value: unknown = JSON.parse(words.join(" "));
+    return Array.isArray(value) ? value.map(String) : undefined;
+  } catch {
+    return undefined;
   }
 }
 
