@@ -52,7 +52,10 @@ function registerCompose(command: Command, { terminal, fail }: Omit<World, "scre
     )
     .option("--env-file <file>", "take variables from this file, not from .env", collect)
     .option("--profile <name>", "also import the services of this profile", collect)
-    .option("--project-name <name>", "the project's name, which begins the names of its volumes")
+    .option(
+      "--project-name <name>",
+      "the project's name, which begins the names of all that it declares",
+    )
     .option("--save-secrets", "write the passwords to secrets.auto.tfvars.json")
     .action(async (files: string[], options: ComposeOptions) => {
       try {

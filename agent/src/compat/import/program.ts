@@ -54,8 +54,14 @@ export class Program {
   private readonly identifiers = new UniqueNames("", [...reservedWords.split(" "), ...functions]);
   private readonly secretNames = new UniqueNames("_", reservedVariables.split(" "));
 
-  /** @param functionName of the function that the program exports */
-  constructor(private readonly functionName: string) {
+  /**
+   * @param functionName of the function that the program exports
+   * @param prefix of its variables in Terraform, where several imports meet
+   */
+  constructor(
+    private readonly functionName: string,
+    private readonly prefix = "",
+  ) {
     this.identifiers.take(functionName);
   }
 
@@ -197,10 +203,10 @@ export class Program {
   }
 
   private declared(wanted: string, source: string, declare: Secret["declare"]): Expression {
-    const words = wordsOf(wanted).join("_").slice(0, 60);
+    const words = wordsOf(`${this.prefix} ${wanted}`).join("_").slice(0, 60);
     const plain = /^[a-z]/.test(words) ? words : `secret_${words}`;
     const name = this.secretNames.take(plain);
-    const variable = this.identifier(name);
+    const variable = this.identifier(this.prefix ? wanted : name);
     this.secrets.push({ name, variable, source, declare });
     return named(variable);
   }

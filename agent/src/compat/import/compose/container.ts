@@ -8,8 +8,8 @@ import { noteOtherKeys } from "./other-keys";
 
 type Rule = { readonly regex: RegExp; readonly rule: string };
 
-/** @param ownName by which the service calls itself */
-export function containerFields(context: Context, member: Member, ownName?: string): Fields {
+/** @param hasData such a program may name its files after its host, as RabbitMQ does */
+export function containerFields(context: Context, member: Member, hasData: boolean): Fields {
   const { service } = member;
   const { user, workingDir, hostname, shmSizeBytes: shm, limits } = service;
   const checked = (key: string, text: typeof user, rule: Rule): string | undefined =>
@@ -20,7 +20,8 @@ export function containerFields(context: Context, member: Member, ownName?: stri
     workdir: checked("working_dir", workingDir, containerPatterns.path),
     hostname: hostname
       ? checked("hostname", hostname, containerPatterns.hostName)
-      : containerPatterns.hostName.regex.exec(ownName ?? "")?.[0],
+      : stableNameOf(member, hasData),
+    network: service.networkMode === "none" ? "none" : undefined,
     readOnlyRoot: service.readOnly === true || undefined,
     init: service.init === false ? false : undefined,
     capAdd: filled(service.capAdd.map((one) => one.toUpperCase())),
@@ -32,6 +33,12 @@ export function containerFields(context: Context, member: Member, ownName?: stri
     sysctls: sysctlsOf(context, member),
     ...fromOtherKeys(member),
   };
+}
+
+/** In Compose, a container keeps its host name through restarts. */
+function stableNameOf({ service, label }: Member, hasData: boolean): string | undefined {
+  const isAlone = (service.deploy.replicas ?? 1) === 1;
+  return hasData && isAlone && service.networkMode !== "host" ? label : undefined;
 }
 
 function valid({ notes }: Member, key: string, text: string, { regex, rule }: Rule) {
@@ -60,6 +67,11 @@ function processFields(member: Member): Fields {
   });
   const hosts = [...service.extraHosts].flatMap(([name, [address, ...others]]) => {
     if (others.length > 0) notes.add("extra_hosts", `${name} has only its first address`);
+    if (address === "host-gateway" && member.mentions.has(name))
+      notes.todo(
+        "extra_hosts",
+        `${name} is the node that runs the service: run what it calls there`,
+      );
     const isValid = valid(member, "extra_hosts", name, containerPatterns.hostName) !== undefined;
     return isValid ? [[name, address] as const] : [];
   });
@@ -108,7 +120,7 @@ function fromOtherKeys({ service, notes }: Member): Fields {
     runtime: take("runtime", (text) => containerPatterns.runtime.regex.exec(text)?.[0])?.[0],
   };
   if (fields.runtime !== undefined)
-    notes.add("runtime", "Docker must have it on every node that may run the service");
+    notes.todo("runtime", "Docker must have it on every node that may run the service");
   noteOtherKeys(notes, [...rest], "todo");
   // Docker's init is a program for Linux, which would take the place of the WebAssembly module.
   return /wasm|\.spin\./.test(fields.runtime ?? "") ? { ...fields, init: false } : fields;

@@ -1,6 +1,7 @@
 import { relative, sep } from "node:path";
 import type { Program } from "../program";
 import type { Project, Service } from "./load/model";
+import type { LocalDocker } from "./local-docker";
 import type { Survey } from "./survey";
 import type { Texts } from "./texts";
 
@@ -9,6 +10,7 @@ export interface Context {
   readonly project: Project;
   readonly program: Program;
   readonly survey: Survey;
+  readonly docker: LocalDocker;
   readonly texts: Texts;
   /** The folder in which the program will run. */
   readonly folder: string;

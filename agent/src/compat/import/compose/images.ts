@@ -1,53 +1,67 @@
 import { basename, isAbsolute, resolve } from "node:path";
 import { call, filled, type Value, verbatim } from "../../../contract/text/typescript";
-import { type ExposedPort, stageOf } from "../../../cli/init/dockerfile";
+import { type Copy, stageOf } from "../../../cli/init/dockerfile";
 import { UsageError } from "../../../cli/usage-error";
 import type { Member } from "./member";
 import { type Context, isWithin, pathFrom } from "./context";
+import { grouped } from "./grouped";
 import { usualPorts } from "./known-images";
 import type { Build, Service } from "./load/model";
-import { labelOf, Labels } from "./names";
+import type { ImageFacts } from "./local-docker";
+import { Labels } from "./names";
 import { unsetIn } from "./texts";
 
 /** The images of the services. Services with the same `build` share one. */
 export class Images {
-  private readonly labels = new Labels();
+  private readonly labels: Labels;
   private readonly shared = new Map<string, Value>();
-  private readonly keys: readonly string[];
+  private readonly builders: ReadonlyMap<string, readonly Service[]>;
+  private readonly users: ReadonlyMap<string, readonly Service[]>;
 
   constructor(private readonly context: Context) {
-    this.keys = [...context.project.services.values()].map((one) => keyOf(this.buildOf(one)));
+    const { name, services } = context.project;
+    this.labels = new Labels(name);
+    this.builders = grouped(services.values(), ({ build, image }) =>
+      build && image ? [image.text] : [],
+    );
+    this.users = grouped(services.values(), (one) => [keyOf(this.buildOf(one))]);
   }
 
   /** A service may run the image that another one builds and tags. */
   buildOf({ build, image }: Service): Build | undefined {
-    const isBuilder = (one: Service): boolean => !!one.build && one.image?.text === image?.text;
-    const found =
-      build ?? (image && [...this.context.project.services.values()].find(isBuilder)?.build);
+    const found = build ?? this.builders.get(image?.text ?? "")?.[0]?.build;
     return found && isAbsolute(found.context.text) && found.dockerfileInline === undefined
       ? found
       : undefined;
   }
 
-  dockerfileOf({ context, dockerfile = "Dockerfile" }: Build): string | undefined {
-    return this.context.survey.look(resolve(context.text, dockerfile))?.texts?.[0];
+  /** As far as they can be known without a registry. */
+  factsOf(service: Service): ImageFacts {
+    const stage = this.stageOf(service);
+    const image = stage?.base ?? service.image?.text ?? "";
+    const base = this.context.docker.image(image) ?? {
+      ports: usualPorts(image),
+      volumes: [],
+      check: [],
+    };
+    if (!stage) return base;
+    return {
+      ports: [...stage.ports, ...base.ports],
+      volumes: [...new Set([...stage.volumes, ...base.volumes])],
+      check: stage.check ?? base.check,
+    };
   }
 
-  /** The ports that the image exposes, as far as they can be known without a registry. */
-  portsOf(service: Service): readonly ExposedPort[] {
-    const build = this.buildOf(service);
-    if (!build) return this.portsOfImage(service.image?.text ?? "");
-    const args = new Map([...build.args].map(([name, { text }]) => [name, text]));
-    const { ports, base } = stageOf(this.dockerfileOf(build) ?? "", build.target, args);
-    return [...ports, ...this.portsOfImage(base)];
+  /** What its image copies from the build's folder. */
+  copiesOf(service: Service): readonly Copy[] {
+    return this.stageOf(service)?.copies ?? [];
   }
 
   valueOf(member: Member): Value {
     const build = this.buildOf(member.service);
     if (!build) return this.pulled(member);
     const key = keyOf(build);
-    if (this.keys.filter((one) => one === key).length === 1)
-      return this.built(member, build, member.label);
+    if (this.users.get(key)?.length === 1) return this.built(member, build, member.label);
     const name = basename(build.context.text);
     const image =
       this.shared.get(key) ??
@@ -56,8 +70,15 @@ export class Images {
     return image;
   }
 
-  private portsOfImage(image: string): readonly ExposedPort[] {
-    return image === "" ? [] : (this.context.survey.portsOfImage(image) ?? usualPorts(image));
+  private dockerfileOf({ context, dockerfile = "Dockerfile" }: Build): string | undefined {
+    return this.context.survey.look(resolve(context.text, dockerfile))?.texts?.[0];
+  }
+
+  private stageOf(service: Service): ReturnType<typeof stageOf> | undefined {
+    const build = this.buildOf(service);
+    if (!build) return undefined;
+    const args = new Map([...build.args].map(([name, { text }]) => [name, text]));
+    return stageOf(this.dockerfileOf(build) ?? "", build.target, args);
   }
 
   private pulled({ service, notes }: Member): string {
@@ -86,10 +107,8 @@ export class Images {
         "build",
         `${path}/.dockerignore must name **/*.tfstate*, **/*.tfvars*, **/.terraform and **/cdktf.out, which hold secrets`,
       );
-    const name = this.labels.take(wanted);
-    const isDefault = target === undefined && name === basename(context.text);
     const options = {
-      name: isDefault && name === labelOf(name) ? undefined : name,
+      name: this.labels.take(wanted),
       dockerfile:
         dockerfile === "Dockerfile"
           ? undefined

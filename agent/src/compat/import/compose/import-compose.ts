@@ -1,4 +1,4 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Terminal } from "../../../cli/terminal";
 import type { Imported } from "../program";
@@ -6,7 +6,8 @@ import { pathFrom } from "./context";
 import { diskFiles } from "./load/disk-files";
 import { loadProject } from "./load/load";
 import type { WithValues } from "./remembering-program";
-import { machineSurvey } from "./survey";
+import { LocalDocker } from "./local-docker";
+import { diskSurvey } from "./survey";
 import { composeProgram } from "./translate";
 
 export interface ComposeOptions {
@@ -33,7 +34,8 @@ export function importCompose(
   const { folder: cwd, env } = terminal;
   const { envFile: envFiles, profile: profiles, projectName } = options;
   const project = loadProject({ cwd, files, envFiles, profiles, projectName, env }, diskFiles);
-  const imported = composeProgram(project, machineSurvey(terminal), cwd);
+  const docker = new LocalDocker(terminal);
+  const imported = composeProgram({ project, survey: diskSurvey(), docker, folder: cwd });
   const builds = [...project.services.values()].flatMap(({ build }) =>
     build ? pathFrom(cwd, build.context.text) : [],
   );
@@ -48,12 +50,24 @@ export function offerSecrets(imported: WithValues, isWanted: boolean, folder: st
   if (values.size === 0) return imported;
   if (!isWanted)
     return telling(`--save-secrets writes these values to ${secretsFile}, which the deploy reads`);
-  if (existsSync(path)) return telling(`${secretsFile} is unchanged: delete it to get a new one`);
-  const text = JSON.stringify(Object.fromEntries(values), undefined, 2);
-  writeFileSync(path, `${text}\n`, { flag: "wx", mode: 0o600 });
-  const names = [...values.keys()];
+  const kept = existsSync(path) ? valuesIn(path) : {};
+  const names = new Set([...values.keys()].filter((name) => kept && !Object.hasOwn(kept, name)));
+  if (names.size === 0) return telling(`${secretsFile} is unchanged: delete it to get a new one`);
+  // The file may hold the only copy of another project's passwords, so it is replaced in one step.
+  const text = JSON.stringify({ ...Object.fromEntries(values), ...kept }, undefined, 2);
+  writeFileSync(`${path}.new`, `${text}\n`, { mode: 0o600 });
+  renameSync(`${path}.new`, path);
   return telling(
-    `wrote ${secretsFile} with ${names.join(", ")}: the deploy reads it; keep it out of git`,
-    summary.filter((line) => !names.some((name) => line.startsWith(`set TF_VAR_${name} `))),
+    `wrote ${secretsFile} with ${[...names].join(", ")}: the deploy reads it; keep it out of git`,
+    summary.filter((line) => !names.has(/^set TF_VAR_(\w+) /.exec(line)?.[1] ?? "")),
   );
+}
+
+/** undefined: the file is no JSON. */
+function valuesIn(path: string): object | undefined {
+  try {
+    return JSON.parse(readFileSync(path, "utf8")) as object;
+  } catch {
+    return undefined;
+  }
 }

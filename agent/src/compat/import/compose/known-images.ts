@@ -3,15 +3,19 @@ import type { Service } from "./load/model";
 
 /** Servers that keep data and call no other service by themselves. */
 const stores: readonly (readonly [RegExp, ...number[]])[] = [
-  [/^(?:postgres(?:ql)?|postgis|pgvector|timescaledb)$/, 5432],
+  [/^(?:postgres(?:ql)?|postgis|pgvector|pgvecto-rs|pgautoupgrade|timescaledb(?:-ha)?)$/, 5432],
   [/^(?:mysql(?:-server)?|mariadb|percona)$/, 3306],
-  [/^(?:redis(?:mod|-stack(?:-server)?)?|valkey|keydb)$/, 6379],
+  [/^(?:redis(?:mod|-stack(?:-server)?)?|valkey|keydb|dragonfly)$/, 6379],
   [/^mongo(?:db)?$/, 27017],
   [/^memcached$/, 11211],
   [/^rabbitmq$/, 5672],
   [/^(?:azure-sql-edge|mssql-server)$/, 1433],
   [/^influxdb$/, 8086],
   [/^minio$/, 9000],
+  [/^clickhouse(?:-server)?$/, 8123, 9000],
+  [/^couchdb$/, 5984],
+  [/^cassandra$/, 9042],
+  [/^neo4j$/, 7474, 7687],
 ];
 
 const servers: typeof stores = [
@@ -19,9 +23,16 @@ const servers: typeof stores = [
   [/^(?:nginx|httpd)$/, 80],
   [/^(?:caddy|traefik)$/, 80, 443],
   [/^(?:elasticsearch|opensearch)$/, 9200, 9300],
+  [/^meilisearch$/, 7700],
+  [/^solr$/, 8983],
+  [/^qdrant$/, 6333, 6334],
+  [/^etcd$/, 2379, 2380],
+  [/^eclipse-mosquitto$/, 1883],
+  [/^clamav$/, 3310],
+  [/^loki$/, 3100],
   [/^kibana$/, 5601],
-  [/^zookeeper$/, 2181],
-  [/^(?:kafka|redpanda)$/, 9092],
+  [/^(?:cp-)?zookeeper$/, 2181],
+  [/^(?:(?:cp-)?kafka|redpanda)$/, 9092],
   [/^nats$/, 4222],
   [/^consul$/, 8500],
   [/^grafana$/, 3000],
@@ -51,8 +62,13 @@ export function runsStore({ image, entrypoint, command = [] }: Service): boolean
   return (
     isStore(image?.text) &&
     !entrypoint &&
-    /^(?:-|postgres$|m\w+d$|\w+-server$)/.test(first?.text ?? "-")
+    /^(?:-|postgres$|m\w+d$|(?:\w+-)?server$)/.test(first?.text ?? "-")
   );
+}
+
+/** Those who give such a store no volume do not count on its data. */
+export function isCache({ image }: Service): boolean {
+  return usualPorts(image?.text ?? "").some(({ port }) => port === 6379 || port === 11_211);
 }
 
 export function isStore(image: string | undefined): boolean {

@@ -7,5 +7,9 @@ export interface Member {
   /** Its name in the cluster. */
   readonly label: string;
   readonly isJob: boolean;
+  /** Another service waits until it is healthy. */
+  readonly isHealthAwaited: boolean;
+  /** The words of its settings that may be hosts, each with the ports at which it is called. */
+  readonly mentions: ReadonlyMap<string, ReadonlySet<number>>;
   readonly notes: Notes;
 }

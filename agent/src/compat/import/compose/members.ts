@@ -1,58 +1,79 @@
-import type { Member } from "./member";
 import type { Context } from "./context";
+import type { Images } from "./images";
 import { runsStore } from "./known-images";
-import type { Project, Service } from "./load/model";
+import { lifetimeOf } from "./lifetime";
+import type { Dependency, Project, Service } from "./load/model";
+import type { Member } from "./member";
 import { labelOf, type Labels } from "./names";
+import { mentionsOf } from "./network/mentions";
 import { Notes } from "./notes";
 
-const setsUp =
-  /(?:^|[_.-])(?:init|migrat(?:e|ions?|or)|setup|seed|bootstrap)(?:$|[_.-]|container)/i;
-
-/** Databases first, then the order of the file, but each service after those that it depends on. */
-export function membersOf({ project, program }: Context, labels: Labels): Member[] {
-  const all = [...project.services.values()];
+export function membersOf(context: Context, labels: Labels, images: Images): Member[] {
+  const { project, program } = context;
+  const all = [...project.services.values()].map((service) => ({
+    service,
+    mentions: mentionsOf(context, service),
+  }));
   // A name that is valid as it is must not go to another service.
-  const isValid = ({ name }: Service): number => Number(labelOf(name) === name);
-  const names = new Map(
-    all.toSorted((a, b) => isValid(b) - isValid(a)).map((one) => [one, labels.take(one.name)]),
+  const isValid = (name: string): number => Number(labelOf(name) === name);
+  const names = [...project.services.keys()].sort((a, b) => isValid(b) - isValid(a));
+  const labelled = new Map(names.map((name) => [name, labels.take(name)]));
+  const called = new Set(
+    all.flatMap(({ mentions }) => [...mentions].filter(([, { size }]) => size).map(([one]) => one)),
   );
-  const awaited = new Set(
-    all.flatMap(({ dependsOn }) =>
-      [...dependsOn]
-        .filter(([, { condition }]) => condition === "service_completed_successfully")
-        .map(([name]) => name),
-    ),
-  );
-  return inOrder(project).map((service) => {
-    const notes = new Notes(program, service.name);
-    const isCertain = awaited.has(service.name) || service.deploy.mode?.endsWith("-job") === true;
-    const isJob = isCertain || seemsToEnd(service);
-    if (isJob && !isCertain)
-      notes.add(
-        "restart",
-        "it seems to run once, so it is a job; if it keeps running, use addService",
-      );
-    return { service, label: names.get(service) ?? "", isJob, notes };
+  const completing = awaited(project, "service_completed_successfully");
+  const healthy = awaited(project, "service_healthy");
+  const members = all.map(({ service, mentions }) => {
+    const { name, containerName = name, deploy } = service;
+    const notes = new Notes(program, name);
+    const isCertain = completing.has(name) || deploy.mode?.endsWith("-job") === true;
+    const isCalled = called.has(name) || called.has(containerName) || runsStore(service);
+    const signs = { isCalled, imageHasPorts: images.factsOf(service).ports.length > 0 };
+    const isJob = isCertain || runsOnce(service, lifetimeOf(service, signs), notes);
+    const label = labelled.get(name) ?? "";
+    return { service, label, isJob, isHealthAwaited: healthy.has(name), mentions, notes };
   });
+  return inOrder(members);
 }
 
-function seemsToEnd(service: Service): boolean {
-  const { name, ports, expose, healthcheck, command, entrypoint, deploy } = service;
-  if (ports.length + expose.length > 0 || healthcheck?.test) return false;
-  const restart = deploy.restartCondition ?? service.restart ?? "";
-  if (["always", "unless-stopped", "any"].includes(restart)) return false;
-  return setsUp.test(name) || (["no", "none"].includes(restart) && !!(command ?? entrypoint));
+function awaited({ services }: Project, wanted: Dependency["condition"]): Set<string> {
+  const all = [...services.values()].flatMap(({ dependsOn }) => [...dependsOn]);
+  return new Set(all.filter(([, { condition }]) => condition === wanted).map(([name]) => name));
 }
 
-/** The loader has refused cycles. */
-function inOrder({ services }: Project): Service[] {
-  const done = new Set<Service>();
-  const visit = (service: Service | undefined): void => {
-    if (!service || done.has(service)) return;
-    for (const other of service.dependsOn.keys()) visit(services.get(other));
-    done.add(service);
-  };
-  const all = [...services.values()];
-  for (const service of [...all.filter(runsStore), ...all]) visit(service);
+function runsOnce(
+  service: Service,
+  lifetime: ReturnType<typeof lifetimeOf>,
+  notes: Notes,
+): boolean {
+  if (lifetime === "stays") return false;
+  const saysNo = ["no", "none"].includes(service.deploy.restartCondition ?? service.restart ?? "");
+  if (lifetime === "ends") notes.add("restart", "it ends by itself, so it is a job");
+  else if (saysNo) notes.todo("restart", "it is a job; if it keeps running, use addService");
+  else
+    notes.todo(
+      "restart",
+      "Covey restarts it whenever it exits; if it should run once, use addJob with runOnDeploy",
+    );
+  return lifetime === "ends" || saysNo;
+}
+
+/**
+ * Databases first and jobs last, but each after those that it depends on. The loader has refused
+ * cycles. The search keeps its own stack, because a chain may be as long as the project.
+ */
+function inOrder(members: readonly Member[]): Member[] {
+  const byName = new Map(members.map((one) => [one.service.name, one]));
+  const rankOf = ({ service, isJob }: Member): number => (isJob ? 2 : runsStore(service) ? 0 : 1);
+  const stack = members.toSorted((a, b) => rankOf(a) - rankOf(b)).reverse();
+  const [entered, done] = [new Set<Member>(), new Set<Member>()];
+  for (let member = stack.pop(); member; member = stack.pop()) {
+    if (entered.has(member)) done.add(member);
+    else {
+      const needed = [...member.service.dependsOn.keys()].flatMap((one) => byName.get(one) ?? []);
+      entered.add(member);
+      stack.push(member, ...needed.reverse());
+    }
+  }
   return [...done];
 }

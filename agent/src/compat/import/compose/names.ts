@@ -1,20 +1,30 @@
-const longest = 40;
+import { UniqueNames } from "../unique-names";
 
-/** Gives DNS labels. Two names of the file that would get the same label stay two. */
+/** It leaves room for a number, and for `--PORT` in DNS. */
+const longest = 44;
+const longestPrefix = 24;
+
+/** Gives DNS labels that begin with the project's name, so that each project can have its `db`. */
 export class Labels {
-  private readonly taken: Set<string>;
+  private readonly names = new UniqueNames("-", ["covey", "consul"]);
+  private readonly prefix: string;
 
-  constructor(reserved: readonly string[] = []) {
-    this.taken = new Set(reserved);
+  constructor(project: string) {
+    this.prefix = prefixOf(project);
   }
 
   take(name: string): string {
-    const plain = labelOf(name);
-    let label = plain;
-    for (let count = 2; this.taken.has(label); count++) label = `${plain}-${count}`;
-    this.taken.add(label);
-    return label;
+    const hasPrefix = `${labelOf(name)}-`.startsWith(`${this.prefix}-`);
+    return this.names.take(labelOf(hasPrefix ? name : `${this.prefix}-${name}`));
   }
+}
+
+/** Long names tend to differ at their ends, as `...-staging` and `...-production` do. */
+export function prefixOf(project: string): string {
+  const half = longestPrefix / 2;
+  return labelOf(
+    project.length > longestPrefix ? project.slice(0, half) + project.slice(-half) : project,
+  );
 }
 
 /** It has no `--`, which parts a service from its port in DNS. */

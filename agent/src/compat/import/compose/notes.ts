@@ -18,7 +18,7 @@ export class Notes {
     this.said.add(text);
   }
 
-  /** The service may not work until the user has done something. */
+  /** The app behaves differently until the user acts. */
   todo(key: string, why: string): void {
     this.add(`TODO ${key}`, why);
   }

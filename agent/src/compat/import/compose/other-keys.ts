@@ -18,13 +18,20 @@ const harmless: readonly (readonly [RegExp, string])[] = [
   [/^(?:cpu_|cpuset|mem_swap|memswap|oom_|blkio)/, "Covey limits only processors and memory"],
   [/^security_opt/, "containers run with Docker's default profiles"],
   [/^dns(?:_opt)?(?:$|\[)/, "containers ask the node's resolvers"],
-  [/^(?:ports|volumes)\[\d+\]\.(?!volume\.subpath)|^depends_on\.|^annotations/, "it has no effect"],
+  [/^(?:ports|volumes)\[\d+\]\.|^depends_on\.|^annotations/, "it has no effect"],
 ];
+
+/** Values with which a key that is mostly harmless changes the app, as `KEY=JSON`. */
+const harmful =
+  /^security_opt.*(?:seccomp|apparmor)|^dns(?:\[\d+\])?=.*"(?:10|127|172|192)\.|^volumes\[.*=.*shared|\.internal=true/;
 
 const reasons: readonly (readonly [RegExp, string])[] = [
   [/^networks\..*address$/, "a container has no fixed address; use the name of its link"],
   [/^runtime$/, "it must be a runtime's name, such as runsc"],
-  [/^volumes_from/, "mount the same volumes here"],
+  [/^security_opt/, "containers run with Docker's default profiles; try capAdd"],
+  [/^dns/, "containers ask the node's resolvers: add this one there"],
+  [/^volumes\[/, "mounts do not propagate between containers and the node"],
+  [/^networks\..*\.internal$/, "its containers can reach the Internet"],
   [/^gpus|^deploy\.resources\.reservations\.devices/, "ask for GPUs by the prop gpus"],
 ];
 
@@ -35,11 +42,12 @@ export function noteOtherKeys(
   weight: "add" | "todo",
 ): void {
   // The values stay out of the notes, because they may be secrets.
-  for (const { key, unset, why: ofLoader } of keys) {
+  for (const { key, value, unset, why: ofLoader } of keys) {
     const [, fine] = harmless.find(([pattern]) => pattern.test(key)) ?? [];
     const [, why = "Covey has no such setting"] = reasons.find(([one]) => one.test(key)) ?? [];
     if (unset?.length)
       notes.todo(key, `it needs ${unset.join(" and ")}: set that and import again`);
+    else if (harmful.test(`${key}=${JSON.stringify(value)}`)) notes.todo(key, why);
     else if (ofLoader !== undefined) notes[fine === undefined ? weight : "add"](key, ofLoader);
     else if (fine === undefined) notes[weight](key, why);
     else notes.add(key, fine);

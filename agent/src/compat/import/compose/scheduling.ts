@@ -10,6 +10,7 @@ import {
 import type { ExposedPort } from "../../../cli/init/dockerfile";
 import type { Member } from "./member";
 import { type Context, isGlobal, mebibytesOf } from "./context";
+import type { Images } from "./images";
 import { runsStore, usualPorts } from "./known-images";
 import type { Service } from "./load/model";
 
@@ -50,7 +51,7 @@ export function countFields(member: Member, { sharesVolume, together }: Ties): F
     everywhere: isGlobal(service) || undefined,
     constraints: constraintsOf(member, together),
   };
-  noteRestarts(member);
+  noteUpdateOrder(member);
   if (isJob) return { ...jobFields(service, count), ...place };
   return {
     instances: count,
@@ -69,11 +70,9 @@ function jobFields({ restart, deploy }: Service, count: number | undefined): Fie
   };
 }
 
-function noteRestarts({ service: { deploy, restart }, isJob, notes }: Member): void {
-  if (!isJob && /^(?:no|on-failure)/.test(deploy.restartCondition ?? restart ?? ""))
-    notes.add("restart", "Covey replaces every instance that ends");
+function noteUpdateOrder({ service: { deploy }, notes }: Member): void {
   if (deploy.updateOrder === "stop-first")
-    notes.add(
+    notes.todo(
       "deploy.update_config.order",
       "a new instance starts first, unless you set exclusive",
     );
@@ -104,35 +103,41 @@ function constraintsOf({ service, notes }: Member, together: string | undefined)
 
 /** Compose never replaces an unhealthy container, so its check is `readiness`, not `health`. */
 export function readinessOf(
-  { texts }: Context,
+  context: Context & { readonly images: Images },
   member: Member,
   ports: readonly ExposedPort[],
 ): Value {
-  const { healthcheck } = member.service;
-  if (!healthcheck) return storeReadiness(member, ports);
-  if (healthcheck.disabled) return undefined;
-  const { test = [], intervalMs, timeoutMs, retries } = healthcheck;
-  const [kind, ...words] = test;
-  if (member.isJob || words.length === 0) {
-    const why = member.isJob ? "a job has no check" : "Covey does not run the image's own check";
-    member.notes.add("healthcheck", why);
-    return undefined;
-  }
-  const shell = kind?.text === "CMD-SHELL" ? ["/bin/sh", "-c"] : [];
-  return call("Health.command", [...shell, ...texts.words(member, "healthcheck", words)], {
+  const { disabled, intervalMs, timeoutMs, retries } = member.service.healthcheck ?? {};
+  if (disabled || member.isJob) return undefined;
+  const [kind, ...words] = checkOf(context, member);
+  if (words.length === 0) return readinessByPort(member, ports);
+  return call("Health.command", [...(kind === "CMD-SHELL" ? ["/bin/sh", "-c"] : []), ...words], {
     intervalMs: between(100, intervalMs, 60_000) ?? usualIntervalMs,
     timeoutMs: between(50, timeoutMs, 60_000) ?? composeTimeoutMs,
     minFailures: retries === 3 ? undefined : between(1, retries, 100),
   });
 }
 
+/** The image's own check matters only where another service waits for it. */
+function checkOf(
+  { texts, images }: Parameters<typeof readinessOf>[0],
+  member: Member,
+): readonly Value[] {
+  const { service, isHealthAwaited } = member;
+  const [kind, ...words] = service.healthcheck?.test ?? [];
+  if (kind) return [kind.text, ...texts.words(member, "healthcheck", words)];
+  return isHealthAwaited ? images.factsOf(service).check : [];
+}
+
 /** A new database listens only when it has made its files, and its clients must wait for that. */
-function storeReadiness({ service, isJob }: Member, ports: readonly ExposedPort[]): Value {
+function readinessByPort(member: Member, ports: readonly ExposedPort[]): Value {
+  const { service, isHealthAwaited, notes } = member;
   const [usualPort] = usualPorts(service.image?.text ?? "");
-  const isPlain = runsStore(service) && !isJob && ports.length === 1;
-  return isPlain && ports[0]?.port === usualPort?.port
-    ? call("Health.tcp", { intervalMs: usualIntervalMs })
-    : undefined;
+  if (runsStore(service) && ports.length === 1 && ports[0]?.port === usualPort?.port)
+    return call("Health.tcp", { intervalMs: usualIntervalMs });
+  if (isHealthAwaited)
+    notes.todo("healthcheck", "others wait for the image's check: pull the image and import again");
+  return undefined;
 }
 
 /** In Compose, 0 means the default. */

@@ -1,15 +1,18 @@
-/** The facts beyond the compose files that an import needs: project files and local images. */
+/** The facts that an import takes from the files beside the compose files. */
 import { isUtf8 } from "node:buffer";
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { accessSync, constants, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { provisionLimits } from "../../../model/task/limits";
-import type { ExposedPort } from "../../../cli/init/dockerfile";
-import type { Terminal } from "../../../cli/terminal";
+
+/** A deploy carries this much into a new volume. More is for `covey volumes import`. */
+const fillLimits = { bytes: 64 * 1024 * 1024, entries: 10_000 };
 
 export interface Found {
   readonly kind: "file" | "folder";
   /** The text of each file. undefined: a file is binary, or they exceed the limits of `files`. */
   readonly texts: readonly string[] | undefined;
+  /** All paths in it but folders. undefined: one is unreadable, or a deploy cannot carry them all. */
+  readonly files: readonly string[] | undefined;
 }
 
 export interface Survey {
@@ -17,57 +20,48 @@ export interface Survey {
   readonly look: (path: string) => Found | undefined;
   /** The names in a folder. */
   readonly list: (folder: string) => readonly string[];
-  /** undefined: this machine's Docker lacks the image. */
-  readonly portsOfImage: (image: string) => readonly ExposedPort[] | undefined;
 }
 
-export function machineSurvey(terminal: Pick<Terminal, "outputOf" | "folder">): Survey {
-  let hasDocker = true;
+export function diskSurvey(): Survey {
+  const seen = new Map<string, Found | undefined>();
   return {
-    look,
+    look: (path) => (seen.has(path) ? seen : seen.set(path, look(path))).get(path),
     list: (folder) => attempt(() => readdirSync(folder).sort()) ?? [],
-    portsOfImage(image) {
-      if (!hasDocker) return undefined;
-      const words = ["image", "inspect", "--format", "{{json .Config}}", "--", image];
-      try {
-        return portsIn(terminal.outputOf("docker", words, terminal.folder));
-      } catch (error) {
-        // An engine that hangs would otherwise cost its time-out for each image.
-        hasDocker = /no such image|invalid reference/i.test(String(error));
-        return undefined;
-      }
-    },
   };
-}
-
-function portsIn(config: string): ExposedPort[] {
-  const { ExposedPorts: exposed } = JSON.parse(config) as { ExposedPorts?: object | null };
-  return Object.keys(exposed ?? {}).map((one) => ({
-    port: Number.parseInt(one),
-    protocol: one.endsWith("/udp") ? "udp" : "tcp",
-  }));
 }
 
 function look(path: string): Found | undefined {
   const stats = attempt(() => statSync(path));
   if (!stats) return undefined;
-  return { kind: stats.isDirectory() ? "folder" : "file", texts: attempt(() => textsAt(path)) };
+  const files = attempt(() => filesAt(path));
+  const texts = files && attempt(() => textsOf(files));
+  return { kind: stats.isDirectory() ? "folder" : "file", files, texts };
 }
 
 /** The walk ends at the limits, so a folder such as node_modules costs little. */
-function textsAt(start: string): string[] | undefined {
-  const texts: string[] = [];
+function filesAt(start: string): string[] | undefined {
+  const files: string[] = [];
   const paths = [start];
-  let room = provisionLimits.secretsAndFilesBytes;
+  let room = fillLimits.bytes;
   for (const path of paths) {
-    const stats = statSync(path);
-    if (stats.isDirectory()) {
-      for (const name of readdirSync(path)) paths.push(join(path, name));
-      if (paths.length > 8 * provisionLimits.files) return undefined;
-      continue;
-    }
+    const stats = path === start ? statSync(path) : lstatSync(path);
+    if (stats.isFile()) accessSync(path, constants.R_OK);
+    if (stats.isDirectory()) for (const name of readdirSync(path)) paths.push(join(path, name));
+    else files.push(path);
     room -= stats.size;
-    if (!stats.isFile() || room < 0 || texts.length === provisionLimits.files) return undefined;
+    if (room < 0 || paths.length > fillLimits.entries) return undefined;
+  }
+  return files;
+}
+
+function textsOf(files: readonly string[]): string[] | undefined {
+  if (files.length > provisionLimits.files) return undefined;
+  const texts: string[] = [];
+  let room = provisionLimits.secretsAndFilesBytes;
+  for (const path of files) {
+    const stats = statSync(path);
+    room -= stats.size;
+    if (!stats.isFile() || room < 0) return undefined;
     const content = readFileSync(path);
     if (!isUtf8(content) || content.includes(0)) return undefined;
     texts.push(content.toString());

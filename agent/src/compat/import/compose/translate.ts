@@ -6,17 +6,15 @@ import type { Member } from "./member";
 import type { Context } from "./context";
 import { environmentFields } from "./environment";
 import { Images } from "./images";
-import type { Project } from "./load/model";
 import { membersOf } from "./members";
-import { Labels } from "./names";
-import { Network } from "./network";
+import { Labels, prefixOf } from "./names";
+import { Network } from "./network/network";
 import { Notes } from "./notes";
 import { noteOtherKeys } from "./other-keys";
-import { PublishedPorts } from "./published-ports";
+import { PublishedPorts } from "./network/published-ports";
 import { RememberingProgram, type WithValues } from "./remembering-program";
 import { countFields, readinessOf, resourceFields } from "./scheduling";
-import { Storage } from "./storage";
-import type { Survey } from "./survey";
+import { Storage } from "./storage/storage";
 import { Texts } from "./texts";
 
 interface Parts extends Context {
@@ -28,22 +26,20 @@ interface Parts extends Context {
   readonly declared: ReadonlyMap<string, Expression>;
 }
 
-/**
- * @param folder in which the program will run
- * @throws UsageError if the project cannot run as it is
- */
-export function composeProgram(project: Project, survey: Survey, folder: string): WithValues {
-  const program = new RememberingProgram("addServices");
-  const context = { project, program, survey, folder, texts: new Texts(program) };
-  const labels = new Labels(["covey", "consul"]);
-  const members = membersOf(context, labels);
+/** @throws UsageError if the project cannot run as it is */
+export function composeProgram(given: Omit<Context, "program" | "texts">): WithValues {
+  const { project } = given;
+  const program = new RememberingProgram("addServices", prefixOf(project.name));
+  const context = { ...given, program, texts: new Texts(program) };
+  const labels = new Labels(project.name);
+  const images = new Images(context);
+  const members = membersOf(context, labels, images);
   // This finds all passwords first, so that none is printed where another service repeats it.
   const all = members.map((member) => {
     const comments = member.notes.take();
     const environment = member.notes.above(environmentFields(context, member));
     return { member, comments, environment };
   });
-  const images = new Images(context);
   const network = new Network(context, members, images);
   const storage = new Storage(context, members, images);
   const published = new PublishedPorts(context);
@@ -60,7 +56,7 @@ export function composeProgram(project: Project, survey: Survey, folder: string)
     const value = call(add, label, propsOf(parts, member, environment));
     declared.set(service.name, program.add(service.name, value, comments));
   }
-  published.addLoadBalancer(labels.take(`${project.name}-ports`), declared);
+  published.addLoadBalancer(labels.take("ports"), declared);
   noteProject(context);
   return program.print();
 }
@@ -70,15 +66,17 @@ function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
   const { service, notes } = member;
   const ties = {
     sharesVolume: storage.sharesVolume(member),
-    together: storage.whyTogether(member),
+    together: storage.together.get(member),
   };
   const container = (): Fields => ({
-    ...containerFields(parts, member, network.ownNameOf(member)),
+    ...containerFields(parts, member, storage.hasVolume(member)),
+    aliases: filled(network.aliasesOf(member)),
     ...storage.containerFields(member),
     cpuHardLimit: service.limits.cpus ? undefined : false,
   });
   const ports = (): Fields => {
     network.noteUnknownPorts(member);
+    network.noteCircularCheck(member);
     return { network: modeOf(member), ...published.fieldsOf(member, network.portsOf(member)) };
   };
   return {
@@ -113,7 +111,7 @@ function pullOf({ service: { pullPolicy = "missing" }, notes }: Member): string 
 
 function modeOf({ service: { networkMode = "bridge" }, notes }: Member): string | undefined {
   if (networkMode === "host") return networkMode;
-  if (!["bridge", "default"].includes(networkMode))
+  if (!["bridge", "default", "none"].includes(networkMode))
     notes.todo(
       "network_mode",
       `each container has a network of its own, in place of ${networkMode}`,
@@ -121,10 +119,16 @@ function modeOf({ service: { networkMode = "bridge" }, notes }: Member): string 
   return undefined;
 }
 
-function noteProject({ project, program }: Context): void {
+function noteProject({ project, program, docker }: Context): void {
   for (const [name, { profiles }] of project.inactive)
-    program.leaveOut(name, `import with --profile ${profiles[0] ?? ""} to get it`);
+    program.remark(name, `profiles: left out without --profile ${profiles[0] ?? ""}`);
   const notes = new Notes(program, `project ${project.name}`);
+  if (
+    [...project.services.values()].some(
+      ({ image, build }) => !build && !docker.image(image?.text ?? ""),
+    )
+  )
+    notes.add("images", "after docker compose pull, an import knows all their ports and volumes");
   if (project.networks.size > 1)
     notes.add("networks", "they decide who gets links, but do not keep services apart");
   for (const {
@@ -135,7 +139,7 @@ function noteProject({ project, program }: Context): void {
     other,
   } of project.networks.values()) {
     const key = `networks.${name}`;
-    if (external) notes.add(key, "it is external: add links to the services of other projects");
+    if (external) notes.todo(key, "it is external: add links to the services of other projects");
     if (!["bridge", "overlay"].includes(driver))
       notes.todo(key, `links take the place of ${driver}`);
     if (driverOptions.size > 0)

@@ -105,7 +105,13 @@ export interface Mount {
   readonly relative: boolean;
   readonly target: string;
   readonly readOnly: boolean;
+  /** The part of the volume that is mounted. */
+  readonly subpath?: string;
+  /** An empty volume does not get the image's files. */
+  readonly noCopy?: boolean;
   readonly tmpfsSizeBytes?: number;
+  /** Such as `exec` or `mode=1777`. */
+  readonly tmpfsOptions?: readonly string[];
   readonly at: Place;
 }
 
@@ -183,6 +189,8 @@ export interface Service extends Definition {
   readonly expose: readonly ExposedPort[];
   /** `volumes`, followed by the entries of `tmpfs`. */
   readonly volumes: readonly Mount[];
+  /** `SERVICE`, `SERVICE:ro` or `container:NAME`. */
+  readonly volumesFrom: readonly string[];
   readonly secrets: readonly Grant[];
   readonly configs: readonly Grant[];
   /** It includes the services that `links`, `volumes_from` and `network_mode: service:` name. */

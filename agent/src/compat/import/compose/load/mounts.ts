@@ -16,25 +16,17 @@ import {
 } from "./values";
 
 export function mountsOf(service: Fields): Mount[] {
-  const noteOptions = (key: string, node: Node, options: readonly string[]) => {
-    if (options.length > 0)
-      service.note({
-        key: `${key.slice(key.lastIndexOf(".") + 1)}.options`,
-        value: options.join(","),
-        at: node.at,
-      });
-  };
   const volumes = service.list(
     "volumes",
     (node, key) => {
       const { mount, options } = shortMount(node, key);
       // Docker ignores `cached`, `delegated` and `consistent` on Linux.
-      noteOptions(
-        key,
-        node,
-        options.filter((option) => !/^(r[ow]|cached|delegated|consistent)$/.test(option)),
-      );
-      return mount;
+      const value = options
+        .filter((one) => !/^(r[ow]|nocopy|cached|delegated|consistent)$/.test(one))
+        .join(",");
+      if (value !== "")
+        service.note({ key: `${key.slice(key.lastIndexOf(".") + 1)}.options`, value, at: node.at });
+      return options.includes("nocopy") ? { ...mount, noCopy: true } : mount;
     },
     longMount,
   );
@@ -43,11 +35,7 @@ export function mountsOf(service: Fields): Mount[] {
     const options = rest.join(":").split(",").filter(Boolean);
     const sizeOf = (option: string) =>
       option.startsWith("size=") ? bytesIn(option.slice("size=".length)) : undefined;
-    noteOptions(
-      key,
-      node,
-      options.filter((option) => !/^r[ow]$/.test(option) && sizeOf(option) === undefined),
-    );
+    const others = options.filter((one) => !/^r[ow]$/.test(one) && sizeOf(one) === undefined);
     const tmpfsSizeBytes = options.map(sizeOf).findLast((size) => size !== undefined);
     return present({
       type: "tmpfs",
@@ -55,6 +43,7 @@ export function mountsOf(service: Fields): Mount[] {
       target: cleanPath(target),
       readOnly: options.includes("ro"),
       tmpfsSizeBytes,
+      tmpfsOptions: others.length > 0 ? others : undefined,
       at: node.at,
     });
   });
@@ -100,6 +89,8 @@ function longMount(entry: Fields): Mount {
   const source: Read<Pick<Mount, "source" | "relative">> = (node, key) => sourceOf(type, node, key);
   // An import makes a folder or reports its absence, whatever this key says.
   entry.below("bind").get("create_host_path", boolean);
+  const [volume, tmpfs] = [entry.below("volume"), entry.below("tmpfs")];
+  const mode = tmpfs.get("mode", fileMode);
   return present({
     type,
     ...(type === "bind"
@@ -107,7 +98,10 @@ function longMount(entry: Fields): Mount {
       : (entry.get("source", source) ?? { relative: false })),
     target: cleanPath(entry.need("target", string)),
     readOnly: entry.get("read_only", boolean) ?? false,
-    tmpfsSizeBytes: entry.below("tmpfs").get("size", bytes),
+    subpath: volume.get("subpath", string),
+    noCopy: volume.get("nocopy", boolean),
+    tmpfsSizeBytes: tmpfs.get("size", bytes),
+    tmpfsOptions: mode === undefined ? undefined : [`mode=${mode.toString(8)}`],
     at: entry.at,
   });
 }

@@ -47,6 +47,7 @@ export function serviceOf(name: string, fields: Fields, sources: Sources): Servi
     ports: portsOf(fields),
     expose: exposedOf(fields),
     volumes: mountsOf(fields),
+    volumesFrom: distinct(fields, "volumes_from"),
     secrets: grantsOf(fields, "secrets"),
     configs: grantsOf(fields, "configs"),
     dependsOn: dependenciesOf(fields, links),

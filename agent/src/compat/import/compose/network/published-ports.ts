@@ -1,5 +1,5 @@
 /** Keeps published ports open to the world, and all others closed. */
-import { defaultPorts } from "../../../contract/index";
+import { defaultPorts } from "../../../../contract/index";
 import {
   call,
   type Expression,
@@ -7,11 +7,11 @@ import {
   filled,
   named,
   type Value,
-} from "../../../contract/text/typescript";
-import type { ExposedPort } from "../../../cli/init/dockerfile";
-import type { Member } from "./member";
-import { type Context, isGlobal } from "./context";
-import type { Port } from "./load/model";
+} from "../../../../contract/text/typescript";
+import type { ExposedPort } from "../../../../cli/init/dockerfile";
+import type { Member } from "../member";
+import { type Context, isGlobal } from "../context";
+import type { Port } from "../load/model";
 import { type Route, routeOf } from "./routes";
 
 /** The ports of Covey's agent and of its Consul. */
@@ -21,6 +21,7 @@ const taskRange = { first: 31_000, last: 32_000 };
 
 interface Listener {
   readonly port: number;
+  readonly loopback?: true | undefined;
   readonly member: Member;
   /** The name of the service's port. undefined: it is the first. */
   readonly portName: string | undefined;
@@ -31,7 +32,13 @@ export class PublishedPorts {
   private readonly routes: (Route & Omit<Listener, "port">)[] = [];
   private readonly owners = new Map<string, Member>();
 
-  constructor(private readonly context: Context) {}
+  /** All that the project publishes, as `PORT/PROTOCOL`. */
+  private readonly published: ReadonlySet<string>;
+
+  constructor(private readonly context: Context) {
+    const all = [...context.project.services.values()].flatMap(({ ports }) => ports);
+    this.published = new Set(all.map(({ published = 0, protocol }) => `${published}/${protocol}`));
+  }
 
   /** Whether one of these ports is closed to other machines in Compose. */
   static hasPrivate({ service }: Member, ports: readonly ExposedPort[]): boolean {
@@ -55,7 +62,12 @@ export class PublishedPorts {
     const rules = routes.map((one) => ({ host: one.host, path: one.path, service: targetOf(one) }));
     const isSecure = routes.some((one) => one.isSecure);
     const listeners = [
-      ...this.listeners.map((one) => ({ port: one.port, mode: "tcp", service: targetOf(one) })),
+      ...this.listeners.map((one) => ({
+        port: one.port,
+        mode: "tcp",
+        loopback: one.loopback,
+        service: targetOf(one),
+      })),
       ...(rules.length > 0 ? [{ port: isSecure ? 443 : 80, rules }] : []),
     ];
     if (listeners.length === 0) return;
@@ -97,9 +109,9 @@ export class PublishedPorts {
   }
 
   private isFree(route: Route): boolean {
-    const ports = [...this.context.project.services.values()].flatMap((one) => one.ports);
     return (
-      !ports.some(({ published }) => published === 80 || published === 443) &&
+      !this.published.has("80/tcp") &&
+      !this.published.has("443/tcp") &&
       !this.routes.some(({ host, path }) => host === route.host && path === route.path)
     );
   }
@@ -111,8 +123,13 @@ export class PublishedPorts {
       (one) => isFor(one, listening) && this.claim(member, one),
     );
     const direct = open.filter((one) => !this.fitsBalancer(member, one));
-    for (const { published = 0 } of open.filter((one) => !direct.includes(one)))
-      this.listeners.push({ port: published, member, portName: isFirst ? undefined : name });
+    for (const one of open.filter((each) => !direct.includes(each)))
+      this.listeners.push({
+        port: one.published ?? 0,
+        loopback: isOpen(one) ? undefined : true,
+        member,
+        portName: isFirst ? undefined : name,
+      });
     const [first, ...others] = direct;
     if (first?.published !== undefined && !isGlobal(member.service))
       member.notes.add("ports", `${shown(first)} is open only on the nodes that run the service`);
@@ -130,9 +147,9 @@ export class PublishedPorts {
   /** Whether the port can be opened. If it cannot, a note says why. */
   private claim(member: Member, port: Port): boolean {
     const { notes } = member;
-    if (!isOpen(port)) {
-      const why = `${port.hostIp ?? ""}:${shown(port)} is not published; links still reach the service`;
-      notes.add("ports", why);
+    if (!isOpen(port) && !(port.hostIp === "127.0.0.1" && this.fitsBalancer(member, port))) {
+      const why = `${port.hostIp ?? ""}:${shown(port)} is not published: give it a hostPort, and allow its clients in the firewall`;
+      notes.todo("ports", why);
       return false;
     }
     if (port.published === undefined) return true;
@@ -148,9 +165,7 @@ export class PublishedPorts {
   private fitsBalancer({ service, isJob }: Member, { published, mode }: Port): boolean {
     if (published === undefined || mode === "host" || isJob) return false;
     // HAProxy has no UDP, and it would hold the number for both protocols. Port 53 is Covey's.
-    const hasUdp = [...this.context.project.services.values()].some(({ ports }) =>
-      ports.some((one) => one.published === published && one.protocol === "udp"),
-    );
+    const hasUdp = this.published.has(`${published}/udp`);
     const isOfTasks = published >= taskRange.first && published <= taskRange.last;
     return !hasUdp && published !== 53 && !isOfTasks && !isGlobal(service);
   }

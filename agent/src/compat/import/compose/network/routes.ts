@@ -1,5 +1,5 @@
 /** Reads the labels by which a Swarm's service asks a Traefik outside its stack for a route. */
-import type { Service } from "./load/model";
+import type { Service } from "../load/model";
 
 export interface Route {
   readonly host: string;

@@ -1,0 +1,114 @@
+/** Finds the hosts that a service's settings name, and the ports at which it calls them. */
+import { join } from "node:path";
+import type { Context } from "../context";
+import { isStore } from "../known-images";
+import type { Service } from "../load/model";
+import type { Member } from "../member";
+
+const portsOfSchemes = new Map(
+  Object.entries({
+    ...{ http: 80, ws: 80, https: 443, wss: 443, amqp: 5672, redis: 6379 },
+    ...{ postgres: 5432, postgresql: 5432, mysql: 3306, mongodb: 27017 },
+  }),
+);
+const host = /(?<![\w.-])[\w.-]+(?::(\d{2,5})(?![\w.-]|[^\s/,]{0,256}@))?/g;
+const urlWithoutPort = /\b([a-z]{2,10}):\/\/(?:[^\s/@]{0,512}@)?([\w.-]+)(?![\w.:@-])/g;
+/** `-h db -p 5432`, `Host=db;Port=5432`, `nc db 5432`, or two lines of a configuration. */
+const hostThenPort =
+  /(?<![\w.-])([a-z][\w.-]{0,62})["',;\s]{1,40}(?:(?:-p|[\w.-]{0,40}port)["':=\s]{0,8}|(?<=\bnc .{0,90}))(\d{2,5})\b/gi;
+const hostKey = /(?:host(?:name)?|server|addr(?:ess)?)$/i;
+const listensAt =
+  /(?:(?:0\.0\.0\.0|\[::\]|[\s=*+]|\W"):|--(?:http-)?port[= ]|\blisten\s{1,20})(\d{2,5})\b/g;
+/** Lower numbers after a colon are more often the tags of images. */
+const lowestPort = 21;
+
+export function mentionsOf(context: Context, service: Service): Member["mentions"] {
+  const found = new Map<string, Set<number>>();
+  const add = (name: string, port = 0): void => {
+    const ports = found.get(name) ?? new Set();
+    found.set(name, isPort(port) ? ports.add(port) : ports);
+  };
+  for (const text of [...settingsOf(service), ...configurationOf(context, service)]) {
+    for (const [all, port] of text.matchAll(host)) add(all.replace(/:.*/, ""), Number(port));
+    for (const [, scheme = "", name = ""] of text.matchAll(urlWithoutPort))
+      add(name, portsOfSchemes.get(scheme));
+    for (const [, name = "", port] of text.matchAll(hostThenPort)) add(name, Number(port));
+  }
+  const values = new Map(
+    [...service.environment].map(([key, one]) => [key.toUpperCase(), one?.text]),
+  );
+  for (const [key, name = ""] of [...values].filter(([one]) => hostKey.test(one)))
+    for (const other of [
+      key.replace(hostKey, "PORT"),
+      key.replace(hostKey, "PORT_NUMBER"),
+      `${key}_PORT`,
+    ])
+      add(name, Number(values.get(other)));
+  return found;
+}
+
+/** The values of variables such as `DB_HOST`. */
+export function hostsOf({ environment }: Service): Set<string | undefined> {
+  return new Set([...environment].filter(([key]) => hostKey.test(key)).map(([, one]) => one?.text));
+}
+
+/** The ports on which the service's own settings make it listen, or expect it to. */
+export function ownPorts(context: Context, service: Service): number[] {
+  const { environment, labels, image } = service;
+  // A database often gets the app's variables too, by one `env_file` for all.
+  const isPlain = isStore(image?.text);
+  const texts = isPlain
+    ? [commandOf(service)]
+    : [...settingsOf(service), ...configurationOf(context, service)];
+  const found = [
+    ...checkOf(service).matchAll(/\b(?:localhost|127\.0\.0\.1):(\d+)/g),
+    ...texts.flatMap((text) => [...` ${text}`.matchAll(listensAt)]),
+  ];
+  const keys = /^(?:(?:HTTP_|SERVER_|LISTEN_)?PORT|traefik\..*\.server\.port)$/;
+  const given = [...labels, ...(isPlain ? [] : environment)].filter(([key]) => keys.test(key));
+  return [...found.map(([, port]) => port), ...given.map(([, one]) => one?.text)]
+    .map(Number)
+    .filter(isPort);
+}
+
+export function checkOf({ healthcheck }: Service): string {
+  return (healthcheck?.test ?? []).map(({ text }) => text).join(" ");
+}
+
+export function commandOf({ entrypoint = [], command = [] }: Service): string {
+  return [...entrypoint, ...command].map(({ text }) => text).join(" ");
+}
+
+function isPort(port: number): boolean {
+  return Number.isInteger(port) && port >= lowestPort && port <= 65_535;
+}
+
+function settingsOf(service: Service): string[] {
+  const values = [...service.environment.values()].map((one) => one?.text ?? "");
+  return [...values, commandOf(service), checkOf(service)];
+}
+
+/** A proxy names its servers in a file that is mounted, or built into its image. */
+function configurationOf({ project, survey }: Context, service: Service): string[] {
+  const configs = service.configs.map(({ source }) => project.configs.get(source));
+  const folder = service.build?.context.text;
+  const built = folder === undefined ? [] : survey.list(folder);
+  const paths = [
+    ...service.volumes.map(({ relative, source }) => (relative ? source?.text : undefined)),
+    ...configs.map((one) => one?.file?.text),
+    ...built
+      .filter((name) => /(?:conf|\.cfg|\.template|^Caddyfile)$/.test(name))
+      .map((name) => join(folder ?? "", name)),
+  ];
+  return [
+    ...configs.map((one) => one?.content?.text ?? ""),
+    ...paths.flatMap((path) => (path === undefined ? [] : textsAt(survey, path))),
+  ];
+}
+
+/** A folder with binary or many files may still hold a configuration. */
+function textsAt(survey: Context["survey"], path: string): readonly string[] {
+  const { texts, files = [] } = survey.look(path) ?? {};
+  const likely = files.filter((one) => /\.(?:conf|cfg|ini|toml|ya?ml|template)$/.test(one));
+  return texts ?? likely.slice(0, 32).flatMap((one) => survey.look(one)?.texts ?? []);
+}

@@ -1,0 +1,153 @@
+import { image, imported, machine } from "../../../../../test/samples/compose-project";
+
+describe("names", () => {
+  test("aliases, container names and underscores are links, within a network", () => {
+    const { of } = imported(
+      {
+        web: { image, networks: ["back"], depends_on: ["my_db"] },
+        my_db: {
+          image: "postgres",
+          container_name: "pg",
+          networks: { back: { aliases: ["sql"] } },
+        },
+        "my-db": { image: "mysql" },
+      },
+      { networks: { back: {} } },
+    );
+    expect(of("web")).toContain("links: { my_db: myDb, pg: myDb, sql: myDb }");
+    expect(of("my-db-2")).toContain("port: 5432");
+    expect(of("my-db")).toContain('"mysql"');
+  });
+
+  test("ports come from settings, mounted files, the Dockerfile's target, and Docker", () => {
+    machine.images = { "local:1": { ExposedPorts: { "7000/udp": {} } } };
+    const environment = { A: "http://a:81/", B_HOST: "b", B_PORT: "82", U: "x://a:1234@host" };
+    const { of, todos } = imported(
+      {
+        web: { image, environment, volumes: ["./web.conf:/etc/web.conf"] },
+        ...{ a: { image }, b: { image }, c: { image }, e: { image: "local:1" } },
+        d: { build: { context: "d", target: "one", args: { P: "84" } } },
+      },
+      {},
+      {
+        "web.conf": "proxy_pass http://c;",
+        "d/Dockerfile": "FROM nginx AS one\nARG P=1\nEXPOSE $P\nFROM one\nEXPOSE 99\n",
+      },
+    );
+    const ports = ["a", "b", "c", "d", "e"].map((name) => of(name).match(/(?<=port: )\d+/g));
+    expect(ports).toEqual([["81"], ["82"], ["80"], ["84", "80"], ["7000"]]);
+    expect(todos("port")).toEqual([expect.stringMatching(/^TODO web: /)]);
+  });
+
+  test("a service that is used on an unknown port is a TODO, and still orders the deploy", () => {
+    const { of, todos } = imported({ web: { image, depends_on: ["api"] }, api: { image } });
+    expect(todos("port")).toEqual([expect.stringMatching(/^TODO api, web: port: none is known/)]);
+    expect(of("web")).toContain('links: { api: "shop-api" }, dependsOn: [api]');
+    expect(of("api")).toContain('links: { web: "shop-web" }');
+  });
+
+  test("each name of a service leads to its own container, and never through a link", () => {
+    const api = {
+      image,
+      hostname: "store",
+      container_name: "API",
+      command: "ask shop-my_api-1:81",
+    };
+    const { flat } = imported({ my_api: api });
+    expect(flat).toContain('aliases: ["my_api", "api", "store", "shop-my_api-1"]');
+    expect(flat).not.toContain("links");
+  });
+
+  test("no name stands twice among links and extra hosts", () => {
+    const web = { image, extra_hosts: ["b:10.0.0.1"], environment: { TO: "A:81" } };
+    expect(imported({ web, a: { image }, b: { image } }).of("web")).toContain(
+      'links: { a: "shop-a" }',
+    );
+  });
+
+  test.each<[object, object]>([
+    [{ command: "sql -h db -p 7000" }, {}],
+    [{ command: "nc -z db 7000" }, {}],
+    [{ environment: { DSN: "Host=db;Port=7000" } }, {}],
+    [{ environment: { a__host: "db", a__port: 7000 } }, {}],
+    [{}, { command: "serve --port 7000" }],
+    [{}, { environment: { BIND: ":7000" } }],
+    [{}, { environment: { PORT: 7000 } }],
+  ])("a client with %j and a server with %j give the port", (web, db) => {
+    expect(imported({ web: { image, ...web }, db: { image, ...db } }).of("db")).toContain(
+      "port: 7000",
+    );
+  });
+
+  test("a host without a port is a TODO, even if the target has another port", () => {
+    const web = { image, expose: [80], environment: { DB_HOST: "db" } };
+    expect(imported({ web, db: { image, expose: [81] } }).todos("port")).toEqual([
+      expect.stringMatching(/^TODO db: port: web calls it/),
+    ]);
+  });
+
+  test.each([
+    ["curl web:80", 1],
+    ["mongosh --eval 'rs.status()'", 1],
+    ["pg_isready -U web", 0],
+  ])("the check %s gives %i TODO on a circle", (test, count) => {
+    const { todos } = imported({
+      db: { image, healthcheck: { test } },
+      web: { image, depends_on: ["db"] },
+    });
+    expect(todos("healthcheck")).toHaveLength(count);
+  });
+
+  test("among 300 services, the links that are used stay", () => {
+    const many = Array.from({ length: 300 }, (_, n) => [`s${n}`, { image, expose: [80] }] as const);
+    const web = { image, depends_on: ["s299"] };
+    const { of, todos } = imported({ ...Object.fromEntries(many), web });
+    expect(of("web")).toContain("links: { s299");
+    expect(todos("links")).toEqual([expect.stringContaining("only 64 names fit")]);
+  });
+});
+
+describe("published ports", () => {
+  test("a load balancer on every node serves each TCP port", () => {
+    const { flat } = imported({ web: { image, ports: ["80:8080", "443:8443"] } });
+    expect(flat).toContain("instances: cluster.nodes.length");
+    expect(flat).toContain('{ port: 80, mode: "tcp", service: web }');
+    expect(flat).toContain('{ port: 443, mode: "tcp", service: "shop-web--tcp-8443" }');
+  });
+
+  test("a port for a proxy on the host gets a listener on loopback", () => {
+    const { flat } = imported({ web: { image, ports: ["127.0.0.1:8080:80"] } });
+    expect(flat).toContain('{ port: 8080, mode: "tcp", loopback: true, service: web }');
+    expect(flat).toContain("cluster.requireFirewall(");
+  });
+
+  test.each(["127.0.0.1::80", "[::1]:80:80", "10.0.0.1:80:80", "127.0.0.1:53:53/udp"])(
+    "%s stays closed, and needs the firewall",
+    (port) => {
+      const { flat, todos } = imported({ web: { image, ports: [port] } });
+      expect(todos("ports")).toHaveLength(1);
+      expect(flat).toContain("cluster.requireFirewall(");
+      expect(flat).not.toMatch(/addLoadBalancer|public|hostPort:/);
+    },
+  );
+
+  test("one number for TCP and UDP gives two host ports with two names", () => {
+    const { flat } = imported({ dns: { image, ports: ["54:54", "54:54/udp"] } });
+    expect(flat).toContain('{ name: "tcp-54", port: 54, hostPort: 54, public: true }');
+    expect(flat).toContain('{ name: "udp-54", port: 54, hostPort: 54, protocol: "udp", public');
+    expect(flat).not.toContain("addLoadBalancer");
+  });
+
+  test("a Swarm's route for Traefik becomes a rule, unless it has a middleware", () => {
+    const labels = {
+      "traefik.http.routers.web.rule": "Host(`shop.example.org`)",
+      "traefik.http.services.web.loadbalancer.server.port": "81",
+    };
+    const open = imported({ web: { image, deploy: { labels } } });
+    expect(open.flat).toContain('port: 80, rules: [{ host: "shop.example.org", service: web }]');
+    const login = { ...labels, "traefik.http.routers.web.middlewares": "auth" };
+    const closed = imported({ web: { image, deploy: { labels: login } } });
+    expect(closed.flat).not.toContain("addLoadBalancer");
+    expect(closed.todos("deploy")).toHaveLength(1);
+  });
+});

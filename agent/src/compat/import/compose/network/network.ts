@@ -1,0 +1,196 @@
+/** Gives each service the links, aliases and ports by which a project's services reach each other. */
+import type { ExposedPort } from "../../../../cli/init/dockerfile";
+import { type Expression, type Fields, filled } from "../../../../contract/text/typescript";
+import { containerPatterns } from "../../../../model/task/container";
+import { containerLimits, taskLimits } from "../../../../model/task/limits";
+import type { Context } from "../context";
+import { grouped } from "../grouped";
+import type { Images } from "../images";
+import { runsStore } from "../known-images";
+import type { Member } from "../member";
+import { Directory, type Entry, namesIn } from "./directory";
+import { listeningPorts } from "./listening-ports";
+import { checkOf, hostsOf, ownPorts } from "./mentions";
+
+const hostName = containerPatterns.linkName.regex;
+
+interface Link extends Entry {
+  /** The files show that this client uses it. */
+  readonly client?: Member;
+}
+
+export class Network {
+  private readonly directory: Directory;
+  private readonly usesOf: ReadonlyMap<Member, readonly Link[]>;
+  private readonly usersOf: ReadonlyMap<Member, readonly Required<Link>[]>;
+  private readonly inNetwork: ReadonlyMap<string, readonly Member[]>;
+  private readonly ports: ReadonlyMap<Member, readonly ExposedPort[]>;
+  /** The names in each network. Those of services with ports come first. */
+  private readonly names = new Map<string, readonly Link[]>();
+
+  constructor(
+    context: Context,
+    members: readonly Member[],
+    private readonly images: Images,
+  ) {
+    this.directory = new Directory(context.project.name, members);
+    const used = members.flatMap((client) =>
+      this.directory.usedBy(client).map((entry) => ({ ...entry, client })),
+    );
+    this.usesOf = grouped(used, ({ client }) => [client]);
+    this.usersOf = grouped(used, ({ target }) => [target]);
+    this.inNetwork = grouped(members, (one) => this.directory.networksOf(one));
+    this.ports = new Map(
+      members.map((one) => [one, listeningPorts(one, this.portsForLinks(context, one))]),
+    );
+    const hasPorts = (one: Member): number => Math.sign(this.portsOf(one).length);
+    for (const [network, all] of this.inNetwork) {
+      const targets = all.filter(({ isJob }) => !isJob).sort((a, b) => hasPorts(b) - hasPorts(a));
+      const named = (target: Member) => namesIn(network, target).map((name) => ({ name, target }));
+      this.names.set(network, targets.flatMap(named));
+    }
+  }
+
+  /** The ports on which it listens, as far as the file publishes them or others may use them. */
+  portsOf(member: Member): readonly ExposedPort[] {
+    return this.ports.get(member) ?? [];
+  }
+
+  /** The names that lead a container to itself. */
+  aliasesOf(member: Member): string[] {
+    const given = [...member.service.networks.keys()].flatMap((one) => namesIn(one, member));
+    const used = (this.usesOf.get(member) ?? [])
+      .filter(({ name, target }) => target === member && !name.startsWith("tasks."))
+      .map(({ name }) => name);
+    const fixed = fixedNamesOf(member);
+    return [...new Set([...given, ...used].map((name) => name.toLowerCase()))]
+      .filter((name) => hostName.test(name) && !fixed.includes(name))
+      .slice(0, containerLimits.aliases);
+  }
+
+  /** A program may call another by a default that no file shows. */
+  noteUnknownPorts(member: Member): void {
+    if (!this.isTarget(member)) return;
+    const ports = this.portsOf(member).map(({ port }) => port);
+    const vague = this.usersOf
+      .get(member)
+      ?.find(
+        ({ client, name }) => hostsOf(client.service).has(name) && !client.mentions.get(name)?.size,
+      );
+    if (ports.length === 0)
+      member.notes.todo(
+        "port",
+        "none is known, so no other service can connect: set it if one must",
+      );
+    else if (vague && this.images.factsOf(member.service).ports.length === 0)
+      member.notes.todo(
+        "port",
+        `${vague.client.service.name} calls it at an unknown port: add that, unless it is ${ports.join(" or ")}`,
+      );
+  }
+
+  /** Compose connects to an unhealthy container, but a link waits until it is ready. */
+  noteCircularCheck(member: Member): void {
+    const { service, notes } = member;
+    const check = checkOf(service);
+    const words = new Set(check.split(/[^\w.-]+/));
+    const callsDependant = (this.usesOf.get(member) ?? []).some(
+      ({ name, target }) =>
+        words.has(name) &&
+        member.mentions.get(name)?.size &&
+        target.service.dependsOn.has(service.name),
+    );
+    const needsReplicaSet = /rs\.status|WritablePrimary|ismaster/i.test(check);
+    if (callsDependant || (needsReplicaSet && !check.includes("initiate")))
+      notes.todo(
+        "healthcheck",
+        "it needs another service, which waits until this one is ready: remove readiness",
+      );
+  }
+
+  /** @param declared the variables of the services that the program has declared so far */
+  linkFields(member: Member, declared: ReadonlyMap<string, Expression>): Fields {
+    const links = this.linksOf(member);
+    const { dependsOn } = member.service;
+    // A link to a service's variable orders the deploy, and a link to its name does not.
+    // Compose restarts a client until its database answers, but a deploy gives up on such a service.
+    const waits = ({ target: { service }, client }: Link): boolean =>
+      dependsOn.has(service.name) ||
+      (!!client && (client.isJob || runsStore(service)) && declared.has(service.name));
+    const ordering = new Set(
+      links
+        .filter((link) => waits(link) && this.portsOf(link.target).length > 0)
+        .map(({ target }) => target.service.name),
+    );
+    const entries = links.map(
+      ({ name, target: { service, label } }) =>
+        [name, ordering.has(service.name) ? declared.get(service.name) : label] as const,
+    );
+    const others = [...dependsOn.keys()].filter((name) => !ordering.has(name));
+    return {
+      links: filled(Object.fromEntries(entries)),
+      dependsOn: filled(others.flatMap((name) => declared.get(name) ?? [])),
+    };
+  }
+
+  private linksOf(member: Member): Link[] {
+    const { notes } = member;
+    const own = new Set([...this.aliasesOf(member), ...fixedNamesOf(member)]);
+    const chosen = new Map<string, Link>();
+    for (const link of this.candidatesOf(member)) {
+      const name = link.name.toLowerCase();
+      const first = chosen.get(name)?.target;
+      if (own.has(name) || first === link.target) continue;
+      if (first) notes.todo("links", `${name} leads only to ${first.service.name}`);
+      else if (hostName.test(name)) chosen.set(name, { ...link, name });
+      else notes.todo("links", `${name} is not a host's name, so it has no link`);
+      if (name.startsWith("tasks."))
+        notes.todo("links", `${name} has one address, not one for each instance`);
+    }
+    const all = [...chosen.values()];
+    // A service without a port has a TODO of its own.
+    if (all.splice(taskLimits.links).some(({ target }) => this.portsOf(target).length > 0))
+      notes.todo(
+        "links",
+        `only ${taskLimits.links} names fit: check that it calls no other service`,
+      );
+    return all;
+  }
+
+  /** The used ones come first. Of the others, it lists enough to exceed the limit. */
+  private candidatesOf(member: Member): Link[] {
+    const enough = taskLimits.links + containerLimits.aliases + 1;
+    const others = this.directory
+      .networksOf(member)
+      .flatMap((one) => this.names.get(one)?.slice(0, enough) ?? []);
+    return [...(this.usesOf.get(member) ?? []), ...others].filter(({ target }) => !target.isJob);
+  }
+
+  private isTarget(member: Member): boolean {
+    const hasNeighbour = (network: string) => (this.inNetwork.get(network)?.length ?? 0) > 1;
+    const isLinked = (this.usersOf.get(member) ?? []).some(({ client }) => client !== member);
+    return !member.isJob && (isLinked || this.directory.networksOf(member).some(hasNeighbour));
+  }
+
+  private portsForLinks(context: Context, member: Member): ExposedPort[] {
+    if (!this.isTarget(member)) return [];
+    const called = (this.usersOf.get(member) ?? []).flatMap(({ client, name }) => [
+      ...(client.mentions.get(name) ?? []),
+    ]);
+    const guessed = [...called, ...ownPorts(context, member.service)];
+    return [
+      ...guessed.flatMap((port) => protocolsOf(port).map((protocol) => ({ port, protocol }))),
+      ...this.images.factsOf(member.service).ports,
+    ];
+  }
+}
+
+/** An address names no protocol. DNS, syslog, StatsD, Jaeger and GELF use UDP. */
+function protocolsOf(port: number): ExposedPort["protocol"][] {
+  return [53, 514, 5353, 6831, 6832, 8125, 9125, 12_201].includes(port) ? ["tcp", "udp"] : ["tcp"];
+}
+
+/** The lines of `/etc/hosts` win over DNS. */
+function fixedNamesOf({ service }: Member): string[] {
+  return ["localhost", ...service.extraHosts.keys()].map((name) => name.toLowerCase());
+}

@@ -1,0 +1,155 @@
+/** Decides what each mount of one service becomes. Whatever a container may write must be kept. */
+import { isAbsolute } from "node:path";
+import { provisionLimits } from "../../../../model/task/limits";
+import { type Context, isGlobal, isWithin, pathFrom } from "../context";
+import type { Images } from "../images";
+import type { Mount } from "../load/model";
+import type { Member } from "../member";
+import type { Found } from "../survey";
+import { unsetIn } from "../texts";
+import type { Fate } from "./fate";
+import { isBuiltIn } from "./source-code";
+
+type Choice = Pick<Fate, "kind" | "note" | "todo">;
+
+const ofSystem =
+  /^\/(?:$|(?:proc|sys|dev|run|boot|tmp|lib|usr\/(?:src|share\/zoneinfo)|var\/(?:run|log|lib\/docker))(?:\/|$)|etc\/(?:localtime|timezone|hostname|hosts|machine-id|os-release|passwd|group|ssl)\b)/;
+const looksLikeFile = /[^/.]\.(?!d$)[a-z]\w{0,7}$|[A-Z][a-z]+file$/;
+/** The programs that read these paths never write them, so people leave out `:ro`. */
+const onlyRead = {
+  file: /^\/(?:docker-entrypoint|etc\/(?:nginx|caddy|haproxy|traefik|prometheus|alertmanager|grafana|loki|mysql|postgresql|clickhouse-server)\/)(?!.*acme)|\.sh$/,
+  folder: /^\/(?:docker-entrypoint|etc\/(?:nginx\/templates|prometheus|grafana\/provisioning))/,
+};
+/** A volume at such a path only shields the image's folder from a mount of the source code. */
+const isBuildOutput = /\/(?:node_modules|vendor|\.?venv|target|dist|build|\.next)$/;
+
+export function fatesOf(context: Context, member: Member, images: Images): Fate[] {
+  const { service, isJob } = member;
+  const given = service.volumes.map((mount) => fateOf(context, member, mount, images));
+  // Docker makes an anonymous volume for each VOLUME of the image, and Compose keeps it.
+  const ofImage = (isJob ? [] : images.factsOf(service).volumes)
+    .filter((target) => !service.volumes.some((one) => isWithin(one.target, target)))
+    .map((target) => anonymous(member, { target, readOnly: false }));
+  return [...given, ...ofImage].map((fate) => {
+    const { target } = fate.mount;
+    const isShield =
+      ["named", "anonymous"].includes(fate.origin) &&
+      isBuildOutput.test(target) &&
+      given.some(({ kind, mount }) => kind === "image" && isWithin(mount.target, target));
+    return isShield ? { ...as(fate, "none"), note: "the image has this folder" } : fate;
+  });
+}
+
+/** The prop `files` has limits, and cannot lie in a volume. What it cannot hold becomes a volume. */
+export function withFittingFiles({ survey }: Context, fates: readonly Fate[]): Fate[] {
+  // Secrets and configs need the rest.
+  const room = {
+    files: provisionLimits.files - 8,
+    bytes: provisionLimits.secretsAndFilesBytes * 0.75,
+  };
+  const mounted = ["/run/secrets"];
+  const fitted = new Map<Fate, Fate>();
+  for (const fate of fates.toSorted((a, b) => a.mount.target.length - b.mount.target.length)) {
+    const { kind, source, mount } = fate;
+    const texts = kind === "files" ? (survey.look(source)?.texts ?? []) : [];
+    room.files -= texts.length;
+    room.bytes -= Buffer.byteLength(texts.join(""));
+    const holdsMount = fates.some(
+      (one) => one !== fate && isWithin(mount.target, one.mount.target),
+    );
+    const fits = room.files >= 0 && room.bytes >= 0 && !holdsMount;
+    if (kind === "files" && (!fits || mounted.some((one) => isWithin(one, mount.target))))
+      fitted.set(fate, as(fate, "volume"));
+    if (fitted.has(fate) || kind === "volume" || kind === "node") mounted.push(mount.target);
+  }
+  return fates.map((fate) => fitted.get(fate) ?? fate);
+}
+
+/** The same mount with another fate, and without the remarks on the first. */
+export function as({ mount, origin, source }: Fate, kind: Fate["kind"]): Fate {
+  return { mount, origin, source, kind };
+}
+
+function fateOf(context: Context, member: Member, mount: Mount, images: Images): Fate {
+  const { type, source } = mount;
+  const plain = { mount, origin: "system", source: source?.text ?? "" } as const;
+  if (type === "tmpfs") return { ...plain, kind: "tmpfs" };
+  if (type === "volume") return source ? named(context, member, mount) : anonymous(member, mount);
+  if (type !== "bind" || !source)
+    return { ...plain, kind: "none", todo: `Covey has no mounts of type ${type}` };
+  const unset = unsetIn(source.parts);
+  if (unset.length > 0 || !isAbsolute(source.text)) {
+    const todo = `its path needs ${unset.join(" and ")}: set that and import again`;
+    return { ...plain, kind: "none", todo };
+  }
+  const path = source.text.replace(/(?<=.)\/$/, "");
+  if (mount.relative || isWithin(context.project.directory, path))
+    return { mount, source: path, origin: "project", ...ofProject(context, member, mount, images) };
+  if (ofSystem.test(path) || path.endsWith(".sock")) return { ...plain, ...ofNode(member, path) };
+  return { mount, source: path, origin: "host", ...ofHost(member, mount, path) };
+}
+
+function named({ project }: Context, { service }: Member, mount: Mount): Fate {
+  const source = mount.source?.text ?? "";
+  return isGlobal(service)
+    ? { mount, origin: "system", kind: "node", source: `${project.name}_${source}` }
+    : { mount, origin: "named", kind: "volume", source };
+}
+
+function anonymous({ service }: Member, mount: Fate["mount"]): Fate {
+  const fate = { mount, origin: "anonymous", source: `${service.name}:${mount.target}` } as const;
+  if (!isGlobal(service) && (service.deploy.replicas ?? 1) <= 1) return { ...fate, kind: "volume" };
+  const todo = "each instance loses these files at a restart: mount a volume with members";
+  return { ...fate, kind: "none", todo };
+}
+
+function ofNode({ service }: Member, path: string): Choice {
+  if (path.startsWith("/var/lib/docker/volumes"))
+    return { kind: "node", todo: `Covey's volumes are not in ${path}: mount them` };
+  if (!path.endsWith("/docker.sock")) return { kind: "node" };
+  const asksSwarm =
+    service.deploy.constraints.some(({ text }) => text.includes("manager")) ||
+    service.command?.some(({ text }) => /swarm/i.test(text)) === true;
+  // The import keeps such a proxy on one node with the containers that it must find.
+  if (!asksSwarm && /traefik|-proxy/.test(service.image?.text ?? "")) return { kind: "node" };
+  const todo =
+    "Docker's socket shows one node, without Swarm and without Compose's names: check what the service needs";
+  return { kind: "node", todo };
+}
+
+function ofHost({ service }: Member, { readOnly, target }: Mount, path: string): Choice {
+  const isFile = looksLikeFile.test(target) && looksLikeFile.test(path);
+  if (!readOnly && !isFile && !isGlobal(service)) return { kind: "volume" };
+  return { kind: "node", todo: `put ${path} on the nodes that may run the service` };
+}
+
+function ofProject(context: Context, member: Member, mount: Mount, images: Images): Choice {
+  const source = mount.source?.text ?? "";
+  const found = context.survey.look(source);
+  const path = pathFrom(context.folder, source);
+  if (isBuiltIn(context, member.service, mount, images))
+    return mount.readOnly
+      ? { kind: "image", note: `the image has ${path}` }
+      : {
+          kind: "image",
+          todo: `the image has the code of ${path}, so writes there are lost at a restart: mount a volume wherever it saves data`,
+        };
+  if (found && isWithin(source, context.folder))
+    return { kind: "none", todo: `${path} holds Terraform's state: mount the folders below it` };
+  if (found) return ofFound(mount, found);
+  // Docker makes an empty folder where the source is missing.
+  const kind = mount.readOnly ? "empty" : "volume";
+  return looksLikeFile.test(path) && looksLikeFile.test(mount.target)
+    ? { kind, todo: `${path} does not exist, so it is an empty folder: add it and import again` }
+    : { kind };
+}
+
+function ofFound({ readOnly, target }: Mount, { kind, texts }: Found): Choice {
+  if (texts?.length === 0) return { kind: readOnly ? "empty" : "volume" };
+  // The prop `files` is not secret.
+  if (!texts || texts.some((text) => text.includes("PRIVATE KEY-----"))) return { kind: "volume" };
+  if (readOnly) return { kind: "files" };
+  return onlyRead[kind].test(target) && !texts.includes("")
+    ? { kind: "files", note: "it is read-only" }
+    : { kind: "volume" };
+}

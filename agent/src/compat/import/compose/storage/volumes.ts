@@ -1,0 +1,89 @@
+/** Declares a project's volumes, and says how each gets the data that Compose has. */
+import { basename } from "node:path";
+import { shellWord } from "../../../../contract/text/shell-word";
+import { call, type Expression, size, verbatim } from "../../../../contract/text/typescript";
+import { type Context, pathFrom } from "../context";
+import type { Member } from "../member";
+import { Labels } from "../names";
+import { Notes } from "../notes";
+import { noteOtherKeys } from "../other-keys";
+import type { Fate } from "./fate";
+
+const volumeMiB = 1024;
+/** A copy of a running database may be corrupt, so no deploy takes one along unasked. */
+const ofDatabase = /(?:PG_VERSION|ibdata1|WiredTiger|\.rdb|\.aof|-wal|MANIFEST-\d+|node\.lock)$/;
+
+export interface Use extends Fate {
+  readonly member: Member;
+}
+
+export class Volumes {
+  private readonly labels: Labels;
+  private isFirst = true;
+
+  constructor(private readonly context: Context) {
+    this.labels = new Labels(context.project.name);
+  }
+
+  declare(first: Use, isShared: boolean): Expression {
+    const { program } = this.context;
+    const { origin, source, member } = first;
+    const name = `${origin === "anonymous" ? `${member.service.name}-` : ""}${basename(source)}`;
+    const label = this.labels.take(name);
+    const notes = new Notes(program, `volume ${name}`);
+    const command = `covey volumes import ${label}`;
+    if (origin === "named") this.noteNamed(notes, source, command);
+    if (origin === "anonymous") notes.add("data", "it was anonymous, and starts without its data");
+    const fillFrom = ["project", "host"].includes(origin) && this.filling(notes, first, command);
+    const props = notes.above({
+      size: size(volumeMiB),
+      form: "directory",
+      access: isShared ? "shared" : undefined,
+      fillFrom: fillFrom ? verbatim(fillFrom) : undefined,
+    });
+    const about = "As in Docker, a directory may outgrow its size, which the node only reserves.";
+    const comments = this.isFirst ? [about] : [];
+    this.isFirst = false;
+    const variable = /data$|volume$/i.test(name) ? name : `${name} volume`;
+    return program.add(variable, call("cluster.addVolume", label, props), comments);
+  }
+
+  /** The path from which the first deploy fills the volume. */
+  private filling(notes: Notes, { origin, source }: Use, command: string): string | undefined {
+    const { survey, folder } = this.context;
+    const path = origin === "host" ? source : pathFrom(folder, source);
+    const copy = `${command} --from ${shellWord(path)}`;
+    const { files } = origin === "host" ? {} : (survey.look(source) ?? { files: [] });
+    if (files?.length && !files.some((one) => ofDatabase.test(one))) {
+      notes.add("data", `it is filled once; for later changes, run ${copy}`);
+      return path;
+    }
+    noteData(notes, files?.length !== 0, copy);
+    return undefined;
+  }
+
+  private noteNamed(notes: Notes, source: string, command: string): void {
+    const { project, docker } = this.context;
+    const volume = project.volumes.get(source);
+    if (!volume) return;
+    const { external, driver = "local", driverOptions } = volume;
+    const name = volume.dockerName ?? (external ? source : `${project.name}_${source}`);
+    const copy = `${command} --docker-volume ${shellWord(name)}`;
+    noteData(notes, external || docker.hasVolume(name), copy);
+    if (
+      driver !== "local" ||
+      (driverOptions.has("device") && driverOptions.get("type")?.text !== "tmpfs")
+    )
+      notes.todo(
+        "driver",
+        "the data is on one node's disk; to keep its place, mount the Docker volume by container.volumes",
+      );
+    else if (driverOptions.size > 0) notes.add("driver_opts", "they have no effect");
+    noteOtherKeys(notes, volume.other, "add");
+  }
+}
+
+function noteData(notes: Notes, hasData: boolean, command: string): void {
+  if (hasData) notes.todo("data", `it starts without; deploy, stop Compose, and run ${command}`);
+  else notes.add("data", `if Compose has any, run ${command}`);
+}
