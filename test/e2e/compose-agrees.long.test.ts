@@ -25,9 +25,9 @@ const names = readdirSync(folder, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-/** Covey does not publish a port that Compose binds to one address, and the summary says so. */
+/** Of the ports bound to one address, Covey publishes only fixed ones of 127.0.0.1, and the summary says so. */
 const intended: Readonly<Record<string, readonly Difference[]>> = {
-  ports: ["127.0.0.1:8001:8001/tcp", "127.0.0.1::5000/tcp", "::1:6001:6001/tcp"].map((item) => ({
+  ports: ["127.0.0.1::5000/tcp", "::1:6001:6001/tcp"].map((item) => ({
     service: "short",
     key: "ports",
     item,
@@ -92,7 +92,8 @@ afterAll(() => {
 function isReported({ service, key, item }: Difference, summary: readonly string[]): boolean {
   const word = key === "ports" ? key : item;
   return (
-    word !== "" && summary.some((line) => line.includes(`${service}: `) && line.includes(word))
+    word !== "" &&
+    summary.some((line) => line.split(/[:,]? /).includes(service) && line.includes(word))
   );
 }
 

@@ -49,18 +49,19 @@ it("keeps $, ${...} and quotes in variables, commands, labels, checks and config
   const folder = mkdtempSync(join(tmpdir(), "covey-compose-"));
   try {
     const project = {
+      name: "texts",
       services: Object.fromEntries(services.map(({ name, service }) => [name, service])),
       configs: Object.fromEntries(services.map(({ name, config }) => [name, config])),
     };
     writeFileSync(join(folder, "compose.yaml"), JSON.stringify(project));
     const terminal = { ...processTerminal, folder, env: { PASSWORD: password } };
     const { program, values } = importCompose([], {}, terminal);
-    const toCheck = { name: "texts", program, folder, values: { password: "pw" } };
-    expect([...values]).toEqual([["password", password]]);
+    const toCheck = { name: "texts", program, folder, values: { texts_password: "pw" } };
+    expect([...values]).toEqual([["texts_password", password]]);
     const [checked] = await checkPrograms([toCheck], { plan: true });
     expect(checked?.errors).toEqual([]);
     for (const [index, text] of texts.entries())
-      expect(checked?.planned["covey_service"]?.[`s${index}`]).toMatchObject({
+      expect(checked?.planned["covey_service"]?.[`texts-s${index}`]).toMatchObject({
         command: ["run", text],
         env: { TEXT: text },
         secrets: { AROUND: `${text}pw${text}` },

@@ -76,7 +76,7 @@ const covey = coveyCli({
 
 async function taskOf(service: string): Promise<TaskView> {
   return waitFor({ what: `one instance of ${service}`, deadlineMs: 180_000 }, async () => {
-    const tasks = await covey.json("tasks", service, "--wait", "60");
+    const tasks = await covey.json("tasks", `shop-${service}`, "--wait", "60");
     const running = tasks.filter((t) => t.state === "TASK_RUNNING");
     return running.length === 1 ? running[0] : undefined;
   });

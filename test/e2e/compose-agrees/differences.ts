@@ -1,8 +1,8 @@
 /** Compares the resources that Terraform plans for an imported program with Compose's own reading. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { labelOf } from "../../../agent/src/compat/import/compose/names";
+import { Labels } from "../../../agent/src/compat/import/compose/names";
 import type { CheckedProgram } from "../imported-programs";
 import type { Config, ConfigService } from "./real-compose";
 
@@ -30,7 +30,7 @@ interface Workload {
         protocol?: string | null;
       }[]
     | null;
-  readonly volumes?: (Mounted & { volume: string })[] | null;
+  readonly volumes?: (Mounted & { volume: string; subpath?: string | null })[] | null;
   readonly files?: { path: string; text: string; base64?: boolean | null }[] | null;
   readonly container?: {
     entrypoint?: string[] | null;
@@ -56,9 +56,7 @@ export function differences(config: Config, planned: Planned): Difference[] {
   >;
   const volumes = new Map<string, string>();
   const found = Object.entries(config.services).flatMap(([service, real]) => {
-    // The cluster keeps these two names for itself.
-    const suffix = ["covey", "consul"].includes(service) ? "-2" : "";
-    const workload = workloads[labelOf(service) + suffix];
+    const workload = workloads[new Labels(config.name).take(service)];
     if (!workload) return [{ service, key: "services", item: "missing" }];
     const isBuilt = Object.values(config.services).some((one) =>
       one === real ? one.build : one.build && one.image === real.image,
@@ -117,7 +115,8 @@ function inPorts(real: ConfigService, workload: Workload, planned: Planned): Fou
     : [];
   const ports: NonNullable<Workload["ports"]> = workload.ports ?? only;
   const listeners = Object.values(planned["covey_load_balancer"] ?? {}).flatMap(
-    (one) => one["listeners"] as { port: number; service?: string | null }[],
+    (one) =>
+      one["listeners"] as { port: number; loopback?: boolean | null; service?: string | null }[],
   );
   const actual = ports.flatMap(
     ({ name, container_port: target, host_port: hostPort, protocol }, index) => {
@@ -125,7 +124,11 @@ function inPorts(real: ConfigService, workload: Workload, planned: Planned): Fou
         ({ service }) =>
           service === `${workload.name}--${name}` || (index === 0 && service === workload.name),
       );
-      const published = ["", ...(hostPort ? [hostPort] : []), ...leading.map(({ port }) => port)];
+      const published = [
+        "",
+        ...(hostPort ? [hostPort] : []),
+        ...leading.map(({ port, loopback }) => (loopback ? `127.0.0.1:${port}` : port)),
+      ];
       return published.map((port) => `${port}:${target}/${protocol ?? "tcp"}`);
     },
   );
@@ -171,8 +174,15 @@ function hasMount(mount: ConfigMount, workload: Workload, volumes: Map<string, s
   const { container } = workload;
   const isSame = (one: Mounted) => one.target === target && !!one.read_only === !!mount.read_only;
   if (type === "tmpfs") return tmpfsOf(workload).some(isSame);
-  const volume = workload.volumes?.find(isSame)?.volume;
-  if (volume !== undefined) return pairs(volumes, source, volume);
+  const { volume, subpath } = workload.volumes?.find(isSame) ?? {};
+  if (volume !== undefined)
+    return pairs(volumes, source, join(volume, (type === "bind" && subpath) || ""));
+  if (
+    mount.read_only &&
+    !existsSync(source) &&
+    tmpfsOf(workload).some((one) => one.target === target)
+  )
+    return true;
   const ofNode = container?.volumes?.find(isSame)?.source;
   if (ofNode !== undefined)
     return type === "volume" ? ofNode.endsWith(`_${source}`) : ofNode === source;
