@@ -1,11 +1,9 @@
-import {
-  type Expression,
-  type Fields,
-  template,
-  type Value,
-} from "../../../contract/text/typescript";
+import { type Expression, type Fields, type Value } from "../../../contract/text/typescript";
 import type { Program } from "../program";
-import { isSecret } from "../secrets";
+import { concatenated, maskedAt } from "../masked-command";
+import type { Span } from "../passwords/span";
+import { isSecret, passwordsIn, passwordsInWords } from "../secrets";
+import { whyUnkept } from "../unkept";
 import type { Member } from "./member";
 import { isCutPassword } from "./load/cut-password";
 import type { Part, Text } from "./load/model";
@@ -32,13 +30,19 @@ export class Texts {
 
   words(member: Member, key: string, words: readonly Text[]): Value[] {
     const known = words.map((word) => this.withVariables(member, key, word));
-    const plain = words.map(({ text }) => text);
-    const masked = this.program.maskedWords(member.service.name, plain);
-    return known.map((value, index) => value ?? masked[index]);
+    const before = key === "command" ? (member.service.entrypoint ?? []) : [];
+    const spans = passwordsInWords([...before, ...words].map(({ text }) => text));
+    const place = { program: this.program, owner: member.service.name, key };
+    return words.map(
+      ({ text }, index) =>
+        known[index] ?? maskedAt(place, text, spans[before.length + index] ?? []),
+    );
   }
 
   /** Reads a text that cannot hold a secret. */
   plain({ notes }: Member, key: string, { text, parts }: Text): string {
+    const unkept = whyUnkept(key, text);
+    if (unkept !== undefined) notes.todo(key, unkept);
     for (const name of unsetIn(parts))
       notes.add(key, `the variable ${name} is not set, so it is empty, as in Compose`);
     return text;
@@ -58,13 +62,12 @@ export class Texts {
     const parts = text.parts.filter((_, index) => !secrets[index]);
     this.plain(member, key, { ...text, parts });
     if (parts.length === secrets.length) return undefined;
-    return template(
-      ...text.parts.flatMap((part, index) => {
-        const value = secrets[index] ?? this.program.masked(member.service.name, part.text, key);
-        return typeof value !== "string" && value.form.kind === "template"
-          ? value.form.parts
-          : [value];
-      }),
+    // A command's name may stand before a variable, and its password after it.
+    const pieces = text.parts.map((part, index) => (secrets[index] ? "$_" : part.text));
+    const spans = spansByPiece(pieces);
+    const place = { program: this.program, owner: member.service.name, key };
+    return concatenated(
+      pieces.map((piece, index) => secrets[index] ?? maskedAt(place, piece, spans[index] ?? [])),
     );
   }
 
@@ -87,6 +90,23 @@ export class Texts {
     if (state === "unset" && !isPassword) return undefined;
     return this.withoutValue(name, name, `a value for ${name}, which is not set`);
   }
+}
+
+/** The passwords of the whole text, cut at the ends of its pieces. */
+function spansByPiece(pieces: readonly string[]): Span[][] {
+  const left = passwordsIn(pieces.join("")).reverse();
+  let to = 0;
+  return pieces.map(({ length }) => {
+    const from = to;
+    to += length;
+    const own: Span[] = [];
+    for (let next = left.at(-1); next && length > 0 && next.start < to; next = left.at(-1)) {
+      own.push({ start: Math.max(next.start - from, 0), end: Math.min(next.end - from, length) });
+      if (next.end > to) break;
+      left.pop();
+    }
+    return own;
+  });
 }
 
 /** The names of the variables that have no value. */
