@@ -45,6 +45,11 @@ export interface AppDefinition extends Omit<PostedApp, Replaced> {
   readonly posted: PostedApp;
 }
 
+/** Mesos' Docker containerizer never passes an app's `user` to `docker run` (docker.cpp). */
+export function isRunByDocker({ container }: Pick<PostedApp, "container">): boolean {
+  return container?.type === "DOCKER" && container.docker !== undefined;
+}
+
 const longestId = 1024;
 
 /** Throws InvalidDefinition. `path` names the key that holds the id. */

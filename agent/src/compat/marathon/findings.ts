@@ -1,6 +1,6 @@
 /** The keys of an app that have no exact match in a service. */
 import { isBlank } from "./json";
-import type { AppDefinition } from "./definition";
+import { type AppDefinition, isRunByDocker } from "./definition";
 
 export interface Finding {
   /** `container.docker.privileged` */
@@ -8,9 +8,10 @@ export interface Finding {
   readonly why: string;
   /**
    * harmless: the key has no effect, and the app runs as well without it. changed: it works, but
-   * differently. refused: the app would not do what its author meant.
+   * differently. unmet: the API takes it, but the app behaves differently until the user acts.
+   * refused: the app would not do what its author meant.
    */
-  readonly kind: "harmless" | "changed" | "refused";
+  readonly kind: "harmless" | "changed" | "unmet" | "refused";
   /** A program can express the key by a construct of this kind, though a service alone cannot. */
   readonly topic?: "secret" | "volume" | "image" | "link" | undefined;
 }
@@ -26,6 +27,10 @@ export class Findings {
     this.all.push({ path, why, kind: "changed" });
   }
 
+  unmet(path: string, why: string): void {
+    this.all.push({ path, why, kind: "unmet" });
+  }
+
   refused(path: string, why: string, topic?: Finding["topic"]): void {
     this.all.push({ path, why, kind: "refused", ...(topic && { topic }) });
   }
@@ -39,7 +44,6 @@ type Rule = readonly [
 ];
 
 const backoff = "Covey has its own delays between failed starts";
-const roles = "all services run in the role 'services'; a constraint on an attribute chooses nodes";
 const ownAddress =
   "a task has no address of its own: use the mode container/bridge with portMappings, or host";
 
@@ -57,22 +61,33 @@ const rules: readonly Rule[] = [
     "killSelection",
     (app) => app.killSelection === "OLDEST_FIRST",
     "changed",
-    "Covey stops instances that are not ready first, and then the youngest",
+    "unready and young instances stop first",
   ],
   [
     "unreachableStrategy",
     (app) => app.unreachableStrategy,
     "harmless",
-    "Covey replaces the instances of a lost node at once, unless they have a volume",
+    "lost instances without a volume are replaced at once",
   ],
   ["residency", (app) => app.residency, "harmless", "an instance always stays with its volume"],
   [
     "acceptedResourceRoles",
-    (app) => app.acceptedResourceRoles?.some((role) => role !== "*"),
-    "changed",
-    roles,
+    ({ acceptedResourceRoles: roles = [] }) => roles.length > 0 && !roles.includes("*"),
+    "unmet",
+    "it may run on any node: choose the nodes by a constraint on an attribute",
   ],
-  ["role", (app) => app.role !== undefined && app.role !== "*", "harmless", roles],
+  [
+    "role",
+    (app) => app.role !== undefined && app.role !== "*",
+    "harmless",
+    "all services have the role 'services'",
+  ],
+  [
+    "user",
+    (app) => isRunByDocker(app) && app.user,
+    "harmless",
+    "it has no effect with the type DOCKER, as in Mesos",
+  ],
   ["tty", (app) => app.tty, "harmless", "tasks get no terminal; 'covey exec -it' opens one"],
   ["check", (app) => app.check, "refused", "general checks do not exist: use healthChecks"],
   ["storeUrls", (app) => app.storeUrls, "refused", "there is no artifact store: use fetch"],

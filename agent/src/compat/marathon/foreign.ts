@@ -35,9 +35,11 @@ export function foreignChange(app: App, next: AppDefinition): (stored: ServiceSp
     throw invalid(lost, `service '${name}' belongs to a program and cannot keep it: change that`);
   if (keys.includes("instances") && (scale ?? everywhere))
     throw invalid("instances", `service '${name}' sets their number itself: change its program`);
-  const [from, to] = [readApp(app.posted.app), next].map(
-    (one) => translated(one, undefined).service,
-  );
+  const [from, to] = [readApp(app.posted.app), next].map((one) => {
+    const { service } = translated(one, undefined);
+    // The API shows the container's user as `user`, so that key changes it.
+    return one.user ? { ...service, container: { user: one.user, ...service.container } } : service;
+  });
   return (stored) => {
     const spec = patched(asWritten(stored), from, to) as ServiceSpec;
     refuseBroken(spec);

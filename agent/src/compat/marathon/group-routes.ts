@@ -16,7 +16,7 @@ const ofGroup: Routes = {
   "POST @": create,
   "PUT @": put,
   "DELETE @": async (asked, id) =>
-    answerOf(await deploy(asked, (apps) => ({ remove: own(members(apps, id)) }))),
+    answerOf(await deploy(asked, (apps) => ({ remove: own(doomed(apps, id)) }))),
   "GET @/apps": (asked, id) => ({
     body: members(appsOf(asked.services), id).map(showing(asked, [])),
   }),
@@ -50,6 +50,11 @@ function members(apps: readonly App[], id: string): App[] {
   const found = below(apps, id);
   if (found.length > 0 || id === "/") return found;
   throw new MarathonRefusal(404, `Group '${id}' does not exist`);
+}
+
+/** In Marathon a group outlives its last app, so clients delete it afterwards. An app is no group. */
+function doomed(apps: readonly App[], id: string): App[] {
+  return apps.some((app) => app.id === id) ? members(apps, id) : below(apps, id);
 }
 
 /** A change of a group touches other services only if it names them. */

@@ -61,6 +61,36 @@ const app = (id: string, more: object = {}): object => ({
 });
 const tooLarge = { mem: 10_000_000 };
 
+describe("an app's user", () => {
+  it.each([
+    [{ docker }, undefined],
+    [{ docker: { ...docker, parameters: [{ key: "user", value: "33" }] } }, "33"],
+    [{ type: "MESOS", docker }, "deploy"],
+  ])("with %j is shown, and the container's is %s", async (container, user) => {
+    await done("POST apps", app("web", { user: "deploy", container }));
+    expect(stored("web")?.container?.user).toBe(user);
+    expect(await shown("/web")).toMatchObject({ user: "deploy" });
+  });
+
+  it("stays as 0.3.0 stored it, until that key changes", async () => {
+    await done("POST apps", app("web", { user: "deploy" }));
+    const asOld = (spec: ServiceSpec): ServiceSpec => ({
+      ...spec,
+      container: { ...spec.container, user: "deploy" },
+    });
+    await bench.settled(servicesOf(bench.control).editService("web", asOld), 500);
+    await bench.pass(20_000);
+    const tasks = bench.tasks();
+    await done("PUT apps/web", await shown("/web"));
+    await done("PUT apps/web", { instances: 2 });
+    expect(bench.tasks()).toEqual(expect.arrayContaining(tasks));
+    await done("PUT apps/web", { env: { A: "1" } });
+    expect(stored("web")?.container?.user).toBe("deploy");
+    await done("PUT apps/web", { user: "" });
+    expect(stored("web")?.container?.user).toBeUndefined();
+  });
+});
+
 describe("an app", () => {
   it("is created once, and its tasks learn who they are", async () => {
     const posted = app("shop/web", { labels: { "HAPROXY-GROUP": "external" } });
@@ -357,6 +387,14 @@ describe("a group", () => {
     expect((await ask("GET groups/shop")).status).toBe(404);
   });
 
+  it("can be deleted after its last app", async () => {
+    await done("POST apps", app("shop/web"));
+    expect((await ask("DELETE groups/shop/web")).status).toBe(404);
+    await done("DELETE apps/shop/web");
+    expect(await done("DELETE groups/shop")).toHaveProperty("deploymentId");
+    expect(await done("GET deployments")).toEqual([]);
+  });
+
   it("may have five hundred apps", async () => {
     const apps = Array.from({ length: 500 }, (_, at) =>
       app(`a${at}`, { instances: 0, dependencies: at > 0 ? ["a0"] : [] }),
@@ -440,6 +478,11 @@ describe("a service of a program", () => {
 
   it.each([{ disk: 5 }, { env: { PASSWORD: "plain" } }])("refuses %j", async (update) => {
     expect((await ask("PUT apps/db?force=true", update)).status).toBe(422);
+  });
+
+  it("takes a new user", async () => {
+    await done("PUT apps/db?force=true", { user: "70" });
+    expect(await shown("/db")).toMatchObject({ user: "70" });
   });
 
   it("outlives changes of the root group that do not name it", async () => {

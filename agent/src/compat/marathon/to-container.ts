@@ -7,7 +7,7 @@ import {
   type DockerParameters,
   type Parameter,
 } from "../mesos/tasks/docker-parameters";
-import type { AppDefinition } from "./definition";
+import { type AppDefinition, isRunByDocker } from "./definition";
 import type { Findings } from "./findings";
 
 type Options = NonNullable<ServiceInput["container"]>;
@@ -39,7 +39,8 @@ export function toProcess({ cmd = "", args = [], user = "", container }: AppDefi
   readonly options: Options;
 } {
   const isBare = !container?.docker;
-  const options = { ...(isBare && { workdir: sandboxDirectory }), ...(user !== "" && { user }) };
+  const hasUser = user !== "" && !isRunByDocker({ container });
+  const options = { ...(isBare && { workdir: sandboxDirectory }), ...(hasUser && { user }) };
   if (cmd !== "") return { command: [cmd], options: { ...options, entrypoint: ["/bin/sh", "-c"] } };
   const [program, ...words] = args;
   if (program === undefined) return { command: undefined, options };

@@ -24,10 +24,7 @@ export function toPorts(
   };
   const ports = app.ports.map((port, index): Port => {
     const name = free(wantedName(port, network), index);
-    if (port.name !== undefined && port.name !== name)
-      findings.changed(`${port.path}.name`, `the port is named '${name}', also in PORT_<NAME>`);
-    if (Object.keys(port.labels).some((label) => /^VIP_?\d+$/.test(label)))
-      findings.changed(`${port.path}.labels`, "there are no virtual addresses: use DNS or a link");
+    noteNames(port, name, findings);
     return {
       name,
       containerPort: port.containerPort || port.hostPort,
@@ -43,6 +40,21 @@ export function toPorts(
     return [{ ...port, name: free("", ports.length), protocol: "udp" }];
   });
   return { network, ports: [...ports, ...halves] };
+}
+
+function noteNames({ name: old, path, labels }: AppPort, name: string, findings: Findings): void {
+  const variable = (one: string): string => `PORT_${one.toUpperCase().replaceAll("-", "_")}`;
+  if (old !== undefined && variable(old) !== variable(name))
+    findings.unmet(
+      `${path}.name`,
+      `the port is named '${name}': let the app read ${variable(name)}`,
+    );
+  else if (old !== undefined && old !== name)
+    findings.changed(`${path}.name`, `the port is named '${name}'`);
+  const vips = Object.entries(labels).filter(([label]) => /^VIP_?\d+$/.test(label));
+  if (vips.some(([, address]) => /^(?:\w+:\/\/)?[\d.]+:/.test(address)))
+    findings.unmet(`${path}.labels`, "there are no virtual addresses: use DNS or a link");
+  else if (vips.length > 0) findings.changed(`${path}.labels`, "links take the place of the VIP");
 }
 
 /** On the host's network, a port without a name is named by its number, for `PORT_10000`. */
@@ -91,7 +103,8 @@ export function toChecks(
     else if (checks.readiness) findings.refused(path, tooMany);
     else {
       checks.readiness = asked;
-      if (failures > 0) findings.changed(path, "a second check replaces no instance");
+      if (failures > 0)
+        findings.unmet(path, "a second check replaces no instance: combine the two");
     }
   }
   for (const [index, check] of app.readinessChecks.entries()) {
@@ -134,7 +147,7 @@ function readinessQuestion(
   const { app, findings, path } = place;
   if (check.httpStatusCodesForReady.some((status) => status < 200 || status > 399))
     findings.refused(`${path}.httpStatusCodesForReady`, "only 200 to 399 can mean ready");
-  findings.changed(path, "it is asked all the time, and any status from 200 to 399 means ready");
+  findings.changed(path, "it runs all the time, and 200 to 399 pass");
   const index = app.ports.findIndex(({ name }) => name === check.portName);
   return portQuestion(check, index, place);
 }

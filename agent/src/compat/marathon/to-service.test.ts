@@ -71,7 +71,7 @@ it.each([
   [{ healthChecks: [{ portIndex: 1 }] }, "healthChecks[0]", "refused"],
   [{ healthChecks: [{ intervalSecs: 5 }] }, "healthChecks[0].intervalSecs", "refused"],
   [{ constraints: [["rack", "NEAR", "a"]] }, "constraints[0]", "refused"],
-  [{ acceptedResourceRoles: ["slave_public"] }, "acceptedResourceRoles", "changed"],
+  [{ acceptedResourceRoles: ["slave_public"] }, "acceptedResourceRoles", "unmet"],
   [{ cpus: 0.001 }, "cpus", "changed"],
   [{ disk: 100 }, "disk", "harmless"],
 ])("%j is named", (app, path, kind) => {

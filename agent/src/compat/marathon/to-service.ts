@@ -83,9 +83,13 @@ function resourcesOf(
 ): Pick<ServiceInput, "cpus" | "memMiB" | "memLimitMiB" | "gpus"> {
   const least = { cpus: serviceFields.cpus.min, mem: serviceFields.memMiB.min };
   if (cpus < least.cpus) findings.changed("cpus", `an instance takes at least ${least.cpus}`);
-  if (mem < least.mem) findings.changed("mem", `an instance takes at least ${least.mem} MiB`);
+  if (mem < least.mem)
+    findings.unmet("mem", `an instance gets only ${least.mem} MiB: set what it needs`);
   if (typeof resourceLimits.cpus === "number" && resourceLimits.cpus !== cpus)
-    findings.changed("resourceLimits.cpus", "an instance may use all idle processors");
+    findings.unmet(
+      "resourceLimits.cpus",
+      "an instance may use all idle processors: set cpus and cpuHardLimit",
+    );
   const limit = resourceLimits.mem === "unlimited" ? limits.memoryMiB : resourceLimits.mem;
   return {
     cpus: Math.max(cpus, least.cpus),
@@ -140,15 +144,30 @@ function updateOf(
   const { maximumOverCapacity: over = 1 } = upgradeStrategy ?? {};
   if (over === 1) return stop;
   const atOnce = Math.floor(instances * over);
-  if (atOnce === 0)
+  // A volume has one user at a time.
+  if (stopsFirst(app) && !hasVolume(app))
+    findings.unmet(
+      "upgradeStrategy",
+      "an update may run two instances at once: set exclusive to prevent that",
+    );
+  else if (atOnce === 0)
     findings.changed("upgradeStrategy", "an update starts one more instance if there is room");
   return { ...stop, update: { atOnce: Math.max(1, atOnce) } };
 }
 
-/** One instance that stops before its successor starts, because it writes to the node or says so. */
-function isExclusive({ upgradeStrategy, instances, labels, container }: AppDefinition): boolean {
+function hasVolume({ container }: AppDefinition): boolean {
+  return container?.volumes.some((one) => one.persistent ?? one.external) ?? false;
+}
+
+function stopsFirst({ upgradeStrategy, instances }: AppDefinition): boolean {
   const { minimumHealthCapacity = 1, maximumOverCapacity = 1 } = upgradeStrategy ?? {};
-  if (instances > 1 || minimumHealthCapacity + maximumOverCapacity > 0) return false;
+  return instances <= 1 && minimumHealthCapacity + maximumOverCapacity === 0;
+}
+
+/** One instance that stops before its successor starts, because it writes to the node or says so. */
+function isExclusive(app: AppDefinition): boolean {
+  if (!stopsFirst(app)) return false;
+  const { labels, container } = app;
   const writes = container?.volumes.some(
     ({ mode, hostPath }) => mode === "RW" && hostPath?.startsWith("/"),
   );

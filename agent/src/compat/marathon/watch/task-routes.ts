@@ -94,12 +94,22 @@ function onHost({ request, services }: Asked, live: Live, id = ""): Victim[] {
   );
 }
 
+/**
+ * Marathon's ids are `APP.UUID`, so clients such as go-marathon take the part before a dot for the
+ * app. Covey's ids begin with the service's name, and have more dots.
+ */
 function withId({ services }: Asked, live: Live, id = "", taskId = ""): Victim[] {
-  const found = victimsOf(live, findApp(services, id)).filter(({ task }) => task.id === taskId);
+  const isDerived = taskId.startsWith(`${id.slice(1).replaceAll("/", "_")}.`);
+  const apps = isDerived
+    ? live.apps.filter(({ view }) => taskId.startsWith(`${view.spec.name}.`))
+    : [findApp(services, id)];
+  const found = apps
+    .flatMap((app) => victimsOf(live, app))
+    .filter(({ task }) => task.id === taskId);
   if (found.length > 0) return found;
   throw new MarathonRefusal(
     404,
-    `Task '${taskId}' does not exist: GET /v2/apps${id}/tasks lists the tasks of the app`,
+    `Task '${taskId}' does not exist: GET /v2/tasks lists the tasks and their apps`,
   );
 }
 

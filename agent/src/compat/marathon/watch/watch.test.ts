@@ -52,6 +52,27 @@ describe("tasks", () => {
     expect(await bench.ask("GET apps/web")).toMatchObject({ app: { tasksRunning: 1 } });
   });
 
+  it.each(["/web", "/shop/front/web", "/1.shop/web.v2"])(
+    "of %s are killed by clients that derive the app from the task's id",
+    async (id) => {
+      await bench.put(id);
+      await bench.put("/other", { portDefinitions: [{ port: 0 }] });
+      const [one = "", two = ""] = (await bench.tasks(`GET apps${id}/tasks`)).map(
+        (task) => task.id,
+      );
+      await expect(bench.ask(`DELETE apps/other/tasks/${one}`)).rejects.toMatchObject({
+        status: 404,
+      });
+      const request = `DELETE apps/${one.slice(0, one.lastIndexOf("."))}/tasks/${one}`;
+      expect(await bench.ask(request)).toMatchObject({ task: { id: one, appId: id } });
+      await bench.cluster.pass(10_000);
+      await bench.ask(`DELETE apps/${two.slice(0, two.indexOf("."))}/tasks/${two}?scale=true`);
+      await bench.cluster.pass(10_000);
+      expect(await bench.tasks(`GET apps${id}/tasks`)).toHaveLength(1);
+      await expect(bench.ask(request)).rejects.toMatchObject({ status: 404 });
+    },
+  );
+
   it.each([0, 1, 2])("a kill with scale ends the named task (%i) and no other", async (index) => {
     await bench.put("/web", { instances: 3 });
     const ids = bench.cluster.tasks();
