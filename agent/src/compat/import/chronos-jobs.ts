@@ -27,6 +27,7 @@ export function importJobs(exported: unknown, nowMs: number): Import {
   const all: unknown[] = Array.isArray(exported) ? exported : [exported];
   const leftOut = new Map<string, string>();
   const waiting = new Map<string, ImportedJob>();
+  const byCoveyName = new Map<string, ImportedJob>();
   for (const [index, one] of all.entries()) {
     const given = Object(one) as { readonly name?: unknown };
     if (given.name === undefined || given.name === null)
@@ -35,7 +36,9 @@ export function importJobs(exported: unknown, nowMs: number): Import {
       );
     const name = typeof given.name === "string" ? given.name : JSON.stringify(given.name);
     try {
-      waiting.set(name, readJob(given, name, { nowMs, waiting }));
+      const job = readJob(given, name, { nowMs, byCoveyName });
+      waiting.set(name, job);
+      byCoveyName.set(job.spec.name, job);
     } catch (error) {
       leftOut.set(name, errorMessage(error));
     }
@@ -46,11 +49,11 @@ export function importJobs(exported: unknown, nowMs: number): Import {
 function readJob(
   one: object,
   name: string,
-  known: { readonly nowMs: number; readonly waiting: ReadonlyMap<string, ImportedJob> },
+  known: { readonly nowMs: number; readonly byCoveyName: ReadonlyMap<string, ImportedJob> },
 ): ImportedJob {
   const chronos = readChronosJob(one);
   const { spec, dueMs } = toJob(chronos, { nowMs: known.nowMs, commandImage });
-  const same = [...known.waiting.values()].find((other) => other.spec.name === spec.name);
+  const same = known.byCoveyName.get(spec.name);
   if (same)
     throw new Error(
       same.chronos.name === name

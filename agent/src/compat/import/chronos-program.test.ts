@@ -41,7 +41,9 @@ const program = `import { type Cluster, Constraint, Duration, Schedule, Size } f
 export function addJobs(cluster: Cluster): void {
   // Exports the database
   // bob@example.com
-  // Chronos would run it at once, because its start has passed: 'covey run db-export' does that.
+  // TODO Chronos would run it at once, because its start has passed: 'covey run db-export' does
+  // that.
+  // TODO constraints: give the nodes the attribute 'rack'
   const dbExportJob = cluster.addJob("db-export", {
     image: "etl:4",
     command: ["export.sh"],
@@ -50,6 +52,7 @@ export function addJobs(cluster: Cluster): void {
     constraints: [Constraint.cluster("rack", "rack-1")],
     env: { JVMOPTS: "-Xmx1000m" },
     retries: 2,
+    retryDelay: Duration.seconds(60),
     timeout: Duration.seconds(1800),
     container: {
       volumes: [{ source: "/logs/", target: "/var/log/", readOnly: false }],
@@ -69,9 +72,9 @@ export function addJobs(cluster: Cluster): void {
     after: [dbExportJob],
   });
 
-  // old is left out: executor: own executors do not exist here: give the job a command and a
+  // TODO old is left out: executor: own executors do not exist here: give the job a command and a
   // container instead
-  // after-old is left out: it follows old, which is not imported
+  // TODO after-old is left out: it follows old, which is not imported
 }
 `;
 
@@ -92,9 +95,10 @@ it("makes a program with the jobs of Chronos, and names those that it leaves out
   const made = importFile(JSON.stringify(exported));
   expect(made.program).toBe(program);
   expect(made.summary).toEqual([
-    expect.stringMatching(/^db_export: Chronos would run it at once/),
-    expect.stringMatching(/^old is left out: executor/),
-    "after-old is left out: it follows old, which is not imported",
+    expect.stringMatching(/^TODO db_export: Chronos would run it at once/),
+    "TODO db_export: constraints: give the nodes the attribute 'rack'",
+    expect.stringMatching(/^TODO old is left out: executor/),
+    "TODO after-old is left out: it follows old, which is not imported",
   ]);
 });
 
@@ -127,17 +131,25 @@ it("keeps Terraform from reading any text of a job as a template", () => {
     environmentVariables: [{ name: "FORMAT", value: "%{http_code}" }],
     constraints: [["rack", "LIKE", "a${2}"]],
   });
-  expect(out).toContain("Constraint, literal, Size }");
+  expect(out).toContain("Constraint, Duration, literal, Size }");
   expect(out).toContain('command: [literal("set -- x; echo ${1} ${name}")]');
   expect(out).toContain('FORMAT: literal("%{http_code}")');
   expect(out).toContain('Constraint.like("rack", literal("a${2}"))');
 });
 
 it.each([
+  [{}, "// TODO It has no image"],
+  [{ uris: ["http://a/b"] }, "// TODO A node fetches each URL once"],
+  [{ fetch: [{ uri: "http://a/b?token=hunter", output_file: "b" }] }, "?token=${aFetchPassword}`"],
+  [{ constraints: [["hostname", "EQUALS", "a.org"]] }, "// TODO constraints: write the node's"],
+  [{ constraints: [["hostname", "EQUALS", "10.0.0.1"]] }, "Constraint.atAddress("],
+  [{ environmentVariables: [{ name: "__proto__", value: "a" }] }, "// TODO env.__proto__: CDKTF"],
+  [{ command: "echo ${TfToken[TOKEN.2]}" }, "// TODO command: CDKTF"],
+  [{ shell: false, command: "redis-cli", arguments: ["-a", "hunter"] }, '["-a", aCommandPassword]'],
   [{ gpus: 1 }, "gpus: 1,"],
   [{ epsilon: "PT15M" }, "missedWithin: Duration.seconds(900),"],
   [{ schedule: "R1//PT2M" }, "// Its schedule has no time left, so it runs on request."],
-  [{ schedule: "R1//PT2M" }, "// Chronos would run it at once"],
+  [{ schedule: "R1//PT2M" }, "// TODO Chronos would run it at once"],
   [{ schedule: "R3/2012-01-01T00:00:00Z/PT5H" }, 'Schedule.repeat("R3/2026-06-01T'],
   [{ schedule: "R/2014-01-01T02:00:00Z/P1D", scheduleTimeZone: "PST" }, '"America/Los_Angeles")'],
   [{ async: false, errorCount: 3, cpu: 2 }, "// Covey does not know these fields: cpu.\n"],
@@ -151,7 +163,7 @@ it("keeps similar names apart", () => {
     { name: "report", parents: ["db-export"] },
     { name: "last", parents: ["step-1", "step1"] },
   );
-  expect(out).toContain("// report is left out: it follows db-export, which is not imported");
+  expect(out).toContain("// TODO report is left out: it follows db-export, which is not imported");
   expect(out).toContain("after: [step1Job, step1Job2]");
 });
 

@@ -16,7 +16,11 @@ import {
   workloadFields,
 } from "../../contract/text/typescript";
 import { commandImage, type Import, type ImportedJob } from "./chronos-jobs";
+import { constraintOf, whatNodesNeed } from "./marathon/addresses";
+import { containerFields } from "./marathon/service-fields";
+import { maskedCommand } from "./masked-command";
 import { type Imported, Program } from "./program";
+import { unkeptIn } from "./unkept";
 
 export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
   const program = new Program("addJobs");
@@ -26,6 +30,8 @@ export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
     "These jobs ran with the files of Mesos' agents. Name an image that has what they call.",
   );
   const variables = new Map<string, Expression>();
+  // A command may hold the password of a job that comes later.
+  for (const { spec } of jobs) program.environment(spec.name, environmentOf(spec));
   for (const job of jobs) {
     const { chronos, spec } = job;
     const when = {
@@ -34,7 +40,10 @@ export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
     };
     const { owner, ownerName, description } = chronos;
     const about = [description, [ownerName, owner].filter((one) => one !== "").join(" ")];
-    const notes = notesOn(job, when.schedule !== undefined);
+    const notes = [
+      ...todosOf(job).map((one) => `TODO ${one}`),
+      ...notesOn(job, when.schedule !== undefined),
+    ];
     const comments = [
       ...about.filter((one) => one !== ""),
       ...notes.map((note) => program.remark(chronos.name, note)),
@@ -51,19 +60,30 @@ export function programOf({ jobs, leftOut }: Import, nowMs: number): Imported {
   return program.print();
 }
 
-/** Says where the program does less than Chronos would. */
-function notesOn({ chronos, spec, isDue, dropped }: ImportedJob, isScheduled: boolean): string[] {
+/** Says where the job behaves differently until the user acts. */
+function todosOf({ chronos, spec, isDue }: ImportedJob): string[] {
+  const { environmentVariables, ...others } = chronos;
+  const env = Object.fromEntries(environmentVariables.map(({ name, value }) => [name, value]));
+  return [
+    !chronos.container && `It has no image: check that ${commandImage} has all that it calls.`,
+    chronos.fetch.some(({ cache }) => !cache) &&
+      "A node fetches each URL once, and not for each run: if a file changes, fetch it in the command.",
+    isDue &&
+      !chronos.disabled &&
+      `Chronos would run it at once, because its start has passed: 'covey run ${spec.name}' does that.`,
+    ...spec.constraints
+      .flatMap((one) => whatNodesNeed(one) ?? [])
+      .map((why) => `constraints: ${why}`),
+    ...unkeptIn({ ...others, env }).map(({ path, why }) => `${path}: ${why}`),
+  ].filter((one) => one !== false);
+}
+
+function notesOn({ chronos, spec, dropped }: ImportedJob, isScheduled: boolean): string[] {
   const notes =
     dropped.length > 0 ? [`Covey does not know these fields: ${dropped.join(", ")}.`] : [];
-  if (spec.provision?.artifacts?.length)
-    notes.push("A node fetches each URL once, and not for each run. Set sha256 to check a file.");
   if (chronos.disabled) return [...notes, "It was disabled, so it runs on request."];
   if (!isScheduled && !spec.after)
     notes.push("Its schedule has no time left, so it runs on request.");
-  if (isDue)
-    notes.push(
-      `Chronos would run it at once, because its start has passed: 'covey run ${spec.name}' does that.`,
-    );
   return notes;
 }
 
@@ -74,22 +94,37 @@ function remainingSchedule({ schedule: text, timeZone }: JobSpec, nowMs: number)
 }
 
 function fieldsOf(spec: JobSpec, program: Program): Fields {
-  const { name, command, container, provision, retries = 0, timeoutMs, missedWithinMs } = spec;
+  const { name, provision, timeoutMs, missedWithinMs } = spec;
   const environment = program.environment(name, environmentOf(spec));
   return {
     ...workloadFields(spec),
-    command: command && program.maskedWords(name, command),
+    command: commandOf(spec, program),
+    constraints: filled(spec.constraints.map(constraintOf)),
     gpus: spec.gpus,
     ...environment,
     network: only("host", spec.network),
-    retries: retries > 0 ? retries : undefined,
+    ...retryFields(spec),
     timeout: timeoutMs === undefined ? undefined : duration(timeoutMs),
     missedWithin: missedWithinMs === undefined ? undefined : duration(missedWithinMs),
     overlap: only("allow", spec.overlap),
-    container: filled(containerOf(container)),
+    container: filled(containerOf(spec, program)),
     pull: only("always", provision?.pull),
-    artifacts: filled(provision?.artifacts?.map(artifactOf)),
+    artifacts: filled(
+      provision?.artifacts?.map((one) => ({
+        ...artifactOf(one),
+        url: program.masked(name, one.url, "fetch"),
+      })),
+    ),
   };
+}
+
+function commandOf({ name, command, container }: JobSpec, program: Program): Value {
+  const place = { program, owner: name, key: "command" };
+  return command && maskedCommand(place, command, container?.entrypoint);
+}
+
+function retryFields({ retries = 0, retryDelayMs = 0 }: JobSpec): Fields {
+  return retries > 0 ? { retries, retryDelay: duration(retryDelayMs) } : {};
 }
 
 /** The other values of these properties are their defaults. */
@@ -106,10 +141,13 @@ function environmentOf({ env, command = [] }: JobSpec): Record<string, string> {
   );
 }
 
-function containerOf(container: JobSpec["container"] = {}): Fields {
+function containerOf({ name, container = {} }: JobSpec, program: Program): Fields {
   const { entrypoint, ...options } = container;
   // The longer form is for arguments of Chronos' API.
-  return { ...options, entrypoint: isShell(entrypoint) ? ["/bin/sh", "-c"] : entrypoint };
+  return {
+    ...containerFields({ name, container: options }, program),
+    entrypoint: isShell(entrypoint) ? ["/bin/sh", "-c"] : entrypoint,
+  };
 }
 
 type Artifact = NonNullable<NonNullable<JobSpec["provision"]>["artifacts"]>[number];

@@ -17,3 +17,12 @@ export function constraintOf(one: Constraint): Expression {
   const method = operator === "UNLIKE" ? "notAtAddress" : "atAddress";
   return call(`Constraint.${method}`, named("cluster.nodes"), pattern);
 }
+
+/** Nodes do not inherit the names and attributes of Mesos' agents. undefined: it needs neither. */
+export function whatNodesNeed({ attribute, operator, value = "" }: Constraint): string | undefined {
+  if (attribute !== "node") return `give the nodes the attribute '${attribute}'`;
+  const isName = value !== "" && ["CLUSTER", "LIKE", "UNLIKE"].includes(operator);
+  return isName && addressPattern(operator, value) === undefined
+    ? `write the node's name in place of ${value}`
+    : undefined;
+}

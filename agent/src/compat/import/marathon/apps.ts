@@ -5,7 +5,8 @@ import { flatten } from "../../marathon/groups";
 import { serviceNameOf } from "../../marathon/names";
 import { toService, type Translation } from "../../marathon/to-service";
 import { serviceSchema } from "../../../contract/index";
-import { addressPattern } from "./addresses";
+import { unkeptIn } from "../unkept";
+import { addressPattern, whatNodesNeed } from "./addresses";
 import { hasOtherTemplate } from "./placeholders";
 
 export interface ImportedApp extends Translation {
@@ -21,9 +22,13 @@ export interface ImportedApps {
   readonly apps: readonly ImportedApp[];
   /** Ids with the reason. */
   readonly leftOut: readonly (readonly [string, string])[];
+  /** The ids of marathon-lb's own apps, if nothing of them is lost. */
+  readonly replaced: readonly string[];
   /** Paths of unknown keys, by the id of their group. */
   readonly groups: readonly { readonly id: string; readonly unknown: readonly string[] }[];
 }
+
+export const ignored = "Marathon has no such key, and ignored it";
 
 const podReason =
   "it is a pod, and Covey has no containers that share a network and a life cycle: write a service for each container, with links between them";
@@ -33,16 +38,25 @@ export function importApps(json: unknown): ImportedApps {
   const { apps: all, pods, groups } = flatten(json);
   const leftOut = pods.map((id) => [id, podReason] as readonly [string, string]);
   const nameOf = distinctNames(all.map(({ app }) => app.id));
-  const apps = all.flatMap(({ app, after, missing }) => {
+  const replaced: string[] = [];
+  const apps = all.flatMap(({ posted, app, after, missing }) => {
     if (/(?:^|\/)marathon-lb(?::|@|$)/.test(app.container?.docker?.image ?? "")) {
-      leftOut.push([app.id, "it is marathon-lb, whose work Covey's load balancers do"]);
+      if (/HAPROXY_SSL_CERT|--ssl-certs/.test(JSON.stringify(posted)))
+        leftOut.push([
+          app.id,
+          "it is marathon-lb with a certificate: set https on the load balancer",
+        ]);
+      else replaced.push(app.id);
       return [];
     }
     const made = toService(app, { commandImage: imageFor(app).image });
     const service = { ...made.service, name: nameOf.get(app.id) ?? "" };
     const [issue] = serviceSchema.safeParse(service).error?.issues ?? [];
+    const unkept = new Map(unkeptIn(posted).map(({ path, why }) => [path, why]));
     const findings = [
-      ...made.findings.map((one) => sharpened(one, app)),
+      ...made.findings.filter(({ path }) => !unkept.has(path)).map((one) => sharpened(one, app)),
+      ...Array.from(unkept, ([path, why]): Finding => ({ path, why, kind: "unmet" })),
+      ...attributes(made),
       ...portLabels(app),
       ...placeholders(app),
     ];
@@ -50,17 +64,25 @@ export function importApps(json: unknown): ImportedApps {
     leftOut.push([app.id, `its service's ${issue.path.join(".")} ${issue.message}`]);
     return [];
   });
-  return { apps, leftOut, groups };
+  return { apps, leftOut, replaced, groups };
 }
 
-/** No node's name has a dot, so a constraint on a host's domain name matches none. */
-function sharpened(finding: Finding, { constraints }: AppDefinition): Finding {
+/** The API refuses unknown keys, and cannot compare a host's name with addresses. A program differs. */
+function sharpened(finding: Finding, { constraints, unknown }: AppDefinition): Finding {
+  if (unknown.includes(finding.path)) return { ...finding, kind: "harmless", why: ignored };
   const [, index] = /^constraints\[(\d+)\]$/.exec(finding.path) ?? [];
   const [field = "", operator = "", value = ""] = constraints[Number(index)] ?? [];
-  if (!/^@?hostname$/.test(field) || !/\w\\?\.\w/.test(value)) return finding;
-  if (finding.kind !== "refused" && addressPattern(operator, value) !== undefined)
+  if (!/^@?hostname$/.test(field) || finding.kind === "refused") return finding;
+  if (addressPattern(operator, value) !== undefined)
     return { ...finding, why: `it is compared with the addresses of the cluster's nodes` };
   return { ...finding, kind: "refused", why: `write the node's name in place of ${value}` };
+}
+
+function attributes({ service: { constraints = [] } }: Translation): Finding[] {
+  return constraints
+    .filter(({ attribute }) => attribute !== "node")
+    .flatMap((one) => whatNodesNeed(one) ?? [])
+    .map((why) => ({ path: "constraints", why, kind: "unmet" }));
 }
 
 function placeholders({ container }: AppDefinition): Finding[] {

@@ -70,6 +70,7 @@ class Labels {
 export class Balancers {
   /** By marathon-lb's group, and then by port. */
   readonly groups = new Map<string, Map<number, Listener>>();
+  private readonly served = new Set<string>();
   private readonly hasLabels: boolean;
 
   constructor(apps: readonly ImportedApp[]) {
@@ -93,6 +94,11 @@ export class Balancers {
         labels.note(name, "for blue-green updates, set update.canary", "harmless");
       else labels.note(name, "the load balancer has no such setting");
     return [...ofPorts, ...labels.findings];
+  }
+
+  /** Whether a load balancer leads to the port, or a TODO says why none does. */
+  serves(id: string, index: number): boolean {
+    return this.served.has(`${id} ${index}`);
   }
 
   private addPort(route: Route, labels: Labels, common: string | undefined): void {
@@ -129,6 +135,7 @@ export class Balancers {
     for (const [why, kind] of [...addRules(wanted, listeners), ...addListener(wanted, listeners)])
       labels.findings.push({ path, why, kind });
     if (listeners.size > 0) this.groups.set(group, listeners);
+    if (this.hasLabels || given.port > 0) this.served.add(`${given.app.app.id} ${given.index}`);
   }
 }
 
@@ -136,7 +143,7 @@ type Problem = readonly [why: string, kind: Finding["kind"]];
 
 function noteUnserved({ app: { app }, index }: Route, labels: Labels): void {
   const { path = "", servicePort = 0 } = app.ports[index] ?? {};
-  const why = "no load balancer serves this port; other services reach it by links or DNS";
+  const why = "no load balancer serves this port, as before";
   if (servicePort > 0) labels.findings.push({ path, why, kind: "harmless" });
   for (const name of labels.names()) labels.note(name, why, "harmless");
 }
@@ -161,18 +168,28 @@ function addRules(wanted: Route & Settings, listeners: Map<number, Listener>): P
 
 function addListener(wanted: Route & Settings, listeners: Map<number, Listener>): Problem[] {
   const { app, index, allow, port, mode, hosts, balance, sticky } = wanted;
+  const hasLabels = Object.keys(app.app.labels).some(isBalancerLabel);
   // Its rules serve it, and requests for other hosts must not reach it.
   if (hosts.length > 0 && [0, hostPort].includes(port)) return [];
   if (port === 0)
-    return Object.keys(app.app.labels).some(isBalancerLabel)
-      ? [["Marathon chose its service port: add a listener with that number", "changed"]]
+    return hasLabels
+      ? [["Marathon chose its service port: add a listener with that number", "unmet"]]
       : [];
   const other = listeners.get(port);
   const problem = portProblem(wanted, other);
   if (problem) return [problem];
   const only = { app, index, allow };
   listeners.set(port, { rules: other?.rules ?? [], port, mode, balance, sticky, only });
-  return [];
+  const why =
+    "only private networks reach its service port: if outsiders use it, remove the listener's allow";
+  return hasLabels ? [] : [[why, "unmet"]];
+}
+
+/** Whether marathon-lb kept some clients away from the port. */
+export function isRestricted(all: Readonly<Record<string, string>>, index: number): boolean {
+  const own = new Labels(all, `HAPROXY_${index}_`);
+  const group = own.take("GROUP") ?? all["HAPROXY_GROUP"];
+  return group?.trim() === "internal" || own.names().some((name) => guards.test(name));
 }
 
 export function isBalancerLabel(name: string): boolean {

@@ -39,8 +39,9 @@ export function fetchedFiles(app: AppDefinition): FetchedFiles {
       if (index >= provisionLimits.artifacts)
         throw new Error(`a service has at most ${provisionLimits.artifacts} artifacts`);
       if (file.extract && /(?:[>}]|\$[A-Z][A-Z\d_]*)$/.test(file.uri)) {
-        const why = "the URL ends with a placeholder, so the file is not unpacked";
-        findings.push({ path: `${key}[${index}]`, why, kind: "changed" });
+        const why =
+          "the URL ends with a placeholder, so the file is not unpacked: set extract for an archive";
+        findings.push({ path: `${key}[${index}]`, why, kind: "unmet" });
       }
       return artifactsOf(file);
     } catch (error) {
@@ -63,7 +64,7 @@ export function fetchedFiles(app: AppDefinition): FetchedFiles {
   });
   if (files.length === 0) return { artifacts, prelude: "", findings };
   const how = isCopied ? "" : ", and the files are read-only";
-  const why = `a node fetches each URL once${how}; set sha256 to have a file checked`;
+  const why = `a node fetches each URL once${how}`;
   return {
     artifacts,
     prelude: isCopied ? `cp -R ${fetchedDirectory}/*/. . || exit; ` : "",

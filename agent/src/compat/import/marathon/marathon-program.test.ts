@@ -73,12 +73,14 @@ it("writes a group as a program, and sums up what the user must know", () => {
        port: 5432,
        env: { MARATHON_APP_ID: "/shop/db" },
        secretEnv: { POSTGRES_PASSWORD: shopDbPostgresPassword },
-       // container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' into it
+       // TODO container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' with
+       // 'covey volumes import'
        volumes: [shopDbData.at("/var/lib/postgresql/data")],
        container: { cpuHardLimit: false, marathonVariables: true },
      });
 
      const shopWeb = cluster.addService("shop-web", {
+       // TODO it has no image: check that python:3 has all that it calls
        image: pythonImage,
        command: [literal("python3 -m http.server \${PORT0}")],
        instances: 2,
@@ -105,9 +107,9 @@ it("writes a group as a program, and sums up what the user must know", () => {
   `);
   expect(summary).toMatchInlineSnapshot(`
    [
+     "TODO /shop/db: container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' with 'covey volumes import'",
+     "TODO /shop/web: it has no image: check that python:3 has all that it calls",
      "/shop/db: disk: Covey reserves no disk for a service",
-     "/shop/db: container.volumes: volume 'shop-db-data' starts empty: copy the data of 'data' into it",
-     "/shop/web: it has no image: check that python:3 has all that it calls",
      "lb-external: this load balancer listens on 80",
      "set TF_VAR_shop_db_postgres_password to the value in the secret /shop/db",
    ]
@@ -137,7 +139,7 @@ it.each<[unknown, RegExp]>([
 ])("refuses %j", (json, message) => expect(() => imported(json)).toThrow(message));
 
 it.each<[object, string]>([
-  [{ cpu: 2 }, "TODO cpu: Marathon has no such key"],
+  [{ cpu: 2 }, "cpu: Marathon has no such key"],
   [{ container: { docker: { image: "a:$(tag)" } } }, "TODO container.docker.image: it has a templ"],
   [{ dependencies: ["/db"] }, "does not wait for /db"],
   [
@@ -151,7 +153,7 @@ it.each<[object, string]>([
   [{ labels: { HAPROXY_3_VHOST: "a" } }, "HAPROXY_3_VHOST: the app has no port with this index"],
 ])("names %j in the program and in the summary", (more, said) => {
   expect(oneLine(app("a", more))).toContain(said);
-  expect(imported(app("a", more)).summary.join("\n")).toContain(said);
+  expect(imported(app("a", more)).summary.join("\n")).toContain(said.replace("TODO ", "TODO /a: "));
 });
 
 it("links the names of VIPs and of Docker's links, and says where a port differs", () => {
@@ -200,7 +202,7 @@ describe("load balancers", () => {
     const { summary } = imported(
       Array.from({ length: 101 }, (_, i) => published(`a${i}`, { VHOST: `a${i}.org` }, 10_000 + i)),
     );
-    expect(summary[1]).toMatch(/^lb-external: TODO a listener has at most 100 rules/);
+    expect(summary[0]).toMatch(/^TODO lb-external: a listener has at most 100 rules/);
     expect(summary.at(-1)).toMatch(/^lb-external-4: this load balancer listens on 10092, /);
   });
 
@@ -235,7 +237,7 @@ describe("load balancers", () => {
       { id: "lb", container: { docker: { image: "mesosphere/marathon-lb:v1.14" } } },
     ]);
     expect(text).toContain('service: "a--admin"');
-    expect(text).toContain("/lb is left out: it is marathon-lb");
+    expect(text).toContain("/lb: load balancers take the place of marathon-lb");
   });
 });
 
@@ -304,5 +306,61 @@ it("puts a link in place of a service port at localhost", () => {
   const text = oneLine([app("db", {}, 9000), app("web", { env })]);
   expect(text).toContain("links: { db: db }");
   expect(text).toContain('DB_HOST: "db", DB_PORT: "80", A: "http://db:80/", B: "localhost:81"');
-  expect(text).not.toContain("TODO");
+  expect(text.match(/TODO \S+ \w+ \w+/g)).toEqual([
+    "TODO container.docker.portMappings[0]: only private",
+  ]);
+});
+
+const mapped = (port: object) => ({
+  container: {
+    docker: { image: "a", network: "BRIDGE", portMappings: [{ containerPort: 80, ...port }] },
+  },
+});
+const onHost = { container: { docker: { image: "a" } } };
+const todosOf = (json: unknown): string[] =>
+  imported(json).summary.filter((line) => line.startsWith("TODO "));
+
+it.each<[object, number, number]>([
+  [mapped({ hostPort: 80 }), 1, 0],
+  [mapped({ hostPort: 53, protocol: "udp,tcp" }), 2, 0],
+  [{ ...onHost, ports: [80, 443], requirePorts: true }, 2, 0],
+  [{ ...onHost, ports: [8080] }, 0, 1],
+  [{ ...onHost, cmd: "serve $PORT0" }, 0, 1],
+  [{ ...onHost, portDefinitions: [{ port: 514, protocol: "udp" }] }, 0, 1],
+  [mapped({ servicePort: 9000 }), 0, 1],
+  [{ labels: { HAPROXY_GROUP: "external" } }, 0, 1],
+  [{ ...mapped({ hostPort: 80 }), labels: { HAPROXY_0_AUTH: "a:b" } }, 0, 1],
+  [{ ...mapped({ hostPort: 80, servicePort: 81 }), labels: { HAPROXY_GROUP: "internal" } }, 0, 1],
+  [onHost, 0, 0],
+  [mapped({}), 0, 0],
+])("%j has %i public ports and %i TODOs", (more, open, todos) => {
+  expect(oneLine(app("a", more)).match(/public: true/g) ?? []).toHaveLength(open);
+  expect(todosOf(app("a", more))).toHaveLength(todos);
+});
+
+it.each<object>([
+  { dependencies: ["/db"] },
+  { acceptedResourceRoles: ["big"] },
+  { constraints: [["hostname", "CLUSTER", "agent1"]] },
+  { constraints: [["rack", "GROUP_BY"]] },
+  { healthChecks: [{}, {}] },
+  { mem: 0 },
+  { upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 0 } },
+  mapped({ labels: { VIP_0: "1.2.3.4:80" } }),
+  mapped({ name: "a-very-long-name-of-a-port" }),
+  { env: { ["__proto__"]: "a" } },
+  { cmd: "echo #{TfToken[TOKEN.2]}" },
+])("%j is a TODO", (more) => expect(todosOf(app("a", more))).toHaveLength(1));
+
+it.each<object>([
+  { user: "deploy" },
+  { cpu: 2 },
+  { role: "a" },
+  { killSelection: "OLDEST_FIRST" },
+  { uris: ["http://a/b"] },
+  mapped({ labels: { VIP_0: "/a:80" } }),
+])("%j is a short remark", (more) => {
+  const { program, summary } = imported(app("a", more));
+  expect(summary).toEqual([expect.stringMatching(/^\/a: .{1,80}$/)]);
+  expect(program).not.toContain('"deploy"');
 });

@@ -15,8 +15,9 @@ import {
 } from "../../../contract/text/typescript";
 import { sandboxDirectory, secretsDirectory } from "../../../model/task/provision";
 import { UsageError } from "../../../cli/usage-error";
+import { maskedCommand } from "../masked-command";
 import { type Imported, Program } from "../program";
-import { imageFor, importApps, type ImportedApp, type ImportedApps } from "./apps";
+import { ignored, imageFor, importApps, type ImportedApp, type ImportedApps } from "./apps";
 import {
   Balancers,
   isBalancerLabel,
@@ -27,6 +28,7 @@ import {
 import { fetchedFiles, isRegistryLogin } from "./fetched-files";
 import { linksAmong } from "./links";
 import { Placeholders } from "./placeholders";
+import { withPublicPorts } from "./public-ports";
 import {
   checkFields,
   containerFields,
@@ -41,7 +43,9 @@ export function marathonProgram({ name, json }: Source): Imported {
   const found = appsOf({ name, json });
   const imported = new AppWriter(found).write();
   if (found.apps.length > 0) return imported;
-  const why = imported.summary.join("; ") || "it must hold an app, a list of apps or a group";
+  const why =
+    imported.summary.map((line) => line.replace(/^TODO /, "")).join("; ") ||
+    "it must hold an app, a list of apps or a group";
   throw new UsageError(`${name} has no app to import: ${why}`);
 }
 
@@ -96,14 +100,17 @@ class AppWriter {
   }
 
   write(): Imported {
-    const { apps, leftOut, groups } = this.found;
+    const { apps, leftOut, replaced, groups } = this.found;
     // A command may hold the password of an app that comes later.
     for (const { service } of apps) this.program.environment(service.name, service.env ?? {});
     for (const app of apps) this.addService(app);
     for (const [group, listeners] of this.balancers.groups) this.addBalancer(group, listeners);
     for (const { id, unknown } of groups)
-      for (const key of unknown)
-        this.program.leaveOut(`${key} of group ${id}`, "Marathon has no such key");
+      for (const key of unknown) this.program.remark(id, `${key}: ${ignored}`);
+    for (const id of replaced) {
+      const text = this.program.remark(id, "load balancers take the place of marathon-lb");
+      this.program.add(id, undefined, [`${id}: ${text}`]);
+    }
     for (const [id, why] of leftOut) this.program.leaveOut(id, why);
     return this.program.print();
   }
@@ -112,7 +119,7 @@ class AppWriter {
     const linked = this.linksOf(original);
     const imported = { ...original, service: linked.service };
     const { app, service } = imported;
-    const { name, command } = service;
+    const { name } = service;
     const fetched = fetchedFiles(app);
     const findings = [
       ...imported.findings.filter(({ topic }) => !topic),
@@ -120,6 +127,8 @@ class AppWriter {
       ...linked.findings,
       ...this.balancers.add(imported),
     ];
+    const opened = withPublicPorts(imported, this.balancers);
+    findings.push(...opened.findings);
     const labels = Object.entries(service.containerLabels ?? {}).filter(
       ([key]) => !isBalancerLabel(key),
     );
@@ -127,14 +136,9 @@ class AppWriter {
     const fields = {
       image: this.imageOf(imported),
       pull: service.provision?.pull,
-      command:
-        command &&
-        this.program.maskedWords(
-          name,
-          command.map((word) => fetched.prelude + word),
-        ),
+      command: this.commandOf(imported, fetched.prelude),
       ...resourceFields(service),
-      ...networkFields(service),
+      ...networkFields(opened.service),
       links: filled(Object.fromEntries(links)),
       ...this.environmentOf(imported, findings),
       labels: filled(this.program.maskedFields(name, Object.fromEntries(labels))),
@@ -157,18 +161,24 @@ class AppWriter {
     this.variables.set(app.id, this.program.add(name, added, comments));
   }
 
+  private commandOf({ service }: ImportedApp, prelude: string): Value {
+    const place = { program: this.program, owner: service.name, key: "command" };
+    const words = service.command?.map((word) => prelude + word);
+    return words && maskedCommand(place, words, service.container?.entrypoint);
+  }
+
   private withComments(id: string, fields: Fields, findings: readonly Finding[]): Fields {
     const commented = { ...fields };
     // Keys with the same reason share a comment.
     const alike = new Map<string, { readonly first: Finding; readonly paths: Set<string> }>();
     for (const one of findings) {
-      const key = `${placeOf(one)} ${one.why}`;
+      const key = `${placeOf(one)} ${one.kind} ${one.why}`;
       const { first = one, paths = new Set<string>() } = alike.get(key) ?? {};
       alike.set(key, { first, paths: paths.add(one.path) });
     }
     for (const { first, paths } of alike.values()) {
       const keys = [...paths].join(", ");
-      const text = `${first.kind === "refused" ? "TODO " : ""}${keys}: ${first.why}`;
+      const text = `${["refused", "unmet"].includes(first.kind) ? "TODO " : ""}${keys}: ${first.why}`;
       const place = placeOf(first);
       commented[place] = noted(commented[place], this.program.remark(id, text));
     }
@@ -190,10 +200,10 @@ class AppWriter {
   private imageOf({ app, service }: ImportedApp): Value {
     if (app.container?.docker) return service.image;
     const { name, image } = imageFor(app);
-    this.program.remark(app.id, `it has no image: check that ${image} has all that it calls`);
+    const todo = `TODO it has no image: check that ${image} has all that it calls`;
     const about =
       "These apps ran with the files of Mesos' agents. Name an image that has what they call.";
-    return this.constant(`${name} image`, image, about);
+    return noted(this.constant(`${name} image`, image, about), this.program.remark(app.id, todo));
   }
 
   /** An image may read the app's id. It gets Marathon's other variables if the app names them. */
@@ -269,8 +279,8 @@ class AppWriter {
         this.volumeNames,
       );
       const guess = sizeMiB === undefined ? ", and its size is a guess" : "";
-      const why = `volume '${name}' starts empty${guess}: copy the data of '${own}' into it`;
-      findings.push({ path: "container.volumes", why, kind: "changed" });
+      const why = `volume '${name}' starts empty${guess}: copy the data of '${own}' with 'covey volumes import'`;
+      findings.push({ path: "container.volumes", why, kind: "unmet" });
       const props = {
         size: size(Math.ceil(sizeMiB ?? defaultVolumeMiB)),
         members: app.instances > 1 ? app.instances : undefined,
@@ -285,8 +295,8 @@ class AppWriter {
     if (absent.length > 0)
       findings.push({
         path: "dependencies",
-        why: `the deploy does not wait for ${absent.join(", ")}, which this program lacks`,
-        kind: "changed",
+        why: `the deploy does not wait for ${absent.join(", ")}, which this program lacks: deploy that first, or add dependsOn`,
+        kind: "unmet",
       });
     return after.map((id) => this.variables.get(id));
   }

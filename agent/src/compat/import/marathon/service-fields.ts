@@ -1,6 +1,7 @@
 /** The props of `addService` that follow from a translated app alone. */
 import type { ServiceInput } from "../../../contract/index";
 import { call, type Fields, filled, size, type Value } from "../../../contract/text/typescript";
+import { maskedCommand } from "../masked-command";
 import type { Program } from "../program";
 import { constraintOf } from "./addresses";
 import type { ImportedApp } from "./apps";
@@ -24,11 +25,12 @@ export function resourceFields({
 }
 
 export function networkFields({ network, ports = [] }: ServiceInput): Fields {
-  const all = ports.map(({ name, containerPort: port, hostPort, protocol }) => ({
+  const all = ports.map(({ name, containerPort: port, hostPort, protocol, public: isPublic }) => ({
     name,
     port,
     hostPort,
     protocol,
+    public: isPublic,
   }));
   const [first] = all;
   const isPlain = all.length === 1 && first?.name === "p0" && !first.hostPort && !first.protocol;
@@ -46,7 +48,11 @@ export function checkFields({ service }: ImportedApp, program: Program): Fields 
     const { intervalMs, timeoutMs, graceMs, maxFailures } = check;
     const pace = { intervalMs, timeoutMs, graceMs, maxFailures };
     if (check.kind === "command")
-      return call("Health.command", program.maskedWords(name, check.command ?? []), pace);
+      return call(
+        "Health.command",
+        maskedCommand({ program, owner: name, key: "health" }, check.command ?? []),
+        pace,
+      );
     const options = { port: check.port === ports[0]?.name ? undefined : check.port, ...pace };
     return check.kind === "http"
       ? call("Health.http", program.masked(name, check.path ?? "/", "health"), options)
@@ -66,7 +72,7 @@ export function policyFields(service: ServiceInput): Fields {
 }
 
 export function containerFields(
-  { name, container, ports = [] }: ServiceInput,
+  { name, container, ports = [] }: Pick<ServiceInput, "name" | "container" | "ports">,
   program: Program,
 ): Fields {
   const { shmMiB, tmpfs, logs, logDriver, extraHosts, marathonVariables, ...same } =
