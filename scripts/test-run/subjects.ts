@@ -126,6 +126,13 @@ export const subjects: readonly Subject[] = [
     sources: [...agent("compat/import/compose/"), ...provider("resources/job/run-on-deploy.ts")],
     tests: "compose-shop compose-programs",
   },
+  {
+    sources: [
+      ...agent("compat/import/compose/ node/links/ node/volume-keeper/task-mounts.ts cli/volumes/"),
+      "test/e2e/compose-behaves/",
+    ],
+    tests: "compose-behaves",
+  },
   { sources: agent("node/history/ node/job-logs/ adapters/docker/tasks/"), tests: "yesterday" },
   { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
   { sources: ["docs/start/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },

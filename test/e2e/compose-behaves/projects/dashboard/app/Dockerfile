@@ -1,0 +1,2 @@
+FROM stand-in/app:1
+ENV EDITION=dashboard

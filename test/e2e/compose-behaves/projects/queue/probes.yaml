@@ -1,0 +1,3 @@
+listens: { broker: [5672], consumer: [] }
+always:
+  - [broker, hostname, hostname, rabbit]
