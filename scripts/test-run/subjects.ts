@@ -112,6 +112,12 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent(
+      "node/links/ adapters/consul/names/ adapters/docker/network/ wiring/parts/names.ts",
+    ),
+    tests: "link-names",
+  },
+  {
+    sources: agent(
       "node/links/ adapters/sockets/ adapters/docker/tasks/task-container.ts wiring/parts/links.ts",
     ),
     tests: "resets",

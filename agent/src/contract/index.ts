@@ -21,6 +21,7 @@ export {
   wireguardOwner,
 } from "../model/node/wireguard";
 export { isPublicAddress } from "../model/private-address";
+export { aliasBridgePrefix } from "../model/node/alias-network";
 export { isFailure, selfTestName } from "../model/node/self-test";
 export {
   clearStoppedFirewalld,

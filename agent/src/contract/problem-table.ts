@@ -2,6 +2,7 @@
  * Every standing problem that Covey itself raises. `RaisedProblem` admits no other, the alerts take
  * their rules from here, and `npm run generate` makes docs/reference/problems.md of it.
  */
+import { refusalMinutes } from "../model/node/refused-link";
 import type { NodeCheck } from "../model/node/self-test";
 
 export interface AlertRule<Cause = string> {
@@ -271,6 +272,13 @@ const rows = {
       meaning: "Autoscaling needs more instances than the nodes can take.",
       remedy: "Add a node, or free resources. `covey why NAME` gives each node's reason.",
       page: "guides/autoscaling",
+    },
+    "undeclared-port": {
+      meaning:
+        "Clients connect through a link to a port that the service does not declare, and are refused.",
+      remedy: `Add the port to the service's \`ports\`. If you correct the client instead, the problem ends after ${refusalMinutes} minutes.`,
+      page: "guides/links",
+      alert: { ofLostNode: "never" },
     },
     retired: {
       meaning:

@@ -1,6 +1,7 @@
 import type { ScaleView } from "./scale";
 import type { MemberStatus } from "../model/mesh/member";
 import type { EncryptionView } from "../model/node/encryption";
+import type { RefusedLink } from "../model/node/refused-link";
 import type { CheckResult } from "../model/node/self-test";
 import type { Resources } from "../model/sharing/resources";
 import type { Refusal } from "../model/sharing/scheduler";
@@ -166,6 +167,8 @@ export interface NodeView {
   readonly fullDiskPercent?: number | undefined;
   /** The checks of its self-test that fail. undefined: none does. */
   readonly failedChecks?: readonly CheckResult[] | undefined;
+  /** The ports at which its links were lately refused. undefined: none. */
+  readonly refusedLinks?: readonly RefusedLink[] | undefined;
   /**
    * These five are undefined until the node's agent has attached to this master, because only the
    * agent knows them.

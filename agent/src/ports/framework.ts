@@ -1,4 +1,4 @@
-import type { RunOutputQuery, Schema, RaisedProblem, Supply } from "../contract/index";
+import type { RunOutputQuery, Schema, NodeView, RaisedProblem, Supply } from "../contract/index";
 import type { DesiredChange, DesiredState } from "../model/desired-state";
 import type { PoolMember, RoomWant } from "../model/sharing/room-want";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
@@ -30,7 +30,7 @@ export interface BuiltInFramework<
   readonly metrics?: FrameworkMetrics<Commands>;
   readonly outputs?: readonly OutputRoute<Commands>[];
   /** Its part of the cluster's standing problems. Throws ControlError. */
-  problems?(commands: Commands): readonly RaisedProblem[];
+  problems?(commands: Commands, nodes: readonly NodeView[]): readonly RaisedProblem[];
 }
 
 /**

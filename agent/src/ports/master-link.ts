@@ -24,6 +24,7 @@ export type AgentMessage =
       readonly certificateEnds?: NodeInfo["certificateEnds"];
       readonly fullDiskPercent?: number | undefined;
       readonly failedChecks?: NodeInfo["failedChecks"];
+      readonly refusedLinks?: NodeInfo["refusedLinks"];
     }
   /**
    * Ended tasks whose logs are still on the node. A new master, which does not know them, learns

@@ -119,14 +119,22 @@ export class Attachment {
 
   /** Sends the health and the certificate's end, if they differ from those in the last `attach`. */
   tellChanges(): void {
-    const { unhealthy, certificateEnds, fullDiskPercent, failedChecks } = this.source.info();
-    // An `attach` carries neither the disk nor the self-test.
+    const { unhealthy, certificateEnds, fullDiskPercent, failedChecks, refusedLinks } =
+      this.source.info();
+    // An `attach` carries nothing of the disk, the self-test or the links.
     if (
       unhealthy !== this.told?.unhealthy ||
       certificateEnds !== this.told?.certificateEnds ||
-      (fullDiskPercent ?? failedChecks) !== undefined
+      (fullDiskPercent ?? failedChecks ?? refusedLinks) !== undefined
     )
-      this.send({ kind: "health", unhealthy, certificateEnds, fullDiskPercent, failedChecks });
+      this.send({
+        kind: "health",
+        unhealthy,
+        certificateEnds,
+        fullDiskPercent,
+        failedChecks,
+        refusedLinks,
+      });
   }
 
   private disconnect(): void {

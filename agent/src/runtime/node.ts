@@ -88,6 +88,7 @@ export class CoveyNode {
   private leaving: Promise<void> | undefined;
   private departing = false;
   private failedChecks: NodeInfo["failedChecks"];
+  private refusedLinks: NodeInfo["refusedLinks"];
 
   constructor(
     private readonly world: NodeWorld,
@@ -191,6 +192,11 @@ export class CoveyNode {
     this.tellHealth();
   }
 
+  linksRefused(refused: NonNullable<NodeInfo["refusedLinks"]>): void {
+    this.refusedLinks = refused.length === 0 ? undefined : refused;
+    this.tellHealth();
+  }
+
   certificateChanged(): void {
     this.attachment.tellChanges();
   }
@@ -234,6 +240,7 @@ export class CoveyNode {
       unhealthy: this.departing ? leavingReason : this.worker.unhealthy,
       fullDiskPercent: this.worker.fullDiskPercent,
       failedChecks: this.failedChecks,
+      refusedLinks: this.refusedLinks,
       certificateEnds: this.options.certificateEnds?.(),
       startedAtMs,
     });
@@ -242,8 +249,14 @@ export class CoveyNode {
   private tellHealth(): void {
     if (this.departing) return;
     const { unhealthy, fullDiskPercent } = this.worker;
-    const { failedChecks } = this;
-    this.attachment.send({ kind: "health", unhealthy, fullDiskPercent, failedChecks });
+    const { failedChecks, refusedLinks } = this;
+    this.attachment.send({
+      kind: "health",
+      unhealthy,
+      fullDiskPercent,
+      failedChecks,
+      refusedLinks,
+    });
   }
 
   private attachOnceAdopted(): void {

@@ -12,7 +12,13 @@ export function nodeInfoOf(
   },
   state: Pick<
     NodeInfo,
-    "voter" | "unhealthy" | "fullDiskPercent" | "failedChecks" | "startedAtMs" | "certificateEnds"
+    | "voter"
+    | "unhealthy"
+    | "fullDiskPercent"
+    | "failedChecks"
+    | "refusedLinks"
+    | "startedAtMs"
+    | "certificateEnds"
   >,
 ): NodeInfo {
   const { record, resources, reserved, attributes, platform, ownPorts } = options;

@@ -28,6 +28,7 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
     return new ManagedConsul({
       ...(await servers.options(0)),
       resolvers: [outsideResolver],
+      dockerSocket: join(servers.root, "no-docker.sock"),
       program: [process.execPath, "--import", "tsx", join(__dirname, "../../src/main.ts")],
     });
   }
@@ -114,6 +115,23 @@ describeWith("consul", consulProbe, "the name server of a node with a managed Co
     consul = await managed();
     await consul.start();
     expect(pid()).toBe(before);
+  });
+
+  test("from before 0.4.0 is kept until a task needs it to answer links", async () => {
+    const before = pid();
+    const file = join(servers.root, "n1/names.json");
+    writeFileSync(file, readFileSync(file, "utf8").replace(/,"dockerSocket":"[^"]*"/, ""));
+    const pidFile = join(servers.root, "n1/names.pid.json");
+    writeFileSync(pidFile, readFileSync(pidFile, "utf8").replace(',"answersLinks":true', ""));
+    consul.detach();
+    consul = await managed();
+    await consul.start();
+    expect(pid()).toBe(before);
+    await Promise.all([consul.answerLinks(), consul.answerLinks()]);
+    const after = pid();
+    expect(after).not.toBe(before);
+    await consul.answerLinks();
+    expect(pid()).toBe(after);
   });
 
   test("takes the port from a Consul that had it, and answers until that is back", async () => {

@@ -14,6 +14,22 @@ describeWith("docker", engineProbe, "containers with options of their own", () =
   beforeAll(() => buildTestImage());
   afterEach(() => engine.cleanUp());
 
+  it("find their aliases without a name server, and get the options of a tmpfs", async () => {
+    docker("network", "create", "--label", `covey.cluster=${engine.cluster}`, engine.cluster);
+    const plain = engine.connect({ network: engine.cluster });
+    const tmpfs = [{ path: "/run", sizeMiB: 2, options: ["exec", "uid=1000"] }];
+    for (const network of ["bridge", "host"] as const) {
+      const spec = engine.task(network, { network, container: { aliases: ["My_Db"], tmpfs } });
+      const id = await plain.create(spec);
+      await plain.start(id);
+      const inside = (...words: string[]) => docker("exec", id, "busybox", ...words);
+      const own = network === "host" ? engine.address : inside("hostname", "-i");
+      for (const name of ["My_Db", "my_db"])
+        expect(inside("ping", "-c1", name)).toContain(`(${own})`);
+      expect(inside("grep", " /run ", "/proc/mounts")).toMatch(/^(?!.*noexec).*uid=1000/);
+    }
+  });
+
   it("get every option their task asks for, and the process in them sees it", async () => {
     docker("network", "create", "--label", `covey.cluster=${engine.cluster}`, engine.cluster);
     const source = mkdtempSync(join(tmpdir(), "covey-volume-"));

@@ -77,6 +77,11 @@ describe("DNS", () => {
         usual: asking("usual", {}),
         host: asking("host", { network: "host" }),
         own: asking("own", { container: { network: ownNetwork } }),
+        named: asking("named", {
+          command: ["sleep", "1d"],
+          links: { site: "web" },
+          container: { aliases: ["me"] },
+        }),
         echo,
       },
     });
@@ -102,6 +107,14 @@ describe("DNS", () => {
       expect(`${name}: ${said.stdout}${said.stderr}`).toMatch(/outside\.example/);
       expect(`${name}: ${said.stdout}${said.stderr}`).not.toContain("REFUSED");
     }
+  }, 60_000);
+
+  it("answers the links and aliases of a container", async () => {
+    const filters = ["-f", `label=covey.cluster=${place.name}`, "-f", "name=covey-named."];
+    const id = (await run("docker", ["ps", "-q", ...filters])).trim();
+    const ask = (name: string) => run("docker", ["exec", id, "busybox", "nslookup", name]);
+    expect(await ask("site")).toMatch(/Address: 2[45]\d\./);
+    expect(await ask("me")).toContain(`Address: ${address.slice(0, -1)}`);
   }, 60_000);
 
   it("has the port of a service that speaks UDP, which answers there beside TCP on the same port", async () => {

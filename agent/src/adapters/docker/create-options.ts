@@ -1,5 +1,5 @@
 import type { ContainerCreateOptions, HostConfig } from "dockerode";
-import { linkAddress } from "../../model/link-address";
+import { dockerNetworkOf } from "../../model/node/alias-network";
 import { containerDefaults } from "../../model/task/container";
 import type { ContainerOptions } from "../../model/task/container";
 import { sandboxDirectory } from "../../model/task/provision";
@@ -7,20 +7,9 @@ import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { isVolumeName } from "./volumes/named-volumes";
 import type { Mount } from "../../ports/containers";
+import { endpointOf, hostsOf, resolverOf } from "./network/name-options";
+import type { NodePlace } from "./network/node-place";
 import { encodeSpec, label } from "./spec-label";
-
-/** Settings that all containers of a node have in common. */
-export interface NodePlace {
-  readonly cluster: string;
-  readonly node: string;
-  /** Host ports are bound on it. */
-  readonly address: string;
-  /** Docker network that bridge tasks join; undefined: Docker's default bridge. */
-  readonly network: string | undefined;
-  /** Resolver given to containers; undefined: Docker's own choice. */
-  readonly dns: string | undefined;
-  readonly dnsSearch: readonly string[];
-}
 
 /** Things of the node that one task gets. */
 export interface Given {
@@ -87,6 +76,7 @@ export function createOptions(
     },
     ExposedPorts: Object.fromEntries(bridged(spec).map((port) => [exposed(port), {}])),
     ...processOf({ ...(given.home && { workdir: given.home }), ...spec.container }),
+    ...endpointOf(spec, place, containerName(spec.id)),
     HostConfig: hostConfigOf(spec, place, given),
   };
 }
@@ -160,14 +150,6 @@ function memoryOf({ memMiB, memLimitMiB = memMiB }: TaskSpec): HostConfig {
   };
 }
 
-function hostsOf({ container, links = {} }: TaskSpec, { cluster, node }: NodePlace): HostConfig {
-  const hosts = [
-    ...(container?.extraHosts ?? []).map(({ name, address }) => `${name}:${address}`),
-    ...Object.entries(links).map(([name, to]) => `${name}:${linkAddress(cluster, node, to)}`),
-  ];
-  return hosts.length === 0 ? {} : { ExtraHosts: hosts };
-}
-
 function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfig {
   const options = spec.container ?? {};
   return {
@@ -181,14 +163,14 @@ function hostConfigOf(spec: TaskSpec, place: NodePlace, given: Given): HostConfi
     ...memoryOf(spec),
     PidsLimit: options.pidsLimit ?? containerDefaults.pidsLimit,
     RestartPolicy: { Name: "no" },
-    NetworkMode: networkOf(options, place, spec.network),
+    NetworkMode: dockerNetworkOf(spec, place),
     PortBindings: Object.fromEntries(
       bridged(spec).map((port) => [
         exposed(port),
         [{ HostIp: place.address, HostPort: String(port.hostPort) }],
       ]),
     ),
-    ...resolverOf(options, place, spec.network),
+    ...resolverOf(spec, place),
     ...hostsOf(spec, place),
     ...logConfigOf(options),
     ...rightsOf(options, given),
@@ -204,31 +186,6 @@ function kernelOf({ sysctls, runtime }: ContainerOptions): HostConfig {
       Sysctls: Object.fromEntries(sysctls.map(({ name, value }) => [name, value])),
     }),
     ...(runtime !== undefined && { Runtime: runtime }),
-  };
-}
-
-function networkOf(options: ContainerOptions, place: NodePlace, kind: TaskSpec["network"]): string {
-  return kind === "host" ? "host" : (options.network ?? place.network ?? "bridge");
-}
-
-/**
- * The service's search domains come before the node's. Behind a bridge, a loopback address means
- * the container itself, where no resolver listens, so such a container gets Docker's choice.
- */
-function resolverOf(
-  options: ContainerOptions,
-  place: NodePlace,
-  network: TaskSpec["network"],
-): HostConfig {
-  const { dnsSearch = [] } = options;
-  const dns = network === "bridge" && place.dns?.startsWith("127.") ? undefined : place.dns;
-  const search = [...dnsSearch, ...(dns === undefined ? [] : place.dnsSearch)];
-  const isUserNetwork = !["host", "bridge"].includes(networkOf(options, place, network));
-  return {
-    ...(dns === undefined ? {} : { Dns: [dns] }),
-    ...(search.length === 0 ? {} : { DnsSearch: search }),
-    // On such a network Docker sets ndots to 0, and musl then ignores the search domains.
-    ...(search.length > 0 && isUserNetwork && { DnsOptions: ["ndots:1"] }),
   };
 }
 

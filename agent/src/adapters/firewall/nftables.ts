@@ -24,6 +24,12 @@ export function nftTable(name: string, path: string = firewall.path): PacketTabl
   };
 }
 
+/** For a table without counters whose rules fill sets. A stateless listing omits their elements. */
+export function nftTableWithState(name: string): PacketTable {
+  const list = () => run(firewall.path, "nft", ["--numeric", "list", "table", "inet", name]);
+  return { ...nftTable(name), list };
+}
+
 function run(path: string, program: string, args: readonly string[], input = ""): Promise<string> {
   const options = { env: { PATH: path }, timeout: deadlineMs, maxBuffer: maxListingBytes };
   return new Promise((resolve, reject) => {

@@ -132,6 +132,10 @@ const agentMessage: fc.Arbitrary<AgentMessage> = fc.oneof(
   fc.record({
     kind: fc.constant("health" as const),
     unhealthy: maybe(text),
+    refusedLinks: fc.array(
+      fc.record({ target: text, protocol: text, port: fc.nat(65_535), client: maybe(text) }),
+      { minLength: 1 },
+    ),
     failedChecks: fc.array(
       fc.record({
         check: text,

@@ -77,6 +77,13 @@ function agentMessages(): Messages {
       certificateEnds: ["CertificateEnds", 3, "optional"],
       fullDiskPercent: ["uint32", 2, "optional"],
       failedChecks: ["FailedCheck", 4, "repeated"],
+      refusedLinks: ["RefusedLink", 5, "repeated"],
+    }),
+    RefusedLink: message({
+      target: ["string", 1],
+      protocol: ["string", 2],
+      port: ["uint32", 3],
+      client: ["string", 4, "optional"],
     }),
     FailedCheck: message({ check: ["string", 1], status: ["string", 2], message: ["string", 3] }),
     Kept: message({ tasks: ["string", 1, "repeated"] }),

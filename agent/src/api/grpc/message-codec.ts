@@ -42,6 +42,7 @@ export function encodeAgentMessage(message: AgentMessage): object {
           unhealthy: message.unhealthy,
           fullDiskPercent: message.fullDiskPercent,
           failedChecks: message.failedChecks,
+          refusedLinks: message.refusedLinks,
           certificateEnds: message.certificateEnds,
         },
       };
@@ -75,6 +76,7 @@ export function decodeAgentMessage(value: unknown): AgentMessage {
       unhealthy: health.optional("unhealthy", (field) => health.text(field)),
       ...decodeCertificateEnds(health),
       ...decodeFailedChecks(health),
+      ...decodeRefusedLinks(health),
       fullDiskPercent: health.optional("fullDiskPercent", (field) => health.integer(field)),
     };
   }
@@ -91,6 +93,16 @@ function decodeFailedChecks(health: WireMessage): Pick<NodeInfo, "failedChecks">
     message: one.text("message"),
   }));
   return failedChecks.length === 0 ? {} : { failedChecks };
+}
+
+function decodeRefusedLinks(health: WireMessage): Pick<NodeInfo, "refusedLinks"> {
+  const refusedLinks = health.messages("refusedLinks").map((one) => ({
+    target: one.text("target"),
+    protocol: one.text("protocol"),
+    port: one.integer("port"),
+    client: one.optional("client", (field) => one.text(field)),
+  }));
+  return refusedLinks.length === 0 ? {} : { refusedLinks };
 }
 
 export function encodeMasterMessage(message: MasterMessage): object {

@@ -1,12 +1,14 @@
 import { formatTime } from "../../contract/index";
 import type {
   CertificateView,
+  NodeView,
   ServicePhase,
   ServiceView,
   RaisedProblem,
 } from "../../contract/index";
 import { reportedCause } from "../../contract/standing-problem";
 import { stopSentence } from "./leaving";
+import { undeclaredPortProblems } from "./undeclared-ports";
 
 type Problem = Omit<RaisedProblem<"service">, "kind" | "name">;
 
@@ -15,6 +17,13 @@ const causeByPhase: Partial<Record<ServicePhase, Problem["cause"]>> = {
   unplaceable: "no-place",
   unreadable: "unreadable",
 };
+
+export function problemsOfServices(
+  services: readonly ServiceView[],
+  nodes: readonly NodeView[],
+): RaisedProblem[] {
+  return [...services.flatMap(serviceProblems), ...undeclaredPortProblems(services, nodes)];
+}
 
 /** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
 export function serviceProblems(service: ServiceView): RaisedProblem[] {

@@ -28,7 +28,7 @@ import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
 import { MemberStops } from "./member-stops";
-import { serviceProblems } from "./problems";
+import { problemsOfServices } from "./problems";
 import { Reports } from "./reports";
 import { Retirement, type RetirementParts } from "./retirement";
 import type { Rollout } from "./rollout";
@@ -52,7 +52,7 @@ export const servicesFramework: BuiltInFramework<ServicesCommands> = {
   rules,
   routes,
   metrics: scaleMetrics,
-  problems: (commands) => commands.services().flatMap(serviceProblems),
+  problems: (commands, nodes) => problemsOfServices(commands.services(), nodes),
 };
 
 /** The adapters and frameworks that services call. A scheduler outside the master has none. */

@@ -67,6 +67,7 @@ export type KernelEvent =
       readonly certificateEnds?: NodeInfo["certificateEnds"];
       readonly fullDiskPercent?: number | undefined;
       readonly failedChecks?: NodeInfo["failedChecks"];
+      readonly refusedLinks?: NodeInfo["refusedLinks"];
     }
   /** Tasks that ended earlier and whose logs are on the node. */
   | { readonly kind: "kept"; readonly node: string; readonly tasks: readonly string[] }

@@ -246,8 +246,12 @@ export function changeHealth(
     unhealthy,
     fullDiskPercent,
     failedChecks,
+    refusedLinks,
     certificateEnds,
-  }: Pick<NodeInfo, "unhealthy" | "fullDiskPercent" | "failedChecks" | "certificateEnds">,
+  }: Pick<
+    NodeInfo,
+    "unhealthy" | "fullDiskPercent" | "failedChecks" | "refusedLinks" | "certificateEnds"
+  >,
 ): void {
   const node = state.nodes.get(name);
   if (!node?.info) return;
@@ -256,6 +260,7 @@ export function changeHealth(
     unhealthy,
     fullDiskPercent,
     failedChecks,
+    refusedLinks,
     ...(certificateEnds && { certificateEnds }),
   };
   if (unhealthy !== undefined) rescindOffersOf(state, name);

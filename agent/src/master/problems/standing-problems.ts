@@ -32,10 +32,11 @@ const causesFirst: readonly RaisedProblem["kind"][] = [
  * ControlError `recovering`, because a new master would take every node for lost.
  */
 export function standingProblems({ master, frameworks, consul }: Sources): RaisedProblem[] {
+  const nodes = master.nodes();
   let storeFault = consul;
   const ofFrameworks = frameworks.flatMap((framework) => {
     try {
-      const found = framework.problems?.(master.commandsOf(framework)) ?? [];
+      const found = framework.problems?.(master.commandsOf(framework), nodes) ?? [];
       return found.map((problem) => ({ ...problem, role: framework.name }));
     } catch (error) {
       if (!(error instanceof ControlError) || error.fault !== "store-unavailable") throw error;
@@ -43,7 +44,6 @@ export function standingProblems({ master, frameworks, consul }: Sources): Raise
       return [];
     }
   });
-  const nodes = master.nodes();
   const ofNodes = [...nodes.flatMap(nodeProblems), ...certificateProblems(nodes)];
   const ofStore = storeFault === undefined ? master.storeProblems() : [storeProblem(storeFault)];
   return [...ofStore, ...ofNodes, ...ofFrameworks].sort(byUrgency);

@@ -87,6 +87,7 @@ function attachedPart(
   | "unhealthy"
   | "fullDiskPercent"
   | "failedChecks"
+  | "refusedLinks"
   | "attributes"
   | "platform"
   | "total"
@@ -103,6 +104,7 @@ function attachedPart(
     unhealthy,
     fullDiskPercent,
     failedChecks: node.info.failedChecks,
+    refusedLinks: node.info.refusedLinks,
     attributes,
     platform,
     total,

@@ -1,5 +1,6 @@
 import type { Portion } from "../sharing/portion";
 import type { Resources } from "../sharing/resources";
+import type { RefusedLink } from "./refused-link";
 import type { CheckResult } from "./self-test";
 import type { CertificateEnds } from "./tls";
 
@@ -24,6 +25,8 @@ export interface NodeInfo {
   readonly fullDiskPercent?: number | undefined;
   /** The checks of its self-test that fail. undefined: none does. */
   readonly failedChecks?: readonly CheckResult[] | undefined;
+  /** The ports at which its links were lately refused. undefined: none. */
+  readonly refusedLinks?: readonly RefusedLink[] | undefined;
   /**
    * When the agent's process started, in calendar time. Distinguishes it from the previous process.
    * undefined: the agent is too old to say.

@@ -34,6 +34,8 @@ export interface FirewallOptions extends FirewallTerms {
   readonly voters: readonly string[];
   /** The Docker network of tasks that name none. */
   readonly network: string;
+  /** The network of tasks with aliases, which the agent makes for the first of them. */
+  readonly aliasNetwork?: string;
   /**
    * How long a node that gets its first firewall learns the members before it closes its ports.
    * The other nodes may have no firewall yet, and so they do not knock. 0: the node is new.
@@ -138,7 +140,10 @@ export class Firewall implements TaskFirewall {
 
   async beforeStart({ network, container }: TaskSpec): Promise<void> {
     // The task's own network may be new, or made anew with another interface.
-    if (network === "bridge" && (!this.bridges || container?.network !== undefined))
+    if (
+      network === "bridge" &&
+      (!this.bridges || (container?.network ?? container?.aliases) !== undefined)
+    )
       await this.listBridges();
     await this.update();
     await this.opened;
@@ -218,7 +223,7 @@ export class Firewall implements TaskFirewall {
     const nodes = this.trusted.addresses(node?.members() ?? []);
     const tasks = node?.tasks();
     const used = new Set(tasks?.map(({ spec }) => spec.container?.network));
-    used.add(this.options.network);
+    used.add(this.options.network).add(this.options.aliasNetwork);
     const ofTasks = bridges?.filter(({ network, id }) => used.has(network) || used.has(id));
     const areKnown = tasks !== undefined || facts.taskBridges.length === 0;
     return {

@@ -16,6 +16,7 @@ class Machine implements PacketTable {
   readonly disk = new MemoryDisk(this.clock);
   readonly watches = new Map<string, (instances: readonly LinkInstance[]) => void>();
   readonly bridges: Bridge[] = [{ network: "bridge", id: "b1", device: "docker0" }];
+  readonly refused: object[] = [];
   tasks: TaskRecord[] | undefined = [];
   rules: string | undefined;
   fault: string | undefined;
@@ -34,8 +35,9 @@ class Machine implements PacketTable {
       return this.tasks;
     };
     const bridges = () => Promise.resolve(this.bridges);
+    const refused = (attempts: readonly object[]) => void this.refused.push(...attempts);
     const agent = new Links(
-      { clock, disk, log: silentLog, table: this, watch, tasks, bridges },
+      { clock, disk, log: silentLog, table: this, watch, tasks, bridges, refused },
       place,
     );
     agent.start();
@@ -121,6 +123,14 @@ describe("a task", () => {
     await machine.lists("cache", at("10.0.0.2"));
     expect([outcome(), machine.backends()]).toEqual(["starts", ["10.0.0.2:31005"]]);
     expect(machine.rules).toContain(`${linkAddress("prod", "n1", "cache")} tcp dport 6379 goto`);
+  });
+
+  it("that was refused and has ended is noticed before the table goes", async () => {
+    await linked(at("10.0.0.2"));
+    machine.rules = machine.rules?.replace("20s;", "20s; elements = { 10.1.0.2 . 241.0.0.1 . 81 }");
+    machine.tasks = [];
+    await machine.pass(5000);
+    expect([machine.rules, machine.refused]).toMatchObject([undefined, [{ port: 81 }]]);
   });
 
   it("starts without backends if the catalog is silent", async () => {

@@ -7,6 +7,7 @@ import type { Disk } from "../../ports/disk";
 import type { Bridge, PacketTable, TaskFirewall } from "../../ports/firewall";
 import type { WatchInstances } from "../../ports/links";
 import type { Log } from "../../ports/log";
+import { type Attempt, readListing } from "./attempts";
 import type { Backend, LinkFacts } from "./facts";
 import { backendsOf, frontsOf, isEmpty, keepFacts, noFacts, readFacts, targetsOf } from "./facts";
 import { type LinkPlace, rulesOf } from "./rules";
@@ -22,6 +23,8 @@ export interface LinksWorld {
   readonly log: Log;
   readonly table: PacketTable;
   readonly watch: WatchInstances;
+  /** Called with the connections that the rules of these facts have lately refused. */
+  readonly refused: (attempts: readonly Attempt[], facts: LinkFacts) => void;
   readonly bridges: () => Promise<readonly Bridge[]>;
   /** undefined: the node has not found its containers yet. */
   readonly tasks: () => readonly TaskRecord[] | undefined;
@@ -127,19 +130,28 @@ export class Links implements TaskFirewall {
   private async apply(facts: LinkFacts): Promise<void> {
     const { table, log, clock } = this.world;
     this.timer ??= every(clock, checkEveryMs, () => this.check());
+    const rules = rulesOf(this.place, facts);
+    // New rules begin with empty sets, and a refused client may have ended at once.
+    if (this.set && rules !== this.set.rules) await this.list().catch(() => undefined);
     // After an unreadable file, the rules in the kernel are all that is known.
     if (isEmpty(facts)) return this.world.tasks() && this.remove();
     if (JSON.stringify(facts) !== JSON.stringify(this.facts)) keepFacts(this.world, facts);
     this.facts = facts;
-    const rules = rulesOf(this.place, facts);
     if (rules === this.set?.rules) {
       if (!this.mustCompare) return;
       this.mustCompare = false;
-      if ((await table.list().catch(() => undefined)) === this.set.listed) return;
+      if ((await this.list().catch(() => undefined)) === this.set.listed) return;
       log.warn("somebody has changed or removed the rules of links: setting them again");
     }
     await table.replace(rules);
-    this.set = { rules, listed: await table.list() };
+    this.set = { rules, listed: await this.list() };
+  }
+
+  /** Returns the rules in the kernel, and passes on the attempts that it has noted. */
+  private async list(): Promise<string> {
+    const { rules, attempts } = readListing(await this.world.table.list());
+    this.world.refused(attempts, this.facts ?? noFacts);
+    return rules;
   }
 
   private async remove(): Promise<void> {

@@ -1,6 +1,7 @@
 import { hashOf } from "../../model/hash";
 import { linkAddress } from "../../model/link-address";
 import { devices, set } from "../../model/node/packet-rules";
+import { attemptRules, attemptSets } from "./attempts";
 import type { LinkFacts } from "./facts";
 
 export interface LinkPlace {
@@ -45,11 +46,12 @@ export function rulesOf(place: LinkPlace, facts: LinkFacts): string {
       facts.targets.map(({ name }) => addressOf(name)),
     ),
     set("bridges", "ifname", devices(["lo", ...facts.bridges])),
+    ...attemptSets,
     ...routes.map((route, index) => chain(`to_${index}`, choice(route))),
-    chain(
-      "routes",
-      routes.map(({ match }, index) => `${match} goto to_${index}`),
-    ),
+    chain("routes", [
+      ...routes.map(({ match }, index) => `${match} goto to_${index}`),
+      ...attemptRules,
+    ]),
     hooked("nat", "prerouting", beforeDocker, ["jump routes"]),
     hooked("nat", "output", beforeDocker, ["ip daddr @addresses jump routes"]),
     hooked("nat", "postrouting", 100, [masquerade]),

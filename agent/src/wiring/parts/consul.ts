@@ -53,6 +53,7 @@ function managedConsul(
     token,
     isRotating: () => config.secrets.nextToken() !== undefined,
     resolvers: recursors,
+    dockerSocket: config.docker.socket,
     program,
     dataDir: join(config.dataDir, "consul"),
     cluster: config.cluster,

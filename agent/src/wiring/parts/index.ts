@@ -12,6 +12,7 @@ import { historyPart } from "./history";
 import { imagesPart } from "./images";
 import { linksPart } from "./links";
 import { metricsPart } from "./metrics";
+import { namesPart } from "./names";
 import { type NodePart, type PartContext, combine } from "../part";
 import { principalsPart } from "./principals";
 import { renewalPart } from "./renewal";
@@ -55,6 +56,8 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       backups,
       // A task's rules are set only after the self-test has released its port.
       selfTest,
+      // It may make the task's network, which the firewall must then know.
+      namesPart(context, consul.managed),
       firewall,
       linksPart(context),
       // Consul can join only after the firewall has asked the voters to let this node in.

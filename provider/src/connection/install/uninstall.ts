@@ -1,6 +1,7 @@
 import { basename, dirname } from "node:path/posix";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Connection } from "../connection";
+import type { EngineNetwork } from "../engine";
 import { InstallError } from "../install-error";
 import { Keeper } from "../keep-running/keeper";
 import { networkName, nodeLabels } from "../network/node-network";
@@ -41,7 +42,11 @@ export async function removeRemains(connection: Connection, remains: Remains): P
     await engine.removeContainer(remains.selfTest);
     await engine.removeImage(remains.selfTest);
   }
-  const own = (await engine.networks()).filter((network) => network.name === networkName(name));
+  // The agent makes a network for tasks with aliases, and labels it.
+  const isOwn = (network: EngineNetwork): boolean =>
+    network.name === networkName(name) ||
+    Object.entries(nodeLabels(name)).every(([key, value]) => network.labels[key] === value);
+  const own = (await engine.networks()).filter(isOwn);
   for (const network of own) await engine.removeNetwork(network.name);
   for (const table of remains.tables ?? []) await removeFirewall(connection, table);
   await remains.removeTunnel?.();

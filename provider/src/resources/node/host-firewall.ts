@@ -1,5 +1,6 @@
 /** The provider's part in a machine's own firewall. The agent opens it. */
 import {
+  aliasBridgePrefix,
   clearStoppedFirewalld,
   defaultPorts,
   firewallTable,
@@ -27,7 +28,7 @@ export function openingCommands(kind: "ufw" | "firewalld", address: string): str
     address,
     apiPort: defaultPorts.api,
     nodes: ["EACH_OTHER_NODE"],
-    bridges: ["docker0"],
+    bridges: ["docker0", `${aliasBridgePrefix}+`],
     ports: [],
   };
   if (kind === "ufw")

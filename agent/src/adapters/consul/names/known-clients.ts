@@ -30,7 +30,7 @@ export class KnownClients {
     return this.isHere(address) || (await this.isNode(address));
   }
 
-  private isHere(address: string): boolean {
+  isHere(address: string): boolean {
     const nowMs = this.around.nowMs();
     if (this.here.untilMs <= nowMs)
       this.here = { addresses: this.addressesHere(), untilMs: nowMs + hereHoldsMs };

@@ -3,6 +3,12 @@
 const headerBytes = 12;
 /** Bytes of the question's type and class. */
 const questionEndBytes = 4;
+/** Without this flag, glibc and Go take an empty answer for a referral. */
+const recursionAvailable = 0x80;
+/** A and ANY. */
+const typesWithAddress = [1, 255];
+/** The addresses of links and aliases last as long as their container. */
+const ttlSeconds = 240;
 
 export const rcode = { noError: 0, serverFailure: 2, nameError: 3, refused: 5 } as const;
 
@@ -40,6 +46,16 @@ export function emptyAnswer(question: Buffer, end: number, code: number): Buffer
   answer.writeUInt8(code, 3);
   answer.fill(0, 6, headerBytes);
   return answer;
+}
+
+/** Answers for a name that has one IPv4 address and no other record. */
+export function addressAnswer(question: Buffer, end: number, address: string): Buffer {
+  const answer = emptyAnswer(question, end, recursionAvailable | rcode.noError);
+  if (!typesWithAddress.includes(question.readUInt16BE(end - questionEndBytes))) return answer;
+  answer.writeUInt16BE(1, 6);
+  // A pointer to the question's name, type A, class IN, the TTL, and the data's length.
+  const head = [0xc0, headerBytes, 0, 1, 0, 1, 0, 0, 0, ttlSeconds, 0, 4];
+  return Buffer.concat([answer, Buffer.from([...head, ...address.split(".").map(Number)])]);
 }
 
 export function rcodeOf(answer: Buffer): number {

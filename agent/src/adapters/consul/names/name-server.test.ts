@@ -6,6 +6,7 @@ import { framed, framesOf } from "./exchange";
 import type { Server } from "./exchange";
 import { emptyAnswer, questionOf } from "./message";
 import { NameServer } from "./name-server";
+import type { OwnName } from "./own-names";
 
 const opened: { close(): unknown }[] = [];
 afterEach(() => {
@@ -55,6 +56,7 @@ async function serve(options: {
   readonly consul?: Server;
   readonly resolvers?: () => readonly Server[];
   readonly isKnown?: boolean;
+  readonly own?: OwnName;
 }): Promise<{ readonly ask: Resolver; readonly at: Server }> {
   const at = { address: "127.0.0.1", port: freePort() };
   let nowMs = 0;
@@ -63,6 +65,7 @@ async function serve(options: {
     at,
     consul: options.consul ?? (await nameServer({ "web.service.consul": "10.0.0.1" })),
     resolvers: options.resolvers ?? (() => []),
+    ownName: () => Promise.resolve(options.own),
     isKnown: () => Promise.resolve(options.isKnown ?? true),
   });
   await server.listen("udp");
@@ -81,6 +84,20 @@ describe("the name server of a node", () => {
     await expect(ask.resolve4("example.org")).rejects.toMatchObject({ code: "EREFUSED" });
     await expect(ask.resolve4("consul.example.org")).rejects.toMatchObject({ code: "EREFUSED" });
     await expect(ask.reverse("192.0.2.1")).rejects.toMatchObject({ code: "ENOTFOUND" });
+  });
+
+  test.each([
+    [false, "241.0.0.1"],
+    [true, "192.0.2.1"],
+  ])("answers a link that yields (%s) and is known outside with %s", async (yields, address) => {
+    const outside = await nameServer({ nas: "192.0.2.1" });
+    const { ask } = await serve({
+      own: { address: "241.0.0.1", yields },
+      resolvers: () => [outside],
+    });
+    expect(await ask.resolve4("nas")).toEqual([address]);
+    expect(await ask.resolve4("DB")).toEqual(["241.0.0.1"]);
+    await expect(ask.resolve6("db")).rejects.toMatchObject({ code: "ENODATA" });
   });
 
   test("uses the resolvers that there are when it is asked", async () => {

@@ -4,7 +4,8 @@ import { createServer } from "node:net";
 import type { Socket } from "node:net";
 import { exchange, framed, framesOf } from "./exchange";
 import type { Protocol, Server } from "./exchange";
-import { emptyAnswer, questionOf, rcode, rcodeOf } from "./message";
+import { addressAnswer, emptyAnswer, hasRecords, questionOf, rcode, rcodeOf } from "./message";
+import type { OwnName } from "./own-names";
 import { consulDeadlineMs, RestartingConsul, type Waiting } from "./restarting-consul";
 
 export interface NameServerOptions {
@@ -16,6 +17,8 @@ export interface NameServerOptions {
   resolvers(): readonly Server[];
   /** Whether this address may ask for names outside the cluster. */
   isKnown(address: string): Promise<boolean>;
+  /** undefined: the client is no container with a link or an alias of this name. */
+  ownName(name: string, client: string): Promise<OwnName | undefined>;
   readonly time: Waiting;
 }
 
@@ -86,22 +89,33 @@ export class NameServer {
     if (!question || this.underWay >= atMost) return undefined;
     this.underWay += 1;
     try {
-      const asked = { message, end: question.end };
-      const zone = question.labels.at(-1);
-      if (zone !== "consul" && zone !== "arpa") return await this.outside(asked, client, protocol);
-      const ask = (withinMs: number) => exchange(this.options.consul, protocol, asked, withinMs);
-      const answer = await (zone === "consul" ? this.consul.answer(ask) : ask(consulDeadlineMs));
-      if (!answer) return emptyAnswer(message, question.end, rcode.serverFailure);
-      // The address belongs to no node of the cluster.
-      const isForeign = zone === "arpa" && rcodeOf(answer) === rcode.nameError;
-      return isForeign && (await this.options.isKnown(client))
-        ? await this.outside(asked, client, protocol)
-        : answer;
+      const forward = () => this.forward({ message, ...question }, client, protocol);
+      const own = await this.options.ownName(question.labels.join("."), client);
+      if (!own) return await forward();
+      const usual = own.yields ? await forward() : undefined;
+      return usual && hasRecords(usual) ? usual : addressAnswer(message, question.end, own.address);
     } catch {
       return emptyAnswer(message, question.end, rcode.serverFailure);
     } finally {
       this.underWay -= 1;
     }
+  }
+
+  private async forward(
+    asked: { readonly message: Buffer; readonly end: number; readonly labels: readonly string[] },
+    client: string,
+    protocol: Protocol,
+  ): Promise<Buffer> {
+    const zone = asked.labels.at(-1);
+    if (zone !== "consul" && zone !== "arpa") return await this.outside(asked, client, protocol);
+    const ask = (withinMs: number) => exchange(this.options.consul, protocol, asked, withinMs);
+    const answer = await (zone === "consul" ? this.consul.answer(ask) : ask(consulDeadlineMs));
+    if (!answer) return emptyAnswer(asked.message, asked.end, rcode.serverFailure);
+    // The address belongs to no node of the cluster.
+    const isForeign = zone === "arpa" && rcodeOf(answer) === rcode.nameError;
+    return isForeign && (await this.options.isKnown(client))
+      ? await this.outside(asked, client, protocol)
+      : answer;
   }
 
   private async outside(

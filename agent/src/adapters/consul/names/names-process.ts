@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { closeSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { replaceFileSync } from "../../../files/index";
+import { errorMessage } from "../../../model/error-message";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";
 import { findProcess, isRunning, readText, terminate } from "../process/os-process";
@@ -35,13 +36,20 @@ const frugalFlags = ["--optimize-for-size", "--expose-gc"];
 export class NamesProcess {
   private running: OsProcess | undefined;
   private timer: Timer | undefined;
+  private replacing: Promise<void> | undefined;
   private readonly files: ProcessFiles;
   private readonly settings: string;
 
   constructor(private readonly options: NamesProcessOptions) {
     this.files = processFiles(options.dataDir);
-    const { at, consul, httpPort, resolvers } = options;
-    this.settings = JSON.stringify({ at, consul, httpPort, resolvers } satisfies NamesSettings);
+    const { at, consul, httpPort, resolvers, dockerSocket } = options;
+    this.settings = JSON.stringify({
+      at,
+      consul,
+      httpPort,
+      resolvers,
+      dockerSocket,
+    } satisfies NamesSettings);
   }
 
   /**
@@ -56,6 +64,11 @@ export class NamesProcess {
         "/etc/resolv.conf names no resolver: until it does, containers cannot resolve names outside the cluster",
       );
     this.running = runningNames(this.files.namesPid);
+    const before040 = JSON.stringify({
+      ...(JSON.parse(this.settings) as object),
+      dockerSocket: undefined,
+    });
+    if (readText(this.files.names) === before040) replaceFileSync(this.files.names, this.settings);
     if (!this.running || readText(this.files.names) !== this.settings) await this.launchAndWait();
     if (this.running) this.options.runs?.(this.running.pid);
     this.lookAgain();
@@ -69,6 +82,23 @@ export class NamesProcess {
     const found = runningNames(this.files.namesPid);
     if (found?.digest !== this.digest())
       await this.launchAndWait(found ? [] : ["--replace-consul"]);
+  }
+
+  /**
+   * Replaces a name server that is too old to answer links. This waits for the first task that needs
+   * it, so that the upgrade itself loses no question.
+   */
+  async answerLinks(): Promise<void> {
+    const { log, runs } = this.options;
+    const found = runningNames(this.files.namesPid);
+    if (found && !found.answersLinks)
+      this.replacing ??= this.launchAndWait()
+        .then(() => this.running && runs?.(this.running.pid))
+        .catch((error: unknown) =>
+          log.error("DNS does not answer links", { error: errorMessage(error) }),
+        )
+        .finally(() => (this.replacing = undefined));
+    await this.replacing;
   }
 
   /** Leaves the name server running for the next agent, until Consul is stopped for good. */
@@ -92,7 +122,7 @@ export class NamesProcess {
     const { clock, log } = this.options;
     this.timer?.cancel();
     this.timer = clock.after(untilRoundMs(clock, lookIntervalMs), () => {
-      if (!this.running || !isRunning(this.running)) {
+      if (!this.replacing && (!this.running || !isRunning(this.running))) {
         log.warn("the name server ended and is being restarted", { lastWords: this.said() });
         this.running = this.launch([]);
         if (this.running) this.options.runs?.(this.running.pid);

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { replaceFileSync } from "../../../files/index";
+import { isPublicAddress } from "../../../model/private-address";
 import type { OsProcess } from "../process/os-process";
 import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";
 import { processFiles } from "../process/process-config";
@@ -9,6 +10,8 @@ import { systemResolvers } from "./system-resolvers";
 import type { Protocol, Server } from "./exchange";
 import { KnownClients, thisMachine } from "./known-clients";
 import { NameServer } from "./name-server";
+import { namesReader } from "./names-file";
+import { OwnNames } from "./own-names";
 
 /** The name server's settings, which the agent writes to a file. */
 export interface NamesSettings {
@@ -17,6 +20,8 @@ export interface NamesSettings {
   readonly httpPort: number;
   /** Used instead of the system's resolvers. */
   readonly resolvers: readonly string[];
+  /** Docker tells which container asks. */
+  readonly dockerSocket: string;
 }
 
 interface NamesPid extends OsProcess {
@@ -24,6 +29,8 @@ interface NamesPid extends OsProcess {
    * SHA-256 of its settings and its program's modification time.
    */
   readonly digest: string;
+  /** Absent before version 0.4.0. */
+  readonly answersLinks?: true;
 }
 
 const resolverPort = 53;
@@ -46,10 +53,16 @@ export async function serveNames(
 ): Promise<void> {
   const files = processFiles(dirname(settingsFile));
   const settings = JSON.parse(readFileSync(settingsFile, "utf8")) as NamesSettings;
-  await takeOver(nameServerFor(settings), () =>
+  await takeOver(nameServerFor(settings, files.containerNames), () =>
     replacesConsul ? findByConfig(files.config) : runningNames(files.namesPid),
   );
-  const pid: NamesPid = { pid: process.pid, startTicks: 0, ...findProcess(process.pid), digest };
+  const pid: NamesPid = {
+    pid: process.pid,
+    startTicks: 0,
+    ...findProcess(process.pid),
+    digest,
+    answersLinks: true,
+  };
   replaceFileSync(files.namesPid, JSON.stringify(pid));
   // This process makes so little garbage that V8 would keep the text of all of `covey.js`.
   globalThis.gc?.();
@@ -74,10 +87,21 @@ export function isConsuls({ port }: Server, configFile: string): boolean {
   }
 }
 
-function nameServerFor({ at, consul, httpPort, resolvers }: NamesSettings): NameServer {
+function nameServerFor(settings: NamesSettings, namesFile: string): NameServer {
+  const { at, consul, httpPort, resolvers, dockerSocket } = settings;
   const nodes = (): Promise<readonly string[]> => nodesOf(`http://${at.address}:${httpPort}`);
   const clients = new KnownClients({ ...thisMachine, nodes });
+  const own = new OwnNames({
+    holdersOf: namesReader(namesFile),
+    // Node.js' HTTP is loaded only on nodes that need it.
+    membersOf: async (network) =>
+      (await import("./network-members.js")).networkMembers(dockerSocket, network),
+    // A new bridge may be missing among the interfaces when its first container asks.
+    mayBeContainer: (address) =>
+      address !== at.address && (!isPublicAddress(address) || clients.isHere(address)),
+  });
   return new NameServer({
+    ownName: (name, client) => own.find(name, client),
     at,
     consul,
     resolvers: () =>

@@ -4,7 +4,9 @@ import { NamesProcess } from "../names/names-process";
 import type { NamesProcessOptions } from "../names/names-process";
 
 export interface ManagedConsulOptions
-  extends ConsulProcessOptions, Pick<NamesProcessOptions, "resolvers" | "program"> {}
+  extends
+    ConsulProcessOptions,
+    Pick<NamesProcessOptions, "resolvers" | "dockerSocket" | "program"> {}
 
 /** The DNS port of Consul itself. The name server listens on the port that clients ask. */
 function portBehind(dnsPort: number): number {
@@ -44,6 +46,10 @@ export class ManagedConsul {
   async start(): Promise<void> {
     if (this.consul.pid === undefined) await this.consul.start();
     await this.names.start();
+  }
+
+  answerLinks(): Promise<void> {
+    return this.names.answerLinks();
   }
 
   /** Leaves both running for the next agent. */

@@ -48,6 +48,8 @@ export interface ProcessFiles {
   readonly names: string;
   readonly namesPid: string;
   readonly namesErrors: string;
+  /** The links and aliases that the name server answers. */
+  readonly containerNames: string;
 }
 
 export function processFiles(dataDir: string): ProcessFiles {
@@ -68,6 +70,7 @@ export function processFiles(dataDir: string): ProcessFiles {
     keptNodeId: `${dataDir}/node-id`,
     names: `${dataDir}/names.json`,
     namesPid: `${dataDir}/names.pid.json`,
+    containerNames: `${dataDir}/container-names.json`,
     namesErrors: `${dataDir}/logs/names.stderr`,
   };
 }
