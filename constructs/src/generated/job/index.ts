@@ -3294,6 +3294,10 @@ export class JobTimeoutsOutputReference extends cdktf.ComplexObject {
 }
 export interface JobVolumes {
   /**
+  * An empty volume or subpath first gets the image's files at `target`, with their owners and modes.
+  */
+  readonly copyFromImage?: boolean | cdktf.IResolvable;
+  /**
   * The container can only read it.
   */
   readonly readOnly?: boolean | cdktf.IResolvable;
@@ -3301,6 +3305,10 @@ export interface JobVolumes {
   * The container reads a snapshot that is taken for it, while another task may use the volume.
   */
   readonly snapshot?: boolean | cdktf.IResolvable;
+  /**
+  * Mounts only this folder or file of the volume. If it is missing, it becomes an empty folder.
+  */
+  readonly subpath?: string;
   /**
   * The path in the container.
   */
@@ -3317,8 +3325,10 @@ export function jobVolumesToTerraform(struct?: JobVolumes | cdktf.IResolvable): 
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   return {
+    copy_from_image: cdktf.booleanToTerraform(struct!.copyFromImage),
     read_only: cdktf.booleanToTerraform(struct!.readOnly),
     snapshot: cdktf.booleanToTerraform(struct!.snapshot),
+    subpath: cdktf.stringToTerraform(struct!.subpath),
     target: cdktf.stringToTerraform(struct!.target),
     volume: cdktf.stringToTerraform(struct!.volume),
   }
@@ -3331,6 +3341,12 @@ export function jobVolumesToHclTerraform(struct?: JobVolumes | cdktf.IResolvable
     throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
   }
   const attrs = {
+    copy_from_image: {
+      value: cdktf.booleanToHclTerraform(struct!.copyFromImage),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
     read_only: {
       value: cdktf.booleanToHclTerraform(struct!.readOnly),
       isBlock: false,
@@ -3342,6 +3358,12 @@ export function jobVolumesToHclTerraform(struct?: JobVolumes | cdktf.IResolvable
       isBlock: false,
       type: "simple",
       storageClassType: "boolean",
+    },
+    subpath: {
+      value: cdktf.stringToHclTerraform(struct!.subpath),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
     },
     target: {
       value: cdktf.stringToHclTerraform(struct!.target),
@@ -3381,6 +3403,10 @@ export class JobVolumesOutputReference extends cdktf.ComplexObject {
     }
     let hasAnyValues = this.isEmptyObject;
     const internalValueResult: any = {};
+    if (this._copyFromImage !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.copyFromImage = this._copyFromImage;
+    }
     if (this._readOnly !== undefined) {
       hasAnyValues = true;
       internalValueResult.readOnly = this._readOnly;
@@ -3388,6 +3414,10 @@ export class JobVolumesOutputReference extends cdktf.ComplexObject {
     if (this._snapshot !== undefined) {
       hasAnyValues = true;
       internalValueResult.snapshot = this._snapshot;
+    }
+    if (this._subpath !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.subpath = this._subpath;
     }
     if (this._target !== undefined) {
       hasAnyValues = true;
@@ -3404,8 +3434,10 @@ export class JobVolumesOutputReference extends cdktf.ComplexObject {
     if (value === undefined) {
       this.isEmptyObject = false;
       this.resolvableValue = undefined;
+      this._copyFromImage = undefined;
       this._readOnly = undefined;
       this._snapshot = undefined;
+      this._subpath = undefined;
       this._target = undefined;
       this._volume = undefined;
     }
@@ -3416,11 +3448,29 @@ export class JobVolumesOutputReference extends cdktf.ComplexObject {
     else {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
+      this._copyFromImage = value.copyFromImage;
       this._readOnly = value.readOnly;
       this._snapshot = value.snapshot;
+      this._subpath = value.subpath;
       this._target = value.target;
       this._volume = value.volume;
     }
+  }
+
+  // copy_from_image - computed: false, optional: true, required: false
+  private _copyFromImage?: boolean | cdktf.IResolvable;
+  public get copyFromImage() {
+    return this.getBooleanAttribute('copy_from_image');
+  }
+  public set copyFromImage(value: boolean | cdktf.IResolvable) {
+    this._copyFromImage = value;
+  }
+  public resetCopyFromImage() {
+    this._copyFromImage = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get copyFromImageInput() {
+    return this._copyFromImage;
   }
 
   // read_only - computed: false, optional: true, required: false
@@ -3453,6 +3503,22 @@ export class JobVolumesOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get snapshotInput() {
     return this._snapshot;
+  }
+
+  // subpath - computed: false, optional: true, required: false
+  private _subpath?: string;
+  public get subpath() {
+    return this.getStringAttribute('subpath');
+  }
+  public set subpath(value: string) {
+    this._subpath = value;
+  }
+  public resetSubpath() {
+    this._subpath = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get subpathInput() {
+    return this._subpath;
   }
 
   // target - computed: false, optional: false, required: true

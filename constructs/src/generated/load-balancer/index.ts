@@ -1297,6 +1297,10 @@ export interface LoadBalancerListeners {
   */
   readonly http2?: boolean | cdktf.IResolvable;
   /**
+  * Listen only on 127.0.0.1 of the nodes, for a proxy on the same machine.
+  */
+  readonly loopback?: boolean | cdktf.IResolvable;
+  /**
   * `http`, or `tcp` to forward bytes unchanged.
   */
   readonly mode?: string;
@@ -1349,6 +1353,7 @@ export function loadBalancerListenersToTerraform(struct?: LoadBalancerListeners 
     balance: cdktf.stringToTerraform(struct!.balance),
     gzip: cdktf.booleanToTerraform(struct!.gzip),
     http2: cdktf.booleanToTerraform(struct!.http2),
+    loopback: cdktf.booleanToTerraform(struct!.loopback),
     mode: cdktf.stringToTerraform(struct!.mode),
     port: cdktf.numberToTerraform(struct!.port),
     rate_limit: loadBalancerListenersRateLimitToTerraform(struct!.rateLimit),
@@ -1395,6 +1400,12 @@ export function loadBalancerListenersToHclTerraform(struct?: LoadBalancerListene
     },
     http2: {
       value: cdktf.booleanToHclTerraform(struct!.http2),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "boolean",
+    },
+    loopback: {
+      value: cdktf.booleanToHclTerraform(struct!.loopback),
       isBlock: false,
       type: "simple",
       storageClassType: "boolean",
@@ -1505,6 +1516,10 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       hasAnyValues = true;
       internalValueResult.http2 = this._http2;
     }
+    if (this._loopback !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.loopback = this._loopback;
+    }
     if (this._mode !== undefined) {
       hasAnyValues = true;
       internalValueResult.mode = this._mode;
@@ -1557,6 +1572,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._balance = undefined;
       this._gzip = undefined;
       this._http2 = undefined;
+      this._loopback = undefined;
       this._mode = undefined;
       this._port = undefined;
       this._rateLimit.internalValue = undefined;
@@ -1580,6 +1596,7 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
       this._balance = value.balance;
       this._gzip = value.gzip;
       this._http2 = value.http2;
+      this._loopback = value.loopback;
       this._mode = value.mode;
       this._port = value.port;
       this._rateLimit.internalValue = value.rateLimit;
@@ -1671,6 +1688,22 @@ export class LoadBalancerListenersOutputReference extends cdktf.ComplexObject {
   // Temporarily expose input value. Use with caution.
   public get http2Input() {
     return this._http2;
+  }
+
+  // loopback - computed: false, optional: true, required: false
+  private _loopback?: boolean | cdktf.IResolvable;
+  public get loopback() {
+    return this.getBooleanAttribute('loopback');
+  }
+  public set loopback(value: boolean | cdktf.IResolvable) {
+    this._loopback = value;
+  }
+  public resetLoopback() {
+    this._loopback = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get loopbackInput() {
+    return this._loopback;
   }
 
   // mode - computed: true, optional: true, required: false
