@@ -6,7 +6,7 @@ import type { LabHost } from "../../../scripts/lab/lab-host";
 import { fromCondaForge } from "../../../scripts/program-checks/tools";
 import type { Config } from "../compose-agrees/real-compose";
 import { docker } from "./host-docker";
-import type { Side } from "./observe";
+import type { Labels, Side } from "./observe";
 import { type Project, projectsFolder } from "./projects";
 
 /** This version speaks to Docker 20.10 too, and builds without the plugin buildx. */
@@ -48,8 +48,11 @@ export class ComposeSide implements Side {
     }
   }
 
-  labelsOf({ name }: Project, service: string): string[] {
-    return [`com.docker.compose.project=${name}`, `com.docker.compose.service=${service}`];
+  runs(labels: Labels, { name }: Project, service: string): boolean {
+    return (
+      labels["com.docker.compose.project"] === name &&
+      labels["com.docker.compose.service"] === service
+    );
   }
 
   recreate(project: Project): Promise<string> {

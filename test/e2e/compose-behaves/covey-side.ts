@@ -10,7 +10,7 @@ import { projectEnvironment } from "../../../scripts/project-environment";
 import { settled } from "../../../scripts/settled";
 import { type Outcome, TerraformProject } from "../terraform-project";
 import { dockerHostOf } from "./host-docker";
-import type { Side } from "./observe";
+import type { Labels, Side } from "./observe";
 import type { Project } from "./projects";
 
 export class CoveySide implements Side {
@@ -94,8 +94,8 @@ export class CoveySide implements Side {
       await run("sh", ["-c", command], { cwd: this.folder, env, deadlineMs: 300_000 });
   }
 
-  labelsOf(project: Project, service: string): string[] {
-    return [`covey.service=${nameOf(project, service)}`];
+  runs(labels: Labels, project: Project, service: string): boolean {
+    return labels["covey.task"]?.split(".")[0] === nameOf(project, service);
   }
 
   recreate(project: Project): Promise<unknown> {

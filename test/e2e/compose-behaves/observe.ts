@@ -7,10 +7,12 @@ import { docker } from "./host-docker";
 import { aStranger, type Probe, probeOf, theHost, titleOf } from "./probes";
 import type { Project, Step } from "./projects";
 
+export type Labels = Readonly<Record<string, string>>;
+
 export interface Side {
   readonly hosts: readonly LabHost[];
-  /** The labels of a service's container, as `NAME=value`. */
-  labelsOf(project: Project, service: string): string[];
+  /** Whether the container with these labels runs the service. */
+  runs(labels: Labels, project: Project, service: string): boolean;
   /** Replaces the containers of the services that keep running. */
   recreate(project: Project): Promise<unknown>;
 }
@@ -63,7 +65,7 @@ export async function enter(side: Side, project: Project): Promise<Shells> {
   for (const service of Object.keys(project.listens)) {
     const who = `${project.name}/${service}`;
     const shell = await waitFor(`one new container of ${who}`, patience, async () => {
-      const [only, ...others] = await shellsInside(side.hosts, side.labelsOf(project, service));
+      const [only, ...others] = await shellsInside(side, project, service);
       if (!only || others.length > 0) return undefined;
       await only(`test ! -e /dev/shm/who && echo ${who} >/dev/shm/who`);
       return only;
@@ -73,12 +75,13 @@ export async function enter(side: Side, project: Project): Promise<Shells> {
   return shells;
 }
 
-async function shellsInside(hosts: readonly LabHost[], labels: string[]): Promise<Shell[]> {
-  const path = `/containers/json?filters=${encodeURIComponent(JSON.stringify({ label: labels }))}`;
+async function shellsInside(side: Side, project: Project, service: string): Promise<Shell[]> {
   const shells: Shell[] = [];
-  for (const host of hosts)
-    for (const { Id: id } of (await host.engine("GET", path)) as { Id: string }[])
+  for (const host of side.hosts) {
+    const all = (await host.engine("GET", "/containers/json")) as { Id: string; Labels: Labels }[];
+    for (const { Id: id } of all.filter((one) => side.runs(one.Labels, project, service)))
       shells.push((script) => docker(host, "exec", id, "sh", "-c", script));
+  }
   return shells;
 }
 
