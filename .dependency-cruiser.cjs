@@ -11,6 +11,7 @@ const packageFolders = {
   "@covey/agent/contract": "agent/(src|dist)/contract/",
   "@covey/agent/files": "agent/(src|dist)/files/",
   "@covey/agent/x509": "agent/(src|dist)/x509/",
+  "@covey/agent/archive": "agent/(src|dist)/archive/",
 };
 
 /** Rules of one row: what is neither this folder, nor in `may`, nor in `npm`, nor (where `node`) a builtin, is forbidden. */

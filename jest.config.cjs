@@ -14,7 +14,7 @@ const common = {
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
   setupFilesAfterEnv: ["<rootDir>/scripts/test-run/equal-buffers.ts"],
   moduleNameMapper: {
-    "^@covey/agent/(client|contract|files|x509)$": "<rootDir>/agent/src/$1/index.ts",
+    "^@covey/agent/(archive|client|contract|files|x509)$": "<rootDir>/agent/src/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
     "^@covey/constructs$": "<rootDir>/constructs/src/index.ts",
     // TypeScript wants this ending in an import().

@@ -11,6 +11,7 @@ module.exports = {
     calendar: { may: ["model"], npm: ["croner"] },
     x509: { may: ["model"], npm: ["@peculiar/x509", "reflect-metadata"], node: true },
     files: { may: [], node: true },
+    archive: { may: [], node: true },
     protobuf: { may: [], npm: ["@grpc/grpc-js", "protobufjs"] },
     contract: { may: ["model", "calendar"], npm: ["zod"] },
     websocket: { may: ["contract"], npm: ["ws"], node: true },
@@ -185,7 +186,7 @@ module.exports = {
     },
     "adapters/sockets": { may: ["ports"], node: true },
     "adapters/udp": { may: ["model", "ports"], npm: ["@msgpack/msgpack"], node: true },
-    "adapters/volumes": { may: ["model", "ports", "files"], node: true },
+    "adapters/volumes": { may: ["model", "ports", "files", "archive"], node: true },
     "adapters/firewall": { may: ["model", "ports", "adapters/tls"], node: true },
     "adapters/wireguard": { may: ["model", "ports", "adapters/firewall"], node: true },
     "adapters/self-test": {
@@ -232,7 +233,14 @@ module.exports = {
       node: true,
     },
     resources: {
-      may: ["plugin", "client", "connection", "@covey/agent/contract", "@covey/agent/files"],
+      may: [
+        "plugin",
+        "client",
+        "connection",
+        "@covey/agent/archive",
+        "@covey/agent/contract",
+        "@covey/agent/files",
+      ],
       npm: ["tar-stream"],
       node: true,
     },

@@ -186,7 +186,7 @@ const common: BuildOptions = {
   minifySyntax: true,
   legalComments: "none",
   alias: Object.fromEntries(
-    ["client", "contract", "files", "x509"].map((door) => [
+    ["archive", "client", "contract", "files", "x509"].map((door) => [
       `@covey/agent/${door}`,
       join(repository, `agent/src/${door}/index.ts`),
     ]),

@@ -113,7 +113,7 @@ export class BuiltImage extends Construct {
 }
 
 /** Terraform runs in the stack's folder. The path stays relative, so the plan is the same in every clone. */
-function fromStack(scope: Construct, folder: string): string {
+export function fromStack(scope: Construct, folder: string): string {
   if (isAbsolute(folder) || isLate(folder)) return folder;
   const { outdir } = scope.node.root as IConstruct & { readonly outdir: string };
   const stack = join(realpathSync(outdir), "stacks", TerraformStack.of(scope).node.id);

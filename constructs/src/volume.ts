@@ -6,9 +6,10 @@ import { Construct } from "./engine";
 import { Volume as VolumeResource } from "./generated/volume";
 import type { VolumeBackup } from "./generated/volume";
 import { given } from "./given";
+import { fromStack } from "./image";
 import { notifyConfig } from "./job";
 import type { JobProps } from "./job";
-import { readable } from "./literal";
+import { literal, readable } from "./literal";
 import { checkedName } from "./names";
 import type { Node } from "./node";
 import { Schedule } from "./schedule";
@@ -90,7 +91,13 @@ export interface DataVolumeProps {
   readonly constraints?: readonly Constraint[];
   /** The Docker volume, or the subvolume of `storage`, that a new volume takes over without copying. @default none */
   readonly adopt?: string;
-  /** `UID` or `UID:GID` for the folder of a new volume. @default the agent's user, and all may write */
+  /**
+   * A new volume starts with the content of this folder, or with this file. Later changes of it have
+   * no effect. A relative path begins in the folder where the program runs.
+   * @default it starts empty
+   */
+  readonly fillFrom?: string;
+  /** `UID` or `UID:GID` for the folder of a new volume, and for filled or imported files. @default the agent's user, and all may write */
   readonly owner?: string;
   /**
    * `NAME--at-0.service.consul` answers with the node that holds member 0, and so on. It also answers
@@ -144,6 +151,7 @@ export class DataVolume extends Construct {
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),
       ...given(config, "renamedFrom", "names", "essential"),
+      ...fillConfig(this, config),
       ...(storage && { storage: storage.storageName }),
       ...constraintsConfig(storage?.constraintsFor(constraints) ?? constraints),
       ...(replaceAfter && { replaceAfterMs: durationOf(replaceAfter).toMilliseconds() }),
@@ -171,6 +179,12 @@ export class DataVolume extends Construct {
   dependOn(node: Node): void {
     dependOn(this.resource, node);
   }
+}
+
+function fillConfig(scope: Construct, { name, fillFrom }: DataVolumeProps & InCluster) {
+  if (fillFrom === "")
+    throw new Error(`volume '${name}': fillFrom is empty; name a folder or a file`);
+  return fillFrom === undefined ? {} : { fillFrom: literal(fromStack(scope, fillFrom)) };
 }
 
 function repositoryConfig(place: Repository) {

@@ -9,6 +9,7 @@ import { place, project } from "./shared-node/node";
 import "./shared-node/principal";
 import "./shared-node/dns";
 import "./shared-node/bad-input";
+import "./shared-node/volume-data";
 import "./shared-node/volumes";
 // It is the last, because its schedule starts containers until the cluster is destroyed.
 import "./shared-node/jobs";

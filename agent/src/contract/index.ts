@@ -168,7 +168,7 @@ export type {
   DryRunView,
   WhyView,
 } from "./views";
-export { jobsOf, volumeInputFields } from "../model/volume/volume";
+export { fillingOffered, jobsOf, volumeInputFields } from "../model/volume/volume";
 export type { VolumeInput } from "../model/volume/volume";
 export { volumeActionSchema, volumeSchema } from "./volume";
 export type {
@@ -180,6 +180,6 @@ export type {
 } from "./volume";
 export { backupJob, clusterBackupInputFields } from "../model/backup/backup";
 export type { RepositoryView } from "./backup";
-export { backupProblems, volumeProblems } from "./volume-rules";
+export { backupProblems, fillProblems, volumeProblems } from "./volume-rules";
 export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";

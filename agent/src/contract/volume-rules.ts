@@ -44,6 +44,30 @@ export function volumeProblems(volume: VolumeInput): RuleProblem[] {
   ];
 }
 
+/** Settings that contradict `fillFrom`. */
+export function fillProblems({
+  members = 1,
+  storage,
+  adopt,
+  restoreFrom,
+}: VolumeInput): RuleProblem[] {
+  const rivals = "contradicts fillFrom: leave out one of the two";
+  return [
+    ...problemIf(adopt, "adopt", rivals),
+    ...problemIf(restoreFrom, "restoreFrom", rivals),
+    ...problemIf(
+      members > 1,
+      "members",
+      "fillFrom fills only one member: deploy one first, then remove fillFrom and add the others",
+    ),
+    ...problemIf(
+      storage,
+      "storage",
+      "fillFrom fills only a node's disk: deploy without 'storage' first, then replace fillFrom by it and run 'covey volumes move'",
+    ),
+  ];
+}
+
 /** Contradictions in the `backup` of a volume or of the cluster. */
 export function backupProblems(backup: VolumeInput["backup"]): RuleProblem[] {
   return [...sftpProblems(backup), ...timeProblems(backup)];

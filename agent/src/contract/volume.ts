@@ -1,16 +1,27 @@
 import * as z from "zod";
 import { membersMax } from "../model/volume/mount";
 import type { Copy, Move, OldCopy } from "../model/volume/record";
-import { backupPattern, volumeInputFields, type VolumeSpec } from "../model/volume/volume";
+import {
+  backupPattern,
+  fillingField,
+  volumeInputFields,
+  type VolumeSpec,
+} from "../model/volume/volume";
 import { type ParsedOf, schemaOf } from "./from-definition";
 import { withRule } from "./rule";
 import type { Report } from "./service";
-import { volumeProblems } from "./volume-rules";
+import { fillProblems, volumeProblems } from "./volume-rules";
 
 export type ParsedVolume = ParsedOf<typeof volumeInputFields>;
 
 /** `PUT /v1/volumes/NAME`: the whole volume, idempotent. */
-export const volumeSchema = withRule(schemaOf(volumeInputFields), volumeProblems);
+export const volumeSchema = withRule(
+  schemaOf({ ...volumeInputFields, filling: fillingField }),
+  (volume) => [
+    ...volumeProblems(volume),
+    ...(volume.filling === undefined ? [] : fillProblems(volume)),
+  ],
+);
 
 const word = z.string().min(1).max(64);
 const member = z.int().min(0).max(membersMax).optional();

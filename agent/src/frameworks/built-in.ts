@@ -51,7 +51,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const images: ImagesFramework = new ImagesFramework(
       hostOf(imagesFramework.name),
       adapters.images,
-      () => [services, jobs],
+      () => [services, jobs, volumes],
     );
     const servicesHost = hostOf(servicesFramework.name);
     const facts = factsOf(servicesHost, {
@@ -78,6 +78,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const volumes: VolumesFramework = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
       catalog: adapters.catalog,
+      layerOf: (image) => images.layerOf(image),
       reportsOf: (name) => services.reportsOf(name),
       jobs: jobs.commands,
     });

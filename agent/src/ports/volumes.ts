@@ -29,7 +29,7 @@ export interface VolumeDriver extends CopyDriver {
   save(copy: LocalCopy): Promise<void>;
   /** Whether the node has a Docker volume of the cluster with this name. */
   canAdopt(name: string): Promise<boolean>;
-  make(id: string, order: MakeOrder): Promise<VolumeForm>;
+  make(id: string, order: MakeOrder, signal?: AbortSignal): Promise<VolumeForm>;
   /** Removes the record, and the data and snapshots that lie on the node. */
   remove(id: string): Promise<void>;
 }

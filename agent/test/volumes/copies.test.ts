@@ -72,6 +72,7 @@ beforeEach(() => {
     services: {} as never,
     root: join(root, "volumes"),
     findNamed: () => Promise.resolve(undefined),
+    openArchive: () => Promise.reject(new Error("there is no archive")),
     dial,
   });
 });

@@ -25,7 +25,7 @@ type Send = <T>(request: (client: CoveyClient, call: CallOptions) => Promise<T>)
 
 export interface DeclaredResource<View, Model> extends Declared<View> {
   /** Stores the plan, which has its `id`, and returns the state. */
-  readonly put: (plan: Model, send: Send) => Promise<Model>;
+  readonly put: (plan: Model, send: Send, context: OperationContext) => Promise<Model>;
   readonly refreshed: (found: View, state: Model, context: OperationContext) => Model;
   readonly imported: (found: View, place: Identified) => Model;
   /** The state after a create that failed but may have been stored. Default: none is saved. */
@@ -57,7 +57,7 @@ export function declaredOperations<View, Model extends Place>(
       return put(
         kind,
         withId(plan),
-        deadline,
+        { context, deadline },
         inDoubt && ((one) => context.saveState(inDoubt(one))),
       );
     },
@@ -71,7 +71,7 @@ export function declaredOperations<View, Model extends Place>(
     async update(context, plan, state) {
       const deadline = deadlineIn(declareWithinMs, context.signal);
       await followCluster(kind, context, { plan, state, deadline });
-      return put(kind, withId(plan), deadline);
+      return put(kind, withId(plan), { context, deadline });
     },
 
     delete: (context, state) => takeBack(kind, context, state),
@@ -90,18 +90,21 @@ function withId<T extends Place>(place: T): T & Identified {
 function put<View, Model extends Place>(
   kind: DeclaredResource<View, Model>,
   plan: Model,
-  deadline: Deadline,
+  { context, deadline }: { readonly context: OperationContext; readonly deadline: Deadline },
   doubt?: (plan: Model) => void,
 ): Promise<Model> {
   const call = { signal: deadline.signal };
-  return kind.put(plan, (request) =>
-    withCluster(accessOf(plan.cluster), (client) =>
-      told(`${kind.noun} '${plan.name}' could not be saved`, () =>
-        persist(deadline, () => request(client, call)).catch((error: unknown) => {
-          if (mayHaveBeenDone(error)) doubt?.(plan);
-          throw error;
-        }),
+  return kind.put(
+    plan,
+    (request) =>
+      withCluster(accessOf(plan.cluster), (client) =>
+        told(`${kind.noun} '${plan.name}' could not be saved`, () =>
+          persist(deadline, () => request(client, call)).catch((error: unknown) => {
+            if (mayHaveBeenDone(error)) doubt?.(plan);
+            throw error;
+          }),
+        ),
       ),
-    ),
+    context,
   );
 }

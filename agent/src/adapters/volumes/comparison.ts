@@ -1,4 +1,4 @@
-import type { Entry, Listing } from "./listing";
+import { type Entry, type Listing, shown } from "../../archive/entry";
 
 const nouns: readonly (readonly [keyof Entry, string])[] = [
   ["kind", "kind"],
@@ -44,10 +44,4 @@ function differenceOf(wanted: Entry | undefined, found: Entry | undefined): stri
 /** Only root can give a file to another user. */
 function isKept(field: keyof Entry): boolean {
   return field !== "owner" || process.getuid?.() === 0;
-}
-
-/** Escapes control characters, so that a file's name cannot break a line of a log. */
-function shown(latin1: string | undefined): string {
-  if (latin1 === undefined) return "nothing";
-  return JSON.stringify(Buffer.from(latin1, "latin1").toString().slice(-200));
 }

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { type BigIntStats, constants } from "node:fs";
 import { lstat, open, readdir, readlink } from "node:fs/promises";
+import { attributesOf, type Entry, type Found, type Listing } from "../../archive/entry";
 
 const blockBytes = 1024 * 1024;
 const zeros = Buffer.alloc(blockBytes);
@@ -9,38 +10,6 @@ const zeros = Buffer.alloc(blockBytes);
 const batchSize = 16;
 /** Bounds the agent's memory. Beyond it, only the digests of large files are remembered. */
 const rememberedMax = 500_000;
-
-const kinds = new Map([
-  [constants.S_IFREG, "file"],
-  [constants.S_IFDIR, "folder"],
-  [constants.S_IFLNK, "symbolic link"],
-  [constants.S_IFIFO, "FIFO"],
-  [constants.S_IFSOCK, "socket"],
-  [constants.S_IFCHR, "character device"],
-  [constants.S_IFBLK, "block device"],
-]);
-
-/** Paths and links have one character for each byte (Latin-1), because names need not be UTF-8. */
-export interface Entry {
-  readonly path: string;
-  readonly kind: string;
-  readonly owner: string;
-  readonly mode?: string;
-  readonly size?: string;
-  readonly content?: string;
-  readonly target?: string;
-  readonly device?: string;
-  /** The first path of a file that has several hard links. */
-  readonly firstName?: string;
-}
-
-/** Equal trees give equal batches in the same order. */
-export type Listing = AsyncIterable<readonly Entry[]>;
-
-interface Found {
-  readonly path: string;
-  readonly stats: BigIntStats;
-}
 
 export class Tree {
   private readonly root: string;
@@ -115,17 +84,6 @@ export class Tree {
     if (digest && hasRoom && stats.ctimeMs < this.settledMs) this.digests.set(key, digest);
     return digest ?? "";
   }
-}
-
-function attributesOf({ path, stats }: Found): Entry {
-  const mode = Number(stats.mode);
-  return {
-    path,
-    kind: kinds.get(mode & constants.S_IFMT) ?? "unknown",
-    owner: `${stats.uid}:${stats.gid}`,
-    ...(!stats.isSymbolicLink() && { mode: (mode & 0o7777).toString(8) }),
-    ...((stats.isBlockDevice() || stats.isCharacterDevice()) && { device: String(stats.rdev) }),
-  };
 }
 
 /**

@@ -1,11 +1,16 @@
 import { createHash } from "node:crypto";
 import { mkdir, readdir, readFile, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { Duplex } from "node:stream";
+import type { Duplex, Readable } from "node:stream";
 import { moveIntoPlace, replaceFile, syncFolder } from "../../files/index";
 import { readStored } from "../../model/definition/read";
 import { Semaphore } from "../../model/semaphore";
-import { type LocalCopy, localFields, type MakeOrder } from "../../model/volume/order";
+import {
+  type ArchiveSource,
+  type LocalCopy,
+  localFields,
+  type MakeOrder,
+} from "../../model/volume/order";
 import type { Shortage } from "../../model/volume/shortage";
 import type { VolumeForm } from "../../model/volume/volume";
 import type { StorageServices } from "../../ports/storage-services";
@@ -16,6 +21,7 @@ import { countMiB, needRoom, needRoomFor, shortageOf } from "./room";
 import { flush } from "./rsync";
 import { SharedDriver } from "./shared-driver";
 import { answer, copyStill, pullFirst, pullLast, type Question, type Request } from "./transfer";
+import { unpack } from "./unpack";
 
 const recordFile = "copy.json";
 const idRule = /^[0-9a-f]{16}$/;
@@ -31,6 +37,8 @@ interface Options {
   findNamed(name: string): Promise<string | undefined>;
   /** A stream to `send` on the source's node. */
   dial(request: Request): Duplex;
+  /** The archive, compressed by gzip. */
+  openArchive(source: ArchiveSource): Promise<Readable>;
 }
 
 /** Volumes on the node's own disk: directories, image files and btrfs subvolumes. */
@@ -68,8 +76,8 @@ export class LocalDriver implements VolumeDriver {
     return (await this.options.findNamed(name)) !== undefined;
   }
 
-  async make(id: string, order: MakeOrder): Promise<VolumeForm> {
-    const { form: wanted, sizeMiB, adopted, owner } = order;
+  async make(id: string, order: MakeOrder, signal?: AbortSignal): Promise<VolumeForm> {
+    const { form: wanted, sizeMiB, adopted, owner, archive } = order;
     const folder = this.folderOf(id);
     // Remains of an interrupted attempt.
     await this.clear(folder);
@@ -80,6 +88,10 @@ export class LocalDriver implements VolumeDriver {
     await forms[form].make(folder, sizeMiB);
     const data = await forms[form].mount(folder);
     if (owner !== undefined) await giveTo(owner, data);
+    if (archive) {
+      const target = { folder: data, sizeMiB, owner, signal, isImage: form === "image" };
+      await unpack(await this.options.openArchive(archive), target);
+    }
     await syncFolder(data);
     return form;
   }

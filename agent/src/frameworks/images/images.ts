@@ -99,6 +99,12 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     return `it is ${info.platform}, but ${shortName(image)} is built for ${platforms.join(" and ")}`;
   }
 
+  /** As `VolumesWorld.layerOf`. Throws ControlError. */
+  async layerOf(image: string): Promise<string | undefined> {
+    await this.read();
+    return this.records.versions.get(image)?.blobs.find(({ layer }) => layer)?.digest;
+  }
+
   private async list(): Promise<ImageView[]> {
     await this.read();
     const earlier = this.records.isUsed ? await this.marks.earlier().catch(() => []) : [];

@@ -17,8 +17,8 @@ import { backupJobs } from "./backup-jobs";
 export interface VolumesCommands {
   volumes(): VolumeView[];
   volume(name: string): VolumeView;
-  /** `jobs` hold the secrets of its repositories. */
-  putVolume(spec: VolumeSpec, jobs: readonly JobSpec[]): Promise<VolumeView>;
+  /** `jobs` hold the secrets of its repositories. `filling`: as `fillingField`. */
+  putVolume(spec: VolumeSpec, jobs: readonly JobSpec[], filling?: string): Promise<VolumeView>;
   deleteVolume(name: string): Promise<void>;
   /** Resolves when the wish is stored. */
   actOnVolume(name: string, action: VolumeAction): Promise<VolumeView>;
@@ -72,5 +72,5 @@ export const routes: readonly FrameworkRoute<VolumesCommands>[] = [
 function put(volumes: VolumesCommands, request: FrameworkRequest): Promise<VolumeView> {
   const asked = request.named(volumeSchema, "volume");
   const jobs = backupJobs(asked, (text) => request.digest(text));
-  return volumes.putVolume(readStored(volumeFields, asked), jobs);
+  return volumes.putVolume(readStored(volumeFields, asked), jobs, asked.filling);
 }

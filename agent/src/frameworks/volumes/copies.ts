@@ -1,6 +1,7 @@
 /** The life of a member's copies: made, filled, grown, and removed. */
 import { advanced, type OldCopy, withoutCopy } from "../../model/volume/record";
 import { waitingTasks } from "./claims";
+import { firstFilesOf } from "./first-files";
 import { anyNode, liveMounts, nextUnmounted } from "./mounts";
 import type { Pass, Step } from "./pass";
 import { findOn } from "./search";
@@ -26,8 +27,10 @@ export const place: Step = (pass) => {
 export const make: Step = async (pass) => {
   const { member } = pass;
   if (!member.copy || member.copy.mark || !pass.isThere(member.copy)) return undefined;
-  const copy = await pass.make(member.copy);
-  return copy && advanced(member, { copy, fresh: member.restore !== undefined });
+  const copy = await pass.make(member.copy, await firstFilesOf(pass));
+  return (
+    copy && advanced(member, { copy, filling: undefined, fresh: member.restore !== undefined })
+  );
 };
 
 export const grow: Step = async (pass) => {

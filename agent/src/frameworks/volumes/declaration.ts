@@ -12,6 +12,7 @@ import type { JobView } from "../../contract/index";
 import { ControlError, stillRecovering } from "../../ports/control";
 import { withRepositorySince } from "./backup-jobs";
 import type { DiskAccount } from "./disk-account";
+import { withFilling } from "./first-files";
 import type { Registry } from "./registry";
 import { formerNamesOf, takenOver } from "./rename";
 import { hasData } from "./rules";
@@ -21,7 +22,7 @@ export async function declare(
   registry: Registry,
   account: DiskAccount,
   spec: VolumeSpec,
-  jobs: readonly JobSpec[],
+  { jobs, filling }: { readonly jobs: readonly JobSpec[]; readonly filling: string | undefined },
 ): Promise<void> {
   await registry.host.settled();
   if (registry.host.recovering()) throw stillRecovering();
@@ -43,7 +44,10 @@ export async function declare(
       ? takenOver(registry, spec, source.isStored ? registry.get(renamedFrom) : source.record, own)
       : (own ?? first ?? registry.get(name));
     refuseSize(account, before, spec);
-    return [changed(registry, before, spec), ...(isNews ? [renamedFrom] : [])];
+    return [
+      withFilling(registry, changed(registry, before, spec), filling),
+      ...(isNews ? [renamedFrom] : []),
+    ];
   });
   if (!registry.find(renamedFrom)) await keepJobs(registry, renamedFrom, []);
   await keepJobs(registry, name, jobs);

@@ -3,6 +3,7 @@ import { isOlder } from "../../model/node/version-order";
 import {
   advanced,
   freshMember,
+  isUnused,
   type Member,
   type OldCopy,
   recordedCopies,
@@ -104,8 +105,6 @@ export class Finder {
 
 /** Whether no task has had the volume yet, so that it goes on as if the node had been there. */
 function takesAnyData({ states }: Volume, { role, member }: Found): boolean {
-  const isUnused = (one: Member): boolean =>
-    one.fresh === true && !one.restore && one.old.every(({ discard }) => discard);
   return role === "current" && member === 0 && states.length === 1 && states.every(isUnused);
 }
 

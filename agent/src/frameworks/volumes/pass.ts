@@ -119,7 +119,7 @@ export class Pass {
   }
 
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
-  async make(copy: Copy): Promise<Copy | undefined> {
+  async make(copy: Copy, archive?: MakeOrder["archive"]): Promise<Copy | undefined> {
     const { name: volume, uid, form, owner } = this.volume;
     const { storage, node } = copy;
     if (storage === undefined) await this.account.settle(node);
@@ -128,6 +128,7 @@ export class Pass {
       uid,
       form,
       owner,
+      archive,
       adopted: copy.adopted,
       member: this.number,
       sizeMiB: copy.sizeMiB,

@@ -33,6 +33,8 @@ export interface VolumesWorld {
   readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
   /** The problems that the checks of this service report. */
   reportsOf(service: string): readonly Report[];
+  /** The digest of the blob with the first layer of an own image. undefined: there is no such image. */
+  layerOf(image: string): Promise<string | undefined>;
   /** Backups and restores are jobs. Throws ControlError. */
   readonly jobs: {
     job(name: string): JobView;

@@ -61,6 +61,7 @@ function withoutData(registry: Registry, saved: Volume, mayStartEmpty: boolean):
     return { source: "lost", record: withAll({ ...freshMember, fresh: false }) };
   // It is other data, whose backups must not prune those of the saved volume.
   const uid = registry.host.random.hex(8);
-  const first = { ...freshMember, ...(!mayStartEmpty && seedOf(registry, saved)) };
+  const { filling } = saved.states[0] ?? {};
+  const first = { ...freshMember, ...(!mayStartEmpty && { ...seedOf(registry, saved), filling }) };
   return { source: "empty", record: { ...blank, uid, states: blank.states.with(0, first) } };
 }

@@ -7,6 +7,7 @@ import { volumesRole } from "../../model/volume/volume";
 import type { Timer } from "../../ports/clock";
 import { stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import type { ImageUse } from "../../ports/images";
 import { afterInTerm } from "../kit/term-timer";
 import type { Volumes } from "../kit/volume-places";
 import { act } from "./actions";
@@ -15,6 +16,7 @@ import { routes, rules, type VolumesCommands } from "./commands";
 import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
 import { Finder } from "./finder";
+import { awaitedFillings } from "./first-files";
 import { MemberLoop } from "./member-loop";
 import { MemberNames } from "./member-names";
 import { volumeMetrics } from "./metrics";
@@ -69,8 +71,8 @@ export class VolumesFramework implements Framework<VolumesCommands> {
     this.commands = {
       volumes: () => [...this.read().volumes.keys()].sort().map((name) => this.view(name)),
       volume: (name) => this.view(name),
-      putVolume: (spec, jobs) =>
-        declare(registry, this.account, spec, jobs).then(() => this.view(spec.name)),
+      putVolume: (spec, jobs, filling) =>
+        declare(registry, this.account, spec, { jobs, filling }).then(() => this.view(spec.name)),
       deleteVolume: (name) => undeclare(registry, name),
       actOnVolume: async (name, action) => {
         // A new master cannot answer yet. That must be found out before anything is stored.
@@ -121,6 +123,10 @@ export class VolumesFramework implements Framework<VolumesCommands> {
         { kind: "decline", offerIds: event.offers.map(({ id }) => id), refuseMs: 0 },
       ];
     return event.kind === "subscribed" ? [{ kind: "suppress" }] : [];
+  }
+
+  imagesInUse(): ImageUse[] {
+    return awaitedFillings(this.registry);
   }
 
   /** It launches nothing. */

@@ -47,7 +47,12 @@ export interface MakeOrder extends Pick<
   readonly owner?: string | undefined;
   /** For a volume's first data: the storage refuses if it has other copies of that name than these. */
   readonly known?: readonly string[] | undefined;
+  /** The copy counts as made only when it has these files, and they are compared. */
+  readonly archive?: ArchiveSource | undefined;
 }
+
+/** Where a node gets the archive that fills a new copy. */
+export type ArchiveSource = { readonly kind: "blob"; readonly digest: string };
 
 /** Mounts a copy of a shared storage anew. The node may have no record of it yet. */
 export interface AttachOrder extends Pick<

@@ -108,6 +108,8 @@ const memberFields = {
   fresh: maybe,
   /** The job that fills a fresh copy before any other task gets it. */
   restore: object({ optional: true, fields: restoreFields }),
+  /** The image whose layer is the archive of `fillFrom`. It counts only while `isUnused` holds. */
+  filling: text(newest),
   /** Member 0: a job fills another copy, while the tasks go on with the present one. */
   staged: object({ ...newer, fields: stagedFields }),
   /** Member 0: names the last restore of the volume's present data. Instances see it. */
@@ -151,6 +153,11 @@ export type Move = StoredOf<typeof moveFields>;
 export type Claim = StoredOf<typeof claimFields>;
 
 export const freshMember: Member = { epoch: 0, fresh: true, claims: [], old: [] };
+
+/** Whether the member has never had data, and waits for no backup. */
+export function isUnused({ fresh, restore, old }: Member): boolean {
+  return fresh === true && !restore && old.every(({ discard }) => discard);
+}
 
 export function copiesOf({ copy, move, staged, successor, old }: Member): Copy[] {
   return [copy ?? [], move?.other ?? [], staged?.copy ?? [], successor ?? [], old].flat();

@@ -227,6 +227,15 @@ export const volumeInputFields = {
   }),
 } as const;
 
+export const fillingOffered = "offered";
+
+/** The provider sends this in place of `fillFrom`, which is a path on the machine that deploys. */
+export const fillingField = text({
+  optional: true,
+  max: 256,
+  says: `An image of the cluster whose only layer is an archive of the volume's first files. With \`${fillingOffered}\`, the answer is 404 and nothing is stored if the volume needs such an image.`,
+});
+
 export type VolumeInput = InputOf<typeof volumeInputFields>;
 
 /** `restore` reads the volume's own backups, `seed` those of `restoreFrom`. */

@@ -120,7 +120,7 @@ export class VolumeKeeper {
   }
 
   private async perform(order: LongOrder, signal: AbortSignal): Promise<unknown> {
-    if (order.kind === "make") return this.copies.get(order.copy) ?? this.make(order);
+    if (order.kind === "make") return this.copies.get(order.copy) ?? this.make(order, signal);
     if (order.kind === "remove") return this.remove(order.copy, order.storage);
     const copy = this.copies.marked(order.copy, order.mark);
     const driver = driverFor(this.world.driver, copy);
@@ -142,13 +142,13 @@ export class VolumeKeeper {
     }
   }
 
-  private async make(order: MakeOrder & Addressed): Promise<LocalCopy> {
+  private async make(order: MakeOrder & Addressed, signal: AbortSignal): Promise<LocalCopy> {
     const { copy: id, volume, uid, member, sizeMiB, adopted, storage, epoch } = order;
     const { driver } = this.world;
     if (this.copies.leftAt(id) !== undefined) throw new Error(`copy ${id} was removed`);
     const place =
       storage === undefined
-        ? { form: await driver.make(id, order), adopted }
+        ? { form: await driver.make(id, order, signal), adopted }
         : { form: sharedForm, storage, handle: await driver.shared.make(storage, id, order) };
     return this.copies.put({
       id,

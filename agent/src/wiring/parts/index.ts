@@ -41,7 +41,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
     exits: followExits,
     openBlob: images.open,
   });
-  const volumes = volumesPart(context, containers);
+  const volumes = volumesPart(context, containers, images.open);
   const backups = new NodeBackups(context, images);
   const selfTest = new NodeSelfTest(context, consul.managed, encryption.core);
   const renewal = renewalPart(context);

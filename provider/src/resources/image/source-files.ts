@@ -29,7 +29,7 @@ export interface SourceFiles {
 }
 
 /** These hold the cluster's keys, and change with every deploy. */
-const ofTerraform = /\.tfstate(\..*)?$|^\.terraform$|^cdktf\.out$/;
+export const ofTerraform = /\.tfstate(\..*)?$|^\.terraform$|^cdktf\.out$/;
 
 /** @throws PluginError if there is no Dockerfile, a rule is wrong, or Terraform's state is among the files */
 export function filesOf(source: Source): SourceFiles {

@@ -1,4 +1,5 @@
-import { volumeInputFields, volumeProblems } from "@covey/agent/contract";
+import { isDeepStrictEqual } from "node:util";
+import { fillProblems, volumeInputFields, volumeProblems } from "@covey/agent/contract";
 import { isUnknown, UNKNOWN } from "../../plugin";
 import type { DeferrableContext, PlanRequest } from "../../plugin";
 import { warnOfNewPassword } from "../backup/password";
@@ -8,12 +9,27 @@ import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
 import type { ProviderData } from "../provider-data";
 import type { ServicePlan } from "../service/schema";
+import { checkFirstFiles } from "./fill";
 import { noteDeclared, noteDestroyed, plansOf } from "./renames";
 import type { VolumeModel, VolumePlan, volumeSchema } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
 
-export function planVolume(
+export async function planVolume(
+  context: Context,
+  request: PlanRequest<typeof volumeSchema>,
+): Promise<VolumePlan> {
+  const { prior } = request;
+  const plan = planSettings(context, request);
+  if (typeof plan.fill_from !== "string") return plan;
+  if (prior?.name !== plan.name && plan.renamed_from === null) await checkFirstFiles(context, plan);
+  if (!prior?.fill_from) return plan;
+  // Another machine may have the files at another path, and Terraform lets a plan keep the prior value.
+  const { fill_from, nodes } = prior;
+  return isDeepStrictEqual({ ...plan, fill_from, nodes }, { ...prior }) ? prior : plan;
+}
+
+function planSettings(
   context: Context,
   { planned, prior }: PlanRequest<typeof volumeSchema>,
 ): VolumePlan {
@@ -56,7 +72,7 @@ export function fateOf({ name, on_destroy: fate, delete_after_ms: afterMs }: Vol
 function check(context: Context, volume: VolumeModel, prior: VolumeModel | undefined): void {
   const { diagnostics } = context;
   const { name, size_mib: sizeMiB, form } = volume;
-  for (const { path, message } of volumeProblems(inputOf(volumeInputFields, volume)))
+  for (const { path, message } of problemsOf(volume))
     diagnostics.error(
       `Invalid settings of volume '${name}'`,
       `${snakeCase(path.join("."))}: ${message}.`,
@@ -73,7 +89,21 @@ function check(context: Context, volume: VolumeModel, prior: VolumeModel | undef
     );
   warnOfStorage(context, volume, prior);
   warnOfLateSeed(context, volume, prior);
+  warnOfLateFill(context, volume, prior);
   warnOfImage(context, volume, prior);
+}
+
+function problemsOf(volume: VolumeModel): ReturnType<typeof volumeProblems> {
+  const input = inputOf(volumeInputFields, volume);
+  return [...volumeProblems(input), ...(volume.fill_from === null ? [] : fillProblems(input))];
+}
+
+function warnOfLateFill({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {
+  if (prior?.nodes?.length && volume.fill_from && !prior.fill_from)
+    diagnostics.warn(
+      `Volume '${volume.name}' keeps its data`,
+      `fill_from fills only a new volume. 'covey volumes import ${volume.name} --from PATH' replaces the data of this one.`,
+    );
 }
 
 function warnOfStorage({ diagnostics }: Context, volume: VolumeModel, prior?: VolumeModel): void {

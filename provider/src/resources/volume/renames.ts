@@ -109,7 +109,7 @@ export function emptyVolumeWarnings(
 
 function startsEmpty(planned: Planned | undefined): boolean {
   if (!planned || planned.takes !== undefined) return false;
-  const { restore_from: source, adopt, nodes } = planned.plan;
+  const { restore_from: source, fill_from: files, adopt, nodes } = planned.plan;
   const isUnused = planned.isNew || (!isUnknown(nodes) && nodes?.length === 0);
-  return isUnused && source === null && adopt === null;
+  return isUnused && [source, files, adopt].every((one) => one === null);
 }

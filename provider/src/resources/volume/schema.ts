@@ -17,6 +17,11 @@ export const volumeSchema = {
     ...defined,
     name: withMore(defined.name, { planModifiers: [requiresReplace()] }),
     constraints: withMore(defined.constraints, { validators: [constraintValues] }),
+    fill_from: string({
+      optional: true,
+      description:
+        "A new volume starts with the content of this folder, or with this file, of the machine that deploys. Later changes of the files or the path have no effect. `owner` overrides the files' owners.",
+    }),
     uid: string({ computed: true, description: "Stays the same for as long as its data does." }),
     nodes: list(types.string, {
       computed: true,

@@ -8,6 +8,7 @@ import { declaredOperations, type DeclaredResource } from "../declared-resource"
 import { inputOf, modelOf } from "../defined/convert";
 import type { ProviderData } from "../provider-data";
 import { type Deadline, deadlineIn, pause } from "../waiting";
+import { putFilled } from "./fill";
 import { fateOf, planDestroy, planVolume } from "./plan";
 import { type VolumeModel, volumeSchema } from "./schema";
 
@@ -23,9 +24,11 @@ const volume: DeclaredResource<VolumeView, VolumeModel> = {
   find: (client, name) =>
     client.findVolume(name).then((view) => (view?.declared ? view : undefined)),
   remove: (client, name) => client.deleteVolume(name),
-  async put(plan, send) {
+  async put(plan, send, context) {
     const view = await send((client, call) =>
-      client.putVolume(inputOf(volumeInputFields, plan), call),
+      plan.fill_from === null
+        ? client.putVolume(inputOf(volumeInputFields, plan), call)
+        : putFilled(client, plan, context),
     );
     return { ...plan, ...computedOf(view, plan.cluster) };
   },
@@ -77,6 +80,7 @@ function volumeModel(view: VolumeView, cluster: string, state: VolumeModel | nul
   const { backup, restore_from: source } = found;
   return {
     ...found,
+    fill_from: state?.fill_from ?? null,
     cluster,
     ...computedOf(view, cluster),
     backup: backup && {

@@ -1,0 +1,2 @@
+export { folderSource } from "./folder";
+export { pack } from "./format";
