@@ -175,7 +175,14 @@ module.exports = {
     },
     "adapters/acme": { may: ["model", "ports"], npm: ["acme-client"], node: true },
     "adapters/docker": {
-      may: ["model", "ports", "files", "adapters/system/clock.ts", "adapters/volumes/program.ts"],
+      may: [
+        "model",
+        "ports",
+        "files",
+        "archive",
+        "adapters/system/clock.ts",
+        "adapters/volumes/program.ts",
+      ],
       npm: ["dockerode"],
       node: true,
     },
@@ -208,6 +215,7 @@ module.exports = {
         "contract",
         "client",
         "files",
+        "archive",
         "websocket",
         "calendar",
         "compat/import",

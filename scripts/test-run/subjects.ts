@@ -156,7 +156,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
-      ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/"),
+      ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/ archive/"),
       ...provider("resources/volume/"),
     ],
     tests:

@@ -22,7 +22,7 @@ export { notifySchema } from "./notify";
 export { principalSchema } from "./principal";
 export { rollbackSchema, serviceSchema } from "./service";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";
-export { volumeActionSchema, volumeSchema } from "./volume";
+export { importPieceSchema, importSchema, volumeActionSchema, volumeSchema } from "./volume";
 
 export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false) });
 

@@ -3,6 +3,7 @@
  * `scripts/generate-openapi.ts` writes them and their comments to `docs/openapi.json`.
  */
 import { imageLimits, type LayerUpload } from "../model/image/blob";
+import { importLimits } from "../model/volume/import";
 import type { CallBackView, SelfTestView } from "../model/node/self-test";
 import type { Principal } from "../model/principal";
 import type * as backups from "./backup";
@@ -21,7 +22,7 @@ import type { ServiceVersionView, ServiceView } from "./service";
 import type { StandingProblem } from "./standing-problem";
 import type { TaskStatsView } from "./task";
 import type * as views from "./views";
-import type { VolumeView } from "./volume";
+import type { ImportView, VolumeView } from "./volume";
 
 const agent = { of: "agent" } as const;
 const once = { once: true } as const;
@@ -238,6 +239,18 @@ export const api = {
     ...once,
     body: "volumeActionSchema",
   }).answers<VolumeView>(),
+  /** Begins to fill a new copy, which replaces the present one once it is compared with its source. */
+  beginImport: post("/v1/volumes/:name/imports", {
+    ...once,
+    body: "importSchema",
+  }).answers<ImportView>(),
+  /** Takes a piece of the archive, which may be empty. An import is given up after 30 s without this call. */
+  continueImport: put("/v1/volumes/:name/imports/:id", {
+    query: "importPieceSchema",
+    bytes: importLimits.pieceBytes,
+  }).answers<ImportView>(),
+  /** Gives an import up, unless it is over. */
+  cancelImport: remove("/v1/volumes/:name/imports/:id").answers<ImportView>(),
 
   jobs: get("/v1/jobs").answers<JobView[]>(),
   job: get("/v1/jobs/:name").answers<JobView>(),

@@ -3,6 +3,7 @@ import { membersMax } from "../model/volume/mount";
 import type { Copy, Move, OldCopy } from "../model/volume/record";
 import {
   backupPattern,
+  dockerVolumePattern,
   fillingField,
   volumeInputFields,
   type VolumeSpec,
@@ -44,6 +45,43 @@ export const volumeActionSchema = z.discriminatedUnion("action", [
   z.strictObject({ action: z.literal("delete-data"), member }),
 ]);
 export type VolumeAction = z.output<typeof volumeActionSchema>;
+
+/** `POST /v1/volumes/NAME/imports`. Without `source`, the client sends an archive. */
+export const importSchema = z.strictObject({
+  /** The node for a volume that has none. */
+  to: word.optional(),
+  source: z
+    .union([
+      z.strictObject({
+        node: word,
+        path: z
+          .string()
+          .max(4096)
+          .regex(/^\/[^\0]*$/, "must be an absolute path"),
+      }),
+      z.strictObject({
+        node: word,
+        dockerVolume: z
+          .string()
+          .regex(dockerVolumePattern.regex, `must be ${dockerVolumePattern.rule}`),
+      }),
+    ])
+    .optional(),
+});
+
+/** The query of `PUT /v1/volumes/NAME/imports/ID`. */
+export const importPieceSchema = z.strictObject({ offset: z.coerce.number().int().min(0) });
+
+export interface ImportView {
+  readonly id: string;
+  readonly state: "copying" | "done" | "failed";
+  /** While it is copying: the node of the new copy. */
+  readonly node?: string | undefined;
+  /** Whether the node has the piece that was sent. If not, send it again. */
+  readonly isTaken?: boolean;
+  /** Why it has failed. */
+  readonly problem?: string | undefined;
+}
 
 export type VolumeState =
   | ("pending" | "making" | "restoring" | "free" | "claimed" | "releasing" | "moving")

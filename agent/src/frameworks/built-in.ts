@@ -5,7 +5,7 @@ import type { Catalog } from "../ports/catalog";
 import type { BeginFrameworks, BuiltInFramework, Framework } from "../ports/framework";
 import type { Resolver } from "../ports/resolver";
 import type { AskSelfTest } from "../ports/self-test";
-import type { AskMember, OrderVolume } from "../ports/volumes";
+import type { AskMember, ImportCalls, OrderVolume } from "../ports/volumes";
 import { BackupsFramework, backupsFramework } from "./backups/backups";
 import { AlertsFramework } from "./alerts/alerts";
 import { alertsFramework } from "./alerts/commands";
@@ -39,6 +39,7 @@ export interface FrameworkAdapters {
   readonly resolver: Resolver;
   readonly alerts: AlertsWorld;
   readonly orderVolume: OrderVolume;
+  readonly importCalls: ImportCalls;
   readonly askMember: AskMember;
   readonly askSelfTest?: AskSelfTest | undefined;
   readonly images: ImagesWorld;
@@ -78,6 +79,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const volumes: VolumesFramework = new VolumesFramework(hostOf(volumesFramework.name), {
       orderVolume: adapters.orderVolume,
       catalog: adapters.catalog,
+      importCalls: adapters.importCalls,
       layerOf: (image) => images.layerOf(image),
       reportsOf: (name) => services.reportsOf(name),
       jobs: jobs.commands,

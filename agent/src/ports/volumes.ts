@@ -1,5 +1,6 @@
 import type { MemberAnswer, MemberQuestion } from "../model/task/stop";
 import type { TaskSpec } from "../model/task/task";
+import type { ImportPiece, NodeSource } from "../model/volume/import";
 import type {
   DataSource,
   LocalCopy,
@@ -13,6 +14,14 @@ import type { Mount } from "./containers";
 
 /** Sends an order to a node. Rejects if there is no answer within some seconds. */
 export type OrderVolume = (node: string, order: VolumeOrder) => Promise<VolumeAnswer>;
+
+/** The master's calls to the nodes of an import. Each rejects with the node's reason. */
+export interface ImportCalls {
+  /** The node checks the source, and then sends it once to the node that shows the key. */
+  offer(key: string, source: NodeSource): Promise<unknown>;
+  /** Resolves to whether the node has the piece. false: it is not ready for it yet. */
+  send(node: string, piece: ImportPiece): Promise<boolean>;
+}
 
 /** Asks a task on this node. Rejects if the node does not answer, or cannot ask the task. */
 export type AskMember = (node: string, question: MemberQuestion) => Promise<MemberAnswer>;

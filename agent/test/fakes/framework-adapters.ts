@@ -15,6 +15,7 @@ export const absentAdapters: Omit<FrameworkAdapters, "catalog"> = {
   alerts: { cluster: "test", problems: () => undefined },
   resolver: { resolve: absent },
   orderVolume: absent,
+  importCalls: { offer: absent, send: absent },
   askMember: absent,
   backups: new MemoryBackups().worldOf(""),
   images: {

@@ -21,6 +21,7 @@ const withoutEntry: ByRoute<string> = {
   callBack: "it changes nothing",
   uploadBackup: "a file has no effect before the restore",
   putPiece: "a layer has no effect before putImage",
+  continueImport: "beginImport has the entry",
   reportAudit: "it writes entries",
   reportExec: "it writes an entry",
 };
@@ -37,6 +38,7 @@ const bodies: ByRoute<object> = {
   putImage: { name: "x", source: "a".repeat(64), configs: ["{}"] },
   putVolume: { name: "x", sizeMiB: 64 },
   actOnVolume: { action: "snapshot" },
+  beginImport: {},
   putRepository: { repository: "s3:example.test/backups", password: "hunter2", joinKey: "hunter2" },
   restore: { backup: `sha256:${"a".repeat(64)}`, mark: "a", key: "a" },
   putNotify: { receivers: [{ url: "https://example.test/hunter2" }] },
@@ -79,5 +81,12 @@ test("each command that needs more than the right to read describes its entry", 
       return rule?.right !== "read" && !rule?.done;
     }),
   );
-  expect(silent.sort()).toEqual(["download", "planRestore", "prepareChange", "putPiece", "upload"]);
+  expect(silent.sort()).toEqual([
+    "continueImport",
+    "download",
+    "planRestore",
+    "prepareChange",
+    "putPiece",
+    "upload",
+  ]);
 });

@@ -6,6 +6,7 @@ import type { Question } from "../question";
 import { UsageError } from "../usage-error";
 import { listBackups, showBackups } from "./backups";
 import { follow, type Tell } from "./follow";
+import { importData, showImported } from "./import";
 import { showVolumes, showWhy } from "./show";
 
 type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>) => void;
@@ -35,6 +36,7 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
     }),
   );
   registerBackups(add, inquire, tell);
+  registerImport(add, inquire, tell);
   acting(
     add(
       "move <name>",
@@ -66,6 +68,28 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
     ({ copy }) =>
       copy === undefined ? { action: "delete-data" } : { action: "delete-copy", id: copy },
   );
+}
+
+function registerImport(
+  add: (usage: string, text: string) => Command,
+  inquire: Inquire,
+  tell: Tell,
+): void {
+  const command = add(
+    "import <name>",
+    "restart its tasks with the files of a folder or a Docker volume; the present data stays as an old copy",
+  )
+    .option("--from <path>", "a folder, or one file")
+    .option("--docker-volume <name>", "a volume that 'docker volume ls' lists")
+    .option("--node <node>", "the source is on this node; default: on this machine")
+    .option(
+      "--to <node>",
+      "the node for a volume that has none; default: one where its services can run",
+    );
+  inquire(command, ([name = ""]) => ({
+    ask: (client) => importData(client, name, command.opts(), tell),
+    show: showImported,
+  }));
 }
 
 function registerBackups(

@@ -33,6 +33,7 @@ interface Queries {
   readonly runOutputSchema: RunOutputQuery;
   readonly offersSchema: OffersQuery;
   readonly pieceSchema: PieceQuery;
+  readonly importPieceSchema: Pick<PieceQuery, "offset">;
   readonly uploadSchema: UploadQuery;
 }
 

@@ -201,6 +201,7 @@ function explainUse(
     return explainConstraints(volume, candidate);
   if (copy) return copy.node === candidate.node ? undefined : `${title} is on node ${copy.node}`;
   if (!fresh) return `${title} is lost`;
+  if (member.staged?.imported) return `${title} waits for its import`;
   return mount.snapshot ? `${title} has not been used yet` : explainHome(volume, number, candidate);
 }
 

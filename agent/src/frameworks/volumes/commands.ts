@@ -6,8 +6,11 @@ import {
 } from "../../contract/index";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
+import { importPieceSchema, importSchema, type ImportView } from "../../contract/volume";
 import { readStored } from "../../model/definition/read";
 import type { JobSpec } from "../../model/job";
+import { everyRole } from "../../model/principal";
+import { type ImportPiece, type NodeSource, sourceText } from "../../model/volume/import";
 import { volumeFields, type VolumeSpec } from "../../model/volume/volume";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
@@ -22,6 +25,11 @@ export interface VolumesCommands {
   deleteVolume(name: string): Promise<void>;
   /** Resolves when the wish is stored. */
   actOnVolume(name: string, action: VolumeAction): Promise<VolumeView>;
+  /** `to`: the node for a volume that has none. */
+  beginImport(name: string, to?: string): Promise<ImportView>;
+  beginImportFromNode(name: string, source: NodeSource, to?: string): Promise<ImportView>;
+  continueImport(name: string, piece: ImportPiece): Promise<ImportView>;
+  cancelImport(name: string, id: string): Promise<ImportView>;
 }
 
 function deed(done: string, name: string): Deed {
@@ -57,6 +65,24 @@ export const rules: BuiltInFramework<VolumesCommands>["rules"] = {
     doing: (name) => `change volume '${name}'`,
     done: (name, { action }) => deed(actionsDone[action], name),
   },
+  beginImport: {
+    right: "launch",
+    doing: (name) => `change volume '${name}'`,
+    done: (name) => deed("began an import into", name),
+  },
+  // A node's files include the keys of the cluster.
+  beginImportFromNode: {
+    right: "operate",
+    role: everyRole,
+    doing: () => "read the files of a node",
+    done: (name, source) => deed(`began an import of ${sourceText(source)} into`, name),
+  },
+  continueImport: { right: "launch", doing: (name) => `change volume '${name}'` },
+  cancelImport: {
+    right: "launch",
+    doing: (name) => `change volume '${name}'`,
+    done: (name) => deed("cancelled an import into", name),
+  },
 };
 
 export const routes: readonly FrameworkRoute<VolumesCommands>[] = [
@@ -66,6 +92,23 @@ export const routes: readonly FrameworkRoute<VolumesCommands>[] = [
   serve(api.deleteVolume, (volumes, request) => volumes.deleteVolume(request.name())),
   serve(api.actOnVolume, (volumes, request) =>
     volumes.actOnVolume(request.name(), request.body(volumeActionSchema, "the action")),
+  ),
+  serve(api.beginImport, (volumes, request) => {
+    const { source, to } = request.body(importSchema, "the import");
+    return source
+      ? volumes.beginImportFromNode(request.name(), source, to)
+      : volumes.beginImport(request.name(), to);
+  }),
+  serve(api.continueImport, (volumes, request) => {
+    const { offset } = request.query(importPieceSchema);
+    return volumes.continueImport(request.name(), {
+      key: request.part("id"),
+      offset,
+      data: request.bytes(),
+    });
+  }),
+  serve(api.cancelImport, (volumes, request) =>
+    volumes.cancelImport(request.name(), request.part("id")),
   ),
 ];
 

@@ -18,7 +18,8 @@ export const place: Step = (pass) => {
     !!fresh && !!copy && !pass.isThere(copy),
     freshPatienceMs,
   );
-  if (!fresh) return undefined;
+  // A task must not get an empty copy while an import brings the first data.
+  if (!fresh || member.staged?.imported) return undefined;
   const [first] = waitingTasks(pass);
   if (!copy) return first && advanced(member, { copy: registry.newCopy(volume, first.node) });
   return isAway || (!copy.mark && !first) ? withoutCopy(member) : undefined;

@@ -48,7 +48,7 @@ async function filled(pass: Pass): Promise<Member | undefined> {
 export const stage: Step = async (pass) => {
   const { member, volume } = pass;
   const { staged } = member;
-  if (!staged) return undefined;
+  if (!staged || staged.imported) return undefined;
   if (volume.removed || member.move)
     return withoutStaged(
       member,

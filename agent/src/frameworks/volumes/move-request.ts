@@ -1,6 +1,7 @@
 /** Chooses where a member moves, and which other volumes must move along. */
 import { isOlder } from "../../model/node/version-order";
 import { explainShortage, noResources } from "../../model/sharing/resources";
+import type { TaskSpec } from "../../model/task/task";
 import {
   advanced,
   isSwitched,
@@ -103,6 +104,16 @@ export function explainUncompared(
 /** The volumes that services mount together with this one, and those services. */
 function companionsOf(registry: Registry, { name }: Volume) {
   const all = Object.values(registry.host.desired().services);
+  const { volumes, users } = mountedTogether(registry, name, all);
+  return { volumes, services: users };
+}
+
+/** The volume, then all that these services or jobs tie to its node, and the users of any of them. */
+export function mountedTogether<User extends Pick<TaskSpec, "volumes">>(
+  registry: Registry,
+  name: string,
+  all: readonly User[],
+): { volumes: Volume[]; users: User[] } {
   const names = new Set([name]);
   const mounting = () =>
     all.filter(({ volumes }) => volumes?.some(({ volume }) => names.has(volume)));
@@ -114,7 +125,7 @@ function companionsOf(registry: Registry, { name }: Volume) {
     volumes: [...names]
       .flatMap((one) => registry.volumes.get(one) ?? [])
       .filter((one) => !staysOnStorage(one)),
-    services: mounting(),
+    users: mounting(),
   };
 }
 

@@ -13,14 +13,14 @@ import { Semaphore } from "../../model/semaphore";
 import { taskLabels } from "../../model/task/task-labels";
 import type { TaskSpec } from "../../model/task/task";
 import { mountOf } from "../../model/volume/mount";
-import type { VolumeAnswer, VolumeOrder } from "../../model/volume/order";
+import type { ArchiveSource, VolumeAnswer, VolumeOrder } from "../../model/volume/order";
 import { type Copy, type Member, recordFields, type Volume } from "../../model/volume/record";
 import type { Catalog } from "../../ports/catalog";
 import { every } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
-import type { OrderVolume } from "../../ports/volumes";
+import type { ImportCalls, OrderVolume } from "../../ports/volumes";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { checkChange } from "./rules";
@@ -30,6 +30,7 @@ const lostCheckMs = 250;
 /** The adapters and the framework that volumes call. */
 export interface VolumesWorld {
   readonly orderVolume: OrderVolume;
+  readonly importCalls: ImportCalls;
   readonly catalog: Pick<Catalog, "listFixed" | "setFixed">;
   /** The problems that the checks of this service report. */
   reportsOf(service: string): readonly Report[];
@@ -37,6 +38,7 @@ export interface VolumesWorld {
   layerOf(image: string): Promise<string | undefined>;
   /** Backups and restores are jobs. Throws ControlError. */
   readonly jobs: {
+    jobs(): readonly JobView[];
     job(name: string): JobView;
     putJob(spec: JobSpec): Promise<JobView>;
     deleteJob(name: string): Promise<void>;
@@ -44,11 +46,22 @@ export interface VolumesWorld {
   };
 }
 
+/** A new master knows none of this, and so gives the import up. */
+interface RunningImport {
+  readonly key: string;
+  readonly archive: ArchiveSource;
+  /** When its client called last, monotonic. */
+  heardMs: number;
+  failure?: string | undefined;
+}
+
 /**
  * The stored volumes, the tasks that mount them, and the connections to their nodes, during one
  * term.
  */
 export class Registry {
+  /** The last one of each volume. */
+  readonly imports = new Map<string, RunningImport>();
   private readonly stored = storedVolumes();
   private readonly writing = new Semaphore(1);
   /** Ids of tasks, by volume, in the order of their arrival. */

@@ -103,7 +103,7 @@ function restoreState({ registry, volume, number, member }: Seen): Said | undefi
   if (staged)
     return [
       "restoring",
-      `job '${staged.job}' fills a new copy on node ${staged.copy.node}; the present data stays in use until that has succeeded`,
+      `${staged.imported ? "an import" : `job '${staged.job}'`} fills a new copy on node ${staged.copy.node}; the present data stays in use until that has succeeded`,
     ];
   const [outgoing] = claims.length === 0 ? outgoingTasks(registry, volume) : [];
   if (outgoing) return ["releasing", `it waits until the container of ${outgoing} has ended`];

@@ -17,6 +17,7 @@ import { declare, undeclare } from "./declaration";
 import { DiskAccount } from "./disk-account";
 import { Finder } from "./finder";
 import { awaitedFillings } from "./first-files";
+import { beginImport, cancelImport, continueImport } from "./import";
 import { MemberLoop } from "./member-loop";
 import { MemberNames } from "./member-names";
 import { volumeMetrics } from "./metrics";
@@ -74,6 +75,11 @@ export class VolumesFramework implements Framework<VolumesCommands> {
       putVolume: (spec, jobs, filling) =>
         declare(registry, this.account, spec, { jobs, filling }).then(() => this.view(spec.name)),
       deleteVolume: (name) => undeclare(registry, name),
+      beginImport: (name, to) => beginImport(this.read(), this.account, { name, to }),
+      beginImportFromNode: (name, source, to) =>
+        beginImport(this.read(), this.account, { name, to, source }),
+      continueImport: (name, piece) => continueImport(this.read(), name, piece),
+      cancelImport: (name, id) => cancelImport(this.read(), name, id),
       actOnVolume: async (name, action) => {
         // A new master cannot answer yet. That must be found out before anything is stored.
         this.view(name);

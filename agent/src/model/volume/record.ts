@@ -97,6 +97,8 @@ const restoreFields = { job: text({}), backup: text({}), key: text({}) } as cons
 const stagedFields = {
   ...restoreFields,
   copy: object({ fields: copyFields }),
+  /** An import fills the copy while it is made, and there is no job. */
+  imported: flag({ ...newest, unless: false }),
   /** The tasks of the job that were given the copy. */
   claims: list({ ...many, of: object({ fields: claimFields }) }),
 } as const;
@@ -247,7 +249,10 @@ export function withoutSuccessor(member: Member): Member {
 /** The member without a copy. Its data becomes an old copy. */
 export function withoutCopy(before: Member): Member {
   const staying = withoutSuccessor({ ...before, replaceable: undefined });
-  const member = withoutStaged(withoutMove(staying), "its restore was given up for another change");
+  const member = withoutStaged(
+    withoutMove(staying),
+    `its ${before.staged?.imported ? "import" : "restore"} was given up for another change`,
+  );
   const { copy, claims, old, fresh = false } = member;
   if (!copy) return member;
   return advanced(member, {

@@ -19,6 +19,11 @@ export const backupPattern = {
   rule: "'latest', or the id of a snapshot in restic",
 } as const;
 
+export const dockerVolumePattern = {
+  regex: /^[A-Za-z0-9][A-Za-z0-9_.-]{1,127}$/,
+  rule: "the name of a Docker volume",
+} as const;
+
 export const repositoryFields = {
   repository: text({
     max: 1024,
@@ -157,7 +162,7 @@ export const volumeFields = {
   }),
   adopt: text({
     optional: true,
-    pattern: { regex: /^[A-Za-z0-9][A-Za-z0-9_.-]{1,127}$/, rule: "the name of a Docker volume" },
+    pattern: dockerVolumePattern,
     says: "A new volume takes over this Docker volume of the cluster, or with `storage` this subvolume, without copying it.",
   }),
   renamedFrom: text({
@@ -173,7 +178,7 @@ export const volumeFields = {
       regex: /^[1-3]?\d{1,9}(:[1-3]?\d{1,9})?$/,
       rule: "a user's number, or UID:GID, such as '999:999'",
     },
-    says: "`UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Existing data keeps its owner.",
+    says: "`UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Filled and imported files get this owner, too. Existing data keeps its owner.",
   }),
   snapshots: object({
     optional: true,

@@ -75,6 +75,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       images,
       backups,
       orderVolume: volumes.orderVolume,
+      importCalls: volumes.importCalls,
       askMember: volumes.askMember,
       askSelfTest: (node) => selfTest.askNode(node),
     },

@@ -1,4 +1,5 @@
 import type { TaskSpec } from "../../../model/task/task";
+import { type MountingContainer, noDockerVolume } from "../../../archive/import-source";
 import { ContainerError } from "../../../ports/containers";
 import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineCalls } from "../engine/engine-calls";
@@ -37,20 +38,45 @@ export async function ensureNamedVolumes(
 }
 
 /** The folder of one of the cluster's Docker volumes. undefined: the node has no such volume. */
-export async function findNamedVolume(
-  options: { readonly socket: string; readonly cluster: string; readonly node: string },
-  name: string,
-): Promise<string | undefined> {
-  const { docker, engine } = connectEngine(options);
-  const found = (await engine.call(`inspecting volume ${name}`, (abortSignal) =>
-    docker.getVolume(name).inspect({ abortSignal }).catch(fine(404)),
-  )) as NamedVolume | undefined;
-  // With another driver or with options, the folder is empty while no container mounts it.
-  const isPlain = found?.Driver === "local" && Object.keys(found.Options ?? {}).length === 0;
-  return isPlain && found.Labels?.[label.cluster] === options.cluster
+export async function findNamedVolume(options: Place, name: string): Promise<string | undefined> {
+  const found = await inspect(options, name);
+  return found && isPlain(found) && found.Labels?.[label.cluster] === options.cluster
     ? found.Mountpoint
     : undefined;
 }
+
+/** The folder of any Docker volume of the node. Throws Error if it has none. */
+export async function folderOfVolume(options: Place, name: string): Promise<string> {
+  const found = await inspect(options, name);
+  if (!found) throw noDockerVolume(name);
+  if (isPlain(found)) return found.Mountpoint;
+  throw new Error(
+    `Docker volume '${name}' has a driver or options, so only Docker can read it: leave out --node, and set DOCKER_HOST=ssh://USER@HOST`,
+  );
+}
+
+/** All of the engine, not only the cluster's. */
+export function runningContainers(options: Place): Promise<MountingContainer[]> {
+  const { docker, engine } = connectEngine(options);
+  return engine.call("listing containers", async (abortSignal) => {
+    const all = await docker.listContainers({ abortSignal });
+    return all.map(({ Names: [Name = ""], Mounts }) => ({ Name, Mounts }));
+  });
+}
+
+async function inspect(options: Place, name: string): Promise<NamedVolume | undefined> {
+  const { docker, engine } = connectEngine(options);
+  return (await engine.call(`inspecting volume ${name}`, (abortSignal) =>
+    docker.getVolume(name).inspect({ abortSignal }).catch(fine(404)),
+  )) as NamedVolume | undefined;
+}
+
+/** With another driver or with options, the folder is empty while no container mounts it. */
+function isPlain({ Driver, Options }: NamedVolume): boolean {
+  return Driver === "local" && Object.keys(Options ?? {}).length === 0;
+}
+
+type Place = Readonly<Record<"socket" | "cluster" | "node", string>>;
 
 interface NamedVolume {
   readonly Driver: string;
