@@ -404,6 +404,7 @@ describe("whatever Terraform knows only later", () => {
         after: ["b"],
         notify: { url: "u" },
       },
+      fillFrom: "/files",
       restoreFrom: { ...place, volume: "v", backup: "latest" },
     };
     expectAllMayBeLate(sample, (scope, { name, ...props }) => {

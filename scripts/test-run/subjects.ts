@@ -160,7 +160,7 @@ export const subjects: readonly Subject[] = [
       ...provider("resources/volume/"),
     ],
     tests:
-      "volumes restores backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
+      "volumes volume-data restores backup-scripts dead-server data-safety-current data-safety-old ceph data-safety-ceph",
   },
   {
     sources: [

@@ -13,6 +13,8 @@ export class MemoryVolumes {
   /** Rows of Docker volumes, by name. */
   readonly named = new Map<string, number>();
   readonly mounted = new Set<string>();
+  /** How long an archive takes to arrive. */
+  unpackMs = 5000;
   shortage: Shortage | undefined;
   /** Called before the data of a copy is overwritten, unmounted or removed. */
   touching: (what: string, id: string) => void = () => undefined;
@@ -50,8 +52,8 @@ export class MemoryDriver implements VolumeDriver {
     this.disk.records.set(copy.id, copy);
   }
 
-  async make(id: string, { adopted = "" }: MakeOrder): Promise<"image"> {
-    await this.alone(id, () => this.write(400));
+  async make(id: string, { adopted = "", archive }: MakeOrder): Promise<"image"> {
+    await this.alone(id, () => this.write(archive ? this.disk.unpackMs : 400));
     this.disk.touching("made", id);
     this.disk.data.set(id, this.disk.named.get(adopted) ?? 0);
     return "image";

@@ -38,6 +38,14 @@ describe("while an agent of 0.2.0 is in the cluster", () => {
     expect(rules.confirmed.get("data/0")?.rows).toBeGreaterThanOrEqual(5000);
   });
 
+  it("no volume is filled or takes an import", async () => {
+    const { world, volumes } = await deployed(1);
+    const spec = { ...volumes.volume("data").spec, name: "new" };
+    const upgrade = "upgrade first the agents of n4";
+    await expect(world.settled(volumes.beginImport("data"))).rejects.toThrow(upgrade);
+    await expect(world.settled(volumes.putVolume(spec, [], "offered"))).rejects.toThrow(upgrade);
+  });
+
   it("members are not restored, and no volume is renamed", async () => {
     const cluster = await deployed(3);
     const upgrade = "upgrade first the agents of n4";

@@ -1,3 +1,6 @@
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { UNKNOWN } from "../../src/plugin";
 import { aService } from "./a-service";
 import { Driver, type Model, type Outcome } from "./driver";
@@ -148,4 +151,19 @@ it("asks again if the cluster does not say whether a destroyed volume is gone", 
   cluster.problems = [{ status: 204 }, failure, failure];
   const destroyed = await new Driver("covey_volume").destroy(await used(volume("data")));
   expect([destroyed.error, cluster.problems]).toEqual(["", []]);
+});
+
+it.each<[string, number, Model, RegExp]>([
+  ["file", 1, {}, /^$/],
+  ["terraform.app.tfstate", 0, {}, /^error: .*holds Terraform's state/],
+  ["file", 65, {}, /^error: .*raise its size/],
+  ["file", 513, {}, /^error: .*covey volumes import data --from/],
+  ["file", 1, { members: 3 }, /^error: .*only one member/],
+  ["file", 1, { fill_from: "mistyped" }, /^warning: .*does not exist/],
+])("the plan judges fill_from with %s of %d MiB and %j", async (name, mebibytes, more, verdict) => {
+  const folder = fs.mkdtempSync(join(tmpdir(), "covey-fill-plan-"));
+  fs.writeFileSync(join(folder, name), "");
+  fs.truncateSync(join(folder, name), mebibytes * 1024 ** 2);
+  const planned = said("covey_volume", volume("data", { fill_from: folder, ...more }));
+  expect(await planned.finally(() => fs.rmSync(folder, { recursive: true }))).toMatch(verdict);
 });

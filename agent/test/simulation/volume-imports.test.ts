@@ -1,0 +1,87 @@
+import { mounting, VolumeCluster } from "./volume-cluster";
+
+jest.setTimeout(120_000);
+
+const onN3 = { constraints: [{ attribute: "node", operator: "LIKE", value: "n3" }] } as const;
+let cluster: VolumeCluster;
+
+beforeEach(async () => {
+  cluster = await new VolumeCluster("imports").start();
+  await cluster.declare("data");
+});
+
+const begin = (name: string, to?: string) =>
+  cluster.world.settled(cluster.volumes.beginImport(name, to));
+
+it.each<[string, (id: string) => unknown]>([
+  ["was cancelled", (id) => cluster.world.settled(cluster.volumes.cancelImport("data", id))],
+  ["has not called for 30 s", () => undefined],
+  [
+    "the master has changed",
+    () => {
+      const master = cluster.world.master() ?? "";
+      cluster.world.killAgent(master);
+      cluster.world.startAgent(master);
+    },
+  ],
+])("an import ends no task and leaves no copy: %s", async (cause, happen) => {
+  await cluster.world.put(mounting("db", ["data"]));
+  await cluster.settled();
+  const { tasks, node = "" } = cluster.member("data");
+  const disk = cluster.world.machine(node).volumes;
+  disk.unpackMs = 50_000;
+  const { id } = await begin("data");
+  await cluster.pass(2000);
+  await expect(begin("data")).rejects.toThrow("another import");
+  await happen(id);
+  await cluster.pass(60_000);
+  await cluster.settled();
+  expect(cluster.member("data")).toMatchObject({ tasks, oldCopies: [] });
+  expect(cluster.member("data").givenUp).toContain(cause);
+  expect(disk.records.size).toBe(1);
+});
+
+it("a volume without a node goes where its service may run", async () => {
+  await cluster.world.put(mounting("db", ["data"], { ...onN3, instances: 0 }));
+  await expect(begin("data", "n2")).rejects.toThrow("finds no node");
+  expect((await begin("data")).node).toBe("n3");
+});
+
+it("volumes of one service stay together, and its first task waits for their data", async () => {
+  await cluster.declare("logs");
+  await cluster.world.put(mounting("db", ["data", "logs"], { instances: 0 }));
+  await begin("data", "n4");
+  expect((await begin("logs")).node).toBe("n4");
+  await cluster.world.put(mounting("db", ["data", "logs"]));
+  await cluster.settled();
+  expect(cluster.member("data")).toMatchObject({ node: "n4", state: "claimed", oldCopies: [] });
+});
+
+it("members take no import", async () => {
+  await cluster.declare("trio", { members: 3 });
+  await expect(begin("trio")).rejects.toThrow("its members");
+});
+
+describe("first files", () => {
+  const put = (filling: string) => {
+    const { volumes, world } = cluster;
+    return world.settled(volumes.putVolume(volumes.volume("data").spec, [], filling));
+  };
+
+  it("are asked for only until the volume has data", async () => {
+    await expect(put("offered")).rejects.toThrow("has no data yet");
+    await cluster.world.put(mounting("db", ["data"]));
+    await cluster.settled();
+    expect((await put("offered")).members[0]?.state).toBe("claimed");
+  });
+
+  it("keep all tasks out if they are lost, until an import brings them", async () => {
+    await put("lost");
+    await cluster.world.put(mounting("db", ["data"]));
+    await cluster.pass(20_000);
+    expect(cluster.member("data").problem).toContain("'fillFrom'");
+    expect(cluster.rules.uses()).toEqual([]);
+    await begin("data");
+    await cluster.settled();
+  });
+});
