@@ -37,6 +37,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly essential?: boolean | cdktf.IResolvable;
   /**
+  * A new volume starts with the content of this folder, or with this file, of the machine that deploys. Later changes of the files or the path have no effect. `owner` overrides the files' owners.
+  */
+  readonly fillFrom?: string;
+  /**
   * `image` and `btrfs` enforce the size, `directory` does not. `auto` takes the first that the node can do of `btrfs`, `image` and `directory`. A change applies from the next move.
   */
   readonly form?: string;
@@ -61,7 +65,7 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly onNodeGone?: string;
   /**
-  * `UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Existing data keeps its owner.
+  * `UID` or `UID:GID`. A new volume's folder belongs to this user, with the mode 755. Default: to the agent's user, with the mode 777. Filled and imported files get this owner, too. Existing data keeps its owner.
   */
   readonly owner?: string;
   /**
@@ -1306,6 +1310,7 @@ export class Volume extends cdktf.TerraformResource {
     this._constraints.internalValue = config.constraints;
     this._deleteAfterMs = config.deleteAfterMs;
     this._essential = config.essential;
+    this._fillFrom = config.fillFrom;
     this._form = config.form;
     this._members = config.members;
     this._name = config.name;
@@ -1432,6 +1437,22 @@ export class Volume extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get essentialInput() {
     return this._essential;
+  }
+
+  // fill_from - computed: false, optional: true, required: false
+  private _fillFrom?: string;
+  public get fillFrom() {
+    return this.getStringAttribute('fill_from');
+  }
+  public set fillFrom(value: string) {
+    this._fillFrom = value;
+  }
+  public resetFillFrom() {
+    this._fillFrom = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get fillFromInput() {
+    return this._fillFrom;
   }
 
   // form - computed: true, optional: true, required: false
@@ -1664,6 +1685,7 @@ export class Volume extends cdktf.TerraformResource {
       constraints: cdktf.listMapper(volumeConstraintsToTerraform, false)(this._constraints.internalValue),
       delete_after_ms: cdktf.numberToTerraform(this._deleteAfterMs),
       essential: cdktf.booleanToTerraform(this._essential),
+      fill_from: cdktf.stringToTerraform(this._fillFrom),
       form: cdktf.stringToTerraform(this._form),
       members: cdktf.numberToTerraform(this._members),
       name: cdktf.stringToTerraform(this._name),
@@ -1723,6 +1745,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "boolean",
+      },
+      fill_from: {
+        value: cdktf.stringToHclTerraform(this._fillFrom),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       form: {
         value: cdktf.stringToHclTerraform(this._form),
