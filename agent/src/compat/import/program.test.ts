@@ -1,4 +1,5 @@
 import { call, code } from "../../contract/text/typescript";
+import { maskedCommand } from "./masked-command";
 import { Program } from "./program";
 
 function withEnvironment(env: Record<string, string>): ReturnType<Program["print"]> {
@@ -46,7 +47,7 @@ it("gives a server, its clients and their commands one variable for one password
   const program = new Program("add");
   program.environment("db", { DB_PASSWORD: "s3cret-pw", OTHER_PASSWORD: "postgres" });
   const words = ["--requirepass", "s3cret-pw", "mysql -ps3cret-pw -u postgres"];
-  expect(code(program.maskedWords("web", words))).toBe(
+  expect(code(maskedCommand({ program, owner: "web", key: "command" }, words))).toBe(
     '["--requirepass", dbPassword, `mysql -p${dbPassword} -u postgres`]',
   );
   expect(program.remark("web", "cannot fetch http://a:b@c/d")).toBe(

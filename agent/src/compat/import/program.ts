@@ -10,7 +10,7 @@ import {
   template,
   type Value,
 } from "../../contract/text/typescript";
-import { isDistinctive, isSecret, passwordsIn, precedesPassword } from "./secrets";
+import { isDistinctive, isSecret, passwordsIn } from "./secrets";
 import { Summary } from "./summary";
 import { UniqueNames } from "./unique-names";
 
@@ -152,7 +152,7 @@ export class Program {
     if (text !== text.normalize("NFC"))
       this.remark(
         owner,
-        `${key}: Terraform joins letters and accents (NFC); files keep them apart`,
+        `TODO ${key}: Terraform joins letters and accents (NFC); files keep them apart`,
       );
     const parts: (string | Expression)[] = [];
     let done = 0;
@@ -163,16 +163,6 @@ export class Program {
       done = end;
     }
     return template(...parts, text.slice(done));
-  }
-
-  /** Masks the words of a command, where a password may be the word after its option. */
-  maskedWords(owner: string, words: readonly string[]): Value[] {
-    return words.map((word, index) => {
-      const option = words[index - 1] ?? "";
-      return precedesPassword(option, word)
-        ? this.secret(`${owner} ${option}`, `the word after ${option} in ${owner}`, word)
-        : this.masked(owner, word);
-    });
   }
 
   print(): Imported {

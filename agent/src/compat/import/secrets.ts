@@ -25,8 +25,3 @@ export function passwordsInWords(words: readonly string[]): Span[][] {
     return joined([...(found[index] ?? []), ...value, ...passwordsIn(word)]);
   });
 }
-
-/** Whether the next word of a command is a password. */
-export function precedesPassword(word: string, next: string): boolean {
-  return inOptions([word, next]).flat().length > 0;
-}

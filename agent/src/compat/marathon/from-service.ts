@@ -1,4 +1,5 @@
 /** Shows a service that Marathon's API did not make, as far as an app can express it. */
+import { shellWord } from "../../contract/text/shell-word";
 import type { ServiceView } from "../../contract/index";
 import { appSchema, type PostedApp } from "./app-schema";
 
@@ -63,7 +64,7 @@ function checkOf(check: Check, { ports }: Spec): object {
   const { kind, path, command = [] } = check;
   const portIndex = ports.findIndex(({ name }) => name === check.port);
   const isShell = command.length === 3 && command[1] === "-c";
-  const value = isShell ? command[2] : command.map(quoted).join(" ");
+  const value = isShell ? command[2] : command.map(shellWord).join(" ");
   return {
     ...(kind === "command" ? { protocol: "COMMAND", command: { value } } : { portIndex }),
     ...(kind === "http" && { protocol: "HTTP", path }),
@@ -72,8 +73,4 @@ function checkOf(check: Check, { ports }: Spec): object {
     intervalSeconds: Math.ceil(check.intervalMs / 1000),
     timeoutSeconds: Math.ceil(check.timeoutMs / 1000),
   };
-}
-
-function quoted(word: string): string {
-  return /^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -1,3 +1,4 @@
+import { hashOf } from "../../../model/hash";
 import { UniqueNames } from "../unique-names";
 
 /** It leaves room for a number, and for `--PORT` in DNS. */
@@ -19,12 +20,11 @@ export class Labels {
   }
 }
 
-/** Long names tend to differ at their ends, as `...-staging` and `...-production` do. */
+/** Long names tend to differ at their ends, so a hash stands for the part that is cut. */
 export function prefixOf(project: string): string {
-  const half = longestPrefix / 2;
-  return labelOf(
-    project.length > longestPrefix ? project.slice(0, half) + project.slice(-half) : project,
-  );
+  if (project.length <= longestPrefix) return labelOf(project);
+  const hash = `-${hashOf(project).toString(36).slice(0, 3)}`;
+  return labelOf(project.slice(0, longestPrefix - hash.length) + hash);
 }
 
 /** It has no `--`, which parts a service from its port in DNS. */

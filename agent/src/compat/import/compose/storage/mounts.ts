@@ -1,5 +1,5 @@
 /** Decides what each mount of one service becomes. Whatever a container may write must be kept. */
-import { isAbsolute } from "node:path";
+import { isAbsolute, resolve } from "node:path";
 import { provisionLimits } from "../../../../model/task/limits";
 import { type Context, isGlobal, isWithin, pathFrom } from "../context";
 import type { Images } from "../images";
@@ -82,7 +82,7 @@ function fateOf(context: Context, member: Member, mount: Mount, images: Images):
     const todo = `its path needs ${unset.join(" and ")}: set that and import again`;
     return { ...plain, kind: "none", todo };
   }
-  const path = source.text.replace(/(?<=.)\/$/, "");
+  const path = resolve(source.text);
   if (mount.relative || isWithin(context.project.directory, path))
     return { mount, source: path, origin: "project", ...ofProject(context, member, mount, images) };
   if (ofSystem.test(path) || path.endsWith(".sock")) return { ...plain, ...ofNode(member, path) };

@@ -95,7 +95,7 @@ describe("what was shared stays shared", () => {
   const way = (from: string, to: string) =>
     `${to}/`.startsWith(`${from}/`) && to.slice(from.length);
 
-  test.each(["./", "/srv/"])("mounts below %s overlap exactly as in Compose", (top) => {
+  test.each(["./", "/srv/", "/srv//"])("mounts below %s overlap exactly as in Compose", (top) => {
     const property = fc.property(mounts, (all) => {
       const services = all.map(
         ({ path, isWritable }, n) =>
@@ -168,7 +168,7 @@ describe("read-only mounts", () => {
 
 test("the summary has the command for each volume, as a TODO where Compose has data", () => {
   machine.volumes = "shop_used\n";
-  const web = mounting("used:/a", "new:/b", "./pg:/c", "/srv/it's:/d");
+  const web = mounting("used:/a", "new:/b", "./pg:/c", "/srv//it's/:/d");
   const { summary, flat } = imported(
     { web },
     { volumes: { used: {}, new: {} } },
