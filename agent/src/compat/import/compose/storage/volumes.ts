@@ -84,6 +84,7 @@ export class Volumes {
 }
 
 function noteData(notes: Notes, hasData: boolean, command: string): void {
-  if (hasData) notes.todo("data", `it starts without; deploy, stop Compose, and run ${command}`);
+  if (hasData)
+    notes.todo("data", `it starts empty; check its size, deploy, stop Compose, and run ${command}`);
   else notes.add("data", `if Compose has any, run ${command}`);
 }
