@@ -110,7 +110,7 @@ describe("names", () => {
 describe("published ports", () => {
   test("a load balancer on every node serves each TCP port", () => {
     const { flat } = imported({ web: { image, ports: ["80:8080", "443:8443"] } });
-    expect(flat).toContain('instances: cluster.nodes.length, address: "all"');
+    expect(flat).toContain('instances: cluster.nodes.length, address: "any"');
     expect(flat).toContain('{ port: 80, mode: "tcp", service: web }');
     expect(flat).toContain('{ port: 443, mode: "tcp", service: "shop-web--tcp-8443" }');
   });

@@ -75,7 +75,7 @@ export class PublishedPorts {
     // Some servers, such as MySQL, block a host whose checks connect and say nothing.
     const props = {
       instances: named("cluster.nodes.length"),
-      address: "all",
+      address: "any",
       cpus: 0.2,
       check: false,
       listeners,
