@@ -68,7 +68,7 @@ async function expectUnchangedBy(failures: () => Promise<void>): Promise<void> {
   await mounted();
   const before = await look();
   await failures();
-  await waitToPass({ what: "the removal of the new copy", deadlineMs: 60_000 }, async () => {
+  await waitToPass("the removal of the new copy", 60_000, async () => {
     expect(await look()).toEqual(before);
   });
 }
