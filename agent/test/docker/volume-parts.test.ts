@@ -226,6 +226,24 @@ describeWith(
         expect(fs.readdirSync(outside)).toEqual(["x"]);
       });
 
+      it("follows those that stay in the volume, anew at each start", async () => {
+        inVolume("mkdir live '* b'; ln -s ../a/x live/x; ln -s live now; ln -s '* b' odd");
+        const file = { target: "/x", subpath: "now/x" };
+        expect(await output("cat /x /app/l", file, { ...app, subpath: "odd/new" })).toEqual([
+          "inside",
+          "a",
+        ]);
+        inVolume("ln -sf '../* b/new/.h' live/x");
+        expect(await output("cat /x", file)).toEqual(["h"]);
+      });
+
+      it.each(["..", "../$(basename $PWD)2", "l", "missing"])("refuses one to %s", async (to) => {
+        inVolume(`mkdir "$PWD"2; ln -s ${to} l`);
+        await expect(create("true", { target: "/l", subpath: "l" })).rejects.toThrow(
+          "'l' is a symbolic link",
+        );
+      });
+
       it("refuses one that appears between creation and start", async () => {
         const start = await create("true", { target: "/a", subpath: "a" });
         swap();

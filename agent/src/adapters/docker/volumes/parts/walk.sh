@@ -7,7 +7,7 @@ refuse() {
   printf "'%s' %s\n" "$1" "$2" >&2
   exit 1
 }
-refuse_link() { refuse "$1" "is a symbolic link, or was just replaced: name a real folder or file"; }
+refuse_link() { refuse "$1" "is a symbolic link that leads to nothing in the volume, or was just replaced: name a real folder or file"; }
 exists() { [ -L "$1" ] || [ -e "$1" ]; }
 
 enter() {
@@ -21,11 +21,29 @@ enter() {
 # A new folder has no permissions until it has its owner, so the next attempt completes it.
 is_new() { [ "$(stat -c %u .)" = 0 ] && [ $((0$(stat -c %a .) & 0777)) = 0 ] && [ -z "$(ls -A)" ]; }
 
+# resolve NAME...: sets `path` to the same place without the links that stay within this folder, such
+# as certbot's. A task can change them meanwhile, so the result needs all checks of `walk`.
+resolve() {
+  top=$(readlink /proc/self/cwd) path=
+  for name; do
+    path=$path/$name
+    if [ -L ".$path" ] && [ -e ".$path" ] && real=$(readlink -f ".$path"); then
+      case $real/ in "$top"/*) path=${real#"$top"} ;; esac
+    fi
+  done
+}
+
 # walk ROOT NAME...: enters the folders, and sets `last` to `.` or to the name of a file there. Missing
 # folders are made like ROOT. With `frozen` nothing is made, and `last` is empty instead.
 walk() {
   cd -P "$1"
   owner=$(stat -c %u:%g .) mode=$(stat -c %a .) last=.
+  shift
+  resolve "$@"
+  set -f && IFS=/
+  # shellcheck disable=SC2086 # Splits the path into its names.
+  set -- .$path
+  set +f && unset IFS
   while shift && [ $# -gt 0 ]; do
     if ! exists "./$1"; then
       if [ -n "${frozen:-}" ]; then last='' && return; fi
