@@ -89,7 +89,7 @@ class Machine implements PacketTable {
   }
 
   backends(): string[] {
-    return this.rules?.match(/(?<=dnat ip to ).*/g) ?? [];
+    return this.rules?.match(/(?<=dnat ip to ).*:.*/g) ?? [];
   }
 }
 
@@ -123,6 +123,16 @@ describe("a task", () => {
     await machine.lists("cache", at("10.0.0.2"));
     expect([outcome(), machine.backends()]).toEqual(["starts", ["10.0.0.2:31005"]]);
     expect(machine.rules).toContain(`${linkAddress("prod", "n1", "cache")} tcp dport 6379 goto`);
+  });
+
+  it("gets an answer to a ping only while the target has an instance", async () => {
+    await linked(at("10.0.0.2"));
+    expect(machine.rules).toContain(
+      `${linkAddress("prod", "n1", "cache")} icmp type echo-request dnat ip to ${place.address}\n`,
+    );
+    await machine.lists("cache");
+    await machine.pass(60_000);
+    expect(machine.rules).not.toContain("icmp");
   });
 
   it("that was refused and has ended is noticed before the table goes", async () => {
@@ -174,7 +184,7 @@ function namesWithOneAddress(): [string, string] {
 describe("the backends", () => {
   it("get equal shares, whatever their order in the catalog", async () => {
     await linked(at("10.0.0.4"), at("10.0.0.2"), at("10.0.0.3"));
-    expect(machine.rules?.match(/(numgen .*)?dnat ip to .*/g)).toEqual([
+    expect(machine.rules?.match(/(numgen .*)?dnat ip to .*:.*/g)).toEqual([
       "numgen random mod 3 == 0 dnat ip to 10.0.0.2:31005",
       "numgen random mod 2 == 0 dnat ip to 10.0.0.3:31005",
       "dnat ip to 10.0.0.4:31005",

@@ -50,6 +50,7 @@ export function rulesOf(place: LinkPlace, facts: LinkFacts): string {
     ...routes.map((route, index) => chain(`to_${index}`, choice(route))),
     chain("routes", [
       ...routes.map(({ match }, index) => `${match} goto to_${index}`),
+      ...pingRules(facts, addressOf, place.address),
       ...attemptRules,
     ]),
     hooked("nat", "prerouting", beforeDocker, ["jump routes"]),
@@ -70,6 +71,17 @@ function linkRoutes({ targets }: LinkFacts, addressOf: (name: string) => string)
       routes.set(match, { match, protocol, to });
     }
   return [...routes.values()];
+}
+
+/** Start scripts wait with `until ping db`. The client's node answers, as the network may drop ICMP. */
+function pingRules(
+  { targets }: LinkFacts,
+  addressOf: (name: string) => string,
+  node: string,
+): string[] {
+  return targets
+    .filter(({ backends }) => backends.length > 0)
+    .map(({ name }) => `ip daddr ${addressOf(name)} icmp type echo-request dnat ip to ${node}`);
 }
 
 /** The machine and its containers still reach the node's name server. */
