@@ -15,6 +15,8 @@ export class MemoryVolumes {
   readonly mounted = new Set<string>();
   /** How long an archive takes to arrive. */
   unpackMs = 5000;
+  /** The `subpaths` of each order with an archive. */
+  readonly unpacked: MakeOrder["subpaths"][] = [];
   shortage: Shortage | undefined;
   /** Called before the data of a copy is overwritten, unmounted or removed. */
   touching: (what: string, id: string) => void = () => undefined;
@@ -52,7 +54,8 @@ export class MemoryDriver implements VolumeDriver {
     this.disk.records.set(copy.id, copy);
   }
 
-  async make(id: string, { adopted = "", archive }: MakeOrder): Promise<"image"> {
+  async make(id: string, { adopted = "", archive, subpaths }: MakeOrder): Promise<"image"> {
+    if (archive) this.disk.unpacked.push(subpaths);
     await this.alone(id, () => this.write(archive ? this.disk.unpackMs : 400));
     this.disk.touching("made", id);
     this.disk.data.set(id, this.disk.named.get(adopted) ?? 0);

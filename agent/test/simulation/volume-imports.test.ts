@@ -57,6 +57,21 @@ it("volumes of one service stay together, and its first task waits for their dat
   expect(cluster.member("data")).toMatchObject({ node: "n4", state: "claimed", oldCopies: [] });
 });
 
+it("the node learns the mounted subpaths once, even if a deploy changes them meanwhile", async () => {
+  const put = (subpath: string) =>
+    cluster.world.put(
+      mounting("db", [], { instances: 0, volumes: [{ volume: "data", target: "/data", subpath }] }),
+    );
+  await put("a");
+  const disk = cluster.world.machine("n3").volumes;
+  disk.unpackMs = 15_000;
+  await begin("data", "n3");
+  await cluster.pass(2000);
+  await put("b");
+  await cluster.pass(20_000);
+  expect(disk.unpacked).toEqual([["a"]]);
+});
+
 it("members take no import", async () => {
   await cluster.declare("trio", { members: 3 });
   await expect(begin("trio")).rejects.toThrow("its members");

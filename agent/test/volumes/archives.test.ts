@@ -59,6 +59,22 @@ it("puts one file under the name that was given, and keeps its holes", async () 
   expect(fs.lstatSync(join(to, "café")).size).toBe(20e6);
 });
 
+it.each([["note"], ["new", "./note"], ["new", "."], ["./"], ["sub/new"]].map((one) => [one]))(
+  "takes files for tasks that mount %j",
+  async (subpaths) => {
+    fs.mkdirSync(join(from, "sub"));
+    await copy(await folderSource(from), { subpaths });
+    expect(described(to)).toEqual(described(from));
+  },
+);
+
+it.each([".", "note"])("refuses the source %s if no task would see its files", async (path) => {
+  const subpaths = ["app.ini", "from/note"];
+  await expect(copy(await folderSource(join(from, path)), { subpaths })).rejects.toThrow(
+    "has no 'app.ini' or 'from'",
+  );
+});
+
 it("opens the files of a Mac to all users", async () => {
   await copy({ ...(await folderSource(from)), ignoresOwners: true });
   expect(described(to)).toEqual(

@@ -1,4 +1,6 @@
 /** Fills an empty folder from an archive, and compares the result with the archive's listing. */
+import { readdir } from "node:fs/promises";
+import { normalize } from "node:path";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { ByteReader } from "../../archive/byte-reader";
@@ -20,6 +22,8 @@ interface Target {
   readonly isImage: boolean;
   /** `UID` or `UID:GID`, for all files. */
   readonly owner?: string | undefined;
+  /** As in `MakeOrder`. */
+  readonly subpaths?: readonly string[] | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -52,6 +56,7 @@ async function fill(reader: ByteReader, target: Target): Promise<void> {
     await writer.add(adapt(entry), readData(reader, Number(entry.size ?? 0)));
   }
   await writer.end();
+  await refuseUnseen(target);
   await flush(folder);
   const found = listItems((await folderSource(folder)).items(), signal);
   if (!hasRoot) await found.next();
@@ -60,6 +65,16 @@ async function fill(reader: ByteReader, target: Target): Promise<void> {
     throw new Error(
       `the source has changed while it was read, or a disk is faulty (${difference}): stop what writes to the source, and try again`,
     );
+}
+
+/** Each task would get an empty folder in place of its data. Deeper names may lie behind links. */
+async function refuseUnseen({ folder, subpaths = [] }: Target): Promise<void> {
+  if (subpaths.length === 0) return;
+  const tops = new Set(subpaths.map((one) => normalize(one).replace(/\/.*/s, "")));
+  if ([".", ...(await readdir(folder))].some((name) => tops.has(name))) return;
+  throw new Error(
+    `its tasks mount only subpaths, and the source has no '${[...tops].join("' or '")}': import a file of that name or the folder above it, or first deploy another 'subpath'`,
+  );
 }
 
 async function* batched(

@@ -2,6 +2,7 @@
 import { explainShortage, noResources } from "../../model/sharing/resources";
 import type { NodeSource } from "../../model/volume/import";
 import { freshMember, localMiB, type Volume } from "../../model/volume/record";
+import { jobsOf } from "../../model/volume/volume";
 import { ControlError } from "../../ports/control";
 import { explainNode } from "../kit/constraints";
 import { listRefusals } from "../kit/refusals";
@@ -60,6 +61,15 @@ export function chooseHome(
   throw refusal(
     `finds no node for a new copy (${why}): make room ('covey volumes why ${name}' lists old copies), or see 'covey nodes'`,
   );
+}
+
+/** The parts of the volume that services and jobs mount. `.` is all of it. Its backups do not count. */
+export function mountedParts(registry: Registry, name: string): string[] {
+  const own = Object.values(jobsOf(name));
+  return groupOf(registry, name)
+    .users.flatMap((user) => (own.includes(user.name) ? [] : (user.volumes ?? [])))
+    .filter(({ volume }) => volume === name)
+    .map(({ subpath = "." }) => subpath);
 }
 
 function nodeOf({ states: [first = freshMember] }: Volume): string | undefined {

@@ -12,7 +12,7 @@ import {
 } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
 import type { DiskAccount } from "./disk-account";
-import { chooseHome, type ImportRequest } from "./import-home";
+import { chooseHome, type ImportRequest, mountedParts } from "./import-home";
 import type { Pass, Step } from "./pass";
 import { type Registry, withMember } from "./registry";
 import { switched } from "./restore";
@@ -32,7 +32,8 @@ export async function beginImport(
   const archive = source ? await offered(registry, source) : ({ kind: "upload", key } as const);
   await registry.update(() => {
     const next = staging();
-    registry.imports.set(name, { key, archive, heardMs: clock.nowMs() });
+    const subpaths = mountedParts(registry, name);
+    registry.imports.set(name, { key, archive, subpaths, heardMs: clock.nowMs() });
     return [next];
   });
   return viewOf(registry, name, key);
@@ -51,7 +52,7 @@ function withImport(
   };
   refuseFor(
     first.staged
-      ? "another import or a restore is under way; try again afterwards"
+      ? `another import or a restore is under way; try again afterwards, or ${importLimits.silenceMs / 1000} s after an import was killed`
       : obstacleOf(volume),
   );
   const copy = registry.newCopy(volume, chooseHome(registry, account, request));
@@ -137,10 +138,12 @@ export const receive: Step = async (pass) => {
   if (running.failure !== undefined)
     return withoutStaged(member, `its import failed: ${running.failure}`);
   pass.isBusy = true;
-  const copy = await pass.make(staged.copy, running.archive).catch((error: unknown) => {
-    running.failure = errorMessage(error);
-    return undefined;
-  });
+  const copy = await pass
+    .make(staged.copy, running.archive, running.subpaths)
+    .catch((error: unknown) => {
+      running.failure = errorMessage(error);
+      return undefined;
+    });
   if (copy) await pass.store(switched(registry, volume, { ...staged, copy }));
   return undefined;
 };

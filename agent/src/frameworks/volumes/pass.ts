@@ -119,7 +119,11 @@ export class Pass {
   }
 
   /** Reserves the disk and makes the copy. undefined: it is not made yet. */
-  async make(copy: Copy, archive?: MakeOrder["archive"]): Promise<Copy | undefined> {
+  async make(
+    copy: Copy,
+    archive?: MakeOrder["archive"],
+    subpaths?: MakeOrder["subpaths"],
+  ): Promise<Copy | undefined> {
     const { name: volume, uid, form, owner } = this.volume;
     const { storage, node } = copy;
     if (storage === undefined) await this.account.settle(node);
@@ -129,6 +133,7 @@ export class Pass {
       form,
       owner,
       archive,
+      subpaths,
       adopted: copy.adopted,
       member: this.number,
       sizeMiB: copy.sizeMiB,

@@ -50,6 +50,8 @@ export interface VolumesWorld {
 interface RunningImport {
   readonly key: string;
   readonly archive: ArchiveSource;
+  /** Fixed at the start, because a node would take a changed order for a new one. */
+  readonly subpaths: readonly string[];
   /** When its client called last, monotonic. */
   heardMs: number;
   failure?: string | undefined;

@@ -49,6 +49,8 @@ export interface MakeOrder extends Pick<
   readonly known?: readonly string[] | undefined;
   /** The copy counts as made only when it has these files, and they are compared. */
   readonly archive?: ArchiveSource | undefined;
+  /** Tasks mount only these parts of the volume, so the archive must have one of them. */
+  readonly subpaths?: readonly string[] | undefined;
 }
 
 /** Where a node gets the archive that fills a new copy. */
