@@ -1,6 +1,14 @@
 /** The facts that an import takes from the files beside the compose files. */
 import { isUtf8 } from "node:buffer";
-import { accessSync, constants, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+} from "node:fs";
 import { join } from "node:path";
 import { provisionLimits } from "../../../model/task/limits";
 
@@ -18,6 +26,8 @@ export interface Found {
 export interface Survey {
   /** undefined: nothing is at this path. */
   readonly look: (path: string) => Found | undefined;
+  /** The path without symbolic links. undefined: nothing is there. */
+  readonly real: (path: string) => string | undefined;
   /** The names in a folder. */
   readonly list: (folder: string) => readonly string[];
 }
@@ -26,6 +36,7 @@ export function diskSurvey(): Survey {
   const seen = new Map<string, Found | undefined>();
   return {
     look: (path) => (seen.has(path) ? seen : seen.set(path, look(path))).get(path),
+    real: (path) => attempt(() => realpathSync(path)),
     list: (folder) => attempt(() => readdirSync(folder).sort()) ?? [],
   };
 }

@@ -1,3 +1,4 @@
+import { mkdirSync, symlinkSync } from "node:fs";
 import { posix } from "node:path";
 import fc from "fast-check";
 import { image, imported, machine } from "../../../../../test/samples/compose-project";
@@ -182,4 +183,27 @@ test("the summary has the command for each volume, as a TODO where Compose has d
     "shop-new --docker-volume shop_new",
   ]);
   expect(flat).not.toContain("fillFrom");
+});
+
+test("an empty folder belongs to the container's user, and data in an anonymous volume is a TODO", () => {
+  mkdirSync(`${machine.folder}/own`);
+  const { flat, todos } = imported({
+    db: { ...mounting("./own:/a", "./new:/b", "/c"), user: "70:71" },
+  });
+  expect(flat.match(/owner: "70:71"/g)).toHaveLength(1);
+  expect(todos("data")).toEqual([expect.stringContaining("volume db-c")]);
+});
+
+test.each([
+  ["../real", 1],
+  ["inner", 0],
+])("a nested mount that is a link to %s gives %i TODO", (to, count) => {
+  mkdirSync(`${machine.folder}/data`);
+  symlinkSync(to, `${machine.folder}/data/up`);
+  const { todos } = imported(
+    { web: mounting("./data:/d", "./data/up:/u") },
+    {},
+    { "real/a": "", "data/inner/a": "" },
+  );
+  expect(todos("volumes")).toHaveLength(count);
 });

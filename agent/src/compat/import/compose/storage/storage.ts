@@ -1,10 +1,10 @@
 /** Gives each service of a project its volumes, files and other mounts. */
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import type { Expression, Fields, Value } from "../../../../contract/text/typescript";
 import { filled, method, size, verbatim } from "../../../../contract/text/typescript";
 import { containerPatterns } from "../../../../model/task/container";
 import { taskLimits } from "../../../../model/task/limits";
-import { type Context, isGlobal, mebibytesOf } from "../context";
+import { type Context, isGlobal, isWithin, mebibytesOf } from "../context";
 import { grouped } from "../grouped";
 import type { Images } from "../images";
 import { isCache, runsStore } from "../known-images";
@@ -62,6 +62,11 @@ export class Storage {
       if (todo !== undefined) notes.todo(`volumes ${mount.target}`, todo);
     }
     const own = this.of(member, "volume");
+    for (const { mount } of own.filter((one) => this.leavesVolume(one)))
+      notes.todo(
+        `volumes ${mount.target}`,
+        "its source is a link that leaves the shared folder: name the real path, and import again",
+      );
     if (own.length === 0 && runsStore(service))
       notes[isCache(service) ? "add" : "todo"]("volumes", "without one, a restart loses its data");
     for (const { mount } of own.splice(isGlobal(service) ? 0 : taskLimits.volumes))
@@ -113,6 +118,12 @@ export class Storage {
       copyFromImage: (isDockers && !mount.noCopy) || undefined,
     };
     return volume && method(volume, "at", mount.target, filled(options));
+  }
+
+  private leavesVolume({ origin, source, mount: { subpath } }: Fate): boolean {
+    if (origin === "named" || subpath === undefined) return false;
+    const [top, part] = [source, join(source, subpath)].map(this.context.survey.real);
+    return !!top && !!part && !isWithin(top, part);
   }
 
   private isFile({ origin, source }: Fate): boolean {

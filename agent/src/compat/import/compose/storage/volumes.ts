@@ -3,13 +3,15 @@ import { basename } from "node:path";
 import { shellWord } from "../../../../contract/text/shell-word";
 import { call, type Expression, size, verbatim } from "../../../../contract/text/typescript";
 import { type Context, pathFrom } from "../context";
+import { isCache } from "../known-images";
 import type { Member } from "../member";
 import { Labels } from "../names";
 import { Notes } from "../notes";
 import { noteOtherKeys } from "../other-keys";
 import type { Fate } from "./fate";
 
-const volumeMiB = 1024;
+/** A project may have dozens of small filled volumes, and the node reserves the size of each. */
+const sizesMiB = { filled: 128, other: 1024 };
 /** A copy of a running database may be corrupt, so no deploy takes one along unasked. */
 const ofDatabase = /(?:PG_VERSION|ibdata1|WiredTiger|\.rdb|\.aof|-wal|MANIFEST-\d+|node\.lock)$/;
 
@@ -33,10 +35,15 @@ export class Volumes {
     const notes = new Notes(program, `volume ${name}`);
     const command = `covey volumes import ${label}`;
     if (origin === "named") this.noteNamed(notes, source, command);
-    if (origin === "anonymous") notes.add("data", "it was anonymous, and starts without its data");
+    if (origin === "anonymous")
+      notes[isCache(member.service) ? "add" : "todo"](
+        "data",
+        "it starts empty; if Compose has data, import the anonymous volume that docker inspect names",
+      );
     const fillFrom = ["project", "host"].includes(origin) && this.filling(notes, first, command);
     const props = notes.above({
-      size: size(volumeMiB),
+      size: size(fillFrom ? sizesMiB.filled : sizesMiB.other),
+      owner: this.ownerOf(first),
       form: "directory",
       access: isShared ? "shared" : undefined,
       fillFrom: fillFrom ? verbatim(fillFrom) : undefined,
@@ -46,6 +53,12 @@ export class Volumes {
     this.isFirst = false;
     const variable = /data$|volume$/i.test(name) ? name : `${name} volume`;
     return program.add(variable, call("cluster.addVolume", label, props), comments);
+  }
+
+  /** People make an empty folder beforehand so that the container's user owns it. */
+  private ownerOf({ origin, source, member }: Use): string | undefined {
+    const isEmpty = origin === "project" && this.context.survey.look(source)?.files?.length === 0;
+    return isEmpty ? /^[1-9]\d*(?::\d+)?$/.exec(member.service.user?.text ?? "")?.[0] : undefined;
   }
 
   /** The path from which the first deploy fills the volume. */
