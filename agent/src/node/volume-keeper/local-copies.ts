@@ -1,4 +1,5 @@
 import { Semaphore } from "../../model/semaphore";
+import { sharedRuns } from "../../model/shared-runs";
 import { mountOf } from "../../model/volume/mount";
 import type { LocalCopy } from "../../model/volume/order";
 import type { Clock } from "../../ports/clock";
@@ -26,6 +27,8 @@ export class LocalCopies {
   private readonly pausing = new Semaphore(1);
   private readonly waiting: (() => void)[] = [];
   private readonly inventory: Inventory;
+  /** A listing inspects every container, so one for each of many volumes would swamp the engine. */
+  private readonly listContainers = sharedRuns(() => this.world.containers.list());
   private loading: Promise<void> | undefined;
 
   constructor(private readonly world: VolumeWorld) {
@@ -136,7 +139,7 @@ export class LocalCopies {
       .filter((one) => one.id !== id && one.role === "partial")
       .filter((one) => one.volume === volume && one.member === member)
       .flatMap(({ claims }) => claims.map(({ task }) => task));
-    return (await this.world.containers.list()).filter(
+    return (await this.listContainers()).filter(
       ({ spec, state }) =>
         state !== "exited" &&
         !filling.includes(spec.id) &&
