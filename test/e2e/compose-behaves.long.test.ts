@@ -114,6 +114,14 @@ describe("on Covey", () => {
     const expected = projects.flatMap(({ problem }): unknown =>
       problem ? expect.stringMatching(problem.map((word) => `(?=.*${word})`).join("")) : [],
     );
+    // The problem ends five minutes after the last refused connection.
+    for (const project of projects.filter(({ problem }) => problem)) {
+      await cluster.recreate(project);
+      await ask(
+        await enter(cluster, project),
+        networkProbes(project, await compose.config(project)),
+      );
+    }
     await waitToPass("the standing problems", { deadlineMs: 90_000, everyMs: 2000 }, async () => {
       const problems = (await cluster.covey.json("problems")).filter(
         ({ kind }) => kind === "service" || kind === "job",
