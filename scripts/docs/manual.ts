@@ -20,8 +20,8 @@ const decisions = "docs/decisions/";
 
 export const manualRules: ManualRules = {
   budgets: {
-    start: 7000,
-    guides: 19_000,
+    start: 7400,
+    guides: 19_500,
     operations: 20_500,
     systems: 13_000,
     reference: 15_500,
