@@ -3,7 +3,14 @@ import { type BigIntStats, constants } from "node:fs";
 import { access, lstat, open, readdir, readlink, realpath } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { attributesOf, shown } from "./entry";
-import { blockLengths, hasChanged, type Item, type Source } from "./format";
+import {
+  blockBytes,
+  blockLengths,
+  filesAtOnce,
+  hasChanged,
+  type Item,
+  type Source,
+} from "./format";
 
 /** Rejects if the path leads to neither a folder nor a file. Only the path itself may be a link to follow. */
 export async function folderSource(path: string): Promise<Source> {
@@ -20,7 +27,7 @@ export async function folderSource(path: string): Promise<Source> {
   return {
     title,
     ignoresOwners: process.platform !== "linux",
-    items: () => walk(real, name, new Map()),
+    items: (wanted) => walk([{ place: real, path: name }], new Map(), wanted === undefined),
   };
 }
 
@@ -32,54 +39,84 @@ export function bytesOf(latin1: string): Buffer {
   return Buffer.from(latin1, "latin1");
 }
 
+/** `place` is on this machine, and `path` in the archive. */
+type Named = Readonly<Record<"place" | "path", string>>;
+
 async function* walk(
-  place: string,
-  path: string,
+  all: readonly Named[],
   firstNames: Map<string, string>,
+  readsAhead: boolean,
 ): AsyncGenerator<Item> {
-  let names: string[] = [];
-  try {
-    const stats = await lstat(bytesOf(place), { bigint: true });
+  for (let start = 0; start < all.length; start += filesAtOnce) {
+    const batch = all.slice(start, start + filesAtOnce).map((one) => look(one, readsAhead));
     // A socket is useless without the program that has made it. Docker leaves it out, too.
-    if (stats.isSocket()) return;
-    if (stats.isDirectory()) names = await readdir(bytesOf(place), "latin1");
-    yield await itemOf(place, path, stats, firstNames);
-  } catch (error) {
-    throw explained(error, place);
+    const found = (await Promise.all(batch)).filter(({ stats }) => !stats.isSocket());
+    for (const { place, path, stats, item } of found) {
+      yield hardLinkOf(item, stats, firstNames) ?? item;
+      if (!stats.isDirectory()) continue;
+      const names = await readdir(bytesOf(place), "latin1").catch(failing(place));
+      const below = names
+        .sort()
+        .map((name) => ({ place: `${place}/${name}`, path: `${path}/${name}` }));
+      yield* walk(below, firstNames, readsAhead);
+    }
   }
-  for (const name of names.sort()) yield* walk(`${place}/${name}`, `${path}/${name}`, firstNames);
 }
 
-async function itemOf(
-  place: string,
-  path: string,
+/** undefined: it is the file's first name. */
+function hardLinkOf(
+  { entry: { path, owner, time } }: Item,
   stats: BigIntStats,
   firstNames: Map<string, string>,
-): Promise<Item> {
-  const entry = { ...attributesOf({ path, stats }), time: Number(stats.mtimeNs / 1000n) / 1e6 };
-  if (entry.device !== undefined)
-    throw new Error("it is a device, which a volume cannot take: remove it");
-  if (stats.isDirectory()) return { entry };
+): Item | undefined {
+  if (stats.isDirectory() || stats.nlink < 2n) return undefined;
   const inode = `${stats.dev}:${stats.ino}`;
   const firstName = firstNames.get(inode);
   if (firstName !== undefined)
-    return { entry: { path, kind: "hard link", owner: entry.owner, time: entry.time, firstName } };
-  if (stats.nlink > 1n) firstNames.set(inode, path);
+    return { entry: { path, kind: "hard link", owner, time, firstName } };
+  firstNames.set(inode, path);
+  return undefined;
+}
+
+async function look(named: Named, readsAhead: boolean) {
+  const stats = await lstat(bytesOf(named.place), { bigint: true }).catch(failing(named.place));
+  return { ...named, stats, item: await itemOf(named, stats, readsAhead) };
+}
+
+async function itemOf(
+  { place, path }: Named,
+  stats: BigIntStats,
+  readsAhead: boolean,
+): Promise<Item> {
+  const fail = failing(place);
+  const entry = { ...attributesOf({ path, stats }), time: Number(stats.mtimeNs / 1000n) / 1e6 };
+  if (entry.device !== undefined)
+    throw new Error(`${shown(place)} is a device, which a volume cannot take: remove it`);
   if (stats.isSymbolicLink())
-    return { entry: { ...entry, target: await readlink(bytesOf(place), "latin1") } };
+    return { entry: { ...entry, target: await readlink(bytesOf(place), "latin1").catch(fail) } };
   if (!stats.isFile()) return { entry };
+  const file = { ...entry, size: String(stats.size) };
+  const blocks = blocksOf(place, Number(stats.size));
+  if (readsAhead && stats.size <= blockBytes) return { entry: file, blocks: await allOf(blocks) };
   // So that a walk which reads no blocks finds an unreadable file, too.
-  await access(bytesOf(place), constants.R_OK);
-  return {
-    entry: { ...entry, size: String(stats.size) },
-    blocks: blocksOf(place, Number(stats.size)),
+  await access(bytesOf(place), constants.R_OK).catch(fail);
+  return { entry: file, blocks };
+}
+
+export async function allOf<T>(values: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const value of values) all.push(value);
+  return all;
+}
+
+function failing(place: string): (error: unknown) => never {
+  return (error) => {
+    throw explained(error, place);
   };
 }
 
 async function* blocksOf(place: string, size: number): AsyncGenerator<Buffer> {
-  const fail = (error: unknown): never => {
-    throw explained(error, place);
-  };
+  const fail = failing(place);
   // A link or a FIFO may have taken the file's place.
   const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
   const file = await open(bytesOf(place), flags).catch(fail);

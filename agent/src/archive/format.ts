@@ -8,7 +8,9 @@ import type { ByteReader } from "./byte-reader";
 import type { Entry } from "./entry";
 
 const format = 1;
-const blockBytes = 128 * 1024;
+/** This many small files are read or written at once, because each call waits for another thread. */
+export const filesAtOnce = 16;
+export const blockBytes = 128 * 1024;
 const zeros = Buffer.alloc(blockBytes);
 const marks = { hole: Buffer.of(0), data: Buffer.of(1) } as const;
 
@@ -20,7 +22,7 @@ export interface TimedEntry extends Entry {
 export interface Item {
   readonly entry: TimedEntry;
   /** In the lengths of `blockLengths`. Read them before the next item. */
-  readonly blocks?: AsyncIterable<Buffer>;
+  readonly blocks?: AsyncIterable<Buffer> | readonly Buffer[];
 }
 
 export interface Source {
@@ -29,7 +31,7 @@ export interface Source {
   /** Containers could use its files whoever owned them, as on a Mac. */
   readonly ignoresOwners: boolean;
   /** Depth first, sorted by the bytes of the names. It begins with ".", unless it is one file. */
-  items(): AsyncIterable<Item>;
+  items(wanted?: "without blocks"): AsyncIterable<Item>;
 }
 
 export function* blockLengths(size: number): Generator<number> {
@@ -46,6 +48,19 @@ export function hasChanged(what: string): Error {
 
 /** Reads the source twice. It throws before the archive's end if the readings differ. */
 export async function* pack(source: Source): AsyncGenerator<Buffer> {
+  const parts: Buffer[] = [];
+  let bytes = 0;
+  for await (const part of partsOf(source)) {
+    parts.push(part);
+    bytes += part.length;
+    if (bytes < blockBytes) continue;
+    yield Buffer.concat(parts.splice(0));
+    bytes = 0;
+  }
+  yield Buffer.concat(parts);
+}
+
+async function* partsOf(source: Source): AsyncGenerator<Buffer> {
   const [first, second] = [createHash("sha256"), createHash("sha256")];
   yield lineOf({ format, ignoresOwners: source.ignoresOwners });
   for await (const { entry, blocks = [] } of source.items()) {

@@ -38,10 +38,10 @@ export function guarded(
   };
   return {
     ...source,
-    async *items() {
+    async *items(wanted) {
       await refuseWriters();
       let hasFiles = false;
-      for await (const item of source.items()) {
+      for await (const item of source.items(wanted)) {
         hasFiles ||= item.entry.kind !== "folder";
         yield item;
       }

@@ -36,6 +36,7 @@ const times = (cwd: string) =>
 describe.each([1, 2, 3])("awkward files of seed %d", (seed) => {
   beforeEach(() => {
     new AwkwardFiles(from, new SeededRandom(seed)).change(60);
+    for (let one = 0; one < 40; one++) fs.writeFileSync(join(from, `small-${one}`), `${one}`);
     fs.symlinkSync("t".repeat(300), join(from, "n".repeat(200)));
     fs.utimesSync(join(from, "note"), 1e9, 1e9);
     fs.utimesSync(from, 2e8, 2e8);
@@ -147,6 +148,14 @@ it("names an unreadable folder and the way out", async () => {
   const spy = jest.spyOn(fs.promises, "readdir").mockRejectedValue(denied);
   const copied = copy(await folderSource(from)).finally(() => spy.mockRestore());
   await expect(copied).rejects.toThrow(/from" cannot be read: .*sudo/);
+});
+
+it("stops before the node's disk is full", async () => {
+  const spy = jest
+    .spyOn(fs.promises, "statfs")
+    .mockResolvedValue({ bavail: 10, bsize: 4096 } as never);
+  const copied = copy(await folderSource(from)).finally(() => spy.mockRestore());
+  await expect(copied).rejects.toThrow("its disk has no room");
 });
 
 it("takes pieces that are repeated or overlap, and fails after a gap", async () => {

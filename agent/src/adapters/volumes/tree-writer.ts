@@ -12,11 +12,12 @@ import {
 } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { shown } from "../../archive/entry";
-import { bytesOf, latin1Of } from "../../archive/folder";
-import type { readData, TimedEntry } from "../../archive/format";
+import { allOf, bytesOf, latin1Of } from "../../archive/folder";
+import { blockBytes, filesAtOnce, type TimedEntry } from "../../archive/format";
 import { run } from "./program";
 
-type Data = ReturnType<typeof readData>;
+type Block = Readonly<{ offset: number; data: Buffer }>;
+type Data = AsyncIterable<Block> | readonly Block[];
 
 /**
  * Writes the entries of an archive into an empty folder. It replaces no name, and writes only into
@@ -25,6 +26,8 @@ type Data = ReturnType<typeof readData>;
 export class TreeWriter {
   /** The folders above the last entry. Each gets its mode and time when it is complete. */
   private readonly above: TimedEntry[] = [];
+  /** Small files that are not written yet. */
+  private readonly small: (readonly [TimedEntry, Data])[] = [];
   private top: TimedEntry | undefined;
 
   /** @param reserve rejects if so many more bytes must not be written */
@@ -33,7 +36,7 @@ export class TreeWriter {
     private readonly reserve: (bytes: number) => Promise<void>,
   ) {}
 
-  async add(entry: TimedEntry, data: Data): Promise<void> {
+  async add(entry: TimedEntry, data: AsyncIterable<Block>): Promise<void> {
     const { path, kind, firstName } = entry;
     if (path === ".") {
       this.top = entry;
@@ -41,17 +44,17 @@ export class TreeWriter {
     }
     const place = this.at(path);
     await this.returnTo(dirname(path));
+    if (firstName !== undefined || this.small.length === filesAtOnce) await this.writeSmall();
     if (firstName !== undefined) await link(await this.inside(firstName), place);
     else if (kind === "folder") {
       await mkdir(place, 0o700);
       this.above.push(entry);
-    } else {
-      await this.create(entry, data);
-      await setAttributes(place, entry);
-    }
+    } else if (Number(entry.size) <= blockBytes) this.small.push([entry, await allOf(data)]);
+    else await this.put(entry, data);
   }
 
   async end(): Promise<void> {
+    await this.writeSmall();
     await this.returnTo(".");
     if (this.top) await setAttributes(Buffer.from(this.root), this.top);
   }
@@ -60,8 +63,21 @@ export class TreeWriter {
     while ((this.above.at(-1)?.path ?? ".") !== folder) {
       const complete = this.above.pop();
       if (!complete) throw damaged(folder);
+      await this.writeSmall();
       await setAttributes(this.at(complete.path), complete);
     }
+  }
+
+  private async writeSmall(): Promise<void> {
+    const writes = this.small.splice(0).map((file) => this.put(...file));
+    // Nothing may go on writing after a failure, because the folder is removed then.
+    await Promise.allSettled(writes);
+    await Promise.all(writes);
+  }
+
+  private async put(entry: TimedEntry, data: Data): Promise<void> {
+    await this.create(entry, data);
+    await setAttributes(this.at(entry.path), entry);
   }
 
   private async create({ path, kind, target = "", size }: TimedEntry, data: Data): Promise<void> {

@@ -65,7 +65,7 @@ async function checkedFolder(path: string, signal: AbortSignal): Promise<Source>
   // A folder needs no Docker.
   const containers = () => runningContainers().catch(() => []);
   const source = guarded(folder, [folder.title, await realpath(path)], containers);
-  const items = source.items()[Symbol.asyncIterator]();
+  const items = source.items("without blocks")[Symbol.asyncIterator]();
   while (!(await items.next()).done) signal.throwIfAborted();
   return source;
 }

@@ -95,7 +95,7 @@ async function checkedSource({ name, size_mib: sizeMiB, fill_from: path }: Fille
   const source = await folderSource(path ?? "");
   const { title } = source;
   let [files, mebibytes] = [0, 0];
-  for await (const { entry } of source.items()) {
+  for await (const { entry } of source.items("without blocks")) {
     const place = join(title, entry.path);
     if (ofTerraform.test(basename(place)))
       throw new Error(
