@@ -96,6 +96,7 @@ describeWith(
         root: join(root, "volumes"),
         findNamed: (name) => findNamedVolume(engine.options(), name),
         dial: {} as never,
+        openArchive: {} as never,
       });
     });
     afterEach(async () => {

@@ -64,11 +64,11 @@ export function runningContainers(options: Place): Promise<MountingContainer[]> 
   });
 }
 
-async function inspect(options: Place, name: string): Promise<NamedVolume | undefined> {
+function inspect(options: Place, name: string): Promise<NamedVolume | undefined> {
   const { docker, engine } = connectEngine(options);
-  return (await engine.call(`inspecting volume ${name}`, (abortSignal) =>
+  return engine.call(`inspecting volume ${name}`, (abortSignal) =>
     docker.getVolume(name).inspect({ abortSignal }).catch(fine(404)),
-  )) as NamedVolume | undefined;
+  );
 }
 
 /** With another driver or with options, the folder is empty while no container mounts it. */
