@@ -1,14 +1,13 @@
 /**
  * Runs `work` one at a time. Each caller gets a run that begins after its call, and one run serves
- * all who wait. `work` must not reject.
+ * all who wait.
  */
 export function sharedRuns<T>(work: () => Promise<T>): () => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   let waiting: Promise<T> | undefined;
-  return () =>
-    (last = waiting ??=
-      last.then(() => {
-        waiting = undefined;
-        return work();
-      }));
+  const begin = (): Promise<T> => {
+    waiting = undefined;
+    return work();
+  };
+  return () => (last = waiting ??= last.then(begin, begin));
 }

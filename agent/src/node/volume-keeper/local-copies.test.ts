@@ -9,6 +9,8 @@ test("many volumes share a listing of the containers, but none gets an earlier o
   const usersOf = (volume: string) => copies.users({ volume, member: 0 } as LocalCopy);
   await Promise.all(Array.from({ length: 100 }, (_, n) => usersOf(`v${n}`)));
   expect(list.mock.calls.length).toBeLessThanOrEqual(2);
+  list.mockRejectedValueOnce(new Error("Docker is down"));
+  await expect(usersOf("v0")).rejects.toThrow("Docker is down");
   containers.push({ state: "created", spec: { volumes: [{ volume: "v0", member: 0 }] } });
   expect(await usersOf("v0")).toEqual(containers);
 });
