@@ -97,6 +97,7 @@ describeWith(
         findNamed: (name) => findNamedVolume(engine.options(), name),
         dial: {} as never,
         openArchive: {} as never,
+        openArchive: {} as never,
       });
     });
     afterEach(async () => {

@@ -7,17 +7,21 @@ import { processTerminal } from "../../src/cli/terminal";
 import { importCompose } from "../../src/compat/import/compose/import-compose";
 
 export const image = "own:1";
-/** `images` has the `Config` of each image that Docker has. */
-export const machine = { folder: "", images: {} as Record<string, object>, volumes: "" };
+/** `images` has the `Config` of each image that Docker has, and `answers` the output of its other commands. */
+export const machine = {
+  folder: "",
+  images: {} as Record<string, object>,
+  answers: {} as Record<string, string>,
+};
 
 beforeEach(() => {
   const folder = mkdtempSync(join(tmpdir(), "covey-compose-"));
-  Object.assign(machine, { folder, images: {}, volumes: "" });
+  Object.assign(machine, { folder, images: {}, answers: {} });
 });
 afterEach(() => rmSync(machine.folder, { recursive: true }));
 
 function outputOf(_program: string, words: readonly string[]): string {
-  if (words[0] === "volume") return machine.volumes;
+  if (words[0] !== "image") return machine.answers[words[0] ?? ""] ?? "";
   const config = machine.images[words.at(-1) ?? ""];
   if (!config) throw new Error("No such image");
   return JSON.stringify(config);

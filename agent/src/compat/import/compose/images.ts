@@ -102,6 +102,12 @@ export class Images {
     const path = pathFrom(folder, context.text);
     if (this.dockerfileOf(build) === undefined)
       member.notes.todo("build", `${path}/${dockerfile} does not exist`);
+    const base = this.stageOf(member.service)?.base ?? "";
+    if (this.builders.get(base)?.some((one) => one !== member.service))
+      member.notes.todo(
+        "build",
+        `it starts from ${base}: run docker compose build before a deploy`,
+      );
     if (isWithin(context.text, folder))
       member.notes.add(
         "build",

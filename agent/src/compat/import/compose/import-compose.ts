@@ -34,7 +34,7 @@ export function importCompose(
   const { folder: cwd, env } = terminal;
   const { envFile: envFiles, profile: profiles, projectName } = options;
   const project = loadProject({ cwd, files, envFiles, profiles, projectName, env }, diskFiles);
-  const docker = new LocalDocker(terminal);
+  const docker = new LocalDocker(terminal, project.name);
   const imported = composeProgram({ project, survey: diskSurvey(), docker, folder: cwd });
   const builds = [...project.services.values()].flatMap(({ build }) =>
     build ? pathFrom(cwd, build.context.text) : [],

@@ -3,7 +3,10 @@ import type { Service } from "./load/model";
 
 /** Servers that keep data and call no other service by themselves. */
 const stores: readonly (readonly [RegExp, ...number[]])[] = [
-  [/^(?:postgres(?:ql)?|postgis|pgvector|pgvecto-rs|pgautoupgrade|timescaledb(?:-ha)?)$/, 5432],
+  [
+    /^(?:(?:\w+-)?postgres(?:ql)?|postgis|pgvector|pgvecto-rs|pgautoupgrade|timescaledb(?:-ha)?)$/,
+    5432,
+  ],
   [/^(?:mysql(?:-server)?|mariadb|percona)$/, 3306],
   [/^(?:redis(?:mod|-stack(?:-server)?)?|valkey|keydb|dragonfly)$/, 6379],
   [/^mongo(?:db)?$/, 27017],
@@ -30,6 +33,7 @@ const servers: typeof stores = [
   [/^eclipse-mosquitto$/, 1883],
   [/^clamav$/, 3310],
   [/^loki$/, 3100],
+  [/^(?:smtp|exim4?|postfix)$/, 25],
   [/^kibana$/, 5601],
   [/^(?:cp-)?zookeeper$/, 2181],
   [/^(?:(?:cp-)?kafka|redpanda)$/, 9092],
@@ -53,6 +57,7 @@ export function usualPorts(image: string): ExposedPort[] {
   const [, ...ports] = servers.find(([name]) => name.test(plainName(image))) ?? [];
   const php = /^(?:php|wordpress|nextcloud)$/.test(plainName(image));
   const all = php ? [image.includes("fpm") ? 9000 : 80] : ports;
+  if (/rabbitmq:.*management/.test(image)) all.push(15_672);
   return all.map((port) => ({ port, protocol: "tcp" }));
 }
 
@@ -64,6 +69,14 @@ export function runsStore({ image, entrypoint, command = [] }: Service): boolean
     !entrypoint &&
     /^(?:-|postgres$|m\w+d$|(?:\w+-)?server$)/.test(first?.text ?? "-")
   );
+}
+
+/** The paths at which it keeps data although it has no `VOLUME`. */
+export function undeclaredData(image: string): string[] {
+  const name = plainName(image);
+  return /^(?:elasticsearch|opensearch)$/.test(name) && !image.includes("bitnami")
+    ? [`/usr/share/${name}/data`]
+    : [];
 }
 
 /** Those who give such a store no volume do not count on its data. */

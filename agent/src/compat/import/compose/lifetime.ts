@@ -9,7 +9,7 @@ const setsUp = wordIn(
   "init(?:db|container|iali[sz]er?)?|migrat(?:e|ions?|or)|setup|seed(?:er)?|bootstrap|create\\w*|configurator|permissions|collectstatic",
 );
 const keepsRunning = wordIn(
-  "workers?|(?:run)?server?|daemon|watch|crond?|scheduler|beat|celery|sidekiq|consumer?|queue|supervisord|gunicorn|uvicorn|fpm|nginx",
+  "workers?|(?:run)?server?|daemon|watch|crond?|scheduler|beat|celery|sidekiq|consumer?|queue|async|collector|exporter|supervisord|gunicorn|uvicorn|fpm|nginx",
 );
 const neverEnds =
   /\bwhile (?:true|:|sleep|\[ 1 \])|\btail -[fF]\b|\bsleep (?:inf|\d{5}|\d+[dh])|\bwait\s*$/;

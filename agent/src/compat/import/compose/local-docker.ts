@@ -10,12 +10,24 @@ export interface ImageFacts {
   readonly check: readonly string[];
 }
 
+/** A service's container, if Compose has one on this machine. */
+interface ContainerFacts {
+  /** The TCP ports on which others can reach it. undefined: it is stopped, or has no `cat`. */
+  readonly ports: readonly number[] | undefined;
+  /** The names of its volumes, by their paths. */
+  readonly volumes: ReadonlyMap<string, string | undefined>;
+}
+
 export class LocalDocker {
   private answers = true;
   private readonly images = new Map<string, ImageFacts | undefined>();
   private volumes: ReadonlySet<string> | undefined;
+  private containers: ReadonlyMap<string | undefined, ContainerFacts> | undefined;
 
-  constructor(private readonly terminal: Pick<Terminal, "outputOf" | "folder">) {}
+  constructor(
+    private readonly terminal: Pick<Terminal, "outputOf" | "folder">,
+    private readonly project: string,
+  ) {}
 
   /** undefined: Docker lacks the image. */
   image(name: string): ImageFacts | undefined {
@@ -31,16 +43,56 @@ export class LocalDocker {
     return this.volumes.has(name);
   }
 
+  container(service: string): ContainerFacts | undefined {
+    this.containers ??= new Map(
+      this.inspectAll().map((one) => [
+        one.Config.Labels["com.docker.compose.service"],
+        this.factsOf(one),
+      ]),
+    );
+    return this.containers.get(service);
+  }
+
+  private inspectAll(): Container[] {
+    const labels = [`project=${this.project}`, "oneoff=False"];
+    const filters = labels.map((one) => `--filter=label=com.docker.compose.${one}`);
+    const ids = this.ask("ps", "--all", "--quiet", ...filters)?.match(/\w+/g);
+    return JSON.parse((ids && this.ask("container", "inspect", ...ids)) ?? "[]") as Container[];
+  }
+
+  private factsOf({ Id, State, Mounts }: Container): ContainerFacts {
+    const read = (file: string) => (State.Running ? this.ask("exec", Id, "cat", file) : undefined);
+    const table = read("/proc/net/tcp");
+    return {
+      ports: table === undefined ? undefined : listeningIn(table + (read("/proc/net/tcp6") ?? "")),
+      volumes: new Map(Mounts.map(({ Destination, Name }) => [Destination, Name])),
+    };
+  }
+
   private ask(...words: string[]): string | undefined {
     if (!this.answers) return undefined;
     try {
       return this.terminal.outputOf("docker", words, this.terminal.folder);
     } catch (error) {
       // An engine that hangs would otherwise cost its time-out for each image.
-      this.answers = /no such image|invalid reference/i.test(String(error));
+      this.answers = words[0] === "exec" || /no such image|invalid reference/i.test(String(error));
       return undefined;
     }
   }
+}
+
+interface Container {
+  readonly Id: string;
+  readonly Config: { readonly Labels: Readonly<Record<string, string>> };
+  readonly State: { readonly Running: boolean };
+  readonly Mounts: readonly { readonly Destination: string; readonly Name?: string }[];
+}
+
+/** In Linux's table, the state 0A is LISTEN, and the bytes of an address stand in reverse. */
+function listeningIn(table: string): number[] {
+  return [...table.matchAll(/: (\w+):(\w{4}) \S+ 0A /g)]
+    .filter(([, address = ""]) => !/7F$|^0{24}01000000$/.test(address))
+    .map(([, , port = ""]) => Number.parseInt(port, 16));
 }
 
 interface Config {

@@ -21,6 +21,8 @@ export function membersOf(context: Context, labels: Labels, images: Images): Mem
   const called = new Set(
     all.flatMap(({ mentions }) => [...mentions].filter(([, { size }]) => size).map(([one]) => one)),
   );
+  // A base that only carries an anchor has the app's image and ports, but not its command.
+  const commanded = new Set(all.map(({ service }) => service.command && service.image?.text));
   const completing = awaited(project, "service_completed_successfully");
   const healthy = awaited(project, "service_healthy");
   const members = all.map(({ service, mentions }) => {
@@ -28,7 +30,9 @@ export function membersOf(context: Context, labels: Labels, images: Images): Mem
     const notes = new Notes(program, name);
     const isCertain = completing.has(name) || deploy.mode?.endsWith("-job") === true;
     const isCalled = called.has(name) || called.has(containerName) || runsStore(service);
-    const signs = { isCalled, imageHasPorts: images.factsOf(service).ports.length > 0 };
+    const mayBeBase = !service.command && commanded.has(service.image?.text ?? "");
+    const imageHasPorts = !mayBeBase && images.factsOf(service).ports.length > 0;
+    const signs = { isCalled, imageHasPorts };
     const isJob = isCertain || runsOnce(service, lifetimeOf(service, signs), notes);
     const label = labelled.get(name) ?? "";
     return { service, label, isJob, isHealthAwaited: healthy.has(name), mentions, notes };

@@ -50,6 +50,6 @@ export function noteOtherKeys(
     else if (harmful.test(`${key}=${JSON.stringify(value)}`)) notes.todo(key, why);
     else if (ofLoader !== undefined) notes[fine === undefined ? weight : "add"](key, ofLoader);
     else if (fine === undefined) notes[weight](key, why);
-    else notes.add(key, fine);
+    else notes.add(key.replace(/\[\d+\]/, ""), fine);
   }
 }

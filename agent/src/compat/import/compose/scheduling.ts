@@ -132,8 +132,10 @@ function checkOf(
 /** A new database listens only when it has made its files, and its clients must wait for that. */
 function readinessByPort(member: Member, ports: readonly ExposedPort[]): Value {
   const { service, isHealthAwaited, notes } = member;
-  const [usualPort] = usualPorts(service.image?.text ?? "");
-  if (runsStore(service) && ports.length === 1 && ports[0]?.port === usualPort?.port)
+  const known = usualPorts(service.image?.text ?? "").map(({ port }) => port);
+  // Another port may have replaced the usual one.
+  const isUsual = ports.every(({ port }) => known.includes(port));
+  if (runsStore(service) && isUsual && ports[0]?.port === known[0])
     return call("Health.tcp", { intervalMs: usualIntervalMs });
   if (isHealthAwaited)
     notes.todo("healthcheck", "others wait for the image's check: pull the image and import again");

@@ -233,3 +233,13 @@ test("a chain of 2000 services with mounts and passwords imports whole", () => {
     values.size,
   ]).toEqual([2000, 2001, 2000]);
 });
+
+test("a base for anchors, and a build on another service's image, are TODOs", () => {
+  machine.images = { [image]: { ExposedPorts: { "80/tcp": {} } } };
+  expect(imported({ base: { image }, web: { image, command: "serve" } }).todos("restart")).toEqual([
+    expect.stringMatching(/^TODO base: /),
+  ]);
+  const files = { "a/Dockerfile": "FROM x", "b/Dockerfile": "FROM mine" };
+  const { todos } = imported({ a: { build: "a", image: "mine" }, b: { build: "b" } }, {}, files);
+  expect(todos("build")).toEqual([expect.stringMatching(/^TODO b: /)]);
+});

@@ -128,7 +128,7 @@ function noteProject({ project, program, docker }: Context): void {
       ({ image, build }) => !build && !docker.image(image?.text ?? ""),
     )
   )
-    notes.add("images", "after docker compose pull, an import knows all their ports and volumes");
+    notes.add("images", "an import knows more ports and volumes while docker compose up runs");
   if (project.networks.size > 1)
     notes.add("networks", "they decide who gets links, but do not keep services apart");
   for (const {

@@ -1,5 +1,6 @@
 /** Finds the hosts that a service's settings name, and the ports at which it calls them. */
 import { join } from "node:path";
+import { taskLimits } from "../../../../model/task/limits";
 import type { Context } from "../context";
 import { isStore } from "../known-images";
 import type { Service } from "../load/model";
@@ -34,16 +35,15 @@ export function mentionsOf(context: Context, service: Service): Member["mentions
       add(name, portsOfSchemes.get(scheme));
     for (const [, name = "", port] of text.matchAll(hostThenPort)) add(name, Number(port));
   }
-  const values = new Map(
-    [...service.environment].map(([key, one]) => [key.toUpperCase(), one?.text]),
-  );
-  for (const [key, name = ""] of [...values].filter(([one]) => hostKey.test(one)))
-    for (const other of [
-      key.replace(hostKey, "PORT"),
-      key.replace(hostKey, "PORT_NUMBER"),
-      `${key}_PORT`,
-    ])
-      add(name, Number(values.get(other)));
+  // DB_HOST goes with DB_PORT, DB_HTTP_PORT and DB_PORT_ADMIN.
+  const ports = [...service.environment]
+    .filter(([key]) => /port/i.test(key))
+    .slice(0, taskLimits.envEntries);
+  for (const [key, name] of [...service.environment].filter(([one]) => hostKey.test(one)))
+    for (const [, port] of ports.filter(([other]) =>
+      other.startsWith(key.replace(hostKey, "") || "PORT"),
+    ))
+      add(name?.text ?? "", Number(port?.text));
   return found;
 }
 
@@ -61,7 +61,7 @@ export function ownPorts(context: Context, service: Service): number[] {
     ? [commandOf(service)]
     : [...settingsOf(service), ...configurationOf(context, service)];
   const found = [
-    ...checkOf(service).matchAll(/\b(?:localhost|127\.0\.0\.1):(\d+)/g),
+    ...checkOf(service).matchAll(/(?:\b(?:localhost|127\.0\.0\.1)[:/ ]| -p )(\d+)\b/g),
     ...texts.flatMap((text) => [...` ${text}`.matchAll(listensAt)]),
   ];
   const keys = /^(?:(?:HTTP_|SERVER_|LISTEN_)?PORT|traefik\..*\.server\.port)$/;

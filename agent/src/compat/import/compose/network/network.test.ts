@@ -41,7 +41,10 @@ describe("names", () => {
 
   test("a service that is used on an unknown port is a TODO, and still orders the deploy", () => {
     const { of, todos } = imported({ web: { image, depends_on: ["api"] }, api: { image } });
-    expect(todos("port")).toEqual([expect.stringMatching(/^TODO api, web: port: none is known/)]);
+    expect(todos("port")).toEqual([
+      expect.stringMatching(/^TODO api: port: none is known, but other services name it/),
+      expect.stringMatching(/^TODO web: port: none is known, so/),
+    ]);
     expect(of("web")).toContain('links: { api: "shop-api" }, dependsOn: [api]');
     expect(of("api")).toContain('links: { web: "shop-web" }');
   });
@@ -70,6 +73,9 @@ describe("names", () => {
     [{ command: "nc -z db 7000" }, {}],
     [{ environment: { DSN: "Host=db;Port=7000" } }, {}],
     [{ environment: { a__host: "db", a__port: 7000 } }, {}],
+    [{ environment: { MQ_HOST: "db", MQ_PORT_ADMIN: 7000 } }, {}],
+    [{}, { healthcheck: { test: "</dev/tcp/localhost/7000" } }],
+    [{}, { healthcheck: { test: "ready -p 7000" } }],
     [{}, { command: "serve --port 7000" }],
     [{}, { environment: { BIND: ":7000" } }],
     [{}, { environment: { PORT: 7000 } }],
@@ -131,6 +137,10 @@ describe("published ports", () => {
     },
   );
 
+  test("a mail server sees its senders", () => {
+    expect(imported({ mail: { image, ports: ["25:25"] } }).flat).toContain("hostPort: 25, public");
+  });
+
   test("one number for TCP and UDP gives two host ports with two names", () => {
     const { flat } = imported({ dns: { image, ports: ["54:54", "54:54/udp"] } });
     expect(flat).toContain('{ name: "tcp-54", port: 54, hostPort: 54, public: true }');
@@ -150,4 +160,28 @@ describe("published ports", () => {
     expect(closed.flat).not.toContain("addLoadBalancer");
     expect(closed.todos("deploy")).toHaveLength(1);
   });
+});
+
+test("a running container shows its ports and its anonymous volumes", () => {
+  const container = {
+    Id: "c1",
+    Config: { Labels: { "com.docker.compose.service": "worker" } },
+    State: { Running: true },
+    Mounts: [{ Destination: "/state", Name: "f00d" }],
+  };
+  const sockets = [
+    "00000000:238C 00000000:0000 0A",
+    "0B00007F:9000 00000000:0000 0A",
+    "020012AC:9001 030012AC:0050 01",
+  ];
+  const exec = sockets.map((one, n) => `  ${n}: ${one} 0\n`).join("");
+  machine.answers = { ps: "c1\n", container: JSON.stringify([container]), exec };
+  const { of, todos } = imported({
+    web: { image, expose: [80] },
+    worker: { image, volumes: ["/state"] },
+  });
+  expect(of("worker").match(/port: \d+/g)).toEqual(["port: 9100"]);
+  expect([...todos("port"), ...todos("data")]).toEqual([
+    expect.stringMatching(/--docker-volume f00d$/),
+  ]);
 });

@@ -29,7 +29,7 @@ export class Network {
   private readonly names = new Map<string, readonly Link[]>();
 
   constructor(
-    context: Context,
+    private readonly context: Context,
     members: readonly Member[],
     private readonly images: Images,
   ) {
@@ -40,9 +40,7 @@ export class Network {
     this.usesOf = grouped(used, ({ client }) => [client]);
     this.usersOf = grouped(used, ({ target }) => [target]);
     this.inNetwork = grouped(members, (one) => this.directory.networksOf(one));
-    this.ports = new Map(
-      members.map((one) => [one, listeningPorts(one, this.portsForLinks(context, one))]),
-    );
+    this.ports = new Map(members.map((one) => [one, listeningPorts(one, this.portsForLinks(one))]));
     const hasPorts = (one: Member): number => Math.sign(this.portsOf(one).length);
     for (const [network, all] of this.inNetwork) {
       const targets = all.filter(({ isJob }) => !isJob).sort((a, b) => hasPorts(b) - hasPorts(a));
@@ -70,18 +68,17 @@ export class Network {
 
   /** A program may call another by a default that no file shows. */
   noteUnknownPorts(member: Member): void {
-    if (!this.isTarget(member)) return;
+    if (!this.isTarget(member) || this.context.docker.container(member.service.name)?.ports) return;
     const ports = this.portsOf(member).map(({ port }) => port);
-    const vague = this.usersOf
-      .get(member)
-      ?.find(
-        ({ client, name }) => hostsOf(client.service).has(name) && !client.mentions.get(name)?.size,
-      );
-    if (ports.length === 0)
-      member.notes.todo(
-        "port",
-        "none is known, so no other service can connect: set it if one must",
-      );
+    const users = (this.usersOf.get(member) ?? []).filter(({ client }) => client !== member);
+    const vague = users.find(
+      ({ client, name }) => hostsOf(client.service).has(name) && !client.mentions.get(name)?.size,
+    );
+    const advice =
+      users.length > 0
+        ? "but other services name it: set it"
+        : "so nobody can connect: set it if it listens";
+    if (ports.length === 0) member.notes.todo("port", `none is known, ${advice}`);
     else if (vague && this.images.factsOf(member.service).ports.length === 0)
       member.notes.todo(
         "port",
@@ -172,12 +169,13 @@ export class Network {
     return !member.isJob && (isLinked || this.directory.networksOf(member).some(hasNeighbour));
   }
 
-  private portsForLinks(context: Context, member: Member): ExposedPort[] {
+  private portsForLinks(member: Member): ExposedPort[] {
     if (!this.isTarget(member)) return [];
     const called = (this.usersOf.get(member) ?? []).flatMap(({ client, name }) => [
       ...(client.mentions.get(name) ?? []),
     ]);
-    const guessed = [...called, ...ownPorts(context, member.service)];
+    const seen = this.context.docker.container(member.service.name)?.ports ?? [];
+    const guessed = [...called, ...ownPorts(this.context, member.service), ...seen];
     return [
       ...guessed.flatMap((port) => protocolsOf(port).map((protocol) => ({ port, protocol }))),
       ...this.images.factsOf(member.service).ports,

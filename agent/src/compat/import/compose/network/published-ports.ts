@@ -36,7 +36,9 @@ export class PublishedPorts {
   private readonly published: ReadonlySet<string>;
 
   constructor(private readonly context: Context) {
-    const all = [...context.project.services.values()].flatMap(({ ports }) => ports);
+    const all = [...context.project.services.values()]
+      .flatMap(({ ports }) => ports)
+      .filter((one) => isOpen(one) || one.protocol === "tcp");
     this.published = new Set(all.map(({ published = 0, protocol }) => `${published}/${protocol}`));
   }
 
@@ -163,13 +165,20 @@ export class PublishedPorts {
     return holder === undefined;
   }
 
-  private fitsBalancer({ service, isJob }: Member, { published, mode }: Port): boolean {
+  private fitsBalancer({ service, isJob }: Member, port: Port): boolean {
+    const { published, mode } = port;
+    if (needsOwnSocket(port)) return false;
     if (published === undefined || mode === "host" || isJob) return false;
     // HAProxy has no UDP, and it would hold the number for both protocols. Port 53 is Covey's.
     const hasUdp = this.published.has(`${published}/udp`);
     const isOfTasks = published >= taskRange.first && published <= taskRange.last;
     return !hasUdp && published !== 53 && !isOfTasks && !isGlobal(service);
   }
+}
+
+/** A mail server that sees a node's address in place of the sender's may relay mail for anybody. */
+function needsOwnSocket(port: Port): boolean {
+  return port.protocol !== "tcp" || (isOpen(port) && [25, 465, 587].includes(port.target));
 }
 
 function isFor({ target, protocol }: Port, listening: ExposedPort): boolean {

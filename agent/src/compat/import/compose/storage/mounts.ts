@@ -3,6 +3,7 @@ import { isAbsolute, resolve } from "node:path";
 import { provisionLimits } from "../../../../model/task/limits";
 import { type Context, isGlobal, isWithin, pathFrom } from "../context";
 import type { Images } from "../images";
+import { undeclaredData } from "../known-images";
 import type { Mount } from "../load/model";
 import type { Member } from "../member";
 import type { Found } from "../survey";
@@ -18,7 +19,8 @@ const looksLikeFile = /[^/.]\.(?!d$)[a-z]\w{0,7}$|[A-Z][a-z]+file$/;
 /** The programs that read these paths never write them, so people leave out `:ro`. */
 const onlyRead = {
   file: /^\/(?:docker-entrypoint|etc\/(?:nginx|caddy|haproxy|traefik|prometheus|alertmanager|grafana|loki|mysql|postgresql|clickhouse-server)\/)(?!.*acme)|\.sh$/,
-  folder: /^\/(?:docker-entrypoint|etc\/(?:nginx\/templates|prometheus|grafana\/provisioning))/,
+  folder:
+    /^\/(?:docker-entrypoint|etc\/(?:nginx\/templates|mysql\/\S*conf\.d|prometheus|grafana\/provisioning))/,
 };
 /** A volume at such a path only shields the image's folder from a mount of the source code. */
 const isBuildOutput = /\/(?:node_modules|vendor|\.?venv|target|dist|build|\.next)$/;
@@ -27,7 +29,16 @@ export function fatesOf(context: Context, member: Member, images: Images): Fate[
   const { service, isJob } = member;
   const given = service.volumes.map((mount) => fateOf(context, member, mount, images));
   // Docker makes an anonymous volume for each VOLUME of the image, and Compose keeps it.
-  const ofImage = (isJob ? [] : images.factsOf(service).volumes)
+  const ofImage = (
+    isJob
+      ? []
+      : [
+          ...new Set([
+            ...images.factsOf(service).volumes,
+            ...undeclaredData(service.image?.text ?? ""),
+          ]),
+        ]
+  )
     .filter((target) => !service.volumes.some((one) => isWithin(one.target, target)))
     .map((target) => anonymous(member, { target, readOnly: false }));
   return [...given, ...ofImage].map((fate) => {

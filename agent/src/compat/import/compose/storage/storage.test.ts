@@ -168,7 +168,7 @@ describe("read-only mounts", () => {
 });
 
 test("the summary has the command for each volume, as a TODO where Compose has data", () => {
-  machine.volumes = "shop_used\n";
+  machine.answers = { volume: "shop_used\n" };
   const web = mounting("used:/a", "new:/b", "./pg:/c", "/srv//it's/:/d");
   const { summary, flat } = imported(
     { web },
@@ -206,4 +206,13 @@ test.each([
     { "real/a": "", "data/inner/a": "" },
   );
   expect(todos("volumes")).toHaveLength(count);
+});
+
+test("a folder that people use is a TODO, and a search index gets a volume", () => {
+  const { todos, of } = imported({
+    web: mounting("./consume:/c", "./media:/m"),
+    index: { image: "elasticsearch:8" },
+  });
+  expect(todos("folder")).toEqual([expect.stringContaining("volume consume")]);
+  expect(of("index")).toContain('.at("/usr/share/elasticsearch/data"');
 });

@@ -15,6 +15,8 @@ const sizesMiB = { filled: 128, other: 1024 };
 /** A copy of a running database may be corrupt, so no deploy takes one along unasked. */
 const ofDatabase = /(?:PG_VERSION|ibdata1|WiredTiger|\.rdb|\.aof|-wal|MANIFEST-\d+|node\.lock)$/;
 
+const forPeople = /^(?:consume|imports?|exports?|watch|inbox|downloads?|backups?)$/i;
+
 export interface Use extends Fate {
   readonly member: Member;
 }
@@ -35,10 +37,11 @@ export class Volumes {
     const notes = new Notes(program, `volume ${name}`);
     const command = `covey volumes import ${label}`;
     if (origin === "named") this.noteNamed(notes, source, command);
-    if (origin === "anonymous")
-      notes[isCache(member.service) ? "add" : "todo"](
-        "data",
-        "it starts empty; if Compose has data, import the anonymous volume that docker inspect names",
+    if (origin === "anonymous") this.noteAnonymous(notes, first, command);
+    else if (origin !== "named" && forPeople.test(name))
+      notes.todo(
+        "folder",
+        "only containers reach a volume: if people or scripts use this folder, mount a node's by container.volumes",
       );
     const fillFrom = ["project", "host"].includes(origin) && this.filling(notes, first, command);
     const props = notes.above({
@@ -73,6 +76,16 @@ export class Volumes {
     }
     noteData(notes, files?.length !== 0, copy);
     return undefined;
+  }
+
+  private noteAnonymous(notes: Notes, { member: { service }, mount }: Use, command: string): void {
+    const name = this.context.docker.container(service.name)?.volumes.get(mount.target);
+    if (name !== undefined) noteData(notes, true, `${command} --docker-volume ${shellWord(name)}`);
+    else
+      notes[isCache(service) ? "add" : "todo"](
+        "data",
+        "it starts empty; if Compose has data, import the anonymous volume that docker inspect names",
+      );
   }
 
   private noteNamed(notes: Notes, source: string, command: string): void {
