@@ -169,7 +169,7 @@ module.exports = {
       node: true,
     },
     "compat/import": {
-      may: ["model", "contract", "calendar", "cli", "compat/chronos", "compat/marathon"],
+      may: ["model", "contract", "calendar", "files", "cli", "compat/chronos", "compat/marathon"],
       npm: ["commander", "json5", "yaml"],
       node: true,
     },

@@ -4,7 +4,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { stringify } from "yaml";
 import { processTerminal } from "../../src/cli/terminal";
-import { importCompose } from "../../src/compat/import/compose/import-compose";
+import {
+  importCompose,
+  type ImportedCompose,
+} from "../../src/compat/import/compose/import-compose";
 
 export const image = "own:1";
 /** `images` has the `Config` of each image that Docker has, and `answers` the output of its other commands. */
@@ -27,7 +30,17 @@ function outputOf(_program: string, words: readonly string[]): string {
   return JSON.stringify(config);
 }
 
-export function imported(services: object, top: object = {}, files: Record<string, string> = {}) {
+interface Result extends ImportedCompose {
+  readonly flat: string;
+  readonly of: (name: string) => string;
+  readonly todos: (key: string) => string[];
+}
+
+export function imported(
+  services: object,
+  top: object = {},
+  files: Record<string, string> = {},
+): Result {
   const { folder } = machine;
   const compose = stringify({ name: "shop", services, ...top }, { aliasDuplicateObjects: false });
   for (const [name, text] of Object.entries({ "compose.yaml": compose, ...files })) {

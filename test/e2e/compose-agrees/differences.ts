@@ -175,14 +175,7 @@ function hasMount(mount: ConfigMount, workload: Workload, volumes: Map<string, s
   const isSame = (one: Mounted) => one.target === target && !!one.read_only === !!mount.read_only;
   if (type === "tmpfs") return tmpfsOf(workload).some(isSame);
   const { volume, subpath } = workload.volumes?.find(isSame) ?? {};
-  if (volume !== undefined)
-    return pairs(volumes, source, join(volume, (type === "bind" && subpath) || ""));
-  if (
-    mount.read_only &&
-    !existsSync(source) &&
-    tmpfsOf(workload).some((one) => one.target === target)
-  )
-    return true;
+  if (volume !== undefined) return pairs(volumes, source, join(volume, subpath ?? ""));
   const ofNode = container?.volumes?.find(isSame)?.source;
   if (ofNode !== undefined)
     return type === "volume" ? ofNode.endsWith(`_${source}`) : ofNode === source;
@@ -195,7 +188,9 @@ function pairs(volumes: Map<string, string>, source: string, volume: string): bo
   return volumes.get(source) === volume;
 }
 
-function hasFiles(source: string, target: string, { files }: Workload): boolean {
+function hasFiles(source: string, target: string, workload: Workload): boolean {
+  if (!existsSync(source)) return tmpfsOf(workload).some((one) => one.target === target);
+  const { files } = workload;
   const below = (files ?? []).filter(({ path }) => `${path}/`.startsWith(`${target}/`));
   return (
     below.length > 0 &&

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Terminal } from "../../../cli/terminal";
+import { replaceFileSync } from "../../../files/index";
 import type { Imported } from "../program";
 import { pathFrom } from "./context";
 import { diskFiles } from "./load/disk-files";
@@ -55,8 +56,7 @@ export function offerSecrets(imported: WithValues, isWanted: boolean, folder: st
   if (names.size === 0) return telling(`${secretsFile} is unchanged: delete it to get a new one`);
   // The file may hold the only copy of another project's passwords, so it is replaced in one step.
   const text = JSON.stringify({ ...Object.fromEntries(values), ...kept }, undefined, 2);
-  writeFileSync(`${path}.new`, `${text}\n`, { mode: 0o600 });
-  renameSync(`${path}.new`, path);
+  replaceFileSync(path, `${text}\n`);
   return telling(
     `wrote ${secretsFile} with ${[...names].join(", ")}: the deploy reads it; keep it out of git`,
     summary.filter((line) => !names.has(/^set TF_VAR_(\w+) /.exec(line)?.[1] ?? "")),

@@ -24,19 +24,22 @@ interface Signs {
 }
 
 export function lifetimeOf(service: Service, signs: Signs): "ends" | "stays" | "unknown" {
-  const { name, deploy } = service;
-  const restart = deploy.restartCondition ?? service.restart ?? "";
   const line = commandOf(service);
-  if (["always", "unless-stopped", "any"].includes(restart) || neverEnds.test(line)) return "stays";
+  if (["always", "unless-stopped", "any"].includes(restartOf(service)) || neverEnds.test(line))
+    return "stays";
   const last = lastCommandOf(line);
   const endsWithTool = tools.test(basename(last.split(" ", 1)[0] ?? ""));
   if (isServer(service, signs)) return endsWithTool ? "unknown" : "stays";
   if (endsWithTool) return "ends";
-  const words = `${name} ${last}`;
+  const words = `${service.name} ${last}`;
   if (setsUp.test(words)) return keepsRunning.test(words) ? "unknown" : "ends";
   return keepsRunning.test(words) || (signs.imageHasPorts && /^(?:-|$)/.test(line))
     ? "stays"
     : lifetimeByKeys(service);
+}
+
+export function restartOf({ deploy, restart }: Service): string {
+  return deploy.restartCondition ?? restart ?? "";
 }
 
 function isServer({ ports }: Service, { isCalled }: Signs): boolean {

@@ -1,7 +1,7 @@
 import type { Context } from "./context";
 import type { Images } from "./images";
 import { runsStore } from "./known-images";
-import { lifetimeOf } from "./lifetime";
+import { lifetimeOf, restartOf } from "./lifetime";
 import type { Dependency, Project, Service } from "./load/model";
 import type { Member } from "./member";
 import { labelOf, type Labels } from "./names";
@@ -51,7 +51,7 @@ function runsOnce(
   notes: Notes,
 ): boolean {
   if (lifetime === "stays") return false;
-  const saysNo = ["no", "none"].includes(service.deploy.restartCondition ?? service.restart ?? "");
+  const saysNo = ["no", "none"].includes(restartOf(service));
   if (lifetime === "ends") notes.add("restart", "it ends by itself, so it is a job");
   else if (saysNo) notes.todo("restart", "it is a job; if it keeps running, use addService");
   else

@@ -12,6 +12,7 @@ import type { Member } from "./member";
 import { type Context, isGlobal, mebibytesOf } from "./context";
 import type { Images } from "./images";
 import { runsStore, usualPorts } from "./known-images";
+import { restartOf } from "./lifetime";
 import type { Service } from "./load/model";
 
 /** Compose sets no limit, so a container reserves little and may take much. */
@@ -61,8 +62,8 @@ export function countFields(member: Member, { sharesVolume, together }: Ties): F
   };
 }
 
-function jobFields({ restart, deploy }: Service, count: number | undefined): Fields {
-  const [policy, most = 3] = (deploy.restartCondition ?? restart ?? "").split(":");
+function jobFields(service: Service, count: number | undefined): Fields {
+  const [policy, most = 3] = restartOf(service).split(":");
   return {
     runOnDeploy: count !== 0,
     parallel: count === 0 ? undefined : count,

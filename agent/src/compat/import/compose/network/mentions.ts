@@ -35,16 +35,20 @@ export function mentionsOf(context: Context, service: Service): Member["mentions
       add(name, portsOfSchemes.get(scheme));
     for (const [, name = "", port] of text.matchAll(hostThenPort)) add(name, Number(port));
   }
-  // DB_HOST goes with DB_PORT, DB_HTTP_PORT and DB_PORT_ADMIN.
-  const ports = [...service.environment]
-    .filter(([key]) => /port/i.test(key))
-    .slice(0, taskLimits.envEntries);
-  for (const [key, name] of [...service.environment].filter(([one]) => hostKey.test(one)))
-    for (const [, port] of ports.filter(([other]) =>
-      other.startsWith(key.replace(hostKey, "") || "PORT"),
-    ))
-      add(name?.text ?? "", Number(port?.text));
+  for (const [name, port] of pairedVariables(service)) add(name, port);
   return found;
+}
+
+/** DB_HOST goes with DB_PORT, DB_HTTP_PORT and DB_PORT_ADMIN. */
+function pairedVariables({ environment }: Service): (readonly [string, number])[] {
+  const [hosts = [], ports = []] = [hostKey, /port/i].map((pattern) =>
+    [...environment].filter(([key]) => pattern.test(key)).slice(0, taskLimits.envEntries),
+  );
+  return hosts.flatMap(([key, name]) =>
+    ports
+      .filter(([other]) => other.startsWith(key.replace(hostKey, "") || "PORT"))
+      .map(([, port]) => [name?.text ?? "", Number(port?.text)] as const),
+  );
 }
 
 /** The values of variables such as `DB_HOST`. */

@@ -33,7 +33,7 @@ export function filesOf(context: Context, member: Member, fates: readonly Fate[]
     if (fates.some(holds))
       member.notes.todo(
         `configs ${grant.source}`,
-        "files cannot lie in a volume: list it under volumes, and import again",
+        "files cannot be in a volume: list it under volumes, and import again",
       );
     const options = configOptions(context, member, grant);
     if (file) return [grant.target, from(file.text, grant.target, options)] as const;

@@ -14,7 +14,7 @@ import { isBuiltIn } from "./source-code";
 type Choice = Pick<Fate, "kind" | "note" | "todo">;
 
 const ofSystem =
-  /^\/(?:$|(?:proc|sys|dev|run|boot|tmp|lib|usr\/(?:src|share\/zoneinfo)|var\/(?:run|log|lib\/docker))(?:\/|$)|etc\/(?:localtime|timezone|hostname|hosts|machine-id|os-release|passwd|group|ssl)\b)/;
+  /^\/(?:$|(?:proc|sys|dev|run|boot|tmp|lib|usr\/(?:src|share\/zoneinfo)|var\/(?:run|log|lib\/docker))(?:\/|$)|etc\/(?:localtime|timezone|hostname|hosts|machine-id|os-release|passwd|group|ssl)\b)|\.sock$/;
 const looksLikeFile = /[^/.]\.(?!d$)[a-z]\w{0,7}$|[A-Z][a-z]+file$/;
 /** The programs that read these paths never write them, so people leave out `:ro`. */
 const onlyRead = {
@@ -51,7 +51,7 @@ export function fatesOf(context: Context, member: Member, images: Images): Fate[
   });
 }
 
-/** The prop `files` has limits, and cannot lie in a volume. What it cannot hold becomes a volume. */
+/** The prop `files` has limits, and cannot be in a volume. What it cannot hold becomes a volume. */
 export function withFittingFiles({ survey }: Context, fates: readonly Fate[]): Fate[] {
   // Secrets and configs need the rest.
   const room = {
@@ -71,7 +71,7 @@ export function withFittingFiles({ survey }: Context, fates: readonly Fate[]): F
     const fits = room.files >= 0 && room.bytes >= 0 && !holdsMount;
     if (kind === "files" && (!fits || mounted.some((one) => isWithin(one, mount.target))))
       fitted.set(fate, as(fate, "volume"));
-    if (fitted.has(fate) || kind === "volume" || kind === "node") mounted.push(mount.target);
+    if (fitted.has(fate) || ["volume", "node"].includes(kind)) mounted.push(mount.target);
   }
   return fates.map((fate) => fitted.get(fate) ?? fate);
 }
@@ -85,7 +85,7 @@ function fateOf(context: Context, member: Member, mount: Mount, images: Images):
   const { type, source } = mount;
   const plain = { mount, origin: "system", source: source?.text ?? "" } as const;
   if (type === "tmpfs") return { ...plain, kind: "tmpfs" };
-  if (type === "volume") return source ? named(context, member, mount) : anonymous(member, mount);
+  if (type === "volume") return ofVolume(context, member, mount);
   if (type !== "bind" || !source)
     return { ...plain, kind: "none", todo: `Covey has no mounts of type ${type}` };
   const unset = unsetIn(source.parts);
@@ -96,13 +96,14 @@ function fateOf(context: Context, member: Member, mount: Mount, images: Images):
   const path = resolve(source.text);
   if (mount.relative || isWithin(context.project.directory, path))
     return { mount, source: path, origin: "project", ...ofProject(context, member, mount, images) };
-  if (ofSystem.test(path) || path.endsWith(".sock")) return { ...plain, ...ofNode(member, path) };
+  if (ofSystem.test(path)) return { ...plain, ...ofNode(member, path) };
   return { mount, source: path, origin: "host", ...ofHost(member, mount, path) };
 }
 
-function named({ project }: Context, { service }: Member, mount: Mount): Fate {
-  const source = mount.source?.text ?? "";
-  return isGlobal(service)
+function ofVolume({ project }: Context, member: Member, mount: Mount): Fate {
+  const source = mount.source?.text;
+  if (source === undefined) return anonymous(member, mount);
+  return isGlobal(member.service)
     ? { mount, origin: "system", kind: "node", source: `${project.name}_${source}` }
     : { mount, origin: "named", kind: "volume", source };
 }

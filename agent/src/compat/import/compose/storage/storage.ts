@@ -57,18 +57,8 @@ export class Storage {
 
   fieldsOf(member: Member): Fields {
     const { notes, service } = member;
-    for (const { mount, note, todo } of this.fates.get(member) ?? []) {
-      if (note !== undefined) notes.add(`volumes ${mount.target}`, note);
-      if (todo !== undefined) notes.todo(`volumes ${mount.target}`, todo);
-    }
+    this.noteMounts(member);
     const own = this.of(member, "volume");
-    for (const { mount } of own.filter((one) => this.leavesVolume(one)))
-      notes.todo(
-        `volumes ${mount.target}`,
-        "its source is a link that leaves the shared folder: name the real path, and import again",
-      );
-    if (own.length === 0 && runsStore(service))
-      notes[isCache(service) ? "add" : "todo"]("volumes", "without one, a restart loses its data");
     for (const { mount } of own.splice(isGlobal(service) ? 0 : taskLimits.volumes))
       notes.todo(
         `volumes ${mount.target}`,
@@ -105,6 +95,22 @@ export class Storage {
       tmpfsOptions: byTarget((mount) => filled(tmpfsOptionsOf(member, mount))),
       volumes: filled(volumes),
     };
+  }
+
+  private noteMounts(member: Member): void {
+    const { notes, service } = member;
+    for (const { mount, note, todo } of this.fates.get(member) ?? []) {
+      if (note !== undefined) notes.add(`volumes ${mount.target}`, note);
+      if (todo !== undefined) notes.todo(`volumes ${mount.target}`, todo);
+    }
+    const own = this.of(member, "volume");
+    for (const { mount } of own.filter((one) => this.leavesVolume(one)))
+      notes.todo(
+        `volumes ${mount.target}`,
+        "its source is a link that leaves the shared folder: name the real path, and import again",
+      );
+    if (own.length === 0 && runsStore(service))
+      notes[isCache(service) ? "add" : "todo"]("volumes", "without one, a restart loses its data");
   }
 
   private mountOf(fate: Fate): Value {
