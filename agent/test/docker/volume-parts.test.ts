@@ -97,7 +97,6 @@ describeWith(
         findNamed: (name) => findNamedVolume(engine.options(), name),
         dial: {} as never,
         openArchive: {} as never,
-        openArchive: {} as never,
       });
     });
     afterEach(async () => {
