@@ -2,6 +2,8 @@ name: shop
 
 x-app: &app
   build: ./app
+  # The app keeps nothing in its base image's VOLUME, which would tie it to one node.
+  tmpfs: /var/lib/postgresql/data
   environment:
     DATABASE_URL: postgresql://shop:${DB_PASSWORD}@db/shop
     CACHE_HOST: visit_cache
