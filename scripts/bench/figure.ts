@@ -30,6 +30,23 @@ export interface FigureRow {
   readonly met: boolean;
 }
 
+/** Figures of the same name become one, with all their samples. */
+export function joined(figures: readonly Figure[]): Figure[] {
+  const all = new Map<string, Figure>();
+  for (const figure of figures) {
+    const { name, samples, peer } = figure;
+    const before = all.get(name);
+    all.set(name, {
+      ...figure,
+      samples: [...(before?.samples ?? []), ...samples],
+      ...(peer && {
+        peer: { ...peer, samples: [...(before?.peer?.samples ?? []), ...peer.samples] },
+      }),
+    });
+  }
+  return [...all.values()];
+}
+
 export function median(samples: readonly number[]): number {
   const sorted = [...samples].sort((a, b) => a - b);
   const middle = sorted.length >> 1;

@@ -1,18 +1,20 @@
 /**
- * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV]` exits with 0 only if every
- * goal is met. `--against` also runs the bench of that commit, and compares; it may be repeated.
+ * `npm run bench -- NAME [--json] [--page] [--rounds N] [--against REV] [--turns N]` exits with 0 only
+ * if every goal is met. `--against` takes turns with the bench of that commit; it may be repeated.
  * `--page` prints a Markdown table. `npm run bench` lists the names.
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
 import { commitOf } from "../revision";
 import { runScript } from "../script";
+import { awaitCalm } from "./calm";
+import { formatComparison, inTurns } from "./comparison";
 import { runConsoleBench } from "./console/console";
 import { runDemoBench } from "./demo";
-import { benchOf, formatComparison } from "./earlier";
+import { benchIn, cloneOf } from "./earlier";
 import { runElectionBench } from "./election";
 import { runEncryptionBench } from "./encryption/encryption";
-import { formatPage, formatRows, toRow, type Figure } from "./figure";
+import { formatPage, formatRows, joined, toRow, type Figure, type FigureRow } from "./figure";
 import { runJobsBench } from "./jobs";
 import { runMasterKillBench } from "./master-kill";
 import { measureInProcess } from "./measure-in-process";
@@ -204,6 +206,7 @@ const benches: readonly Bench[] = [
 interface Options {
   readonly bench: Bench;
   readonly rounds: number;
+  readonly turns: number;
   readonly json: boolean;
   readonly page: boolean;
   readonly against: readonly string[];
@@ -217,6 +220,7 @@ function parseOptions(): Options | undefined {
       json: { type: "boolean", default: false },
       page: { type: "boolean", default: false },
       rounds: { type: "string" },
+      turns: { type: "string" },
       against: { type: "string", multiple: true, default: [] },
     },
   });
@@ -227,26 +231,42 @@ function parseOptions(): Options | undefined {
     if (name !== undefined) throw new Error(`no bench is named '${name}'`);
     return undefined;
   }
-  const rounds = Number(values.rounds ?? bench.defaultRounds);
-  if (!Number.isInteger(rounds) || rounds < 1)
-    throw new Error(`--rounds '${values.rounds ?? ""}' must be a whole number above 0`);
-  return { bench, rounds, json: values.json, page: values.page, against: values.against };
+  const { json, page, against } = values;
+  const rounds = countOf("--rounds", values.rounds ?? bench.defaultRounds);
+  const turns = countOf("--turns", values.turns ?? (against.length > 0 ? 4 : 1));
+  return { bench, rounds, turns, json, page, against };
+}
+
+function countOf(flag: string, given: string | number): number {
+  const count = Number(given);
+  if (Number.isInteger(count) && count > 0) return count;
+  throw new Error(`${flag} '${given}' must be a whole number above 0`);
 }
 
 async function main(): Promise<number> {
   const options = parseOptions();
   if (!options) return 0;
-  const { bench, rounds, against } = options;
-  const commits = new Map<string, string>();
-  for (const revision of against) commits.set(revision, await commitOf(revision));
+  const { bench, rounds, turns, against } = options;
+  const clones: string[] = [];
+  for (const commit of await Promise.all(against.map((one) => commitOf(one))))
+    clones.push(await cloneOf(commit));
+  const figures: Figure[] = [];
+  const runToday = async (): Promise<FigureRow[]> => {
+    const measured = await bench.run(rounds);
+    figures.push(...measured);
+    return measured.map(toRow);
+  };
+  const runs = [runToday, ...clones.map((clone) => () => benchIn(clone, bench.name, rounds))];
   const load = { before: loadavg()[0] ?? 0, after: 0 };
-  const rows = (await bench.run(rounds)).map(toRow);
+  const [today = [], ...earlier] = await inTurns(
+    runs.map((run) => () => awaitCalm().then(run)),
+    turns,
+  );
   load.after = loadavg()[0] ?? 0;
+  const rows = joined(figures).map(toRow);
   console.log(options.page ? formatPage(rows) : formatRows(rows));
-  for (const [revision, commit] of commits) {
-    const earlier = await benchOf(commit, bench.name, rounds);
-    console.log(`\n${formatComparison(rows, earlier, revision)}`);
-  }
+  for (const [index, revision] of against.entries())
+    console.log(`\n${formatComparison(today, earlier[index] ?? [], revision)}`);
   console.log(
     `machine load (1 min): ${load.before.toFixed(2)} before, ${load.after.toFixed(2)} after`,
   );

@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { bundleProgram } from "../bundle";
-import type { Figure } from "./figure";
+import { type Figure, joined } from "./figure";
 import type { Measured } from "./measure-sizes";
 import { withScratch } from "./scratch";
 
@@ -20,17 +20,13 @@ export function measureInProcess(
   { rounds = 1, processes = 1 } = {},
 ): Promise<Figure[]> {
   return withScratch(async () => {
-    const all = new Map<string, Figure>();
+    const all: Figure[] = [];
     for (const program of programs) {
       const bundle = join(tmpdir(), program);
       await bundleProgram(join(__dirname, `${program}.ts`), bundle);
-      for (let done = 0; done < processes; done++)
-        for (const figure of eachSize(bundle, rounds)) {
-          const before = all.get(figure.name)?.samples ?? [];
-          all.set(figure.name, { ...figure, samples: [...before, ...figure.samples] });
-        }
+      for (let done = 0; done < processes; done++) all.push(...eachSize(bundle, rounds));
     }
-    return [...all.values()];
+    return joined(all);
   });
 }
 
