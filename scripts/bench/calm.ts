@@ -1,7 +1,7 @@
 import { cpus } from "node:os";
 import { waitFor } from "../wait";
 
-/** Of all processors. The load average would show a bench for minutes after its end. */
+/** A share of all processors. The load average would show a bench for minutes after its end. */
 const busyMost = 0.15;
 const patience = { deadlineMs: 120_000, everyMs: 2000 };
 

@@ -52,7 +52,7 @@ export class Images {
     };
   }
 
-  /** What its image copies from the build's folder. */
+  /** The paths that its image copies from the build's folder. */
   copiesOf(service: Service): readonly Copy[] {
     return this.stageOf(service)?.copies ?? [];
   }

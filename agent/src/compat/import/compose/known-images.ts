@@ -79,7 +79,7 @@ export function undeclaredData(image: string): string[] {
     : [];
 }
 
-/** Those who give such a store no volume do not count on its data. */
+/** A cache without a volume is meant to lose its data. */
 export function isCache({ image }: Service): boolean {
   return usualPorts(image?.text ?? "").some(({ port }) => port === 6379 || port === 11_211);
 }

@@ -32,7 +32,7 @@ export class PublishedPorts {
   private readonly routes: (Route & Omit<Listener, "port">)[] = [];
   private readonly owners = new Map<string, Member>();
 
-  /** All that the project publishes, as `PORT/PROTOCOL`. */
+  /** The published ports, as `PORT/PROTOCOL`. */
   private readonly published: ReadonlySet<string>;
 
   constructor(private readonly context: Context) {

@@ -1,6 +1,6 @@
 import type { Mount } from "../load/model";
 
-/** What a mount becomes. */
+/** The translation of one mount. */
 export interface Fate {
   readonly mount: Pick<
     Mount,

@@ -1,4 +1,4 @@
-/** What was shared stays shared: mounts of the same or of nested paths get one volume. */
+/** Mounts of the same or of nested paths get one volume. */
 import { dirname, posix } from "node:path";
 import { type Context, pathFrom } from "../context";
 import { grouped } from "../grouped";

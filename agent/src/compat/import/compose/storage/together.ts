@@ -27,7 +27,7 @@ export function whyTogether(members: readonly Member[], uses: readonly Use[]): M
   return reasons;
 }
 
-/** Those that mount two volumes which different services may create, on different nodes. */
+/** The members that mount two volumes which different services may create, on different nodes. */
 function withTiedVolumes(uses: readonly Use[]): Member[] {
   const bySource = grouped(uses, ({ kind, source }) => (kind === "volume" ? [source] : []));
   const circles = [...bySource.values()].map((all) => [...new Set(all.map((one) => one.member))]);
@@ -36,7 +36,7 @@ function withTiedVolumes(uses: readonly Use[]): Member[] {
   return [...byMember].filter(([, all]) => all.length > 1).map(([member]) => member);
 }
 
-/** Those that write files at a path of the node, and those that mount such files. */
+/** The members that write files at a path of the node, or mount such files. */
 function withFilesOnNode(uses: readonly Use[]): Member[] {
   const all = uses.filter(
     ({ kind, origin, source }) =>
