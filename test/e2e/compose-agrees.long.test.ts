@@ -25,7 +25,7 @@ const names = readdirSync(folder, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
-/** Of the ports bound to one address, Covey publishes only fixed ones of 127.0.0.1, and the summary says so. */
+/** Covey publishes a port with an address only if it is a fixed port of 127.0.0.1. Others get a TODO. */
 const intended: Readonly<Record<string, readonly Difference[]>> = {
   ports: ["127.0.0.1::5000/tcp", "::1:6001:6001/tcp"].map((item) => ({
     service: "short",

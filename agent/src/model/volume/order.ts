@@ -58,7 +58,7 @@ export type ArchiveSource =
   | { readonly kind: "blob"; readonly digest: string }
   /** The master passes on the pieces of an import. */
   | { readonly kind: "upload"; readonly key: string }
-  /** That node sends the files which the master has asked it to offer under this key. */
+  /** The source node sends the files that it offers under this key. */
   | { readonly kind: "node"; readonly key: string; readonly node: string };
 
 /** Mounts a copy of a shared storage anew. The node may have no record of it yet. */
