@@ -6,8 +6,8 @@ import type {
   AgentMessage,
   MasterMessage,
 } from "../../ports/master-link";
+import { PacedQueue } from "../paced-queue";
 import { attachMethod, type Received } from "./link-service";
-import { PacedQueue } from "./paced-queue";
 import { UnknownKind, WireError } from "./wire";
 
 /** One for the process, as its event loop is. */
@@ -43,7 +43,7 @@ export class ArrivedStream implements AgentConnection {
     call.on("cancelled", () => this.#end("the agent closed the stream, or vanished"));
     // The agent's last message may still wait in the queue.
     call.on("end", () =>
-      arrivals.run(call, () => this.refuse(status.OK, "the agent closed the stream, or vanished")),
+      arrivals.run(() => this.refuse(status.OK, "the agent closed the stream, or vanished"), call),
     );
   }
 
@@ -64,8 +64,9 @@ export class ArrivedStream implements AgentConnection {
     this.call.sendMetadata(new Metadata());
     this.call.on("data", (bytes: Buffer) => {
       clearTimeout(this.#attachTimer);
-      arrivals.run(this.call, () =>
-        this.#receive(attachMethod.requestDeserialize(bytes), handlers),
+      arrivals.run(
+        () => this.#receive(attachMethod.requestDeserialize(bytes), handlers),
+        this.call,
       );
     });
   }

@@ -7,8 +7,8 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { chronosPath, limits, marathonPath, mesosPaths, mesosLists } from "../../contract/index";
 import { api } from "../../contract/routes";
 import type { Log } from "../../ports/log";
+import { PacedQueue } from "../paced-queue";
 import { isConsolePath } from "./console-routes";
-import { pacedReads } from "./paced-reads";
 import type { Guard } from "./guard";
 import { isNestedDeeper } from "./nesting";
 import { metricsPath } from "./poll-routes";
@@ -46,12 +46,12 @@ export function addGates(
     const schemes = isTheirs ? (["Bearer", "Basic"] as const) : undefined;
     if (!open.has(path) && !isConsolePath(path)) await guard.admit(request.raw, schemes);
   });
-  const pace = pacedReads({ nowMs: () => performance.now() });
+  const reads = new PacedQueue();
   app.addHook("preHandler", ({ method, socket }, _reply, done) => {
     if (method !== "GET") done();
     // A stream would never learn that its reader has left during the wait.
     else
-      pace(() => {
+      reads.run(() => {
         if (!socket.destroyed) done();
       });
   });
