@@ -17,7 +17,7 @@ test("a large collection comes in small pieces", () => {
     `job-${index}`,
     { env: "ü".repeat(500) },
   ]);
-  const state = { term: 1, items: Object.fromEntries(jobs) as object };
+  const state = { term: 1, items: Object.fromEntries(jobs) as object, changes: jobs };
   const pieces = [...jsonInPieces(state)];
   expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(70_000);
   expect(pieces.join("")).toBe(JSON.stringify(state));

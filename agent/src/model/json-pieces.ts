@@ -4,7 +4,7 @@ const levels = 2;
 
 /** The text of `JSON.stringify` in pieces, so that other work can run between them. */
 export function jsonInPieces(value: object): Generator<string> {
-  return inPieces(Array.isArray(value) ? itemsOf(value) : partsOf(value, levels));
+  return inPieces(partsOf(value, levels));
 }
 
 /** Joins short texts into pieces that are worth a write. */
@@ -27,6 +27,10 @@ function* itemsOf(list: readonly unknown[]): Generator<string> {
 }
 
 function* partsOf(value: unknown, depth: number): Generator<string> {
+  if (depth > 0 && Array.isArray(value)) {
+    yield* itemsOf(value);
+    return;
+  }
   if (depth === 0 || !isPlain(value)) {
     yield JSON.stringify(value);
     return;
@@ -42,7 +46,5 @@ function* partsOf(value: unknown, depth: number): Generator<string> {
 }
 
 function isPlain(value: unknown): value is Record<string, unknown> {
-  return (
-    typeof value === "object" && value !== null && !Array.isArray(value) && !("toJSON" in value)
-  );
+  return typeof value === "object" && value !== null && !("toJSON" in value);
 }

@@ -68,10 +68,12 @@ export class Restore {
       paused: [...new Set([...before.paused, ...draft.paused])],
     };
     const { changes, records, seen } = draft;
-    const pages = pagesOf({ changes: [...changes, putItem("status", status)], records, seen });
-    for (const [page, text] of pages.entries())
-      await host.records.write(new Map([[pageKey(page), text]]));
-    await host.commit([putItem("restoring", { pages: pages.length } satisfies JournalMark)]);
+    const journal = { changes: [...changes, putItem("status", status)], records, seen };
+    let pages = 0;
+    // Each page is made between two writes, because all at once would hold the event loop.
+    for (const text of pagesOf(journal))
+      await host.records.write(new Map([[pageKey(pages++), text]]));
+    await host.commit([putItem("restoring", { pages } satisfies JournalMark)]);
     // The restore is decided, so a token that stays must not make it look failed.
     await Promise.allSettled(draft.revoked.map((name) => catalog.revokeKeys(name)));
   }

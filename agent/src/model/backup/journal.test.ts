@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { emptyDesiredState } from "../desired-state";
+import { putItem } from "./backup";
 import { inWrites, merged, pagesOf } from "./journal";
 
 it.each([
@@ -26,9 +27,16 @@ it.each([
 
 it("splits no character between pages", () => {
   const journal = { changes: [], seen: {}, records: [["k", "a😀".repeat(200_000)] as const] };
-  const stored = pagesOf(journal).map((page) => Buffer.from(page));
+  const stored = [...pagesOf(journal)].map((page) => Buffer.from(page));
   expect(Math.max(...stored.map(({ length }) => length))).toBe(250_000);
   expect(JSON.parse(stored.join(""))).toEqual(journal);
+});
+
+it("reads only as much of a journal as a page holds", () => {
+  const toJSON = jest.fn(() => "x".repeat(1000));
+  const changes = Array.from({ length: 10_000 }, () => putItem("status", { toJSON }));
+  pagesOf({ changes, records: [], seen: {} }).next();
+  expect(toJSON.mock.calls.length).toBeLessThan(400);
 });
 
 it("keeps the order and the limits of writes", () => {

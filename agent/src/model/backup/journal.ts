@@ -1,5 +1,6 @@
 /** The writes of a restore. They lie in the store until all are done, so any master can finish them. */
 import type { DesiredChange, DesiredState } from "../desired-state";
+import { jsonInPieces } from "../json-pieces";
 
 export interface Journal {
   readonly changes: readonly DesiredChange[];
@@ -46,14 +47,16 @@ export interface JournalMark {
 const pageLength = 250_000;
 
 /** The text is ASCII, so that a page has as many bytes as characters and splits none. */
-export function pagesOf(journal: Journal): string[] {
-  const text = JSON.stringify(journal).replace(
-    /[\u0080-\uffff]/g,
-    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-  return Array.from({ length: Math.ceil(text.length / pageLength) }, (_, page) =>
-    text.slice(page * pageLength, (page + 1) * pageLength),
-  );
+export function* pagesOf(journal: Journal): Generator<string> {
+  let text = "";
+  for (const piece of jsonInPieces(journal)) {
+    text += piece.replace(
+      /[\u0080-\uffff]/g,
+      (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
+    );
+    for (; text.length > pageLength; text = text.slice(pageLength)) yield text.slice(0, pageLength);
+  }
+  yield text;
 }
 
 /** All keys have one length, because the store reads by prefix. */
