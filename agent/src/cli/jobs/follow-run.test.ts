@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { sampleAttempt, sampleRun } from "../../../test/samples/jobs";
 import { UnreachableError, type LogsQuery, type RunView } from "../../contract/index";
 import { RunFollower } from "./follow-run";
@@ -27,7 +28,11 @@ interface Cluster {
 }
 
 /** Follows the run, and returns what was shown and told. */
-async function follow({ looks, streams }: Cluster, lateOutputMs = waits.lateOutputMs) {
+async function follow(
+  { looks, streams }: Cluster,
+  lateOutputMs = waits.lateOutputMs,
+  read = () => Promise.resolve(),
+) {
   const seen = { shown: "", told: [] as string[], queries: [] as LogsQuery[] };
   const next = <T>(all: T[]): T => (all.length > 1 ? all.shift()! : all[0]!);
   const client = {
@@ -52,7 +57,7 @@ async function follow({ looks, streams }: Cluster, lateOutputMs = waits.lateOutp
       streams: ["both"],
       show: (_, data) => {
         seen.shown += Buffer.from(data).toString();
-        return Promise.resolve();
+        return read();
       },
       tell: (sentence) => seen.told.push(sentence),
     },
@@ -125,6 +130,12 @@ test("a node that died with the connection open holds up no end", async () => {
     told: [expect.stringContaining("may be incomplete")],
     run: ended,
   });
+});
+
+test("a reader that takes its time, such as a pager, gets all output without a warning", async () => {
+  const slowly = () => sleep(3 * waits.lateOutputMs);
+  const seen = await follow({ looks: [ended], streams: [["one\n", "two\n"]] }, undefined, slowly);
+  expect(seen).toMatchObject({ shown: "one\ntwo\n", told: [] });
 });
 
 test("a cluster that does not answer for long is mentioned, and waited for", async () => {
