@@ -74,7 +74,8 @@ export function sumResources(all: Iterable<Resources>): Resources {
 }
 
 export function coversResources(have: Resources, need: Resources): boolean {
-  return explainShortage(have, need) === undefined;
+  // A plan asks this of every node, and most say no: the sentence would cost more than the answer.
+  return lackedAmount(have, need) === undefined && explainShortage(have, need) === undefined;
 }
 
 export const amountWords = {
