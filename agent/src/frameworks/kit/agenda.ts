@@ -1,5 +1,8 @@
 import { Heap } from "./heap";
 
+/** Longer than a group takes. */
+const groupEveryMs = 25;
+
 interface Due {
   readonly name: string;
   readonly atMs: number;
@@ -10,6 +13,8 @@ interface Due {
  * passed.
  */
 export class Agenda {
+  /** What is due, but waits for its group. */
+  readonly putOff = new Set<string>();
   private now = new Set<string>();
   /** By name. An entry of the heap that differs from this one is stale. */
   private readonly later = new Map<string, number>();
@@ -42,6 +47,19 @@ export class Agenda {
     const due = this.due(nowMs);
     this.now = new Set();
     return due;
+  }
+
+  /** Puts the others off in groups of the same size, so that they do not hold the event loop together. */
+  takeAtMost(most: number, nowMs: number): Iterable<string> {
+    const due = this.take(nowMs);
+    if (this.putOff.size > 0) for (const name of due) this.putOff.delete(name);
+    if (due.size <= most) return due;
+    const names = [...due];
+    for (const [index, name] of names.splice(most).entries()) {
+      this.putOff.add(name);
+      this.schedule(name, nowMs + groupEveryMs * (1 + Math.floor(index / most)));
+    }
+    return names;
   }
 
   nextMs(): number | undefined {

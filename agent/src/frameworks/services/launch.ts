@@ -89,7 +89,7 @@ function grows({ spec }: ServiceState): boolean {
 
 /** Services that may want to launch instances. Those with the least choice of nodes choose first. */
 function seekers(state: SchedulerState, at: Instant): ServiceState[] {
-  const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs)]);
+  const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs), ...state.agenda.putOff]);
   return [...names]
     .sort()
     .flatMap((name) => state.services.get(name) ?? [])

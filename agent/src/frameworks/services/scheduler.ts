@@ -36,6 +36,9 @@ import { judge, type Verdict } from "./verdict";
 import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
 import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./version";
 
+/** A service that lacks room costs a look at every node. */
+const decidedAtOnce = 100;
+
 /** How often a service that is moving an instance is looked at. */
 const moveCheckMs = 5000;
 
@@ -480,7 +483,7 @@ export class ServicesScheduler {
       this.crashLoops.set(name, { name, version, crashes });
   }
 
-  /** Decides about everything on the agenda: kills, and whether offers are wanted. */
+  /** Decides about the services on the agenda: kills, and whether offers are wanted. */
   private decide(at: Instant): SchedulerCall[] {
     this.state.nodes.passTime(at);
     if (this.wanted === "unknown") return [];
@@ -488,7 +491,7 @@ export class ServicesScheduler {
     const { state } = this;
     const calls: SchedulerCall[] = [];
     let seeksMore = false;
-    for (const name of state.agenda.take(at.nowMs)) {
+    for (const name of state.agenda.takeAtMost(decidedAtOnce, at.nowMs)) {
       const before = state.services.get(name)?.sought ?? 0;
       this.decideOn(name, at, calls);
       state.keptRooms.trim(name, at.nowMs);
