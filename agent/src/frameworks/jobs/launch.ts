@@ -10,7 +10,7 @@ import { Placing, type PlacingTerms, type Room } from "../kit/placement";
 import { VolumeNeed } from "../kit/volume-places";
 import { nextParts, type Place } from "./advance";
 import { type JobState, specOf } from "./job-state";
-import { addAttempt, dueOf, liveAttempt, type Part, type Run } from "./run";
+import { addAttempt, liveAttempt, type Part, type Run } from "./run";
 import type { JobsState } from "./state";
 import { taskOf } from "./task";
 
@@ -29,9 +29,11 @@ export function useOffers(
   const nodes = [...state.nodes.fit.keys()].sort();
   const heldFor = offers[0]?.heldFor;
   const sweep = heldFor === undefined ? state.sweep : undefined;
-  const line = longestWaiting(state, heldFor === undefined ? state.seeking : [heldFor]);
-  for (const job of sweep?.next(line, ({ name }) => name, pass.rooms) ?? line)
-    launchJob(state, job, { pass, nodes, at }, heldFor !== undefined);
+  const line = heldFor === undefined ? longestWaiting(state) : [heldFor];
+  for (const name of sweep?.next(line, String, pass.rooms) ?? line) {
+    const job = state.jobs.get(name);
+    if (job) launchJob(state, job, { pass, nodes, at }, heldFor !== undefined);
+  }
   return pass.calls(sweep).flatMap((call) => (call.kind === "accept" ? hold(state, call) : call));
 }
 
@@ -44,14 +46,12 @@ function launchJob(state: JobsState, job: JobState, offered: Offered, isHeld: bo
   }
 }
 
-export function longestWaiting({ jobs }: JobsState, seeking: Iterable<string>): JobState[] {
-  const line: { job: JobState; sinceMs: number }[] = [];
-  for (const name of seeking) {
-    const job = jobs.get(name);
-    const run = job?.record.open[0];
-    if (job) line.push({ job, sinceMs: run ? dueOf(run) : 0 });
-  }
-  return line.sort((a, b) => a.sinceMs - b.sinceMs).map(({ job }) => job);
+/** Each round of offers asks, so it does not look at thousands of records. */
+export function longestWaiting({ seeking }: JobsState, among?: Iterable<string>): string[] {
+  const line = among
+    ? Array.from(among, (name) => [name, seeking.get(name) ?? 0] as const)
+    : [...seeking];
+  return line.sort((a, b) => a[1] - b[1]).map((one) => one[0]);
 }
 
 interface Offered {

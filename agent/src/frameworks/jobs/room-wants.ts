@@ -9,9 +9,9 @@ import type { Run } from "./run";
 import type { JobsState } from "./state";
 
 /** The pool asks in each round of offers, so more jobs than this take turns. */
-const askingAtOnce = 200;
+const askingAtOnce = 125;
 /** Long enough for a plan of the pool. */
-const turnMs = 500;
+const turnMs = 300;
 
 /** The room that waiting jobs ask of the pool. */
 export class RoomWants {
@@ -26,21 +26,23 @@ export class RoomWants {
     const waiting = mayPreempt.includes("declared") ? state.seeking : state.yielding;
     const asking =
       waiting.size <= askingAtOnce
-        ? waiting
+        ? waiting.keys()
         : new Set([...holders, ...this.inTurn(waiting, at)].filter((name) => waiting.has(name)));
-    return longestWaiting(state, asking).flatMap((job) =>
+    const jobs = longestWaiting(state, asking).flatMap((name) => state.jobs.get(name) ?? []);
+    return jobs.flatMap((job) =>
       job.record.open.flatMap((run) =>
         job.unplaced || specOf(job, run)?.yields ? wantsOf(state, job, run, at) : [],
       ),
     );
   }
 
-  private inTurn(waiting: ReadonlySet<string>, { nowMs }: Instant): readonly string[] {
+  private inTurn(waiting: { keys(): Iterable<string> }, { nowMs }: Instant): readonly string[] {
     if (nowMs < this.turn.untilMs) return this.turn.names;
+    const { jobs, yielding } = this.state;
     // A job that has not tried the ordinary offers yet would waste its turn.
-    const line = longestWaiting(this.state, waiting)
-      .filter(({ name, unplaced }) => unplaced || this.state.yielding.has(name))
-      .map(({ name }) => name);
+    const line = longestWaiting(this.state, waiting.keys()).filter(
+      (name) => yielding.has(name) || jobs.get(name)?.unplaced,
+    );
     this.turn = { names: this.sweep.next(line, String, []), untilMs: nowMs + turnMs };
     return this.turn.names;
   }

@@ -36,7 +36,7 @@ import type { JobTrouble } from "./problems";
 import { runRecords, stateRecords } from "./records";
 import { RoomWants } from "./room-wants";
 import { beginFollowing } from "./rounds";
-import { type Run, viewRun } from "./run";
+import { dueOf, type Run, viewRun } from "./run";
 import { JobsState } from "./state";
 import { addMissingRounds } from "./successes";
 import { takeStatus } from "./take-status";
@@ -534,7 +534,8 @@ export class JobsScheduler {
     const sought = seeksOffer();
     const isFirm = (run: Run): boolean =>
       !specOf(job, run)?.yields && seekingParts(this.state, job, run, at).length > 0;
-    seeking[seeks ? "add" : "delete"](name);
+    if (seeks) seeking.set(name, record.open[0] ? dueOf(record.open[0]) : 0);
+    else seeking.delete(name);
     yielding[seeks && !record.open.some(isFirm) ? "add" : "delete"](name);
     if (!seeks) job.unplaced = false;
     return seeksOffer() && !sought;

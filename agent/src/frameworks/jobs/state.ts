@@ -52,8 +52,8 @@ export class JobsState {
   readonly isSliceOver: JobsWorld["isSliceOver"];
   readonly agenda = new Agenda();
   readonly sweep = new Sweep(250);
-  /** Jobs with a part that seeks a node. */
-  readonly seeking = new Set<string>();
+  /** Jobs with a part that seeks a node, and when their oldest run was due. */
+  readonly seeking = new Map<string, number>();
   /** Those of them that wait for spare capacity, and so take no ordinary offers. */
   readonly yielding = new Set<string>();
   /** Jobs with notices that nobody has taken. */

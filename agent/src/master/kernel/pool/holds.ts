@@ -22,7 +22,7 @@ export interface Hold {
 /** A node that has failed a workload is not tried for it again for this long. */
 const barredMs = 60_000;
 /** This limit holds for each tier. A want costs a look at every node, also if none takes it. */
-const wantsPerPlan = 200;
+const wantsPerPlan = 125;
 
 /** Names a service or job among those of all frameworks. */
 export function tenantKey({ framework, workload }: Pick<Hold, "framework" | "workload">): string {

@@ -24,7 +24,7 @@ test.each<Tier>(["declared", "extra", "yielding"])(
     for (let nowMs = 0; nowMs < 4000; nowMs = kernel.offersDueMs() ?? Infinity) {
       tried = 0;
       kernel.offer({ nowMs, wallMs: 0 }, members);
-      expect(tried).toBeLessThanOrEqual(200);
+      expect(tried).toBeLessThanOrEqual(125);
     }
     expect(kernel.holds()).toMatchObject([{ workload: "w1999" }]);
   },

@@ -16,7 +16,7 @@ import { holdsFor, plan, waitsLong } from "./plan";
 import { asOffered, Survey } from "./survey";
 
 /** A plan looks at all nodes, so a burst of events waits for one. */
-const planEveryMs = 250;
+const planEveryMs = 150;
 /** Tasks come of age for fairness, and holds and bars end, without any event. */
 const planAgainMs = 5000;
 
