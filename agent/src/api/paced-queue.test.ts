@@ -38,6 +38,8 @@ test("work whose promises are costly takes a turn each, in the order of arrival"
   const reads = [0, 1, 2, 3, 4];
   queue.run(() => answered.push(0));
   for (const read of reads.slice(1)) queue.run(() => queueMicrotask(() => answered.push(read)));
+  // The immediates that follow an arrival belong to its turn.
+  await nextTurn();
   for (const read of reads) {
     expect(answered).toEqual(reads.slice(0, read + 1));
     await nextTurn();
@@ -48,4 +50,31 @@ test("cheap work does not wait", () => {
   const [queue, work] = [new PacedQueue({ nowMs: () => 0 }), jest.fn()];
   for (let count = 0; count < 100; count++) queue.run(work);
   expect(work).toHaveBeenCalledTimes(100);
+});
+
+test("a source that must wait is paused until it may go on", async () => {
+  const [queue, work] = [new PacedQueue({ nowMs: () => 0 }), jest.fn()];
+  const source = { pause: jest.fn(), resume: jest.fn(), mustWait: jest.fn(() => true) };
+  queue.run(work, source);
+  await nextTurn();
+  expect([source.pause.mock.calls.length, work.mock.calls.length]).toEqual([1, 0]);
+  source.mustWait.mockReturnValue(false);
+  await nextTurn();
+  expect([source.resume.mock.calls.length, work.mock.calls.length]).toEqual([1, 1]);
+});
+
+test("the rest of a work gets a turn of its own, before the end of its source", async () => {
+  const done: string[] = [];
+  const queue = new PacedQueue({ nowMs: () => 50 * done.length });
+  const source = { pause: jest.fn(), resume: jest.fn() };
+  queue.run(() => done.push("other"));
+  queue.run(() => {
+    done.push("parse");
+    queue.run(() => done.push("handle"), source);
+  }, source);
+  queue.run(() => done.push("end"), source);
+  while (!done.includes("parse")) await nextTurn();
+  expect([done, source.resume.mock.calls]).toEqual([["other", "parse"], []]);
+  while (done.length < 4) await nextTurn();
+  expect(done).toEqual(["other", "parse", "handle", "end"]);
 });

@@ -87,6 +87,7 @@ export class Master {
     this.deps.gate.serve({
       message: (connection, message) => current.agentSaid(connection, message),
       closed: (connection, reason) => current.agentGone(connection, reason),
+      isResting: () => current.rest.isOn,
     });
   }
 

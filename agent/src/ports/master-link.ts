@@ -112,6 +112,8 @@ export interface AgentConnection {
 export interface AgentGateHandlers {
   message(connection: AgentConnection, message: AgentMessage): void;
   closed(connection: AgentConnection, reason: string): void;
+  /** Whether messages should wait for a moment, because the master has just done long work. */
+  isResting?(): boolean;
 }
 
 /**

@@ -33,6 +33,11 @@ export class ArrivedStream implements AgentConnection {
   #attached = false;
   #ended = false;
   #attachTimer: NodeJS.Timeout | undefined;
+  readonly #source = {
+    pause: () => this.call.pause(),
+    resume: () => this.call.resume(),
+    mustWait: () => this.options.handlers?.isResting?.() ?? false,
+  };
 
   constructor(
     private readonly call: ServerDuplexStream<Buffer, MasterMessage>,
@@ -43,7 +48,10 @@ export class ArrivedStream implements AgentConnection {
     call.on("cancelled", () => this.#end("the agent closed the stream, or vanished"));
     // The agent's last message may still wait in the queue.
     call.on("end", () =>
-      arrivals.run(() => this.refuse(status.OK, "the agent closed the stream, or vanished"), call),
+      arrivals.run(
+        () => this.refuse(status.OK, "the agent closed the stream, or vanished"),
+        this.#source,
+      ),
     );
   }
 
@@ -64,10 +72,11 @@ export class ArrivedStream implements AgentConnection {
     this.call.sendMetadata(new Metadata());
     this.call.on("data", (bytes: Buffer) => {
       clearTimeout(this.#attachTimer);
-      arrivals.run(
-        () => this.#receive(attachMethod.requestDeserialize(bytes), handlers),
-        this.call,
-      );
+      arrivals.run(() => {
+        const received = attachMethod.requestDeserialize(bytes);
+        // An attach with hundreds of tasks uses up a slice by its parsing alone.
+        arrivals.run(() => this.#receive(received, handlers), this.#source);
+      }, this.#source);
     });
   }
 

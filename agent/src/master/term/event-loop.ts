@@ -1,11 +1,13 @@
 import type { KernelEffect } from "../kernel/events";
 import { isSliceOver } from "../../ports/slices";
 import { OfferRounds } from "./offer-rounds";
+import type { Rest } from "./rest";
 
 /** Runs with a shorter pause between them share a slice. */
 const pauseMs = 5;
 
 export interface EventLoopWorld {
+  readonly rest: Rest;
   mayAct(): boolean;
   nowMs(): number;
   /** May add work. */
@@ -44,7 +46,8 @@ export class EventLoop {
     this.inbox.push(work);
     if (this.running || this.ended || !this.world.mayAct()) return;
     this.running = true;
-    if (this.world.nowMs() - this.idleSinceMs >= pauseMs) this.beginSlice();
+    const beganMs = this.world.nowMs();
+    if (beganMs - this.idleSinceMs >= pauseMs) this.beginSlice();
     try {
       for (let next = this.next(); next; next = this.next())
         for (const effect of next()) this.world.perform(effect);
@@ -54,6 +57,7 @@ export class EventLoop {
     } finally {
       this.running = false;
       this.idleSinceMs = this.world.nowMs();
+      this.world.rest.noteWork(this.idleSinceMs - beganMs);
     }
   }
 
@@ -84,7 +88,9 @@ export class EventLoop {
     // The answers of built-in frameworks belong to a round.
     if (this.isOffering) this.rounds.end(this.world.nowMs());
     this.isOffering =
-      !isSliceOver(this.world, this.sliceBeganMs) && this.rounds.begin(this.world.nowMs());
+      !this.world.rest.isOn &&
+      !isSliceOver(this.world, this.sliceBeganMs) &&
+      this.rounds.begin(this.world.nowMs());
     return this.isOffering ? () => this.world.offer() : undefined;
   }
 }

@@ -29,6 +29,8 @@ import { CatalogSweeper } from "./catalog-sweeper";
 import { EventLoop } from "./event-loop";
 import { AuditLog } from "./audit-log";
 import { MemberNews } from "./member-news";
+import { Rest } from "./rest";
+import { TickTurns } from "./tick-turns";
 
 export interface TermWorld {
   readonly clock: Clock;
@@ -65,6 +67,7 @@ export type TermOver = (term: number, reason: string) => void;
  */
 export class Term {
   readonly kernel: Kernel;
+  readonly rest: Rest;
   readonly writer: DesiredWriter;
   /** By name. */
   readonly frameworks: ReadonlyMap<string, Framework>;
@@ -81,7 +84,7 @@ export class Term {
   private readonly kills: KillRequests;
   private readonly sweeper: CatalogSweeper;
   private readonly loop: EventLoop;
-  private isTickDeferred = false;
+  private readonly ticks: TickTurns;
   private over = false;
   private timer: { readonly atMs: number; readonly timer: Timer } | undefined;
   /** `desired` has been read from the store in this term, not only from a copy. */
@@ -96,7 +99,9 @@ export class Term {
     this.kernel = new Kernel(world.region());
     this.openNodes = new OpenNodes(this.kernel);
     this.sweeper = new CatalogSweeper(world);
+    this.rest = new Rest(world.clock);
     this.loop = new EventLoop({
+      rest: this.rest,
       mayAct: () => world.mayAct(),
       nowMs: () => world.clock.nowMs(),
       perform: (effect) => this.perform(effect),
@@ -104,6 +109,7 @@ export class Term {
       quiet: () => this.scheduleTick(),
       failed: (error) => this.internalError(error),
     });
+    this.ticks = this.tickTurns();
     this.writer = new DesiredWriter(world, term, world.lastDesired(), {
       readAhead: (state) => this.pace(this.readAhead(state)),
       loaded: (state) => this.loaded(state),
@@ -439,17 +445,23 @@ export class Term {
 
   private tick(): void {
     this.timer = undefined;
-    this.loop.beginSlice();
-    const beganMs = this.world.clock.nowMs();
-    this.dispatch({ kind: "tick" });
-    // After a long round of offers, the frameworks tick in the next turn, but no later.
-    this.isTickDeferred = !this.isTickDeferred && isSliceOver(this.world.clock, beganMs);
-    if (this.isTickDeferred) return;
-    for (const [name, framework] of this.frameworks) {
-      const dueMs = framework.deadlineMs?.();
-      if (dueMs !== undefined && dueMs <= this.world.clock.nowMs())
-        this.loop.run(() => this.applyCalls(name, framework.tick?.(this.now()) ?? []));
-    }
+    this.rest.after(() => {
+      this.loop.beginSlice();
+      this.ticks.turn();
+    });
+  }
+
+  private tickTurns(): TickTurns {
+    const { clock } = this.world;
+    return new TickTurns(clock, {
+      tickKernel: () => this.dispatch({ kind: "tick" }),
+      frameworks: () => this.frameworks.keys(),
+      isDue: (name) => (this.frameworks.get(name)?.deadlineMs?.() ?? Infinity) <= clock.nowMs(),
+      tick: (name) =>
+        this.loop.run(() =>
+          this.applyCalls(name, this.frameworks.get(name)?.tick?.(this.now()) ?? []),
+        ),
+    });
   }
 }
 

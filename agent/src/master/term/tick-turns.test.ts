@@ -1,0 +1,33 @@
+import { TickTurns } from "./tick-turns";
+
+/** What ticks in each turn, if all but `idle` are always due. */
+function turnsOf(costMs: Record<string, number>, count: number): string[] {
+  let [nowMs, ticked] = [0, [] as string[]];
+  const tick = (name: string): void => {
+    ticked.push(name);
+    nowMs += costMs[name] ?? 0;
+  };
+  const turns = new TickTurns(
+    { nowMs: () => nowMs },
+    {
+      tickKernel: () => tick("kernel"),
+      frameworks: () => ["services", "jobs", "idle"],
+      isDue: (name) => name !== "idle",
+      tick,
+    },
+  );
+  return Array.from({ length: count }, () => {
+    ticked = [];
+    turns.turn();
+    return ticked.join();
+  });
+}
+
+test("cheap ticks share a turn", () => {
+  expect(turnsOf({}, 2)).toEqual(["kernel,services,jobs", "kernel,services,jobs"]);
+});
+
+test("costly ticks take a turn each, and none is starved", () => {
+  const turns = turnsOf({ kernel: 50, services: 50, jobs: 50 }, 6);
+  expect(turns).toEqual(["kernel", "services", "jobs", "kernel", "services", "jobs"]);
+});
