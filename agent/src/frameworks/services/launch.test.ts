@@ -78,3 +78,12 @@ test("a service grows on a node that hundreds of others have tried, while they s
   expect(answer(roomy)).toMatchObject({ kind: "decline", refuseMs: 0 });
   expect(answer(roomy, full)).toMatchObject({ kind: "accept", offerIds: ["o1"] });
 });
+
+test("a new service is launched by the first offer, while a thousand others wait to be decided", () => {
+  const scheduler = new ServicesScheduler(new SeededRandom(1));
+  const idle = Array.from({ length: 1000 }, (_, n) => serviceSpec(`a${n}`, { instances: 0 }));
+  const all = [...idle, serviceSpec("web", { instances: 1 })];
+  scheduler.desired(Object.fromEntries(all.map((one) => [one.name, one])), true, at);
+  const offers = [offerOf("o1", portion(resources()))];
+  expect(scheduler.event({ kind: "offers", offers }, at)[0]).toMatchObject({ kind: "accept" });
+});

@@ -89,7 +89,12 @@ function grows({ spec }: ServiceState): boolean {
 
 /** Services that may want to launch instances. Those with the least choice of nodes choose first. */
 function seekers(state: SchedulerState, at: Instant): ServiceState[] {
-  const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs), ...state.agenda.putOff]);
+  // Most that were put off want nothing, and would take the places of those that do.
+  const putOff = [...state.agenda.putOff].filter((name) => {
+    const service = state.services.get(name);
+    return service !== undefined && state.launchable(service, at) > 0;
+  });
+  const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs), ...putOff]);
   return [...names]
     .sort()
     .flatMap((name) => state.services.get(name) ?? [])
