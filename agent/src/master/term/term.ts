@@ -14,7 +14,7 @@ import type { Log } from "../../ports/log";
 import type { AgentConnection, AgentMessage } from "../../ports/master-link";
 import type { Random } from "../../ports/random";
 import type { Store } from "../../ports/store";
-import { inSlices, isSliceOver, type Steps } from "../../ports/slices";
+import { inSlices, type Steps } from "../../ports/slices";
 import { desiredEvent, goneOf, maintenanceOf, unreadProblems } from "./unread-values";
 import { DesiredWriter } from "./desired-writer";
 import type { KernelEffect, KernelEvent } from "../kernel/events";

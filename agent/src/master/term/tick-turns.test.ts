@@ -1,14 +1,14 @@
 import { TickTurns } from "./tick-turns";
 
 /** What ticks in each turn, if all but `idle` are always due. */
-function turnsOf(costMs: Record<string, number>, count: number): string[] {
+function turnsOf(costMs: Record<string, number>, count: number, pauseMs = 0): string[] {
   let [nowMs, ticked] = [0, [] as string[]];
   const tick = (name: string): void => {
     ticked.push(name);
     nowMs += costMs[name] ?? 0;
   };
   const turns = new TickTurns(
-    { nowMs: () => nowMs },
+    { nowMs: () => (nowMs += pauseMs) },
     {
       tickKernel: () => tick("kernel"),
       frameworks: () => ["services", "jobs", "idle"],
@@ -30,4 +30,8 @@ test("cheap ticks share a turn", () => {
 test("costly ticks take a turn each, and none is starved", () => {
   const turns = turnsOf({ kernel: 50, services: 50, jobs: 50 }, 6);
   expect(turns).toEqual(["kernel", "services", "jobs", "kernel", "services", "jobs"]);
+});
+
+test("each turn ticks something, however long the process pauses", () => {
+  expect(turnsOf({}, 4, 100)).toEqual(["kernel", "services", "jobs", "kernel"]);
 });

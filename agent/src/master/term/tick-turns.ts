@@ -23,10 +23,13 @@ export class TickTurns {
   turn(): void {
     const { clock, ticking } = this;
     const beganMs = clock.nowMs();
-    if (!this.left.some((name) => ticking.isDue(name))) {
+    this.left = this.left.filter((name) => ticking.isDue(name));
+    // Something ticks even if the process pauses here, because only a tick sets the next timer.
+    const first = this.left.shift();
+    if (first === undefined) {
       this.left = [...ticking.frameworks()];
       ticking.tickKernel();
-    }
+    } else ticking.tick(first);
     while (!isSliceOver(clock, beganMs)) {
       const name = this.left.shift();
       if (name === undefined) return;
