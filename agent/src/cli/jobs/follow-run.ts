@@ -158,6 +158,7 @@ export class RunFollower {
       await hearAttempt(this.client, {
         attempt,
         hasEnded,
+        progress: () => this.#bytes,
         left: this.#left.signal,
         againMs: this.waits.againMs,
         stalledMs: this.waits.stalledMs,

@@ -3,27 +3,29 @@ import { hearAttempt } from "./hear-attempt";
 
 afterEach(() => jest.useRealTimers());
 
-test("a silent stream of a tail is waited for, because it cannot be read again", async () => {
-  jest.useFakeTimers();
+const waits = { againMs: 1, stalledMs: 1000, left: new AbortController().signal };
+
+test.each([
+  ["it has a tail, which cannot be read again", { tail: 5 }, 0, () => 0],
+  ["the attempt has only just ended", {}, 9400, () => 0],
+  ["another stream of the run goes on", {}, 0, () => Date.now()],
+])("a silent stream is waited for if %s", async (_why, query, endMs, progress) => {
+  jest.useFakeTimers({ now: 0 });
   async function* stream() {
     yield Buffer.from("one\n");
-    await new Promise((resolve) => setTimeout(resolve, 10_000));
+    await new Promise((resolve) => setTimeout(resolve, 10_500));
     yield Buffer.from("two\n");
   }
   const [logs, shown] = [jest.fn(() => Promise.resolve(stream())), [] as string[]];
   const heard = hearAttempt(
     { logs },
     {
-      attempt: sampleAttempt("t.1"),
-      query: { tail: 5 },
-      hasEnded: () => shown.length > 0,
-      left: new AbortController().signal,
-      againMs: 1,
-      stalledMs: 1000,
+      ...{ ...waits, attempt: sampleAttempt("t.1"), query, progress },
+      hasEnded: () => Date.now() > endMs,
       show: (data) => Promise.resolve(void shown.push(String(data))),
     },
   );
-  await Promise.all([heard, jest.advanceTimersByTimeAsync(10_000)]);
+  await Promise.all([heard, jest.advanceTimersByTimeAsync(30_000)]);
   expect(shown).toEqual(["one\n", "two\n"]);
   expect(logs).toHaveBeenCalledTimes(1);
 });

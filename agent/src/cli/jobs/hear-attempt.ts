@@ -13,11 +13,13 @@ interface Heard {
   readonly query: LogsQuery;
   /** Whether the attempt has ended, as far as the master has told. */
   readonly hasEnded: () => boolean;
+  /** Grows with the output of all streams of the run. */
+  readonly progress: () => number;
   /** Aborts when nobody listens any more. */
   readonly left: AbortSignal;
   /** The pause after a broken connection. */
   readonly againMs: number;
-  /** A stream that stays silent for this long after the attempt's end is read again. */
+  /** A stream is read again if all stay silent for this long after the attempt's end. */
   readonly stalledMs: number;
   /** Resolves when more can be taken. */
   readonly show: (data: Uint8Array) => Promise<void>;
@@ -96,15 +98,18 @@ class Shown {
 /** A stream that follows a running container can hang, whereas the log of an ended one is read plainly. */
 async function* untilStalled(
   stream: AsyncIterable<Uint8Array>,
-  { hasEnded, stalledMs }: Heard,
+  { hasEnded, progress, stalledMs }: Heard,
 ): AsyncGenerator<Uint8Array> {
   const chunks = stream[Symbol.asyncIterator]();
   let timer: NodeJS.Timeout | undefined;
   try {
     for (;;) {
       const next = await new Promise<IteratorResult<Uint8Array>>((resolve, reject) => {
+        let before: number | undefined;
+        // An empty stderr is silent for as long as its node reads through a long stdout.
         timer = setInterval(() => {
-          if (hasEnded()) reject(new Error("the output has stalled"));
+          if (before === progress()) reject(new Error("the output has stalled"));
+          if (hasEnded()) before = progress();
         }, stalledMs).unref();
         chunks.next().then(resolve, reject);
       });
