@@ -13,7 +13,7 @@ interface Due {
  * passed.
  */
 export class Agenda {
-  /** What is due, but waits for its group. */
+  /** These names are due, but `takeAtMost` has moved them to a later group. */
   readonly putOff = new Set<string>();
   private now = new Set<string>();
   /** By name. An entry of the heap that differs from this one is stale. */

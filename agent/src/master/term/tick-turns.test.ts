@@ -1,6 +1,6 @@
 import { TickTurns } from "./tick-turns";
 
-/** What ticks in each turn, if all but `idle` are always due. */
+/** Returns the names that tick in each turn. Each framework except `idle` is always due. */
 function turnsOf(costMs: Record<string, number>, count: number, pauseMs = 0): string[] {
   let [nowMs, ticked] = [0, [] as string[]];
   const tick = (name: string): void => {
