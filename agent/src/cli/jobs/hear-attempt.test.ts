@@ -4,10 +4,11 @@ import { hearAttempt } from "./hear-attempt";
 afterEach(() => jest.useRealTimers());
 
 const waits = { againMs: 1, stalledMs: 1000, left: new AbortController().signal };
+const noProgress = (): number => 0;
 
 test.each([
-  ["it has a tail, which cannot be read again", { tail: 5 }, 0, () => 0],
-  ["the attempt has only just ended", {}, 9400, () => 0],
+  ["it has a tail, which cannot be read again", { tail: 5 }, 0, noProgress],
+  ["the attempt has only just ended", {}, 9400, noProgress],
   ["another stream of the run goes on", {}, 0, () => Date.now()],
 ])("a silent stream is waited for if %s", async (_why, query, endMs, progress) => {
   jest.useFakeTimers({ now: 0 });
