@@ -8,6 +8,8 @@ import type { EngineLog } from "./read-log";
 import { readTimedFrames } from "./timed-frames";
 
 const restMs = 200;
+/** Each silence of a followed log costs the engine three calls. */
+const silenceMs = 20_000;
 /** Escapes make the stored lines somewhat larger than the reader can tell. */
 const fullShare = 0.9;
 
@@ -34,6 +36,10 @@ export function engineLog(
       return State.Running;
     },
     rest: () => sleep(restMs),
+    afterSilence: (then) => {
+      const timer = setTimeout(then, silenceMs).unref();
+      return () => clearTimeout(timer);
+    },
     fullBytes: fullBytesOf(HostConfig.LogConfig),
   };
 }

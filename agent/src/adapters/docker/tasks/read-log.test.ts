@@ -5,12 +5,13 @@ import { outputTimeOf } from "../../../ports/output-copies";
 import type { OutputLine } from "../../../ports/task-output";
 import { type EngineLog, EngineReadError, type LogPart, readLog } from "./read-log";
 
-/** Behaves as Docker 20 does at a rotation: a followed stream drops lines, ends early or fails. */
+/** Behaves as Docker 20 does at a rotation: a followed stream drops lines, ends, stalls or fails. */
 class RotatingLog implements EngineLog {
   readonly written: OutputLine[] = [];
   readonly fullBytes: number;
   private bursts = 12;
   private atMs = 0;
+  private isStalled = false;
 
   constructor(
     private readonly random: SeededRandom,
@@ -33,6 +34,15 @@ class RotatingLog implements EngineLog {
     return nextTurn();
   }
 
+  afterSilence(then: () => void): () => void {
+    const check = (): void => {
+      if (this.isStalled) then();
+      else timer = setImmediate(check);
+    };
+    let timer = setImmediate(check);
+    return () => clearImmediate(timer);
+  }
+
   private write(count: number): void {
     for (let left = count; left > 0; left--) {
       // The parts of a long line have one time.
@@ -44,12 +54,15 @@ class RotatingLog implements EngineLog {
   }
 
   private async *follow(): AsyncGenerator<readonly OutputLine[]> {
+    this.isStalled = false;
     while (this.bursts > 0) {
       await nextTurn();
       this.bursts--;
       this.write(this.random.pick([1, 3, 200, 900]));
       if (this.random.chance(0.2)) return;
       if (this.random.chance(0.1)) throw new EngineReadError("no such file or directory");
+      this.isStalled = this.random.chance(0.1);
+      if (this.isStalled) await new Promise(() => undefined);
       if (this.random.chance(0.7)) yield this.written.slice(-1);
     }
   }

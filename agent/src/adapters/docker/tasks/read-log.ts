@@ -1,7 +1,7 @@
 /**
  * Reads a container's log without losing lines in silence. The engine's own `follow` drops lines at
- * a rotation and may end there, whereas a plain read sees all files at once. So a followed stream
- * only tells when there is news, and plain reads fetch the lines after the last one that was shown.
+ * a rotation and may end or stall there, whereas a plain read sees all files at once. So a followed
+ * stream only tells when there is news, and plain reads fetch the lines after the last one shown.
  */
 import type { OutputLine } from "../../../ports/task-output";
 
@@ -23,6 +23,8 @@ export interface EngineLog {
   isRunning(): Promise<boolean>;
   /** The pause between two reads. */
   rest(): Promise<void>;
+  /** Calls `then` once a silent stream may have stalled. Returns a function that cancels the call. */
+  afterSilence(then: () => void): () => void;
   /** A log of this size may have dropped its oldest file. */
   readonly fullBytes: number;
 }
@@ -80,13 +82,23 @@ class Bell {
     this.drained.catch(() => undefined);
   }
 
-  /** Resolves with true when there is news, and with false when the stream has ended. */
+  /** Resolves with true when there is news, and with false when the stream has ended or stalled. */
   async rings(log: EngineLog): Promise<boolean> {
     await log.rest();
-    if (!this.hasRung && !this.isOver) await new Promise<void>((wake) => (this.wake = wake));
+    if (!this.hasRung && !this.isOver && !(await this.wakes(log))) return false;
     this.hasRung = false;
     if (this.isOver) await this.drained;
     return !this.isOver;
+  }
+
+  private wakes(log: EngineLog): Promise<boolean> {
+    return new Promise((resolve) => {
+      const cancel = log.afterSilence(() => resolve(false));
+      this.wake = () => {
+        cancel();
+        resolve(true);
+      };
+    });
   }
 
   private async drain(stream: AsyncIterable<Lines>): Promise<void> {
