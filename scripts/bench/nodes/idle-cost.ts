@@ -12,6 +12,7 @@ const parts = [
   { name: "agent", command: /covey\.js agent / },
   { name: "Consul", command: /consul\S* agent / },
   { name: "name server", command: /covey\.js names / },
+  { name: "rule lister", command: / list-rules \/proc/ },
   { name: "supervisor", command: /supervise\.sh/ },
 ] as const;
 

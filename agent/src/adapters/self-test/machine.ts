@@ -1,36 +1,13 @@
-/** Reads the machine's rules and settings for the self-test. */
+/** Reads the machine's settings for the self-test. */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
-import { firewall } from "../../model/node/firewall";
 
 const run = promisify(execFile);
 const limits = { timeout: 30_000, maxBuffer: 16 * 1024 * 1024 };
-
-/** The rules of nftables and of legacy iptables, as far as the agent can read them. */
-export async function listRules(): Promise<string> {
-  // Without the elements of sets: a blocklist may have a hundred thousand.
-  const modern = await output("nft", "--stateless", "--terse", "--numeric", "list", "ruleset");
-  const hasLegacy = read("/proc/net/ip_tables_names") !== "";
-  const legacy = hasLegacy ? await output("iptables-legacy-save") : "";
-  const isComplete = modern !== undefined && legacy !== undefined;
-  return [modern, legacy, isComplete ? "" : await output("iptables-save")].join("\n");
-}
-
-async function output(program: string, ...words: string[]): Promise<string | undefined> {
-  // To look for a program costs much less than to fail at starting it.
-  const paths = firewall.path.split(":").map((folder) => `${folder}/${program}`);
-  const path = paths.find((one) => existsSync(one));
-  if (path === undefined) return undefined;
-  try {
-    return (await run(path, words, { ...limits, env: { PATH: firewall.path } })).stdout;
-  } catch {
-    return undefined;
-  }
-}
 
 export function forwards(bridge = "all"): boolean {
   const switches = ["ip_forward", `conf/${bridge}/forwarding`];

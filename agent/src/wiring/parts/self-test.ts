@@ -7,6 +7,7 @@ import { nftTable } from "../../adapters/firewall/nftables";
 import { connect, hearGreeting, resolve } from "../../adapters/self-test/attempts";
 import { DockerSettings, type Networks } from "../../adapters/self-test/docker-settings";
 import * as host from "../../adapters/self-test/machine";
+import { RuleLister } from "../../adapters/self-test/rule-lister";
 import { TestContainer, testLink } from "../../adapters/self-test/test-container";
 import { systemClock as clock } from "../../adapters/system/clock";
 import { taskPorts } from "../../adapters/system/machine";
@@ -42,6 +43,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
   private readonly config: PlacedConfig;
   private readonly node: () => CoveyNode;
   private readonly over = new AbortController();
+  private readonly rules = new RuleLister();
   private readonly asker: AgentAsker;
   private readonly settings: DockerSettings;
   private readonly container: ContainerTest;
@@ -98,6 +100,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
 
   stop(): Promise<void> {
     this.over.abort();
+    this.rules.stop();
     return withinMs(clock, cleansUpWithinMs, this.core.stop());
   }
 
@@ -146,7 +149,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     const { reloads } = this.settings;
     const digest = (text: string): string =>
       createHash("sha256").update(`${reloads} ${text}`).digest("hex");
-    const listing = await host.listRules();
+    const listing = await this.rules.list();
     const raw = digest(listing);
     if (raw !== this.seen?.raw) {
       const networks = await this.settings.networks();
@@ -185,7 +188,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
           ...(await this.settings.daemon()),
           forwards: host.forwards(networks.bridge),
           userlandProxy: host.hasUserlandProxy(),
-          rules: lastingRules(await host.listRules(), networks.otherBridges),
+          rules: lastingRules(await this.rules.list(), networks.otherBridges),
         };
       },
     };

@@ -1,0 +1,14 @@
+# shellcheck shell=sh
+# Lists the machine's packet rules for each line of input, and ends each list with a zero byte.
+# Argument: the kernel's list of the tables of legacy iptables.
+tables=$1
+while read -r _; do
+  # A program may have been installed or moved since the last list.
+  hash -r
+  complete=yes
+  # Without the elements of sets: a blocklist may have a hundred thousand.
+  nft --stateless --terse --numeric list ruleset || complete=
+  if read -r _ <"$tables"; then iptables-legacy-save || complete=; fi
+  [ "$complete" ] || iptables-save
+  printf '\0'
+done
