@@ -109,8 +109,10 @@ export class SchedulerState {
   }
 
   want(service: ServiceState): void {
-    const { name } = service.spec;
-    this.services.set(name, service);
+    const { name, beforeUpdate, marathon } = service.spec;
+    // An offer may come before the service is decided, and only that tells whether it may start.
+    const mayWait = (beforeUpdate ?? marathon?.after) !== undefined;
+    this.services.set(name, mayWait ? { ...service, step: { state: "running" } } : service);
     this.list(name, service.spec);
     const { instances } = this.counts(name);
     if (service.spec.provision?.pull === "always")

@@ -308,6 +308,8 @@ export class ServicesScheduler {
   stopMember(instance: Instance, at: Instant): SchedulerCall[] {
     const { state } = this;
     const calls = this.decide(at);
+    // Another member may have failed since the last decision. This one is asked again in a second.
+    if (state.agenda.putOff.has(instance.service)) return calls;
     const due = state.stops.get(instance.service)?.due.find((one) => one.instance === instance);
     return due ? [...calls, kill(state, instance, due.reason, at), ...this.decide(at)] : calls;
   }
