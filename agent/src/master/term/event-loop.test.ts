@@ -33,3 +33,26 @@ test("a slice of work delays nothing", () => {
   rest.after(tick);
   expect(tick).toHaveBeenCalledTimes(1);
 });
+
+test.each([
+  ["long ticks", 60, 1],
+  ["long messages", 1, 60],
+  ["long ticks and long messages", 60, 60],
+])("a steady stream of %s starves neither, and no turn has two of them", (_what, tickMs, ms) => {
+  const { rest, work, runTimers } = bench();
+  const done = { ticks: 0, messages: 0 };
+  let longOnes = 0;
+  const run = (kind: keyof typeof done, takesMs: number): void => {
+    done[kind]++;
+    if (takesMs > 1) longOnes++;
+    work(takesMs);
+  };
+  for (let turn = 0; turn < 60; turn++) {
+    longOnes = 0;
+    runTimers();
+    rest.after(() => run("ticks", tickMs));
+    if (!rest.isOn) run("messages", ms);
+    expect(longOnes).toBeLessThan(2);
+  }
+  expect(Math.min(done.ticks, done.messages)).toBeGreaterThan(25);
+});
