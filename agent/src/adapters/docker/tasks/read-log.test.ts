@@ -10,12 +10,13 @@ class RotatingLog implements EngineLog {
   readonly written: OutputLine[] = [];
   readonly fullBytes: number;
   private bursts = 12;
-  private atMs = 0;
+  private atMs = 1_000_000;
   private isStalled = false;
 
   constructor(
     private readonly random: SeededRandom,
     private readonly linesKept: number,
+    private readonly stepMs = 1,
   ) {
     this.fullBytes = linesKept * 72;
     this.write(5);
@@ -46,7 +47,7 @@ class RotatingLog implements EngineLog {
   private write(count: number): void {
     for (let left = count; left > 0; left--) {
       // The parts of a long line have one time.
-      if (this.random.chance(0.7)) this.atMs++;
+      if (this.random.chance(0.7)) this.atMs += this.stepMs;
       const stream = this.random.pick(["stdout", "stderr"] as const);
       const text = Buffer.from(String(this.written.length));
       this.written.push({ time: outputTimeOf(this.atMs), stream, text, isEnd: true });
@@ -110,6 +111,11 @@ it.each(seeds)(
     expect(texts).toContain(String(log.written.length - 1));
   },
 );
+
+it.each(seeds)("a clock that goes back repeats no line (%s)", async (seed) => {
+  const log = new RotatingLog(new SeededRandom(seed), Infinity, -1);
+  expect(await read(log, {})).toEqual(log.written.map(textOf));
+});
 
 it("with a tail of 0 shows only new lines", async () => {
   const log = new RotatingLog(new SeededRandom("tail"), Infinity);

@@ -159,7 +159,7 @@ class LogReader {
     else yield* this.read(first);
   }
 
-  /** Returns false if this tail does not reach back to `last`. */
+  /** Returns false if this tail lacks `last`. A whole log is searched, as its times may be out of order. */
   private async *after(last: Place, tail: number | undefined): AsyncGenerator<Lines, boolean> {
     const placeOf = placer();
     let oldest: string | undefined;
@@ -167,7 +167,7 @@ class LogReader {
     let bytes = 0;
     for await (const lines of await this.log.open({ follow: false, tail }, this.signal)) {
       oldest ??= lines[0]?.time;
-      if (!reaches(oldest, last, tail)) return false;
+      if (tail !== undefined && !reaches(oldest, last)) return false;
       bytes += sizeOf(lines);
       const fresh: OutputLine[] = [];
       for (const line of lines) {
@@ -206,9 +206,8 @@ class LogReader {
 }
 
 /** A tail that begins at the time of `last` may begin amid its parts. */
-function reaches(oldest: string | undefined, last: Place, tail: number | undefined): boolean {
-  if (oldest === undefined) return true;
-  return tail === undefined ? oldest <= last.time : oldest < last.time;
+function reaches(oldest: string | undefined, last: Place): boolean {
+  return oldest === undefined || oldest < last.time;
 }
 
 function isSame(a: Place, b: Place): boolean {
