@@ -7,7 +7,9 @@ while read -r _; do
   hash -r
   complete=yes
   # Without the elements of sets: a blocklist may have a hundred thousand.
-  nft --stateless --terse --numeric list ruleset || complete=
+  rules=$(nft --stateless --terse --numeric list ruleset) || complete=
+  # In one piece: nft writes each word by itself, and each write would wake the agent.
+  [ -z "$rules" ] || printf '%s\n' "$rules"
   if read -r _ <"$tables"; then iptables-legacy-save || complete=; fi
   [ "$complete" ] || iptables-save
   printf '\0'

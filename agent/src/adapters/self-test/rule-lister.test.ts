@@ -1,4 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { RuleLister } from "./rule-lister";
@@ -54,11 +55,23 @@ test("a list in many pieces arrives whole", async () => {
   expect(await lister.list()).toBe(readFileSync(join(folder, "rules"), "utf8"));
 });
 
+test("the words of nft arrive in one piece", async () => {
+  install({ nft: "for word in table ip nat; do printf $word; /bin/sleep 0.05; done; echo" });
+  const emit = jest.spyOn(Socket.prototype, "emit");
+  await lister.list();
+  const pieces = emit.mock.calls.flatMap(([event, piece]: unknown[]) =>
+    event === "data" ? [String(piece)] : [],
+  );
+  emit.mockRestore();
+  expect(pieces).toContainEqual(expect.stringContaining("tableipnat\n"));
+});
+
 test.each([
-  ["is too long", "while :; do echo rule rule rule; done"],
-  ["loses its shell", 'kill -9 "$PPID"; exec /bin/sleep 600'],
-])("a list that %s is empty, and the next one works", async (_what, script) => {
-  install({ nft: script });
+  ["is too long", { nft: "printf '%200001s' rule" }],
+  ["never ends", { "iptables-save": "while :; do echo rule rule rule; done" }],
+  ["loses its shell", { nft: 'kill -9 "$PPID"; exec /bin/sleep 600' }],
+])("a list that %s is empty, and the next one works", async (_what, programs) => {
+  install(programs);
   expect(await lister.list()).toBe("");
   install(nft);
   expect(await lister.list()).toBe("nft\n");
