@@ -13,9 +13,10 @@ export async function measureSizes<Size>(
   const [index = 0, rounds = 1] = process.argv.slice(2).map(Number);
   const size = sizes[index];
   if (size === undefined) throw new Error(`there is no size ${index}, only ${sizes.length}`);
+  // The system clock's timers do not keep a process alive, and here no server does.
+  setInterval(() => undefined, 3_600_000);
   const figures = await measure(size, rounds);
   const measured: Measured = { figures, isLast: index === sizes.length - 1 };
-  // Timers of the measured code would keep the process alive.
   process.stdout.write(JSON.stringify(measured), () => process.exit(0));
 }
 
