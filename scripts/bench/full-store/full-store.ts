@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { ApiClient } from "../../../agent/src/contract/index";
 import { coveyText } from "../../covey";
 import { LocalAgents } from "../../lab/local-agents";
-import { waitFor } from "../../wait";
+import { waitFor, waitToPass } from "../../wait";
 import type { Figure } from "../figure";
 import { JobCluster } from "../jobs/job-cluster";
 import { jobCount } from "../jobs/timetable";
@@ -120,7 +120,10 @@ function restore(agents: LocalAgents, cluster: JobCluster, backup: string): Prom
   return agents.withClient(async (client) => {
     const wish = { backup, resumeJobs: true, startEmpty: [] };
     const { mark } = await client.planRestore(wish);
-    await client.restore({ ...wish, mark, key: "bench" });
+    // As `covey restore` does, because a large restore outlasts a request.
+    await waitToPass("the restore's decision", cluster.patience(withinMs), () =>
+      client.restore({ ...wish, mark, key: "bench" }),
+    );
     const isWritten = async (): Promise<boolean> => (await client.backup()).restored === "bench";
     await waitFor("the restore", cluster.patience(withinMs), isWritten);
     await cluster.followMaster();
