@@ -67,7 +67,7 @@ const shortNames = /^(UTC|UCT|GMT|[CMEW]ET|[EMH]ST|PRC|ROC|ROK)$/i;
 export function zoneProblem(name: string): string | undefined {
   if (/^[A-Z]{3,4}$/i.test(name) && !shortNames.test(name) && !isPlace(name))
     return `is '${name}', which stands for several zones or none: name a place, such as 'Europe/Berlin'`;
-  if (/^[A-Z]/i.test(name) && isKnown(name)) return undefined;
+  if (/^[A-Z]/i.test(name) && loadZone(name)) return undefined;
   const meant = suggestion(name);
   return meant === undefined
     ? `is '${name}', but must be an IANA time zone, such as 'Europe/Berlin' or 'UTC'`
@@ -79,7 +79,8 @@ function isPlace(name: string): boolean {
   return /^(Cuba|Eire|Iran|Zulu)$/i.test(name);
 }
 
-function isKnown(name: string): boolean {
+/** Returns false if there is no such zone. A process' first zone takes about 50 ms, while ICU loads. */
+export function loadZone(name: string): boolean {
   try {
     zoneOf(name);
     return true;

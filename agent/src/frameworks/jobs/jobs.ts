@@ -20,6 +20,7 @@ import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost, Instant } from "../../ports/framework";
 import type { ImageUse, ImageUsers } from "../../ports/images";
 import { parseTime } from "../../calendar/time";
+import { loadZone } from "../../calendar/zone";
 import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { inSlices, isSliceOver, mapInSlices, type Steps } from "../../ports/slices";
 import type { JobsWorld } from "./state";
@@ -118,8 +119,12 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
     void this.load();
   }
 
-  readAhead(state: DesiredState): Steps<unknown> {
-    return this.stored.reading(state);
+  *readAhead(state: DesiredState): Steps {
+    const { items } = yield* this.stored.reading(state);
+    for (const zone of new Set(Array.from(items.values(), ({ timeZone = "UTC" }) => timeZone))) {
+      yield;
+      loadZone(zone);
+    }
   }
 
   /** A copy of the state does not count, because nothing begins before the store has been read. */
