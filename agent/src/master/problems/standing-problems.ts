@@ -38,6 +38,8 @@ export function* standingProblems({ master, frameworks, consul }: Sources): Step
   const ofFrameworks: RaisedProblem[] = [];
   for (const framework of frameworks)
     try {
+      // A framework may search thousands of items and find no problem.
+      yield;
       for (const problem of framework.problems?.(master.commandsOf(framework), nodes) ?? []) {
         // V8 is slow at a spread that a new field follows.
         ofFrameworks.push(Object.assign({}, problem, { role: framework.name }));
