@@ -1,4 +1,4 @@
-import { formatPage, formatRows, median, toRow } from "./figure";
+import { formatPage, formatRows, median, toRow, joined } from "./figure";
 
 describe("a bench figure", () => {
   it("has the middle sample as median, or the mean of the middle two", () => {
@@ -61,4 +61,9 @@ describe("a bench figure", () => {
       ].join("\n"),
     );
   });
+});
+
+test("figures in different units are not joined under one name", () => {
+  const figures = ["MB", "ms"].map((unit) => ({ name: "the same", unit, samples: [1] }));
+  expect(() => joined(figures)).toThrow("figure 'the same' is in MB and in ms");
 });

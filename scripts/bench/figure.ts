@@ -36,6 +36,10 @@ export function joined(figures: readonly Figure[]): Figure[] {
   for (const figure of figures) {
     const { name, samples, peer } = figure;
     const before = all.get(name);
+    if (before && before.unit !== figure.unit)
+      throw new Error(
+        `figure '${name}' is in ${before.unit} and in ${figure.unit}: give each its own name`,
+      );
     all.set(name, {
       ...figure,
       samples: [...(before?.samples ?? []), ...samples],

@@ -172,6 +172,10 @@ function figuresOf(samples: Samples, alone: readonly Figure[], nomad: readonly n
       unit: "% of a core",
       samples: [without.agentPercent],
     },
-    { name: `the same with ${jobCount} jobs`, unit: "% of a core", samples: [idle.agentPercent] },
+    {
+      name: `an agent's processor with ${jobCount} jobs`,
+      unit: "% of a core",
+      samples: [idle.agentPercent],
+    },
   ];
 }
