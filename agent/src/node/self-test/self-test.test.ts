@@ -9,12 +9,14 @@ const minuteMs = 60_000;
 let clock: VirtualClock;
 let selfTest: SelfTest;
 let machine: { rules: string; runs: number; status: () => NodeCheckResult["status"] };
+let networks: string;
 let reports: number[];
 let others: NodeCheckResult[];
 
 beforeEach(async () => {
   clock = new VirtualClock();
   machine = { rules: "", runs: 0, status: () => "ok" };
+  networks = "";
   reports = [];
   others = [];
   const run = (): NodeCheckResult[] => {
@@ -25,6 +27,7 @@ beforeEach(async () => {
     clock,
     log: silentLog,
     fingerprint: () => Promise.resolve(machine.rules),
+    otherNetworks: () => networks,
     container: { run: () => Promise.resolve().then(run), canTestMore: () => false },
     peers: { results: [], check: () => Promise.resolve() },
     others: () => others,
@@ -99,6 +102,34 @@ test("tests that never come to a verdict are a warning", async () => {
   };
   await clock.advanceSettled(15 * minuteMs);
   expect(selfTest.failures).toMatchObject([{ check: "start", status: "warning" }]);
+});
+
+describe("while Docker creates networks", () => {
+  async function createNetworks(seconds: number): Promise<void> {
+    for (let second = 0; second < seconds; second += 5) {
+      machine.rules = networks = `${networks}+`;
+      await clock.advanceSettled(5000);
+    }
+  }
+
+  test("a node tests once, after the last", async () => {
+    await createNetworks(180);
+    expect(machine.runs).toBe(1);
+    await clock.advanceSettled(minuteMs);
+    expect(machine.runs).toBe(2);
+  });
+
+  test("a node that is asked tests at once", async () => {
+    await createNetworks(60);
+    await selfTest.ask(false);
+    expect(machine.runs).toBe(2);
+  });
+
+  test("a node finds a fault within 10 minutes, even if that never ends", async () => {
+    machine.status = () => "error";
+    await createNetworks(600);
+    expect(reports).toEqual([1]);
+  });
 });
 
 test("rules that keep changing bring two tests a minute", async () => {

@@ -15,6 +15,8 @@ const afterFailedTasks = { firstMs: 30_000, maxMs: 1_800_000 };
 const routineMs = 3_600_000;
 /** A machine that is merely busy gives a verdict sooner. */
 const silentAtMostMs = 600_000;
+/** A test that nobody asked for waits until Docker's networks have not changed for a while. */
+const settling = { quietMs: 30_000, mostMs: 600_000 };
 /** Less than any client's timeout. */
 const answerWithinMs = 1500;
 
@@ -23,6 +25,8 @@ export interface SelfTestWorld {
   readonly log: Log;
   /** A text that changes when the machine may have broken. */
   readonly fingerprint: () => Promise<string>;
+  /** Docker's other networks at the last fingerprint, as a text. */
+  readonly otherNetworks: () => string;
   readonly container: {
     /** Rejects if there is no verdict. */
     run(): Promise<readonly NodeCheckResult[]>;
@@ -45,6 +49,7 @@ export class SelfTest {
   private results: readonly NodeCheckResult[] = [];
   private tested: { readonly fingerprint: string; readonly atMs: number } | undefined;
   private dueMs = -Infinity;
+  private networks: { readonly seen: string; readonly changedMs: number } | undefined;
   private failedRounds = 0;
   /** The last test was for a change that did no harm, and the rules may well keep changing. */
   private wasNeedless = false;
@@ -131,7 +136,8 @@ export class SelfTest {
   private async testIfDue(): Promise<void> {
     const { clock } = this.world;
     const fingerprint = await this.world.fingerprint();
-    if (this.stopped || !this.isDue(fingerprint)) return;
+    this.noteNetworks();
+    if (this.stopped || !this.isDue(fingerprint) || this.waitsForNetworks()) return;
     this.mustTest = false;
     const atMs = clock.nowMs();
     const hasPassed = await this.test();
@@ -142,6 +148,25 @@ export class SelfTest {
       clock.nowMs() + (hasPassed ? routineMs : backOffMs(whileFailing, this.failedRounds));
     this.failedRounds = hasPassed ? 0 : this.failedRounds + 1;
     this.publish();
+  }
+
+  private noteNetworks(): void {
+    const seen = this.world.otherNetworks();
+    if (seen === this.networks?.seen) return;
+    this.networks = { seen, changedMs: this.networks ? this.world.clock.nowMs() : -Infinity };
+  }
+
+  /**
+   * The rules of a half-made network look like a change, and each test delays the next network. Where
+   * many nodes share a Docker, each new one would make all others test again.
+   */
+  private waitsForNetworks(): boolean {
+    if (this.isAsked || this.mustTest || !this.tested || !this.networks) return false;
+    const nowMs = this.world.clock.nowMs();
+    return (
+      nowMs < this.networks.changedMs + settling.quietMs &&
+      nowMs < this.tested.atMs + settling.mostMs
+    );
   }
 
   private isDue(fingerprint: string): boolean {

@@ -80,6 +80,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       clock,
       log: docker.log,
       fingerprint: () => this.fingerprint().catch(() => "Docker does not answer"),
+      otherNetworks: () => this.seen?.networks.otherBridges.toSorted().join() ?? "",
       container: this.container,
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
       others: () => [
