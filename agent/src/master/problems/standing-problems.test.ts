@@ -1,4 +1,4 @@
-import type { BuiltInFramework } from "../../ports/framework";
+import { jobsFramework } from "../../frameworks/jobs/jobs";
 import { standingProblems } from "./standing-problems";
 
 test("no step searches two frameworks, even if neither has a problem", () => {
@@ -8,7 +8,7 @@ test("no step searches two frameworks, even if neither has a problem", () => {
       searched.push(name);
       return [];
     };
-    return { name, problems } as unknown as BuiltInFramework;
+    return { ...jobsFramework, name, problems };
   });
   const master = { nodes: () => [], commandsOf: () => ({}) as never, storeProblems: () => [] };
   const steps = standingProblems({ master, frameworks, consul: undefined });
