@@ -21,7 +21,11 @@ afterAll(() => reader.leave());
 
 async function taskOf(service: string, node: string): Promise<string> {
   const tasks = await reader.covey.json("tasks", service);
-  return tasks.find((task) => task.node === node && task.state === "TASK_RUNNING")!.id;
+  const found = tasks.find((task) => task.node === node && task.state === "TASK_RUNNING");
+  if (found) return found.id;
+  // The cluster is gone after the test, and with it the reason.
+  const look = `npx covey status; npx covey tasks; npx covey why ${service}; npx covey history ${service}`;
+  throw new Error(`no task of ${service} runs on ${node}:\n${await reader.type(look)}`);
 }
 
 function untilEncrypted(): Promise<void> {
