@@ -17,6 +17,7 @@ import { KeptRooms } from "./kept-rooms";
 import { stillValid, type Stops } from "./leaving";
 import { type MembersPlan, planMembers } from "./members";
 import { crowdNear } from "./near";
+import { discountOfOld } from "./old-instances";
 import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
 import { planService } from "./plan";
@@ -384,6 +385,7 @@ export class SchedulerState {
     for (const { node } of predecessors) drawn.set(node, (drawn.get(node) ?? 1) + 1);
     const held = this.heldPorts(need);
     const crowdOn = this.crowdOf(service);
+    const discounts = discountOfOld(service, counts, predecessors);
     // One failure must not drive an instance away from its data.
     const blameWeight = need.near === undefined ? 1 : 1 / 3;
     return {
@@ -393,6 +395,7 @@ export class SchedulerState {
       tasks: own.filter((one) => !predecessors.has(one)),
       heldAgainst: (node) =>
         crowdOn(node) -
+        (discounts.get(node) ?? 0) -
         (drawn.get(node) ?? 0) +
         (drawn.has(node) ? 0 : selfTestPenalty(this.nodes.facts, node, need)) +
         (blamed.length === 0 ? 0 : blame(node) * blameWeight),
