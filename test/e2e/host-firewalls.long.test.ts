@@ -119,7 +119,7 @@ describeWith(
       service dbus start >/dev/null 2>&1; firewalld`,
       );
       await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --state"));
-      await on("h2", "setsid -f dockerd >>/var/log/dockerd.log 2>&1");
+      await host("h2").startEngine();
       await waitToPass("Docker", patience, () => on("h2", "docker ps"));
       // A reload by Covey would drop this rule.
       await on("h2", "firewall-cmd --add-port=9999/tcp");
