@@ -60,7 +60,7 @@ describeWith("a lab", missingForLab, `edits with seed ${seed}`, () => {
     if (isSound && !isRefused(seen.plan)) [shop, former] = [edit.shop, shop];
     const figures = `${here.answered - answered} answers in ${Math.round((performance.now() - startedMs) / 1000)} s`;
     say(`${number}, ${kind}: ${outcomeOf(seen, faults)} (${figures})`);
-    if (faults.length > 0) say(`${planOf(seen)}\n${await here.evidence()}`);
+    if (faults.length > 0) say(`${planOf(seen)}\n${await here.evidence(shop)}`);
     expect(faults.length > 0 ? [...faults, repetitionOf(number)] : []).toEqual([]);
   });
 });

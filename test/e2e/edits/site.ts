@@ -84,9 +84,16 @@ export class Site {
     return { before, after, plan, missing: { database, files }, ...seen };
   }
 
-  /** The cluster's own account of its state, for the report of a fault. */
-  evidence(): Promise<string> {
-    return this.#covey("services").catch(errorMessage);
+  /** The cluster's state and the ends of its logs, for the report of a fault. */
+  async evidence({ names }: Shop): Promise<string> {
+    const commands = ["services", "status", "tasks", `logs ${names.database} --tail 150`];
+    const logs =
+      "cat /proc/loadavg; tail -n 100 $(find /var/lib/covey/shop -maxdepth 3 -name '*.log')";
+    const outputs = [
+      ...commands.map((one) => this.#covey(...one.split(" "))),
+      ...hosts.map((host) => this.#place.lab.host(host).shell(logs)),
+    ];
+    return (await Promise.all(outputs.map((one) => one.catch(errorMessage)))).join("\n");
   }
 
   async down(): Promise<void> {
