@@ -222,7 +222,8 @@ function createServer({ tls, log, timeouts: chosen }: ApiOptions) {
     bodyLimit: limits.bodyBytes,
     rewriteUrl: rewritten,
     requestTimeout: timeouts.requestMs,
-    connectionTimeout: timeouts.idleMs,
+    // A connection is also silent while its handler works, and must outlast it to carry the 503.
+    connectionTimeout: timeouts.handlerMs + timeouts.headersMs,
     keepAliveTimeout: timeouts.idleMs,
     return503OnClosing: false,
     forceCloseConnections: "idle",

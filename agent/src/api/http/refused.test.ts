@@ -157,6 +157,16 @@ describe("what the master refuses", () => {
     api.fake.putService = () => new Promise(() => undefined);
     expect((await ask("PUT", "/v1/services/web", { body: web })).status).toBe(503);
   });
+
+  test.each([100, hasty.handlerMs])(
+    "a slow answer outlasts an idle limit of %i ms",
+    async (idleMs) => {
+      await api.close();
+      await api.open({ ...hasty, idleMs });
+      api.fake.putService = () => new Promise(() => undefined);
+      expect((await ask("PUT", "/v1/services/web", { body: web })).status).toBe(503);
+    },
+  );
 });
 
 describe("connections that lead nowhere are ended", () => {
