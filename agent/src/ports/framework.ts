@@ -4,7 +4,7 @@ import type { PoolMember, RoomWant } from "../model/sharing/room-want";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../model/sharing/scheduler";
 import type { TaskSpec } from "../model/task/task";
 import type { Steps } from "./slices";
-import type { Clock } from "./clock";
+import type { Clock, Timer } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
 import type { Deed } from "./control/watch";
 import type { MasterAccess } from "./master-access";
@@ -195,6 +195,8 @@ export interface FrameworkHost {
    * work runs as an event does, soon, and not at all once the term is over.
    */
   run(work: (at: Instant) => SchedulerCall[]): void;
+  /** As `run`, after the delay. Unlike a timer of `clock`, it is cancelled when the term ends. */
+  after(delayMs: number, work: () => void): Timer;
   /** Tells the activity log what the framework did by itself. Absent: there is no log. */
   note?(deed: Deed): void;
   /** Adds a source of standing problems about stored values. Absent: there is no list of problems. */

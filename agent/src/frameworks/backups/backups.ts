@@ -8,7 +8,6 @@ import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { JobsCommands } from "../jobs/commands";
-import { afterInTerm } from "../kit/term-timer";
 import { findJob } from "../volumes/declaration";
 import { type BackupsCommands, routes, rules } from "./commands";
 import { backupMetrics } from "./metrics";
@@ -78,7 +77,7 @@ export class BackupsFramework implements Framework<BackupsCommands> {
 
   private roundIn(delayMs: number): void {
     this.next?.cancel();
-    this.next = afterInTerm(this.host, delayMs, () => {
+    this.next = this.host.after(delayMs, () => {
       void this.turn.run(() => this.copies.round()).then(() => this.roundIn(roundEveryMs));
     });
   }

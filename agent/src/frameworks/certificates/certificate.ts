@@ -6,7 +6,6 @@ import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { Resolver } from "../../ports/resolver";
-import { afterInTerm } from "../kit/term-timer";
 import type { Account, Accounts } from "./accounts";
 import { type Answerers, checkDomain, type DomainProblem, ipv6Hint } from "./domain-check";
 import {
@@ -166,7 +165,7 @@ export class Certificate {
   private wakeAfter(pauseMs: number): void {
     const { host } = this.parts;
     this.next?.timer.cancel();
-    const timer = afterInTerm(host, Math.min(pauseMs, calendarCheckMs), () => void this.act());
+    const timer = host.after(Math.min(pauseMs, calendarCheckMs), () => void this.act());
     this.next = { wallMs: this.now() + pauseMs, timer };
   }
 

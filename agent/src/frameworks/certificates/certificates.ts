@@ -5,7 +5,6 @@ import type { ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
-import { afterInTerm } from "../kit/term-timer";
 import { Accounts } from "./accounts";
 import { broughtProblems } from "./brought";
 import { Certificate, type CertificateParts, type Instances } from "./certificate";
@@ -152,7 +151,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
       await this.load();
       for (const { directory } of wishesOf(this.wanted).values()) await this.accounts.at(directory);
     } catch {
-      afterInTerm(this.host, readAgainMs, () => void this.arrange());
+      this.host.after(readAgainMs, () => void this.arrange());
       return;
     }
     // Others may be wanted by now.

@@ -1,6 +1,5 @@
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
-import { afterInTerm } from "../kit/term-timer";
 
 /** The store may be unavailable when a service is to get its secrets. */
 const againMs = 10_000;
@@ -22,7 +21,7 @@ export class Deliveries {
   private readonly had = new Map<string, string>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "run">,
+    private readonly host: Pick<FrameworkHost, "after">,
     private readonly changed: (service: string) => void,
   ) {}
 
@@ -47,7 +46,7 @@ export class Deliveries {
   }
 
   private tellAfter(service: string, needs: string, pauseMs: number): void {
-    const timer = afterInTerm(this.host, pauseMs, () => {
+    const timer = this.host.after(pauseMs, () => {
       this.tellAfter(service, needs, againMs);
       this.changed(service);
     });

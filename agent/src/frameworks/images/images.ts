@@ -10,7 +10,6 @@ import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUsers, LayerUploads, OrderBlobs, PreloadImage } from "../../ports/images";
-import { afterInTerm } from "../kit/term-timer";
 import { type ImagesCommands, routes, rules } from "./commands";
 import { Copies } from "./copies";
 import { assemble, readConfigs } from "./manifests";
@@ -179,7 +178,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     if (this.inRound) this.inRound.isAskedAgain ||= delayMs <= soonMs;
     if (this.inRound || (this.next && this.next.atMs <= atMs)) return;
     this.next?.timer.cancel();
-    this.next = { timer: afterInTerm(this.host, delayMs, () => void this.round()), atMs };
+    this.next = { timer: this.host.after(delayMs, () => void this.round()), atMs };
   }
 
   private async round(): Promise<void> {

@@ -1,6 +1,6 @@
 import type { PoolMember } from "../../model/sharing/room-want";
 import { inTurn } from "../kit/in-turn";
-import { instantOf } from "../kit/term-timer";
+import { instantOf } from "../kit/instant";
 import type {
   BackfillRange,
   BackfillView,

@@ -30,7 +30,7 @@ export class NoticeSender<Notice> {
   private readonly pauses = new Map<string, Timer>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "notify" | "clock" | "run">,
+    private readonly host: Pick<FrameworkHost, "notify" | "after" | "run">,
     private readonly outbox: NoticeQueues<Notice>,
     /** Called when a request has ended. */
     private readonly changed: () => void,
@@ -65,10 +65,12 @@ export class NoticeSender<Notice> {
       const askedMs = error instanceof ThrottledError ? error.retryAfterMs : 0;
       const pauseMs = Math.max(backOffMs(retries, number - 1), Math.min(askedMs, retries.maxMs));
       const again = (): void => {
-        this.pauses.delete(queue);
-        this.asEvent(() => this.attempt(queue, (number % attemptsMost) + 1));
+        // The pause may have been ended while this waited for the lease.
+        if (!this.pauses.delete(queue)) return;
+        this.attempt(queue, (number % attemptsMost) + 1);
+        this.changed();
       };
-      this.pauses.set(queue, this.host.clock.after(pauseMs, again));
+      this.pauses.set(queue, this.host.after(pauseMs, again));
     };
     this.host.notify(url, body).then(
       () => this.asEvent(taken),

@@ -7,7 +7,6 @@ import { errorMessage } from "../../model/error-message";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import { atOnce, inSlices, type Steps } from "../../ports/slices";
-import { afterInTerm } from "./term-timer";
 
 /** Nobody watches records, so only another read finds that one was repaired or deleted. */
 const readAgainMs = 10_000;
@@ -34,7 +33,7 @@ export interface ReadRecords<T> {
   readonly unread: ReadonlyMap<string, string>;
 }
 
-export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "run" | "report">;
+export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "after" | "run" | "report">;
 
 /** Reads the records of one kind during one term. Reads throw ControlError if the store does. */
 export class RecordReader<T> {
@@ -71,7 +70,7 @@ export class RecordReader<T> {
 
   private readAgainLater(): void {
     if (this.faults.size === 0) return;
-    this.timer ??= afterInTerm(this.host, readAgainMs, () => void this.readAgain());
+    this.timer ??= this.host.after(readAgainMs, () => void this.readAgain());
   }
 
   private async readAgain(): Promise<void> {

@@ -8,7 +8,6 @@ import { ControlError, stillRecovering } from "../../ports/control";
 import type { Framework, FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { AskMember } from "../../ports/volumes";
-import { afterInTerm } from "../kit/term-timer";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import type { MaintenanceCommands } from "./commands";
 import { dependenceOf, serviceTitle, volumeTitle } from "./dependence";
@@ -98,7 +97,7 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
   private lookSoon(): void {
     if (this.isLooking || this.stored.length === 0) return;
     this.isLooking = true;
-    afterInTerm(this.host, lookEveryMs, () => {
+    this.host.after(lookEveryMs, () => {
       // The store may be unavailable. The next look tries again.
       void this.look()
         .catch(() => undefined)

@@ -1,7 +1,6 @@
 import { balancerStatus } from "../../model/rollout";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
-import { afterInTerm } from "../kit/term-timer";
 import type { Instance } from "./instance";
 import { compareTraffic, readServers, Traffic } from "./traffic";
 
@@ -38,7 +37,7 @@ export class CanaryWatch {
   private seen = new Map<string, Traffic>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "run" | "readUrl" | "addressOf">,
+    private readonly host: Pick<FrameworkHost, "after" | "readUrl" | "addressOf">,
     private readonly sight: Sight,
   ) {}
 
@@ -46,7 +45,7 @@ export class CanaryWatch {
   look(): void {
     if (this.timer || this.isAsking) return;
     if (this.sight.canaries().length > 0)
-      this.timer = afterInTerm(this.host, everyMs, () => void this.ask());
+      this.timer = this.host.after(everyMs, () => void this.ask());
     else if (this.seen.size > 0) this.seen.clear();
   }
 

@@ -2,7 +2,6 @@ import { errorMessage } from "../../model/error-message";
 import type { StopCommand } from "../../model/task/stop";
 import type { FrameworkHost } from "../../ports/framework";
 import type { AskMember } from "../../ports/volumes";
-import { afterInTerm } from "../kit/term-timer";
 import type { Instance } from "./instance";
 import type { Due, Stops } from "./leaving";
 
@@ -20,7 +19,7 @@ export class MemberStops {
   private readonly busy = new Set<string>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "run">,
+    private readonly host: Pick<FrameworkHost, "clock" | "after">,
     private readonly sight: Sight,
   ) {}
 
@@ -30,7 +29,7 @@ export class MemberStops {
       if (stops.due.length === 0 || this.busy.has(name)) continue;
       this.busy.add(name);
       void this.takeTurn(stops).finally(() =>
-        afterInTerm(this.host, againMs, () => {
+        this.host.after(againMs, () => {
           this.busy.delete(name);
           this.look();
         }),

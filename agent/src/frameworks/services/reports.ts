@@ -5,7 +5,6 @@ import type { TaskSpec } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import type { AskMember } from "../../ports/volumes";
-import { afterInTerm } from "../kit/term-timer";
 import type { Instance } from "./instance";
 
 /** The master asks each instance itself, so a short interval would cost it too much. */
@@ -38,13 +37,13 @@ export class Reports {
   private watched = new Map<string, Watched>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "run">,
+    private readonly host: Pick<FrameworkHost, "clock" | "after">,
     private readonly sight: Sight,
   ) {}
 
   /** Called while some service has `problems`. It goes on by itself until no such instance runs. */
   look(): void {
-    this.timer ??= afterInTerm(this.host, everyMs, () => {
+    this.timer ??= this.host.after(everyMs, () => {
       this.timer = undefined;
       this.askThoseDue();
       if (this.watched.size > 0) this.look();

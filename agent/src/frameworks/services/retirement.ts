@@ -3,12 +3,11 @@ import { type Leading, leadsTo } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
-import { afterInTerm } from "../kit/term-timer";
 import type { GoodVersions } from "./good-versions";
 import type { SpecWriter } from "./spec-writer";
 import { specVersion } from "./version";
 
-type Host = Pick<FrameworkHost, "clock" | "run" | "desired" | "settled" | "recovering">;
+type Host = Pick<FrameworkHost, "clock" | "after" | "desired" | "settled" | "recovering">;
 
 export interface RetirementParts {
   readonly specs: SpecWriter;
@@ -75,7 +74,7 @@ export class Retirement {
     const { services } = this.host.desired();
     if (this.isLooking || !Object.values(services).some(({ retired }) => retired)) return;
     this.isLooking = true;
-    afterInTerm(this.host, lookEveryMs, () => {
+    this.host.after(lookEveryMs, () => {
       // The store may be unavailable. The next look tries again.
       void this.removeUnused()
         .catch(() => undefined)

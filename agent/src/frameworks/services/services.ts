@@ -36,7 +36,7 @@ import type { Rollout } from "./rollout";
 import { routes, rules, type ServicesCommands } from "./commands";
 import { LoadWatch } from "./scale/load-watch";
 import { scaleMetrics } from "./scale/metrics";
-import { instantOf } from "../kit/term-timer";
+import { instantOf } from "../kit/instant";
 import type { PoolMember } from "../../model/sharing/room-want";
 import { ServicesScheduler } from "./scheduler";
 import type { KernelView } from "./scheduler";

@@ -2,7 +2,6 @@ import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/volume/record";
 import type { Timer } from "../../ports/clock";
-import { afterInTerm } from "../kit/term-timer";
 import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place } from "./copies";
 import type { DiskAccount } from "./disk-account";
@@ -56,7 +55,7 @@ export class MemberLoop {
 
   private runAfter(pauseMs: number): void {
     this.stop();
-    this.timer = afterInTerm(this.registry.host, pauseMs, () => {
+    this.timer = this.registry.host.after(pauseMs, () => {
       if (this.state !== "waiting") return;
       this.state = "running";
       void this.pass()

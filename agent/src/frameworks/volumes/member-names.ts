@@ -1,7 +1,6 @@
 import { errorMessage } from "../../model/error-message";
 import { memberName } from "../../model/volume/volume";
 import type { Timer } from "../../ports/clock";
-import { afterInTerm } from "../kit/term-timer";
 import type { Registry } from "./registry";
 
 const retryMs = 2000;
@@ -54,9 +53,9 @@ export class MemberNames {
     this.isWriting = false;
     this.entered = textOf(wanted);
     const { host } = this.registry;
-    if (pauseMs !== undefined) this.timer = afterInTerm(host, pauseMs, () => void this.write());
+    if (pauseMs !== undefined) this.timer = host.after(pauseMs, () => void this.write());
     // The volumes may have changed meanwhile.
-    afterInTerm(host, 0, () => this.look());
+    host.after(0, () => this.look());
   }
 
   private async enter(wanted: ReadonlyMap<string, string | undefined>): Promise<void> {

@@ -8,7 +8,6 @@ import type { Timer } from "../../ports/clock";
 import { stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUse } from "../../ports/images";
-import { afterInTerm } from "../kit/term-timer";
 import type { Volumes } from "../kit/volume-places";
 import { act } from "./actions";
 import { BackupRuns } from "./backup-runs";
@@ -153,7 +152,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
   private tidySoon(): void {
     if (this.tidying ?? this.host.unread()) return;
     if (this.registry.volumes.size === 0 && this.account.lacks().size === 0) return;
-    this.tidying = afterInTerm(this.host, tidyAfterMs, () => {
+    this.tidying = this.host.after(tidyAfterMs, () => {
       this.tidying = undefined;
       void this.tidy();
     });
@@ -161,7 +160,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
 
   private searchAfter(pauseMs: number): void {
     if (this.registry.volumes.size === 0 || this.host.unread()) return;
-    this.searching ??= afterInTerm(this.host, pauseMs, () => {
+    this.searching ??= this.host.after(pauseMs, () => {
       void this.finder
         .search()
         .then((isDone) => {

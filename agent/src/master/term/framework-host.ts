@@ -10,12 +10,14 @@ import type { FrameworkHost, Instant } from "../../ports/framework";
 import type { Notifier } from "../../ports/notifier";
 import type { Random } from "../../ports/random";
 import type { DesiredWriter } from "./desired-writer";
+import type { TermTimers } from "./term-timers";
 import type { KernelEvent } from "../kernel/events";
 import type { Kernel } from "../kernel/kernel";
 
 interface Term {
   readonly kernel: Kernel;
   readonly writer: DesiredWriter;
+  readonly timers: TermTimers;
   readonly reservations: ReservationRequests;
   readonly reporters: (() => readonly RaisedProblem[])[];
   now(): Instant;
@@ -52,6 +54,13 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
     commit: (changes) => writer.commit(changes),
     records: writer.records(name),
     run: (work) => term.run(name, work),
+    after: (delayMs, work) =>
+      term.timers.after(delayMs, () =>
+        term.run(name, () => {
+          work();
+          return [];
+        }),
+      ),
     note: (deed) => term.note({ ...deed, role: name }),
     report: (problems) =>
       void term.reporters.push(() => problems().map((one) => ({ ...one, role: name }))),

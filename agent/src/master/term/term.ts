@@ -30,6 +30,7 @@ import { EventLoop } from "./event-loop";
 import { AuditLog } from "./audit-log";
 import { MemberNews } from "./member-news";
 import { Rest } from "./rest";
+import { TermTimers } from "./term-timers";
 import { TickTurns } from "./tick-turns";
 
 export interface TermWorld {
@@ -68,6 +69,7 @@ export type TermOver = (term: number, reason: string) => void;
 export class Term {
   readonly kernel: Kernel;
   readonly rest: Rest;
+  readonly timers: TermTimers;
   readonly writer: DesiredWriter;
   /** By name. */
   readonly frameworks: ReadonlyMap<string, Framework>;
@@ -100,6 +102,7 @@ export class Term {
     this.openNodes = new OpenNodes(this.kernel);
     this.sweeper = new CatalogSweeper(world);
     this.rest = new Rest(world.clock);
+    this.timers = new TermTimers(world.clock);
     this.loop = new EventLoop({
       rest: this.rest,
       mayAct: () => world.mayAct(),
@@ -166,6 +169,7 @@ export class Term {
     if (this.over) return;
     this.over = true;
     this.timer?.timer.cancel();
+    this.timers.stop();
     this.loop.end();
     this.writer.stop(reason);
     this.audit.stop();

@@ -269,12 +269,16 @@ export class OutsideFramework {
 }
 
 /** Ports that only the master's own process has. Services outside of it do without them. */
-const withoutMaster: Pick<FrameworkHost, "records" | "run" | "notify" | "readUrl" | "addressOf"> = {
+const withoutMaster: Pick<
+  FrameworkHost,
+  "records" | "run" | "after" | "notify" | "readUrl" | "addressOf"
+> = {
   records: {
     read: () => Promise.reject(onlyInMaster()),
     write: () => Promise.reject(onlyInMaster()),
   },
   run: () => undefined,
+  after: () => ({ cancel: () => undefined }),
   notify: () => Promise.reject(onlyInMaster()),
   readUrl: () => Promise.reject(onlyInMaster()),
   addressOf: () => undefined,

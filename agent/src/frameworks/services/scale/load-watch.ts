@@ -4,7 +4,6 @@ import type { ServiceSpec } from "../../../model/service";
 import type { FrameworkHost } from "../../../ports/framework";
 import type { AskMember } from "../../../ports/volumes";
 import { isReady } from "../../kit/known-task";
-import { afterInTerm } from "../../kit/term-timer";
 import { type Balancer, figuresOf } from "../canary-watch";
 import type { Instance } from "../instance";
 import { type OpenRequests, Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
@@ -36,7 +35,7 @@ export interface Sight {
   take(name: string, reading: Reading, marks: Marks): void;
 }
 
-type Host = Pick<FrameworkHost, "clock" | "run" | "readUrl" | "addressOf">;
+type Host = Pick<FrameworkHost, "clock" | "after" | "readUrl" | "addressOf">;
 type Read = Reading & { readonly idle?: readonly string[] };
 
 /** Reads the load of each service that scales. A slow source holds up only its own service. */
@@ -63,7 +62,7 @@ export class LoadWatch {
   /** All services are read at the same moments, so that they can share answers. */
   private later(name: string, memory: Memory, pauseMs: number): void {
     const delayMs = pauseMs - ((this.host.clock.nowMs() + 1) % everyMs.requests) + 1;
-    afterInTerm(this.host, delayMs, () => void this.round(name, memory));
+    this.host.after(delayMs, () => void this.round(name, memory));
   }
 
   private async round(name: string, memory: Memory): Promise<void> {
