@@ -132,7 +132,7 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
     };
     const write = () => Promise.reject(new Error("only reads"));
     const { accounts, certificates } = await new CertificateRecords(
-      { records: { read, write }, clock: bench.clock, run: jest.fn(), after: jest.fn() },
+      { records: { read, write }, clock: bench.clock, after: jest.fn() },
       bench.authority,
     ).read();
     const before = Object.entries(records).filter(([name]) => name.includes("/certificate/"));

@@ -33,7 +33,7 @@ export interface ReadRecords<T> {
   readonly unread: ReadonlyMap<string, string>;
 }
 
-export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "after" | "run" | "report">;
+export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "after" | "report">;
 
 /** Reads the records of one kind during one term. Reads throw ControlError if the store does. */
 export class RecordReader<T> {
