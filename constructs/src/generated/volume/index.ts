@@ -1292,8 +1292,8 @@ export class Volume extends cdktf.TerraformResource {
       terraformResourceType: 'covey_volume',
       terraformGeneratorMetadata: {
         providerName: 'covey',
-        providerVersion: '0.4.0',
-        providerVersionConstraint: '0.4.0'
+        providerVersion: '0.5.0',
+        providerVersionConstraint: '0.5.0'
       },
       provider: config.provider,
       dependsOn: config.dependsOn,
