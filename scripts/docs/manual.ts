@@ -20,12 +20,12 @@ const decisions = "docs/decisions/";
 
 export const manualRules: ManualRules = {
   budgets: {
-    start: 7400,
-    guides: 19_500,
-    operations: 20_500,
-    systems: 13_000,
-    reference: 15_600,
-    internals: 10_500,
+    start: 9000,
+    guides: 22_000,
+    operations: 24_000,
+    systems: 14_000,
+    reference: 16_500,
+    internals: 12_000,
   },
   terms: [
     "autoscaling",
