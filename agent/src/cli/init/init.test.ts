@@ -230,6 +230,34 @@ describe("in a project that exists", () => {
     expect(folder.text("cdktf.json")).toContain('"node --import tsx main.ts"');
   });
 
+  test.each([
+    ["cdktn", '  "esbuild": false\n'],
+    ["cdktf", '  "esbuild": false\n  "@cdktf/node-pty-prebuilt-multiarch": false\n'],
+  ])("it decides on the build scripts of %s, without which pnpm fails", async (engine, lines) => {
+    folder.put("pnpm-lock.yaml", "");
+    await folder.init("--engine", engine);
+    expect(folder.text("pnpm-workspace.yaml")).toBe(`allowBuilds:\n${lines}`);
+    expect((await folder.init()).out).not.toContain("pnpm-workspace.yaml");
+  });
+
+  test.each(["", "../"])("%spnpm-workspace.yaml stays, and it says what to add", async (up) => {
+    folder.env["npm_config_user_agent"] = "pnpm/12.31.0 npm/? node/v20.20.2";
+    folder.put(`${up}pnpm-workspace.yaml`, "allowBuilds:\n  esbuild: true\n");
+    const before = { ...folder.files };
+    const { out } = await folder.init();
+    expect(folder.files).toMatchObject(before);
+    expect(folder.names.includes("pnpm-workspace.yaml")).toBe(up === "");
+    expect(out).toContain(`\n${up}pnpm-workspace.yaml is unchanged`);
+    expect(out).toContain('lines:\n  "@cdktf/node-pty-prebuilt-multiarch": false\n');
+  });
+
+  test("pnpm 9 gets no pnpm-workspace.yaml, which it would refuse", async () => {
+    folder.put("pnpm-lock.yaml", "");
+    folder.put("node_modules/.modules.yaml", "packageManager: pnpm@9.15.9\n");
+    await folder.init();
+    expect(folder.names).not.toContain("pnpm-workspace.yaml");
+  });
+
   test("a program of the user's stays, and it says what to add to it", async () => {
     folder.put("cdktf.json", '{"language":"typescript","app":"npx ts-node src/infra.ts"}');
     folder.put("src/infra.ts", 'import { App } from "cdktf";');

@@ -148,6 +148,6 @@ async function installPackages(
   if (code === 0) return;
   const why = code instanceof Error ? code.message : `it ended with ${String(code)}`;
   throw new Error(
-    `the packages are not installed: ${why}. The files are written. Once this machine can reach the registry, run: ${[line, ...next].join(" && ")}`,
+    `the packages are not installed: ${why}. The files are written. Correct the fault that the package manager reports, then run: ${[line, ...next].join(" && ")}`,
   );
 }

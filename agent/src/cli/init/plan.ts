@@ -7,6 +7,7 @@ import { Manifest } from "./manifest";
 import { domainOf, labelOf } from "./name";
 import { findOwnApp, type OwnApp } from "./own-app";
 import { planProgram, willBuild } from "./plan-program";
+import { planPnpmBuilds } from "./pnpm-builds";
 import { consoleOf, hasTcpPort, type Wish } from "./program";
 import { settingsFiles } from "./settings";
 import type { Step, Surroundings } from "./surroundings";
@@ -62,6 +63,7 @@ export function planProject(around: Surroundings, options: InitOptions): Plan {
     program,
     settingsFiles(around, { ...options, run: manager.run, program: program.file }),
     planManifest(before, text, engine),
+    ...(manager.install[0] === "pnpm" ? [planPnpmBuilds(around, engine)] : []),
     ...stepsForApp(around, wish, program.file, before),
     ...stepsForCompose(around, options, program),
     remarks(around, before, engine),
