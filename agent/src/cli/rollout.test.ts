@@ -40,7 +40,7 @@ const hourMs = 3_600_000;
 const versions: ServiceVersionView[] = [
   {
     version: "v2",
-    image: "shop:2",
+    image: `covey.invalid/shop@sha256:${"3f".repeat(32)}`,
     atMs: Date.now() - 3 * hourMs,
     by: "ci",
     changed: ["image", "env.LEVEL"],
@@ -86,9 +86,9 @@ it("goes back to the last good version, or to one of the history", async () => {
 it("lists who put a version, when, and what changed", async () => {
   expect((await run("history", "web")).out).toBe(
     [
-      "VERSION  PUT      BY  STATE    IMAGE   CHANGED           NOTE",
-      "v2       3 h ago  ci  bad      shop:2  image, env.LEVEL  3 of its instances ended",
-      "v1       2 d ago  -   current  shop:1  -                 -",
+      "VERSION  PUT      BY  STATE    IMAGE              CHANGED           NOTE",
+      "v2       3 h ago  ci  bad      shop@3f3f3f3f3f3f  image, env.LEVEL  3 of its instances ended",
+      "v1       2 d ago  -   current  shop:1             -                 -",
       "",
     ].join("\n"),
   );

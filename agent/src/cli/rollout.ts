@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import {
   formatTime,
+  shortName,
   type CertificateView,
   type ServiceVersionView,
   type ServiceView,
@@ -80,7 +81,7 @@ function showHistory(versions: readonly ServiceVersionView[]): string {
       formatRelative(atMs, Date.now()),
       cell(by),
       state,
-      image,
+      shortName(image),
       cell(changed.join(", ")),
       cell(note),
     ]),

@@ -1,5 +1,7 @@
+import { serviceSpec } from "../../test/samples/specs";
+import { sampleService } from "../../test/samples/views";
 import type { StatusView } from "../contract/index";
-import { showStatus } from "./show";
+import { showServices, showStatus } from "./show";
 
 const status: StatusView = {
   cluster: "shop",
@@ -27,4 +29,11 @@ describe("the status line about the network", () => {
     const shown = showStatus({ ...status, encryption: { state, waitsFor } });
     expect(/^NETWORK +(.*)$/m.exec(shown)?.[1]).toBe(line);
   });
+});
+
+it("the list of services shortens the digest of a built image, and of no other", () => {
+  const digest = `sha256:${"3f".repeat(32)}`;
+  const shownFor = (image: string) => showServices([sampleService(serviceSpec("web", { image }))]);
+  expect(shownFor(`covey.invalid/app@${digest}`)).toMatch(/^web +app@3f3f3f3f3f3f /m);
+  expect(shownFor(`nginx@${digest}`)).toContain(`nginx@${digest}`);
 });

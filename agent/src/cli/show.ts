@@ -1,11 +1,12 @@
-import type {
-  CanaryView,
-  MemberView,
-  NodeView,
-  ServiceView,
-  StatusView,
-  TaskView,
-  WhyView,
+import {
+  shortName,
+  type CanaryView,
+  type MemberView,
+  type NodeView,
+  type ServiceView,
+  type StatusView,
+  type TaskView,
+  type WhyView,
 } from "../contract/index";
 import { setsOf, usedSets } from "./sets";
 import { cell, table } from "./table";
@@ -80,7 +81,7 @@ export function showServices(services: readonly ServiceView[]): string {
     ],
     services.map((service) => [
       service.spec.name,
-      service.spec.image,
+      shortName(service.spec.image),
       service.phase,
       wantedWords(service),
       String(service.running),
