@@ -1,5 +1,8 @@
 import { Command } from "commander";
 import { ThreeAgents } from "../../test/benches/three-agents";
+import { taskSpec, taskStatus } from "../../test/samples/specs";
+import { sampleTask } from "../../test/samples/views";
+import type { TaskSpec } from "../model/task/task";
 import { registerCommands } from "./commands";
 import type { InteractiveTerminal, Screen } from "./screen";
 import type { Terminal } from "./terminal";
@@ -109,5 +112,47 @@ describe("covey exec", () => {
       code: 1,
       err: expect.stringMatching(/there is no task 'nobody'/) as string,
     });
+  });
+});
+
+describe("covey exec with the name of a service that has several tasks", () => {
+  const members = (["n1", "n2"] as const).map((node) => ({ task: `db.${node}`, node }));
+
+  function runMembers(...names: string[]): void {
+    const dnsNames = names.map((name) => ({ name })) as unknown as TaskSpec["dnsNames"];
+    const ports = [{ name: "sql", containerPort: 5432, hostPort: 5432, protocol: "tcp" }] as const;
+    for (const { task, node } of members) {
+      const { tasks, exec, control } = agents.at(node);
+      const spec = taskSpec(task, { ports, catalogName: "db", dnsNames });
+      tasks.set(task, { spec, status: taskStatus(task, node, "TASK_RUNNING") });
+      exec.tasks.add(task);
+      control.taskRoles.set(task, "services");
+    }
+    const views = members.map(({ task, node }) => ({ ...sampleTask(task, "db"), node }));
+    agents.at("n1").control.taskViews = views;
+    agents.catalog.set("db", members);
+  }
+
+  const commandsRun = () => members.map(({ node }) => agents.at(node).exec.requests.length);
+
+  it.each(["primary", "active", "leader"])("takes the %s, and says so", async (name) => {
+    runMembers("replica", name);
+    agents.catalog.set(`db--${name}`, members.slice(1));
+    expect(await covey(["-i", "db", "cat"], { typed: ["one"] })).toEqual({
+      out: "one",
+      err: `covey: db--${name} is task db.n2 on n2\n`,
+      code: 0,
+    });
+    expect(commandsRun()).toEqual([0, 1]);
+  });
+
+  it.each([
+    ["no task leads", []],
+    ["the primary is not healthy", ["primary"]],
+  ])("lists the tasks and runs nothing if %s", async (_case, names) => {
+    runMembers(...names);
+    const { code, err } = await covey(["db", "true"], {});
+    expect(err).toMatch(/several tasks: name one of them\nTASK +NODE\ndb.n1 +n1\ndb.n2 +n2/);
+    expect([code, commandsRun()]).toEqual([2, [0, 0]]);
   });
 });

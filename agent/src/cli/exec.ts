@@ -1,8 +1,10 @@
 import type { Command } from "commander";
-import type { ExecInput } from "../contract/index";
+import { ApiError, type ExecInput } from "../contract/index";
 import { ExecConnection } from "../client/exec-connection";
+import type { Reach } from "../client/web-socket";
 import { addConnectionOptions, clientOf, reachOf, type ConnectionOptions } from "./connection";
-import { withTask } from "./one-task";
+import { openTunnel } from "./forward/open-tunnel";
+import { SeveralTasks, withTask } from "./one-task";
 import type { InteractiveTerminal, Screen } from "./screen";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
@@ -58,9 +60,15 @@ async function exec(
     ...(own && { size: own.size() }),
   };
   const client = clientOf(reach);
-  const running = await withTask(task, client, {}, (id) =>
-    ExecConnection.open(reach, id, input),
-  ).finally(() => client.close());
+  const open = (id: string) => ExecConnection.open(reach, id, input);
+  const running = await withTask(task, client, {}, open)
+    .catch(async (error: unknown) => {
+      const primary = error instanceof SeveralTasks && (await primaryOf(reach, task));
+      if (!primary) throw error;
+      terminal.error(`covey: ${primary.name} is task ${primary.task} on ${primary.node}\n`);
+      return open(primary.task);
+    })
+    .finally(() => client.close());
   try {
     if (own) follow(own, running);
     if (interactive) void feed(running, screen);
@@ -68,6 +76,21 @@ async function exec(
   } finally {
     own?.setRaw(false);
     running.close();
+  }
+}
+
+/** The instance that `covey forward` takes. undefined: the service has no healthy one that leads. */
+async function primaryOf(
+  reach: Reach,
+  service: string,
+): Promise<{ readonly name: string; readonly task: string; readonly node: string } | undefined> {
+  const find = async (name: string) => (await openTunnel(reach, name, { dryRun: true })).view;
+  try {
+    const { primary: name } = await find(service);
+    return name === undefined ? undefined : { ...(await find(name)), name };
+  } catch (error) {
+    if (error instanceof ApiError) return undefined;
+    throw error;
   }
 }
 
