@@ -37,7 +37,7 @@ function untilEncrypted(): Promise<void> {
 /** The local port in the output of `covey forward`. */
 const portIn = (said: string): string => /127\.0\.0\.1:(\d+)/.exec(said)![1]!;
 const psqlFor = (said: string): string =>
-  `psql -h 127.0.0.1 -p ${portIn(said)} -U postgres -d shop -At`;
+  `psql -h 127.0.0.1 -p ${portIn(said)} -U shop -d shop -At`;
 
 it("the hosts are as strict as rented servers", async () => {
   const host = reader.lab.host("h1");
