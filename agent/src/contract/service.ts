@@ -230,6 +230,11 @@ export interface ServiceView {
   readonly crashing?: string | undefined;
   /** The last good version, which comes back if the present one does not become healthy. */
   readonly fallback?: string | undefined;
+  /**
+   * true: the last change of the service has yet to be carried out. false: it was, and the trouble
+   * came later. undefined: the phase is `running`, or the master is new or older than 0.5.0.
+   */
+  readonly unfinished?: boolean | undefined;
   /** The newer version that was rolled back, so that this one runs again. undefined: none was. */
   readonly rolledBack?: RolledBack | undefined;
   /** undefined: no new version is being tried out. */

@@ -72,6 +72,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       certificates,
       facts,
       step: (step, at) => jobs.step(step, at),
+      renewStep: (step) => jobs.renewStep(step),
       jobs: () => jobs.definitions(),
       refuseRemoval: (service) => refuseRemoval(volumes.registry, service),
     });

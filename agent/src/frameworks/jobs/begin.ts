@@ -104,9 +104,12 @@ export function beginWanted(
 /** The run that this one waits for. */
 export function earlierRun(job: JobState, run: Run): Run | undefined {
   const { spec, record } = job;
-  if (spec?.overlap === "allow") return undefined;
+  const mayOverlap = spec?.overlap === "allow";
+  if (mayOverlap && run.cause !== "update") return undefined;
   const before = record.open.slice(0, record.open.indexOf(run));
-  return before.find((one) => !(spec?.everywhere && isAway(one)));
+  // Two migrations never run at once, whatever `overlap` says.
+  const inTheWay = mayOverlap ? before.filter(({ cause }) => cause === "update") : before;
+  return inTheWay.find((one) => !(spec?.everywhere && isAway(one)));
 }
 
 /** `queues`: the run waits for earlier ones, whatever the job's `overlap` says. */

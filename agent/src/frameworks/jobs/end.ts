@@ -1,7 +1,7 @@
 import type { JobNotice } from "../../contract/index";
 import type { Instant } from "../../ports/framework";
 import { formatTime } from "../../calendar/time";
-import { type JobState, specOf, type StepEnd } from "./job-state";
+import { definitionOf, type JobState, specOf, type StepEnd } from "./job-state";
 import { endOf, isOpen, type Run } from "./run";
 import type { JobsState } from "./state";
 import { noteSuccess } from "./successes";
@@ -43,6 +43,7 @@ export function endRun(state: JobsState, job: JobState, run: Run, at: Instant): 
     if (record.skips.at(-1) !== number) record.skips.push(number);
   }
   takeResult(state, job, ended, at);
+  endSteps(job, run, at);
   forget(job);
   state.changed(job);
 }
@@ -87,7 +88,13 @@ function takeResult(state: JobsState, job: JobState, run: Run, at: Instant): voi
     record.failure = describeEnd(run);
     tell(state, job, run, { event: "failed", message: run.message, at });
   }
-  for (const step of Object.values(record.steps)) if (step.run === run.id) step.end = stepEnd(run);
+}
+
+function endSteps(job: JobState, run: Run, { wallMs }: Instant): void {
+  const spec = specOf(job, run);
+  for (const step of Object.values(job.record.steps))
+    if (step.run === run.id)
+      step.end = { ...stepEnd(run), definition: spec && definitionOf(spec), atMs: wallMs };
 }
 
 export function describeEnd({ id, state = "failed", message }: Run): string {

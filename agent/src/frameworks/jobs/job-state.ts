@@ -1,6 +1,8 @@
 import type { JobNotice } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
 import type { Refusal } from "../../model/sharing/scheduler";
+import { shownProvision } from "../../model/task/provision";
+import { fingerprint } from "../kit/fingerprint";
 import type { RanFor } from "./ran-for";
 import type { Round, Run } from "./run";
 
@@ -66,10 +68,16 @@ export interface WaitingRound {
   readonly done: string[];
 }
 
-export type StepEnd =
-  { readonly state: "succeeded" } | { readonly state: "failed"; readonly message: string };
+export type StepEnd = (
+  { readonly state: "succeeded" } | { readonly state: "failed"; readonly message: string }
+) & {
+  /** `definitionOf` the job in that run. A master before 0.5.0 stores neither this nor the time. */
+  readonly definition?: string | undefined;
+  readonly atMs?: number;
+};
 
-interface StoredStep {
+export interface StoredStep {
+  /** '': a deploy has asked for another run. */
   readonly version: string;
   readonly run: string;
   /** undefined: it has not ended. */
@@ -145,6 +153,12 @@ export function newJob(name: string, record: JobRecord): JobState {
 /** The definition that a run goes by: a change applies from the next run. */
 export function specOf(job: JobState, run: Run): JobSpec | undefined {
   return run.spec ?? job.spec;
+}
+
+/** Names what the job's runs do. It is stored, so only digests of secrets count. */
+export function definitionOf(spec: JobSpec): string {
+  const { sinceMs: _since, notify: _notify, provision, ...rest } = spec;
+  return fingerprint({ ...rest, provision: shownProvision(provision) });
 }
 
 /** Whether a change of the job leaves its `sinceMs` as it is. */

@@ -196,6 +196,11 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
     return state;
   }
 
+  /** Lets a step that has failed, or whose job has changed, run again. Throws ControlError. */
+  renewStep(step: Step): Promise<void> {
+    return this.change(step.name, () => this.scheduler.renewStep(step));
+  }
+
   /** After each step of the scheduler: writes its records and sends its notices. */
   private passOn(calls: SchedulerCall[]): SchedulerCall[] {
     if (this.scheduler.hasChanges) this.ledger.flush();

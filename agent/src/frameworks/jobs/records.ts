@@ -72,7 +72,13 @@ const rounds = shapeOf<Rounds>({
 const step = shapeOf<JobRecord["steps"][string]>({
   version: text,
   run: text,
-  end: optional(shapeOf<Pick<StepEnd, "state">>({ state: text })),
+  end: optional(
+    shapeOf<Pick<StepEnd, keyof StepEnd>>({
+      state: text,
+      definition: optional(text),
+      atMs: optional(number),
+    }),
+  ),
 });
 
 const record = shapeOf<JobRecord>({

@@ -38,6 +38,7 @@ import { RoomWants } from "./room-wants";
 import { beginFollowing } from "./rounds";
 import { dueOf, type Run, viewRun } from "./run";
 import { JobsState } from "./state";
+import { renewStep, takeStep } from "./steps";
 import { addMissingRounds } from "./successes";
 import { takeStatus } from "./take-status";
 import { explainJob, troublesOf, viewJob } from "./views";
@@ -432,27 +433,13 @@ export class JobsScheduler {
       });
   }
 
-  /** As `StepRunner.ensure`. */
-  step({ name, of, version }: Step, at: Instant): StepState {
+  step(step: Step, at: Instant): StepState {
     if (!this.isReady) return { state: "running" };
-    const job = this.state.jobs.get(name);
-    if (!job?.spec)
-      return { state: "failed", run: undefined, message: `there is no job '${name}'` };
-    // Only the record knows whether the step has run.
-    if (job.damaged) return { state: "running" };
-    const { record, spec } = job;
-    let step = record.steps[of];
-    if (step?.version !== version) {
-      // The step would be skipped, and then never end. It begins when it is asked for again.
-      if (noRoomFor(job) !== undefined) return { state: "running" };
-      const wanted = { spec, cause: "update", nominalMs: at.wallMs } as const;
-      step = { version, run: beginWanted(this.state, job, wanted, at).id };
-      record.steps[of] = step;
-      this.state.changed(job);
-    }
-    const { end, run } = step;
-    if (!end) return { state: "running" };
-    return end.state === "succeeded" ? end : { ...end, run };
+    return takeStep(this.state, this.state.jobs.get(step.name), step, at);
+  }
+
+  renewStep(step: Step): void {
+    renewStep(this.state, this.state.jobs.get(step.name), step);
   }
 
   private take(event: SchedulerEvent, at: Instant): SchedulerCall[] {

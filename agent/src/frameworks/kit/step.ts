@@ -4,7 +4,7 @@ export interface Step {
   readonly name: string;
   /** The workload that waits for it: `service/shop`. */
   readonly of: string;
-  /** The job runs once for each version. */
+  /** Each version needs a run that has succeeded. Several workloads may share one. */
   readonly version: string;
 }
 

@@ -327,6 +327,11 @@ export class ServicesScheduler {
     return Array.from(this.state.services.values(), (one) => rolloutOf(this.state, one, nowMs));
   }
 
+  /** Whether the last change of the service was carried out at some time in this term. */
+  wasReached(name: string): boolean {
+    return this.state.services.get(name)?.wasReached === true;
+  }
+
   resetDelay(name: string, at: Instant): SchedulerCall[] {
     this.state.change(name, { backoff: noBackoff });
     return this.decideAgain(name, at);

@@ -76,6 +76,7 @@ interface ServicesWorld {
   readonly refuseRemoval?: (service: string) => void;
   /** Begins the step unless it has begun, and tells how it is. */
   readonly step?: (step: Step, at: Instant) => StepState;
+  readonly renewStep?: (step: Step) => Promise<void>;
 }
 
 const onlyInMaster = "this works only in the master, not in an outside scheduler";
@@ -104,14 +105,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     private readonly host: FrameworkHost,
     private readonly world: ServicesWorld = {},
   ) {
-    const { step = withoutJobs, askMember: ask = withoutMembers } = world;
+    const { askMember: ask = withoutMembers } = world;
     this.scheduler = new ServicesScheduler(
       host.random,
-      (spec, version, at) =>
-        // Instances of this version may still be reported.
-        host.recovering()
-          ? { state: "running" }
-          : step({ name: spec.beforeUpdate ?? "", of: `service/${spec.name}`, version }, at),
+      (spec, version, at) => this.takeStep(spec, version, at),
       {
         isGood: (spec) => this.versions.isGood(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
@@ -168,6 +165,15 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     keptRooms: () => this.scheduler.keptRooms(this.host.clock.nowMs()),
     isIdle: (name, taskId) => this.scheduler.instance(name, taskId)?.isIdle === true,
   };
+
+  private takeStep(spec: ServiceSpec, version: string, at: Instant): StepState {
+    // Instances of this version may still be reported.
+    if (this.host.recovering()) return { state: "running" };
+    // The job may be that of a failed release, and must not keep the good version down.
+    const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
+    if (isGood && this.scheduler.atWork(spec.name).length === 0) return { state: "succeeded" };
+    return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
+  }
 
   private vouchers(ask: AskSelfTest): Vouchers {
     return new Vouchers(this.host, ask, (name) =>
@@ -317,9 +323,21 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const kept = this.scheduler.keepVersion(stored, wanted);
     // A service that is destroyed and created gets new instances, as `terraform apply -replace` asks.
     const spec = wasRetired ? this.restarted(kept) : kept;
-    return stored && sameSpec(stored, spec)
+    await this.tryAgain(spec);
+    return stored && stored === this.host.desired().services[spec.name] && sameSpec(stored, spec)
       ? inTurn(this.host, () => this.view(spec.name))
       : this.commit({ before: stored, after: spec, by });
+  }
+
+  /** Earlier failures of this version must not decide the deploy that asks for it again. */
+  private async tryAgain(spec: ServiceSpec): Promise<void> {
+    const { name, beforeUpdate } = spec;
+    const version = specVersion(spec);
+    const view = this.scheduler.view(name, this.kernelView());
+    const isPresent = view?.version === version;
+    if (isPresent && !view.step && view.phase !== "failing") return;
+    if (beforeUpdate !== undefined) await this.world.renewStep?.(stepOf(spec, version));
+    if (isPresent) this.host.run((at) => this.passOn(this.scheduler.resetDelay(name, at)));
   }
 
   /** A program that goes back to the last good version gets that version's image. */
@@ -514,9 +532,16 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       spec: certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
+      ...(stored &&
+        view.phase !== "running" &&
+        !kernel.recovering && { unfinished: !this.isOver(stored) }),
       ...(certificate && { certificate }),
       ...this.retirement.viewOf(name),
     };
+  }
+
+  private isOver(spec: ServiceSpec): boolean {
+    return this.scheduler.wasReached(spec.name) || this.versions.isOver(spec);
   }
 
   /** An old copy may lack a service, so it must not answer that there is none. */
@@ -566,6 +591,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       nowMs: host.clock.nowMs(),
     };
   }
+}
+
+function stepOf({ name, beforeUpdate = "" }: ServiceSpec, version: string): Step {
+  return { name: beforeUpdate, of: `service/${name}`, version };
 }
 
 function unknownService(name: string): ControlError {

@@ -3,6 +3,7 @@ import { shownProvision } from "../../model/task/provision";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { TaskTerms } from "../../model/task/task";
 import { termsOf } from "../../model/task/task";
+import { canonicalJson, fingerprint } from "../kit/fingerprint";
 
 const versions = new WeakMap<ServiceSpec, string>();
 /** A new master keeps the definitions of its copy, and compares all with the store's at each write. */
@@ -18,8 +19,7 @@ export function specVersion(spec: ServiceSpec): string {
   const known = versions.get(spec);
   if (known !== undefined) return known;
   const provision = shownProvision(spec.provision);
-  const text = canonicalJson({ ...asWritten(spec), provision, instances: undefined });
-  const version = fnv1a64(text).toString(36);
+  const version = fingerprint({ ...asWritten(spec), provision, instances: undefined });
   versions.set(spec, version);
   return version;
 }
@@ -78,35 +78,4 @@ export function sameConstraints(a: ServiceSpec, b: ServiceSpec): boolean {
 
 export function sameTerms(a: TaskTerms, b: TaskTerms): boolean {
   return canonicalJson(termsOf(a)) === canonicalJson(termsOf(b));
-}
-
-/**
- * Sorts keys and leaves out undefined, so that storing a spec as JSON does not change the result.
- */
-function canonicalJson(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(",")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const entries = Object.entries(value)
-    .filter(([, item]) => item !== undefined)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${canonicalJson(item)}`).join(",")}}`;
-}
-
-/** The prime is 2^40 plus this. */
-const primeLow = 0x1b3;
-
-/**
- * FNV-1a, 64 bit (Fowler, Noll, Vo), over UTF-16 units, low byte first. It tells shapes apart and
- * protects no secret. It works on two halves, because BigInt takes a new master 0.1 s for 1000 services.
- */
-function fnv1a64(text: string): bigint {
-  let [high, low] = [0xcbf29ce4, 0x84222325];
-  for (let i = 0; i < 2 * text.length; i++) {
-    const unit = text.charCodeAt(i >> 1);
-    const mixed = (low ^ (i % 2 === 0 ? unit & 0xff : unit >> 8)) >>> 0;
-    const product = mixed * primeLow;
-    high = (high * primeLow + (mixed << 8) + Math.floor(product / 2 ** 32)) >>> 0;
-    low = product >>> 0;
-  }
-  return (BigInt(high) << 32n) | BigInt(low);
 }

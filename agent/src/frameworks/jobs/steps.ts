@@ -1,0 +1,86 @@
+/**
+ * The runs that services wait for (`beforeUpdate`). Services of one release share a run. The master
+ * never sees a release, only single services, so the job's record tells which of them belong together.
+ */
+import type { JobSpec } from "../../model/job";
+import type { Instant } from "../../ports/framework";
+import type { Step, StepState } from "../kit/step";
+import { noRoomFor } from "./admission";
+import { beginWanted } from "./begin";
+import { definitionOf, type JobState, specOf, type StoredStep } from "./job-state";
+import type { JobsState } from "./state";
+
+/** If the job has not changed, updates within this time after its run count as one release. */
+const releaseMs = 3_600_000;
+
+/** Gives the step a run unless it has one, and tells how that run is. */
+export function takeStep(
+  state: JobsState,
+  job: JobState | undefined,
+  { name, of, version }: Step,
+  at: Instant,
+): StepState {
+  if (!job?.spec) return { state: "failed", run: undefined, message: `there is no job '${name}'` };
+  // Only the record knows whether the step has run.
+  if (job.damaged) return { state: "running" };
+  const { record, spec } = job;
+  let step = record.steps[of];
+  if (step?.version !== version) {
+    const shared = sharedRun(job, spec, step, at);
+    // The step would be skipped, and then never end. It begins when it is asked for again.
+    if (!shared && noRoomFor(job) !== undefined) return { state: "running" };
+    const wanted = { spec, cause: "update", nominalMs: at.wallMs } as const;
+    step = { run: shared?.run ?? beginWanted(state, job, wanted, at).id, ...shared, version };
+    record.steps[of] = step;
+    state.changed(job);
+  }
+  const { end, run } = step;
+  if (!end) return { state: "running" };
+  return end.state === "failed"
+    ? { state: "failed", message: end.message, run }
+    : { state: end.state };
+}
+
+/** The step gets another run if its run has failed, or if the job has changed since. */
+export function renewStep(state: JobsState, job: JobState | undefined, step: Step): void {
+  const stored = job?.record.steps[step.of];
+  if (!job?.spec || stored?.version !== step.version) return;
+  if (stored.end?.state !== "failed" && ranAs(job, stored) === definitionOf(job.spec)) return;
+  // The rest stays, so that no success from before this run is taken for the latest.
+  job.record.steps[step.of] = { ...stored, version: "" };
+  state.changed(job);
+}
+
+/**
+ * The job's latest run, if it also serves a new version of a service whose last step was `own`.
+ * A failure never does: a service that comes after it tries again.
+ */
+function sharedRun(
+  job: JobState,
+  spec: JobSpec,
+  own: StoredStep | undefined,
+  { wallMs }: Instant,
+): Omit<StoredStep, "version"> | undefined {
+  const definition = definitionOf(spec);
+  const open = job.record.open.findLast(({ cause }) => cause === "update");
+  if (open) {
+    const serves = open.stop === undefined && definitionOf(open.spec ?? spec) === definition;
+    return serves ? { run: open.id } : undefined;
+  }
+  const [latest] = Object.values(job.record.steps).sort((a, b) => endedMs(b) - endedMs(a));
+  if (latest?.end?.state !== "succeeded" || latest.end.definition !== definition) return undefined;
+  if (latest.run === own?.run) return undefined;
+  const isJobNew = own?.end?.definition !== definition;
+  return isJobNew || wallMs - endedMs(latest) < releaseMs ? latest : undefined;
+}
+
+function endedMs({ end }: StoredStep): number {
+  return end?.atMs ?? 0;
+}
+
+/** The definition that the step's run goes by, or went by. undefined: it is not known. */
+function ranAs(job: JobState, { run: id, end }: StoredStep): string | undefined {
+  const run = job.record.open.find((one) => one.id === id);
+  const spec = run && specOf(job, run);
+  return spec ? definitionOf(spec) : end?.definition;
+}
