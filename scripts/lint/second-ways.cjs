@@ -93,6 +93,17 @@ module.exports = {
       "new Promise((done) => { clock.after(1, done); })",
     ],
   },
+  "service-behind": {
+    message:
+      "Get the service of a name such as web--admin from serviceBehind of agent/src/model/leads-to.ts.",
+    files: product,
+    ignores: [unitTests, "agent/src/model/leads-to.ts"],
+    selectors: [
+      "CallExpression[callee.property.name=/^(split|lastIndexOf|indexOf)$/][arguments.0.value='--']",
+      "Literal[regex.pattern=/^\\(?--\\(?[.[]|[*+?)]--/]",
+    ],
+    examples: ['name.split("--")', 'name.indexOf("--")', 'name.replace(/--.*/, "")', "/^(.*)--/"],
+  },
   "peer-service": {
     message:
       "Declare the calls as a PeerService (agent/src/api/grpc/peer-service.ts), and use serve and peers.client.",

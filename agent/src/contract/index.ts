@@ -53,7 +53,7 @@ export { containerParts, saysNothing } from "../model/definition/field";
 export type { Field, Fields, InputOf, Pattern } from "../model/definition/field";
 export { balancerStatus, plannedWaitMs } from "../model/rollout";
 export { certificateSecrets, endsAtOnce, serviceInputFields } from "../model/service";
-export { leadsTo } from "../model/leads-to";
+export { leadsTo, serviceBehind } from "../model/leads-to";
 export { servicesOfStorage, storageLabels } from "../model/volume/storage";
 export { askedFields, checkFields } from "../model/task/health";
 export { templateFields } from "../model/task/task";

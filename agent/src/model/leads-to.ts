@@ -9,8 +9,8 @@ const nameInDns = /(?<![a-z0-9-])([a-z0-9-]{1,63})(?:\._[a-z0-9-]{1,63})?\.servi
 const found = new WeakMap<Leading, ReadonlySet<string>>();
 
 /**
- * The services that a definition links to, or whose name in DNS it has in any text, as a load
- * balancer has in its configuration.
+ * The names that a definition links to, or that it has as names in DNS in any text, as a load
+ * balancer has in its configuration. `serviceBehind` tells whose names they are.
  */
 export function leadsTo(definition: Leading): ReadonlySet<string> {
   const names =
@@ -18,6 +18,27 @@ export function leadsTo(definition: Leading): ReadonlySet<string> {
     new Set([...Object.values(definition.links ?? {}), ...namesIn(definition)]);
   found.set(definition, names);
   return names;
+}
+
+/**
+ * The service to which a name in DNS or the target of a link belongs. `web--admin` is a second port,
+ * a role or a member of `web`, unless a service has that whole name.
+ */
+export function serviceBehind(
+  name: string,
+  isService: (name: string) => boolean,
+): string | undefined {
+  for (let end = name.length; end > 0; end = name.lastIndexOf("--", end - 1))
+    if (isService(name.slice(0, end))) return name.slice(0, end);
+  return undefined;
+}
+
+/** The services that a definition leads to, by any of their names. */
+export function servicesUsedBy(
+  definition: Leading,
+  isService: (name: string) => boolean,
+): string[] {
+  return [...leadsTo(definition)].flatMap((name) => serviceBehind(name, isService) ?? []);
 }
 
 function namesIn(value: unknown): string[] {

@@ -1,7 +1,7 @@
 /** Reads from the definitions which services and volumes need which. */
 import type { ServiceSpec } from "../../model/service";
 import type { Volumes } from "../kit/volume-places";
-import { leadsTo } from "../../model/leads-to";
+import { servicesUsedBy } from "../../model/leads-to";
 import type { Dependence } from "./stop-order";
 
 export const serviceTitle = (name: string): string => `service '${name}'`;
@@ -21,11 +21,9 @@ export function dependenceOf(
   for (const title of uses.keys()) keepers.add(title);
   const known = new Set(Object.keys(services));
   for (const spec of Object.values(services)) {
-    // `db--primary` and `db--0` are names of the service `db`.
-    const named = [...leadsTo(spec)].map((one) => (known.has(one) ? one : one.replace(/--.*/, "")));
     const mounted = (spec.volumes ?? []).map(({ volume }) => volumeTitle(volume));
     uses.set(serviceTitle(spec.name), [
-      ...named.filter((one) => known.has(one)).map(serviceTitle),
+      ...servicesUsedBy(spec, (name) => known.has(name)).map(serviceTitle),
       ...mounted.filter((one) => keepers.has(one)),
     ]);
     if (mounted.length > 0) keepers.add(serviceTitle(spec.name));

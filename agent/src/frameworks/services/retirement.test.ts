@@ -32,8 +32,8 @@ const ways: readonly (readonly [string, (target: string) => Partial<ServiceSpec>
 ];
 
 describe.each(ways)("a removed service that %s leads to", (_, to) => {
-  it("runs on, under any master, until its user has changed over", async () => {
-    await put("front", to("web"));
+  it.each(["web", "web--admin"])("as %s runs on until its user has changed over", async (name) => {
+    await put("front", to(name));
     const before = tasksOf("web");
     expect(await retire("web")).toEqual(["service 'front'"]);
     await bench.cluster.changeMaster();
@@ -51,6 +51,7 @@ describe("a removed service", () => {
   it.each([
     ["nothing leads to it", {}, { env: { URL: "my-web.service.consul" } }],
     ["only it leads to itself", linked, {}],
+    ["only it leads to its second port", { links: { own: "web--admin" } }, {}],
     ["it is exclusive", { exclusive: true }, linked],
     ["it has no instance", { instances: 0 }, linked],
   ])("is deleted at once if %s", async (_, own, ofOther) => {
@@ -60,8 +61,18 @@ describe("a removed service", () => {
     expect(names()).toEqual(["front"]);
   });
 
+  it("is deleted at once if the name in use is the whole name of another service", async () => {
+    await put("web--admin");
+    await put("front", {
+      links: { admin: "web--admin--metrics" },
+      command: ["web--admin.service."],
+    });
+    expect(await retire("web")).toEqual([]);
+    expect(await retire("web--admin")).toEqual(["service 'front'"]);
+  });
+
   it("stays for a job", async () => {
-    await bench.cluster.put({ name: "report", image: "job", ...linked });
+    await bench.cluster.put({ name: "report", image: "job", links: { web: "web--admin" } });
     expect(await retire("web")).toEqual(["job 'report'"]);
     await bench.cluster.put({ name: "report", image: "job" });
     await bench.pass(10_000);

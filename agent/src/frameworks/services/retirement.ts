@@ -1,5 +1,5 @@
 import type { ServiceView } from "../../contract/index";
-import { type Leading, leadsTo } from "../../model/leads-to";
+import { type Leading, servicesUsedBy } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
@@ -133,7 +133,7 @@ export class Retirement {
       ...(await Promise.all(all.filter((one) => !isRetired(one)).map((one) => this.asUser(one)))),
       ...this.parts
         .jobs()
-        .map((job) => ({ title: `job '${job.name}'`, targets: [...leadsTo(job)] })),
+        .map((job) => ({ title: `job '${job.name}'`, targets: this.usedBy(job) })),
     ];
     // The list grows while it is walked.
     for (const { title, targets } of users)
@@ -150,7 +150,12 @@ export class Retirement {
     const fallback = this.parts.versions.fallback(spec, specVersion(spec));
     const good = fallback === undefined ? spec : await this.parts.versions.specOf(name, fallback);
     const versions = [spec, good ?? spec, ...this.parts.readyTasks(name)];
-    const targets = versions.flatMap((one) => [...leadsTo(one)]).filter((one) => one !== name);
+    const targets = versions.flatMap((one) => this.usedBy(one)).filter((one) => one !== name);
     return { title: `service '${name}'`, targets };
+  }
+
+  private usedBy(definition: Leading): string[] {
+    const { services } = this.host.desired();
+    return servicesUsedBy(definition, (name) => Object.hasOwn(services, name));
   }
 }

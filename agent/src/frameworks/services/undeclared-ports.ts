@@ -1,4 +1,5 @@
 import type { NodeView, RaisedProblem, ServiceView } from "../../contract/index";
+import { serviceBehind } from "../../model/leads-to";
 import type { RefusedLink } from "../../model/node/refused-link";
 
 type Target = Pick<ServiceView["spec"], "name" | "ports" | "sharedPorts">;
@@ -10,10 +11,12 @@ export function undeclaredPortProblems(
   services: readonly { readonly spec: Target }[],
   nodes: readonly Pick<NodeView, "attached" | "refusedLinks">[],
 ): RaisedProblem[] {
+  const names = new Set(services.map(({ spec }) => spec.name));
   const byService = new Map<string, RefusedLink[]>();
   // The last report of a lost node would never end.
   for (const one of nodes.flatMap((node) => (node.attached ? (node.refusedLinks ?? []) : []))) {
-    const name = one.target.replace(/--.*/, "");
+    const name = serviceBehind(one.target, (name) => names.has(name));
+    if (name === undefined) continue;
     const refused = byService.get(name) ?? [];
     byService.set(name, refused);
     refused.push(one);
