@@ -29,27 +29,26 @@ import {
   useOwnKey,
   recovering,
   RecoveryFiles,
-  Replacements,
+  PlanRecord,
   SshRoutes,
   StoredState,
   throughEngine,
   VoterTurns,
+  withPlanChecks,
 } from "./resources";
 import type { AgentBundle, ProviderData } from "./resources";
 
 const machines = new Machines();
 const hashes = new ProgramHashes();
 const consul = consulSupply(setting);
-const plannedJobs = new Map<string, readonly string[]>();
+const plan = new PlanRecord();
 const voterTurns = new VoterTurns();
-const encryptedMachines = new Map<string, string>();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
 let state: StoredState | undefined;
 const storedState = (): StoredState =>
   (state ??= new StoredState(findState(process.cwd(), setting), setting("TERRAFORM_BINARY_NAME")));
-const replacements = new Replacements((type, id) => storedState().addressOf(type, id));
 const routes = new SshRoutes({
   connections: machines.connections,
   env: process.env,
@@ -102,7 +101,9 @@ export const provider = withProviderData<ProviderData>().provider({
     notifyResource,
     frameworkResource,
   ].map((resource) => {
-    const served = recovery ? recovering(resource, recovery) : replacements.watching(resource);
+    const served = recovery
+      ? recovering(resource, recovery)
+      : withPlanChecks(resource, (type, id) => storedState().addressOf(type, id));
     return resource === nodeResource ? routes.watching(served) : served;
   }),
 });
@@ -121,9 +122,8 @@ function dataOf(accessKey: string | undefined): ProviderData {
     machines,
     nodeTiming: defaultNodeTiming,
     contacts,
-    plannedJobs,
+    plan,
     voterTurns,
-    encryptedMachines,
     warnedClusters,
     now: () => new Date(),
   };

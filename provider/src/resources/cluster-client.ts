@@ -66,8 +66,10 @@ export function accessOf(text: string): AccessKey {
 
 /** Whether two access keys belong to one cluster, whose voters or secrets may have changed. */
 export function isSameCluster(one: string, other: string): boolean {
-  if (one === other) return true;
-  const [first, second] = [accessOf(one), accessOf(other)];
+  return one === other || isSameAccess(accessOf(one), accessOf(other));
+}
+
+export function isSameAccess(first: AccessKey, second: AccessKey): boolean {
   // A principal's key has no origin, but the present authority.
   return originOf(first) === originOf(second) || first.ca === second.ca;
 }

@@ -24,6 +24,7 @@ export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { SshRoutes } from "./ssh-routes";
 export { StoredState } from "./recovery/stored-state";
-export { Replacements } from "./replacements/replacements";
+export { withPlanChecks } from "./plan/checks";
+export { PlanRecord } from "./plan/record";
 export { reachAgentsBy } from "./way-to-agents";
 export { useOwnKey } from "./cluster-client";

@@ -1,6 +1,7 @@
 import type { ConsulSupply, Machines, Runtimes } from "../connection";
 import type { Contacts } from "./contacts";
 import type { VoterTurns } from "./node/install/voter-turns";
+import type { PlanRecord } from "./plan/record";
 import type { RecoveryFiles } from "./recovery/recovery-files";
 
 /** The agent's program, which is copied to every machine. */
@@ -74,13 +75,8 @@ export interface ProviderData {
   readonly nodeTiming: NodeTiming;
   /** Shared by all plans of the process. */
   readonly contacts: Contacts;
-  /**
-   * The parents of each job that this process has planned, all as `CLUSTER/NAME`. Terraform plans
-   * each job alone, so only this map can show a cycle.
-   */
-  readonly plannedJobs: Map<string, readonly string[]>;
-  /** The node with encryption that this process has planned for each machine. */
-  readonly encryptedMachines: Map<string, string>;
+  /** The resources that this process has planned. */
+  readonly plan: PlanRecord;
   readonly voterTurns: VoterTurns;
   /** Names of the clusters about whose missing voters this process has warned. */
   readonly warnedClusters: Set<string>;

@@ -19,10 +19,12 @@ import {
   volumeResource,
   backupResource,
   Contacts,
-  Replacements,
+  PlanRecord,
   VoterTurns,
+  withPlanChecks,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
+import type { AddressOf } from "../../src/resources/replacements/refusals";
 
 export type Model = Readonly<Record<string, unknown>>;
 
@@ -83,9 +85,8 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
     machines,
     contacts: new Contacts(() => performance.now()),
     nodeTiming: { ...defaultNodeTiming, pollMs: 50, readMs: 1500, missingVotersMs: 300 },
-    plannedJobs: new Map(),
+    plan: new PlanRecord(),
     voterTurns: new VoterTurns(),
-    encryptedMachines: new Map(),
     warnedClusters: new Set(),
     now: () => new Date(),
     ...over,
@@ -106,7 +107,7 @@ export class Driver {
     over: Partial<ProviderData> = {},
     /** Gets each line of Terraform's log. */
     told: (line: string) => void = () => undefined,
-    replacements?: Replacements,
+    addressOf: AddressOf = () => Promise.resolve(undefined),
   ) {
     this.data = providerData(over);
     this.#terraform = new InProcessTerraform(
@@ -127,7 +128,7 @@ export class Driver {
           serviceResource,
           volumeResource,
           backupResource,
-        ].map((resource) => replacements?.watching(resource) ?? resource),
+        ].map((resource) => withPlanChecks(resource, addressOf)),
       }),
       { log: logTo(told) },
     );
@@ -184,7 +185,9 @@ export class Driver {
     await (this.#configured ??= this.#terraform.configure());
   }
 
+  /** Ends a run of Terraform, so the next one has a plan of its own. */
   #outcome(result: TestState): Outcome {
+    Object.assign(this.data, { plan: new PlanRecord() });
     const errors = result.diagnostics.filter(({ severity }) => severity === "error");
     return {
       state:
@@ -201,8 +204,8 @@ export class Driver {
 }
 
 /** A provider for one whole plan, which pairs what it destroys with what it creates. */
-export function watching(addressOf: ConstructorParameters<typeof Replacements>[0]): Driver {
-  return new Driver("", {}, undefined, new Replacements(addressOf));
+export function watching(addressOf: AddressOf): Driver {
+  return new Driver("", {}, undefined, addressOf);
 }
 
 function logTo(told: (line: string) => void): PluginLog {

@@ -48,6 +48,8 @@ export class FakeCluster {
   problems: Json[] = [];
   /** Requests that match, as `METHOD PATH`, get their answer after this time. */
   slow: { readonly requests: RegExp; readonly ms: number } | undefined;
+  /** If set, requests are noted here and get no answer. */
+  unanswered: string[] | undefined;
   readonly #server: Server;
   readonly #taken = new Set<Socket>();
   #looks = 0;
@@ -80,6 +82,7 @@ export class FakeCluster {
   }
 
   async #answer(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
+    if (this.unanswered) return void this.unanswered.push(`${asked.method} ${asked.url}`);
     let body = "";
     for await (const chunk of asked) body += String(chunk);
     if (this.slow?.requests.test(`${asked.method} ${asked.url}`)) await sleep(this.slow.ms);

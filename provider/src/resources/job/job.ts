@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
-import { findCycle, formatTime } from "@covey/agent/contract";
+import { formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
-import { isUnknown, PluginError, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
-import type { PlanRequest } from "../../plugin";
-import { accessOf, isSameCluster } from "../cluster-client";
-import { declaredId, takeBack } from "../declared";
+import { timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
+import { isSameCluster } from "../cluster-client";
+import { plannedId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
@@ -64,14 +63,18 @@ export const jobResource = withProviderData<ProviderData>().resource({
     return takeBack(job, context, state, { deadline: deadlineIn(ms, context.signal) });
   },
 
-  modifyPlan: ({ providerData, diagnostics }, request) => {
-    const { planned, prior } = request;
+  modifyPlan: ({ diagnostics }, { planned, prior }) => {
     if (!isSameSchedule(planned, prior)) {
       warnOfReadings(diagnostics, planned);
       warnIfOver(diagnostics, planned);
     }
     const schedule_in_words = plannedWords(planned, prior);
-    return { ...planJob(providerData.plannedJobs, request), schedule_in_words };
+    return {
+      ...planned,
+      id: plannedId(planned),
+      next_runs: nextRuns(planned, prior),
+      schedule_in_words,
+    };
   },
 });
 
@@ -83,19 +86,6 @@ function isOnlyKeyNew(plan: JobModel, state: JobModel): boolean {
   );
 }
 
-function planJob(
-  plannedJobs: ProviderData["plannedJobs"],
-  { planned, prior }: PlanRequest<typeof jobSchema>,
-): JobPlan {
-  const { name, cluster } = planned;
-  const next_runs = nextRuns(planned, prior);
-  if (isUnknown(name) || isUnknown(cluster)) return { ...planned, id: UNKNOWN, next_runs };
-  const access = accessOf(cluster);
-  const id = declaredId(access, name);
-  refuseCycle(plannedJobs, planned.after, { name, id, idOf: (one) => declaredId(access, one) });
-  return { ...planned, id, next_runs };
-}
-
 /**
  * Known only after the apply, which may come much later: Terraform would refuse other times than the
  * planned ones.
@@ -103,29 +93,4 @@ function planJob(
 function nextRuns(planned: JobPlan, prior: JobModel | undefined): JobPlan["next_runs"] {
   if (planned.schedule === null) return [];
   return (isSameSchedule(planned, prior) ? prior?.next_runs : null) ?? UNKNOWN;
-}
-
-interface Named {
-  readonly name: string;
-  readonly id: string;
-  readonly idOf: (name: string) => string;
-}
-
-/** @throws PluginError if jobs of this program wait for each other */
-function refuseCycle(
-  plannedJobs: ProviderData["plannedJobs"],
-  after: JobPlan["after"],
-  { name, id, idOf }: Named,
-): void {
-  const parents = after === null || isUnknown(after) ? [] : after;
-  const known = parents.filter((one) => typeof one === "string");
-  plannedJobs.set(id, known.map(idOf));
-  const cycle = findCycle(id, (one) => plannedJobs.get(one));
-  if (!cycle) return;
-  const names = cycle.map((one) => one.slice(one.indexOf("/") + 1));
-  throw new PluginError(
-    "Jobs wait for each other",
-    `Job '${name}' would wait for itself: ${names.join(" after ")}. Remove one of these names from 'after'.`,
-    ["after"],
-  );
 }

@@ -3,6 +3,7 @@ import type { Connection } from "../../connection";
 import scripts from "../../connection/prepare/generated.json";
 import { UNKNOWN } from "../../plugin";
 import { planEncryption } from "./encryption";
+import { PlanRecord } from "../plan/record";
 import type { Context } from "./engine-of";
 import { rulesLeftBy } from "./firewall";
 import { checkMachine, prepareMachine } from "./machine-needs";
@@ -47,7 +48,7 @@ function machine(...stages: Answers[]) {
   const context = {
     log: { info: () => undefined },
     diagnostics: { warn: (summary: string) => warnings.push(summary) },
-    providerData: { machines: { use }, encryptedMachines: new Map() },
+    providerData: { machines: { use }, plan: new PlanRecord() },
   } as unknown as Context;
   const plan = async (changes?: object, prior?: NodeModel) => {
     planEncryption(context, node(changes), prior);

@@ -79,13 +79,13 @@ async function whyTaken(connection: Connection, { id, name }: Named): Promise<st
 function claim({ providerData }: Context, node: Named, machine: string): void {
   const own = typeof node.id === "string" ? node.id : node.name;
   if (isUnknown(own)) return;
-  const other = providerData.encryptedMachines.get(machine) ?? own;
+  const other = providerData.plan.encryptedMachines.get(machine) ?? own;
   if (other !== own && other !== node.name)
     throw refusal(
       node,
       `Node '${other}' is on the same machine. ${onlyOne}: give each its own machine`,
     );
-  providerData.encryptedMachines.set(machine, own);
+  providerData.plan.encryptedMachines.set(machine, own);
 }
 
 function refuseImpossible(context: Context, plan: NodePlan): void {

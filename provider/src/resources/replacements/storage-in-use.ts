@@ -1,21 +1,35 @@
 /** A task whose storage is destroyed hangs in its next read, so such a plan is refused. */
 import { servicesOfStorage, storageLabels } from "@covey/agent/contract";
-import { accessOf, withCluster } from "../cluster-client";
+import type { DeferrableContext } from "../../plugin";
+import { accessOf } from "../cluster-client";
 import { declaredId } from "../declared";
+import { askBriefly } from "../plan/ask-briefly";
+import type { Finding } from "../plan/finding";
+import type { PlanPart, PlanRecord } from "../plan/record";
+import type { ProviderData } from "../provider-data";
 import type { ServiceModel } from "../service/schema";
 import type { VolumeModel } from "../volume/schema";
-import { deadlineIn } from "../waiting";
 import type { Planned } from "./planned";
 import type { AddressOf } from "./refusals";
-import { capitalized, type Finding, mountsOf, type WholePlan } from "./whole-plan";
+import { capitalized, mountsOf } from "./whole-plan";
 
 const askWithinMs = 5000;
 
 const moveOff = (volume: string): string =>
   `Keep the storage and its name. Or first deploy the volume without 'storage', and run 'covey volumes move ${volume}'. To rename the storage with its data, see "Storage in use" in docs/guides/renaming.md.`;
 
+export function ofStoragesInUse(latest: Planned, record: PlanRecord): Finding[] {
+  const plan = record.home(latest);
+  const services = plan.destroyed.filter(({ type }) => type === "covey_service");
+  if (services.length === 0) return [];
+  const storages = storageServicesIn(plan);
+  return services
+    .filter((one) => storages.has(one.name ?? "") || mountsOf(one).length > 0)
+    .flatMap((former) => storageInUse(former, plan));
+}
+
 /** The names of all services that may be a part of a storage. */
-export function storageServicesIn({ destroyed, declared }: WholePlan): ReadonlySet<string> {
+function storageServicesIn({ destroyed, declared }: PlanPart): ReadonlySet<string> {
   const all = [...destroyed, ...declared.flatMap(({ prior }) => prior ?? [])];
   return new Set(
     all.flatMap((one) => {
@@ -27,7 +41,7 @@ export function storageServicesIn({ destroyed, declared }: WholePlan): ReadonlyS
 }
 
 /** @param former a service that the plan destroys */
-export function storageInUse(former: Planned, plan: WholePlan): Finding[] {
+function storageInUse(former: Planned, plan: PlanPart): Finding[] {
   const kept = plan.declared.flatMap(({ prior }) => prior ?? []);
   const storages = [former, ...kept].filter(
     ({ type, name = "", model }) =>
@@ -56,7 +70,7 @@ function isStorage({ type, model }: Planned): boolean {
   return type === "covey_service" && labels?.[storageLabels.health] !== undefined;
 }
 
-function whyInUse(volume: Planned, { declared }: WholePlan): string | undefined {
+function whyInUse(volume: Planned, { declared }: PlanPart): string | undefined {
   const { name = "" } = volume;
   const volumes = declared.filter(({ type }) => type === volume.type);
   if (volumes.some((one) => one.prior === volume))
@@ -89,18 +103,22 @@ function refusal(former: Planned, storage: string, volume: string, why: string):
  * cannot be read, only the API refuses, during the apply.
  */
 export async function usedElsewhere(
+  context: DeferrableContext<ProviderData>,
   former: Planned,
   addressOf: AddressOf,
-  signal: AbortSignal,
 ): Promise<Finding[]> {
   if (!isStorage(former)) return [];
   const { id, name, cluster } = former.model as ServiceModel;
   if ((await addressOf(former.type, id)) === undefined) return [];
   const access = accessOf(cluster);
-  const call = { signal: deadlineIn(askWithinMs, signal).signal };
-  const views = await withCluster(access, (client) => client.volumes(call)).catch(() => []);
+  const views = await askBriefly(
+    context,
+    cluster,
+    (client, call) => client.volumes(call),
+    askWithinMs,
+  );
   const found: Finding[] = [];
-  for (const { declared, members, spec } of views) {
+  for (const { declared, members, spec } of views ?? []) {
     if (!declared || !members.some(({ storage }) => storage === name)) continue;
     if (await addressOf("covey_volume", declaredId(access, spec.name))) continue;
     const why = `Another program declares the volume: destroy it there first, or by DELETE /v1/volumes/${spec.name} of the cluster's API.`;

@@ -1,33 +1,32 @@
 /** Checks of a plan that renames or removes a system with data, such as an HDFS. */
 import { allKnown } from "../known";
+import { type Finding, warning } from "../plan/finding";
+import type { ClusterPlan, Declared, PlanPart, PlanRecord } from "../plan/record";
 import type { ServiceModel, ServicePlan } from "../service/schema";
 import type { Planned } from "./planned";
-import {
-  capitalized,
-  type Declared,
-  type Finding,
-  mountsOf,
-  ownerOf,
-  systemOf,
-  uses,
-  type WholePlan,
-} from "./whole-plan";
+import { capitalized, mountsOf, ownerOf, systemOf, uses } from "./whole-plan";
 
-/** @param former a service that the plan destroys */
-export function ofDestroyedData(former: Planned, plan: WholePlan): Finding[] {
-  if (mountsOf(former).length === 0) return [];
+/** Checks the destroyed services with volumes, which may need any number of other resources. */
+export function ofDestroyedData(latest: Planned, record: PlanRecord): Finding[] {
+  const plan = record.home(latest);
+  return plan.destroyed
+    .filter((one) => one.type === "covey_service" && mountsOf(one).length > 0)
+    .flatMap((former) => ofDestroyedService(former, plan));
+}
+
+function ofDestroyedService(former: Planned, plan: ClusterPlan): Finding[] {
   const successors = plan.declared.filter((one) => takesPlaceOf(former, one, plan));
   const empty = successors.filter((one) => startsEmpty(one, plan));
   return [
     ...otherImages(former, plan),
     ...successors.flatMap((next) => ofSuccessor(former, next, empty.includes(next))),
     ...successors.flatMap((next) => interruption(former, next)),
-    ...plan.declared.flatMap((user) => ofUser(former, user, successors, empty)),
+    ...plan.declared.flatMap((user) => ofUser(former, user, plan, { successors, empty })),
   ];
 }
 
 /** Whether `next` is the same part of a new system of the same kind. */
-function takesPlaceOf(former: Planned, next: Declared, { declared }: WholePlan): boolean {
+function takesPlaceOf(former: Planned, next: Declared, { declared }: PlanPart): boolean {
   const [old, made] = [systemOf(former), systemOf(next)];
   if (!old || old.kind !== made?.kind || next.prior) return false;
   const isSamePart = former.name?.slice(old.name.length) === next.name?.slice(made.name.length);
@@ -46,13 +45,13 @@ function interruption(former: Planned, next: Planned): Finding[] {
   ];
 }
 
-function volumesOf(service: Planned, { declared }: WholePlan): Planned["model"][] {
+function volumesOf(service: Planned, { declared }: PlanPart): Planned["model"][] {
   return declared
     .filter(({ type, name = "" }) => type === "covey_volume" && mountsOf(service).includes(name))
     .map(({ model }) => model);
 }
 
-function startsEmpty(next: Planned, plan: WholePlan): boolean {
+function startsEmpty(next: Planned, plan: PlanPart): boolean {
   const isFilled = volumesOf(next, plan).some(
     (one) => one["restore_from"] !== null || one["adopt"] !== null || one["renamed_from"] !== null,
   );
@@ -129,7 +128,7 @@ export function ofKeptSystem(next: Declared): Finding[] {
 }
 
 /** A new service cannot keep an image by `former_images`, because it has no prior state. */
-function otherImages(former: Planned, plan: WholePlan): Finding[] {
+function otherImages(former: Planned, plan: PlanPart): Finding[] {
   const { image } = former.model as ServiceModel;
   return plan.declared.flatMap((next) => {
     const { image: wanted, former_images: earlier } = next.model as ServicePlan;
@@ -148,23 +147,19 @@ function otherImages(former: Planned, plan: WholePlan): Finding[] {
 function ofUser(
   former: Planned,
   user: Declared,
-  successors: readonly Planned[],
-  empty: readonly Planned[],
+  plan: ClusterPlan,
+  { successors, empty }: Record<"successors" | "empty", readonly Planned[]>,
 ): Finding[] {
-  if (!usedBefore(user, former)) return [];
+  if (!user.prior || !uses(user.prior, former, plan)) return [];
   const [from, title] = [ownerOf(former), ownerOf(user)];
   // A load balancer holds no data, and a system's parts may leave one by one.
   if (user.type === "covey_load_balancer" || from === title) return [];
   const backsUp = ["covey_volume", "covey_backup"].includes(user.type);
   if (!backsUp && !hasData(former)) return [];
-  if (uses(user, former.name)) return [stillUsed(from, title, former.name)];
-  const next = empty.find(({ name }) => uses(user, name));
+  if (uses(user, former, plan)) return [stillUsed(from, title, former.name)];
+  const next = empty.find((one) => uses(user, one, plan));
   if (backsUp) return (next ?? successors.length === 0) ? [losesBackups(from, title)] : [];
   return next ? [getsEmpty(former, title, next)] : [];
-}
-
-function usedBefore({ prior }: Declared, service: Planned): boolean {
-  return prior !== undefined && uses(prior, service.name);
 }
 
 function hasData(service: Planned): boolean {
@@ -196,8 +191,4 @@ function getsEmpty(former: Planned, user: string, next: Planned): Finding {
 
 function wayToKeep(name: string): string {
   return `To keep the data, keep the name, or set renamedFrom: "${name}" (see docs/guides/renaming.md).`;
-}
-
-function warning(summary: string, detail: string): Finding {
-  return { refuses: false, summary, detail };
 }

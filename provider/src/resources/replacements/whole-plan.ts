@@ -1,36 +1,11 @@
-import { leadsTo } from "@covey/agent/contract";
-import { isUnknown } from "../../plugin";
+/** Questions that the checks ask about the resources of a plan. */
+import { leadsTo, serviceBehind } from "@covey/agent/contract";
 import { allKnown } from "../known";
+import type { ClusterPlan } from "../plan/record";
 import type { ServiceModel } from "../service/schema";
-import { isInSameCluster, type Planned } from "./planned";
+import type { Planned } from "./planned";
 
-/** A resource that the program declares. `prior` undefined: the plan creates it. */
-export interface Declared extends Planned {
-  readonly prior: Planned | undefined;
-}
-
-/** The resources that Terraform has planned so far. */
-export interface WholePlan {
-  readonly destroyed: readonly Planned[];
-  readonly declared: readonly Declared[];
-}
-
-export interface Finding {
-  readonly refuses: boolean;
-  readonly summary: string;
-  readonly detail: string;
-}
-
-/** The part of the plan that is in the same cluster as `former`. */
-export function around(former: Planned, { destroyed, declared }: WholePlan): WholePlan {
-  // A node has a join key in the place of an access key, and uses no service.
-  const isNear = (one: Planned): boolean =>
-    one.type !== "covey_node" && isInSameCluster(former, one);
-  return {
-    destroyed: destroyed.filter(isNear),
-    declared: declared.filter((one) => isNear(one.prior ?? one)),
-  };
-}
+const serviceTypes = ["covey_service", "covey_load_balancer"];
 
 export function systemOf({ model }: Planned): NonNullable<ServiceModel["system"]> | undefined {
   const system = model["system"] as ServiceModel["system"] | undefined;
@@ -49,21 +24,21 @@ export function mountsOf({ model }: Planned): string[] {
   return volumes && allKnown(volumes) ? volumes.map(({ volume }) => volume) : [];
 }
 
-const targets = new WeakMap<Planned["model"], ReadonlySet<string>>();
+/** The service of the plan to which a name in DNS or the target of a link belongs. */
+export function serviceIn(plan: ClusterPlan, target: string): string | undefined {
+  return serviceBehind(
+    target,
+    (name) =>
+      serviceTypes.some((type) => plan.find(type, name)) ||
+      plan.destroyed.some((one) => one.name === name && serviceTypes.includes(one.type)),
+  );
+}
 
 /** Whether the resource has a link to the service, or one of its names in DNS. */
-export function uses({ model }: Planned, service: string | undefined): boolean {
-  if (!targets.has(model)) {
-    const links = isUnknown(model["links"]) ? {} : (model["links"] ?? {});
-    const all = [
-      ...leadsTo({ ...model, links: undefined }),
-      ...(Object.values(links) as unknown[]),
-    ];
-    const names = all.filter((one) => typeof one === "string");
-    // `NAME--LABEL` is a member or a role of the service `NAME`.
-    targets.set(model, new Set(names.flatMap((one) => [one, one.split("--")[0] ?? one])));
-  }
-  return service !== undefined && targets.get(model)?.has(service) === true;
+export function uses({ model }: Planned, service: Planned, plan: ClusterPlan): boolean {
+  // The target of a link may not be known yet.
+  const targets: unknown[] = [...leadsTo(model)];
+  return targets.some((one) => typeof one === "string" && serviceIn(plan, one) === service.name);
 }
 
 export function capitalized(text: string): string {

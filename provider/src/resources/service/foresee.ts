@@ -1,20 +1,15 @@
 import type { DryRunView } from "@covey/agent/contract";
-import { ApiError } from "../../client";
 import type { DeferrableContext } from "../../plugin";
-import type { AccessKey } from "../keys/access-key";
 import type { ProviderData } from "../provider-data";
-import { accessOf, withCluster } from "../cluster-client";
+import { accessOf } from "../cluster-client";
 import { allKnown } from "../known";
+import { askBriefly } from "../plan/ask-briefly";
 import { sentence } from "../problems";
-import { deadlineIn } from "../waiting";
 import { retiredInTheWay } from "./retire";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { serviceInput } from "./service-input";
 
-/** How long a plan waits for an agent that accepts a connection and then does not answer. */
-const withinMs = 1500;
-
-const withoutPlace = new WeakMap<ProviderData, Set<string>>();
+type Context = DeferrableContext<ProviderData>;
 
 /** The attributes that decide where instances find a place. */
 const footprint = [
@@ -37,22 +32,22 @@ const footprint = [
  * needs are unchanged or not known yet, or if the cluster cannot tell. The apply finds out then.
  */
 export async function warnWhereNoPlace(
-  context: DeferrableContext<ProviderData>,
+  context: Context,
   planned: ServicePlan,
   prior: ServiceModel | undefined,
 ): Promise<void> {
   if (!allKnown(needsOf(planned))) return;
   if (!prior && takesOverPlace(planned)) return;
   if (prior && footprint.every((name) => same(planned[name], prior[name]))) return;
-  const { view, access } = (await dryRunOf(context, planned)) ?? {};
-  if (!view || !access || view.placed >= view.wanted) return;
-  const names = withoutPlace.get(context.providerData) ?? new Set();
-  withoutPlace.set(context.providerData, names.add(view.service));
+  const view = await dryRunOf(context, planned);
+  if (!view || view.placed >= view.wanted) return;
+  const { cluster } = planned as ServiceModel;
+  context.providerData.plan.in(cluster).withoutPlace.add(view.service);
   context.diagnostics.warn(
-    `Service '${view.service}' does not fit into cluster '${access.cluster}' as it is now`,
+    `Service '${view.service}' does not fit into cluster '${accessOf(cluster).cluster}' as it is now`,
     `${sentence(view.summary)} Nodes that this apply adds, and what it removes, are not counted in.`,
   );
-  await warnOfRetired(context, access, view);
+  await warnOfRetired(context, cluster, view);
 }
 
 /**
@@ -60,7 +55,7 @@ export async function warnWhereNoPlace(
  * room for its successor beside it, because the old one then stops first.
  */
 export async function warnWhereNoSuccessor(
-  context: DeferrableContext<ProviderData>,
+  context: Context,
   planned: ServicePlan,
   title: string,
 ): Promise<void> {
@@ -73,7 +68,7 @@ export async function warnWhereNoSuccessor(
     shared_ports: null,
   };
   if (!allKnown(needsOf(successor))) return;
-  const { view } = (await dryRunOf(context, successor)) ?? {};
+  const view = await dryRunOf(context, successor);
   if (view && view.placed < view.wanted)
     context.diagnostics.warn(
       `Updating ${title} may fail requests`,
@@ -90,59 +85,22 @@ function needsOf(plan: ServicePlan): unknown[] {
   return footprint.map((name) => plan[name]);
 }
 
-/** undefined: the cluster does not tell. `access` has the agent that answered first. */
-async function dryRunOf(
-  context: DeferrableContext<ProviderData>,
-  planned: ServicePlan,
-): Promise<{ readonly view: DryRunView; readonly access: AccessKey } | undefined> {
-  const key = accessOf((planned as ServiceModel).cluster);
-  const { contacts } = context.providerData;
-  const agent = await contacts.with(key);
-  if (agent === undefined) return undefined;
-  const access = { ...key, endpoints: [agent, ...key.endpoints] };
-  try {
-    return { view: await ask(context, access, planned), access };
-  } catch (error) {
-    context.log.debug("the cluster was not asked for places", { error: String(error) });
-    if (!(error instanceof ApiError)) contacts.lost(key);
-    return undefined;
-  }
+/** undefined: the cluster does not tell. */
+function dryRunOf(context: Context, planned: ServicePlan): Promise<DryRunView | undefined> {
+  const input = serviceInput(withoutSecrets(knownPart(planned)));
+  return askBriefly(context, planned.cluster, (client, call) => client.dryRun(input, call));
 }
 
 /** Services that an earlier deploy has retired are in no state, so the plan does not list their end. */
-async function warnOfRetired(
-  { signal, diagnostics }: DeferrableContext,
-  access: AccessKey,
-  view: DryRunView,
-): Promise<void> {
-  const call = { signal: deadlineIn(withinMs, signal).signal };
-  const retired = await withCluster(access, (client) => retiredInTheWay(client, view, call)).catch(
-    () => [],
+async function warnOfRetired(context: Context, cluster: string, view: DryRunView): Promise<void> {
+  const retired = await askBriefly(context, cluster, (client, call) =>
+    retiredInTheWay(client, view, call),
   );
-  for (const { spec } of retired)
-    diagnostics.warn(
+  for (const { spec } of retired ?? [])
+    context.diagnostics.warn(
       `Stopping the retired service '${spec.name}' may fail requests`,
       `An earlier deploy has removed it, and it runs on because something still leads to it. This deploy stops it if service '${view.service}' finds no room. To avoid that, first deploy its users without it, or make room.`,
     );
-}
-
-/** Whether this plan has warned that the service does not fit. */
-export function lacksPlace(
-  { providerData }: DeferrableContext<ProviderData>,
-  { name }: ServicePlan,
-): boolean {
-  return typeof name === "string" && withoutPlace.get(providerData)?.has(name) === true;
-}
-
-function ask(
-  { signal }: DeferrableContext,
-  access: AccessKey,
-  planned: ServicePlan,
-): Promise<DryRunView> {
-  const within = deadlineIn(withinMs, signal).signal;
-  return withCluster(access, (client) =>
-    client.dryRun(serviceInput(withoutSecrets(knownPart(planned))), { signal: within }),
-  );
 }
 
 /** Secrets do not affect the place of an instance, so they are not sent. */

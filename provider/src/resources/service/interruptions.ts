@@ -1,13 +1,17 @@
 /** Warns of updates that may fail requests, where the plan's `effect` does not show it. */
 import { type DeferrableContext, isUnknown } from "../../plugin";
-import { accessOf } from "../cluster-client";
 import { allKnown } from "../known";
+import { type Finding, warning } from "../plan/finding";
+import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
+import type { Planned } from "../replacements/planned";
+import { serviceIn } from "../replacements/whole-plan";
 import { endsBeforeStart, nothingRestarts } from "./effect";
 import { warnWhereNoSuccessor } from "./foresee";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
+type KeptService = Declared & { readonly prior: Planned };
 
 export async function warnOfInterruptions(
   context: Context,
@@ -16,7 +20,6 @@ export async function warnOfInterruptions(
 ): Promise<void> {
   if (!prior) return;
   warnOfUnknownEffect(context, plan, prior);
-  warnOfLinkedPorts(context, plan, prior);
   if (replacesOnlyInstance(plan, prior))
     await warnWhereNoSuccessor(context, { ...plan, instances: 1 }, `service '${prior.name}'`);
 }
@@ -40,37 +43,30 @@ function warnOfUnknownEffect({ diagnostics }: Context, plan: ServicePlan, prior:
     );
 }
 
-/** Both by `CLUSTER/SERVICE` of a link's target. */
-interface LinksInPlan {
-  readonly closedPorts: Map<string, readonly number[]>;
-  readonly clients: Map<string, string>;
+/** Warns if a service closes a port while running clients have a link to it. */
+export function ofClosedPorts(latest: Declared, record: PlanRecord): Finding[] {
+  if (!isKeptService(latest)) return [];
+  const plan = record.home(latest);
+  const targetsOf = ({ prior }: KeptService): Declared[] =>
+    Object.values((prior.model as ServiceModel).links ?? {}).flatMap(
+      (link) => plan.find(latest.type, serviceIn(plan, link) ?? "") ?? [],
+    );
+  return [latest, ...targetsOf(latest)].filter(isKeptService).flatMap((target) => {
+    const ports = closedPorts(target.model as ServicePlan, target.prior.model as ServiceModel);
+    if (ports.length === 0) return [];
+    const client = plan.declared
+      .filter(isKeptService)
+      .find((one) => targetsOf(one).includes(target));
+    if (!client) return [];
+    return warning(
+      `Closing port ${ports.join(", ")} of service '${target.name}' may fail requests`,
+      `Service '${client.name}' has a link to it, and its running instances may still use that port. To avoid that, add the new port and change the clients in one deploy, and remove the old port in the next.`,
+    );
+  });
 }
 
-const linksInPlans = new WeakMap<ProviderData, LinksInPlan>();
-
-/** Terraform may plan client and target in any order, so the later one warns. */
-function warnOfLinkedPorts(context: Context, plan: ServicePlan, prior: ServiceModel): void {
-  const { providerData, diagnostics } = context;
-  const links: LinksInPlan = linksInPlans.get(providerData) ?? {
-    closedPorts: new Map(),
-    clients: new Map(),
-  };
-  linksInPlans.set(providerData, links);
-  const { cluster } = accessOf(prior.cluster);
-  // A link to `db--primary` leads to the service `db`.
-  const targets = Object.values(prior.links ?? {}).map((to) => to.replace(/--.*/, ""));
-  for (const target of targets) links.clients.set(`${cluster}/${target}`, prior.name);
-  links.closedPorts.set(`${cluster}/${prior.name}`, closedPorts(plan, prior));
-  for (const target of [prior.name, ...targets]) {
-    const id = `${cluster}/${target}`;
-    const [ports = [], client] = [links.closedPorts.get(id), links.clients.get(id)];
-    if (ports.length === 0 || client === undefined) continue;
-    links.closedPorts.delete(id);
-    diagnostics.warn(
-      `Closing port ${ports.join(", ")} of service '${target}' may fail requests`,
-      `Service '${client}' has a link to it, and its running instances may still use that port. To avoid that, add the new port and change the clients in one deploy, and remove the old port in the next.`,
-    );
-  }
+function isKeptService(one: Declared): one is KeptService {
+  return one.type === "covey_service" && one.prior !== undefined;
 }
 
 function closedPorts({ ports, shared_ports }: ServicePlan, prior: ServiceModel): number[] {

@@ -3,21 +3,18 @@
  * a provider plan an attribute's prior value in place of the configured one, which needs no record.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { CoveyClient } from "../../client";
 import { isUnknown } from "../../plugin";
 import type { DeferrableContext } from "../../plugin";
-import { accessOf, withCluster } from "../cluster-client";
 import { allKnown } from "../known";
+import { askBriefly } from "../plan/ask-briefly";
+import type { Declared } from "../plan/record";
 import type { ProviderData } from "../provider-data";
-import { plansOf } from "../volume/renames";
-import { deadlineIn } from "../waiting";
+import { takenBy } from "../volume/renames";
 import type { ServiceModel, ServicePlan } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
 type Key = ServicePlan["cluster"];
 
-/** How long a plan waits for an agent that accepts a connection and then does not answer. */
-const withinMs = 1500;
 const manual = "see 'Default images' in docs/operations/upgrade.md";
 
 /** The plan with the present image, if that is one of `former_images`. */
@@ -59,8 +56,9 @@ export async function warnOfEarlierData(
   if (prior || !allKnown(known) || !known.former?.length) return;
   if (known.former.includes(known.image)) return;
   for (const volume of new Set(known.volumes?.map((mount) => mount.volume))) {
-    if (await hasWriter(context, cluster, volume)) continue;
-    if (getsData(context, volume) || (await hasData(context, cluster, volume)))
+    const planned = context.providerData.plan.in(cluster).find("covey_volume", volume);
+    if (planned && (await hasWriter(context, cluster, planned))) continue;
+    if ((planned && getsData(planned)) || (await hasData(context, cluster, volume)))
       context.diagnostics.warn(
         `Service '${known.name}' starts ${known.image} on existing data`,
         `The data of volume '${volume}' may come from an earlier default: ${known.former.join(" or ")}. Give its system the image that wrote the data; ${manual}.`,
@@ -68,37 +66,22 @@ export async function warnOfEarlierData(
   }
 }
 
-function getsData(context: Context, volume: string): boolean {
-  const { plan } = plansOf(context).declared.get(volume) ?? {};
-  return Boolean(plan?.renamed_from ?? plan?.restore_from ?? plan?.adopt);
+function getsData({ model }: Declared): boolean {
+  return Boolean(model["renamed_from"] ?? model["restore_from"] ?? model["adopt"]);
 }
 
 /** While a service mounts the data, the check of the whole plan knows its image. */
-async function hasWriter(context: Context, cluster: Key, volume: string): Promise<boolean> {
-  const former = plansOf(context).declared.get(volume)?.takes;
+async function hasWriter(context: Context, cluster: Key, volume: Declared): Promise<boolean> {
+  const former = takenBy(volume);
   if (former === undefined) return false;
-  const services = await asked(context, cluster, (client, call) => client.services(call));
+  const services = await askBriefly(context, cluster, (client, call) => client.services(call));
   return (services ?? []).some(({ spec }) => spec.volumes?.some((one) => one.volume === former));
 }
 
 /** A destroy leaves the data in the cluster. false also if the cluster does not tell. */
 async function hasData(context: Context, cluster: Key, volume: string): Promise<boolean> {
-  const view = await asked(context, cluster, (client, call) => client.findVolume(volume, call));
+  const view = await askBriefly(context, cluster, (client, call) =>
+    client.findVolume(volume, call),
+  );
   return view?.members.some(({ node, storage }) => (storage ?? node) !== undefined) ?? false;
-}
-
-/** undefined: the cluster does not tell. */
-async function asked<T>(
-  context: Context,
-  cluster: Key,
-  ask: (client: CoveyClient, call: { readonly signal: AbortSignal }) => Promise<T>,
-): Promise<T | undefined> {
-  if (isUnknown(cluster)) return undefined;
-  const access = accessOf(cluster);
-  const agent = await context.providerData.contacts.with(access);
-  if (agent === undefined) return undefined;
-  const signal = deadlineIn(withinMs, context.signal).signal;
-  return withCluster({ ...access, endpoints: [agent, ...access.endpoints] }, (client) =>
-    ask(client, { signal }),
-  ).catch(() => undefined);
 }

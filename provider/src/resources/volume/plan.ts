@@ -7,10 +7,13 @@ import { isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
+import { type Finding, warning } from "../plan/finding";
+import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
+import { plannedOf } from "../replacements/planned";
 import type { ServicePlan } from "../service/schema";
 import { checkFirstFiles } from "./fill";
-import { noteDeclared, noteDestroyed, plansOf } from "./renames";
+import { takenBy } from "./renames";
 import type { VolumeModel, VolumePlan, volumeSchema } from "./schema";
 
 type Context = DeferrableContext<ProviderData>;
@@ -34,7 +37,6 @@ function planSettings(
   { planned, prior }: PlanRequest<typeof volumeSchema>,
 ): VolumePlan {
   const { name, cluster } = planned;
-  noteDeclared(context, planned, prior);
   if (prior && prior.name !== name && planned.renamed_from !== prior.name)
     warnOfDeletion(context, prior);
   if (prior) warnOfNewPassword(context, `volume '${prior.name}'`, planned.backup, prior.backup);
@@ -50,9 +52,9 @@ function planSettings(
 }
 
 export function planDestroy(context: Context, state: VolumeModel): void {
-  noteDestroyed(context, state);
-  const isTaken = [...plansOf(context).declared.values()].some(({ takes }) => takes === state.name);
-  if (!isTaken) warnOfDeletion(context, state);
+  const { plan } = context.providerData;
+  const declared = [...plan.in(state.cluster).declared, ...plan.unknown.declared];
+  if (!declared.some((one) => takenBy(one) === state.name)) warnOfDeletion(context, state);
 }
 
 /** A destroy may be planned with the state before the refresh, so `nodes` says nothing here. */
@@ -135,21 +137,27 @@ function warnOfImage({ diagnostics }: Context, volume: VolumeModel, prior?: Volu
 const database =
   /postgres|postgis|spilo|patroni|timescale|mysql|mariadb|percona|mongo|redis|valkey|cassandra|couchdb|cockroach|clickhouse|influxdb|neo4j|mssql|elasticsearch|opensearch/i;
 
+export function warnOfDatabase({ diagnostics, providerData }: Context, plan: ServicePlan): void {
+  const service = { ...plannedOf("covey_service", plan), prior: undefined };
+  for (const one of ofDatabase(service, providerData.plan))
+    diagnostics.warn(one.summary, one.detail);
+}
+
 /** Warns if a database's volume has no backup, or lets two tasks write. */
-export function warnOfDatabase(context: Context, { name, image, volumes }: ServicePlan): void {
-  const { diagnostics } = context;
-  if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return;
-  for (const { volume } of volumes ?? []) {
-    const { backup, access } = plansOf(context).declared.get(volume)?.plan ?? {};
-    if (backup === null)
-      diagnostics.warn(
-        `Database '${name}' has no backup`,
-        `Its volume '${volume}' has no 'backup', so a lost disk or a wrong statement may cost its data. Give the volume one.`,
-      );
-    if (access === "shared")
-      diagnostics.warn(
-        `Database '${name}' shares its files`,
-        `Its volume '${volume}' lets several tasks write at once, which damages most databases. Set its access to "single".`,
-      );
-  }
+function ofDatabase(service: Declared, record: PlanRecord): Finding[] {
+  if (service.type !== "covey_service") return [];
+  const { name, image, volumes } = service.model as ServicePlan;
+  if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return [];
+  return (volumes ?? []).flatMap(({ volume }) => {
+    const { backup, access } = record.around(service).find("covey_volume", volume)?.model ?? {};
+    const withoutBackup = warning(
+      `Database '${name}' has no backup`,
+      `Its volume '${volume}' has no 'backup', so a lost disk or a wrong statement may cost its data. Give the volume one.`,
+    );
+    const shared = warning(
+      `Database '${name}' shares its files`,
+      `Its volume '${volume}' lets several tasks write at once, which damages most databases. Set its access to "single".`,
+    );
+    return [...(backup === null ? [withoutBackup] : []), ...(access === "shared" ? [shared] : [])];
+  });
 }

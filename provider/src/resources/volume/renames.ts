@@ -1,115 +1,90 @@
 /** Checks of a plan in which one volume takes the place of another. */
-import { isUnknown } from "../../plugin";
-import type { DeferrableContext } from "../../plugin";
-import { isSameCluster } from "../cluster-client";
+import { type DeferrableContext, isUnknown } from "../../plugin";
 import { allKnown } from "../known";
+import { type Finding, refusal, warning } from "../plan/finding";
+import type { ClusterPlan, Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
+import { type Planned, plannedOf } from "../replacements/planned";
 import type { ServiceModel, ServicePlan } from "../service/schema";
 import type { VolumeModel, VolumePlan } from "./schema";
-
-type Context = DeferrableContext<ProviderData>;
 
 /** Terraform may destroy the former volume first, so its data must last until the new one is made. */
 const handOverMs = 10_000;
 
-interface Planned {
-  readonly plan: VolumePlan;
-  /** The state does not have a volume of this name. */
-  readonly isNew: boolean;
-  /** The volume whose data it takes over in this apply. */
-  readonly takes: string | undefined;
+/** The name of the volume whose data this one takes over in this apply. */
+export function takenBy({ type, model, prior }: Declared): string | undefined {
+  const from = model["renamed_from"];
+  const isNews = typeof from === "string" && from !== prior?.model["renamed_from"];
+  return type === "covey_volume" && isNews ? from : undefined;
 }
 
-interface Plans {
-  readonly declared: Map<string, Planned>;
-  readonly destroyed: Map<string, VolumeModel>;
+/** Refuses a volume that would take data which another one needs, or which is deleted too early. */
+export function ofTakeOvers(latest: Planned, record: PlanRecord): Finding[] {
+  if (latest.type !== "covey_volume") return [];
+  return record.declared.flatMap((heir) => {
+    const from = takenBy(heir);
+    if (from === undefined || from === heir.name) return [];
+    if (heir.name === undefined || ![heir.name, from].includes(latest.name ?? "")) return [];
+    const summary = `Volume '${heir.name}' cannot take over '${from}' yet`;
+    return obstaclesTo(from, record.around(heir), record).map((why) => refusal(summary, why));
+  });
 }
 
-/** Terraform plans a volume before the services that refer to it, in the same process. */
-const plans = new WeakMap<ProviderData, Plans>();
-
-export function plansOf({ providerData }: Context): Plans {
-  const known = plans.get(providerData) ?? { declared: new Map(), destroyed: new Map() };
-  plans.set(providerData, known);
-  return known;
+function obstaclesTo(from: string, plan: ClusterPlan, record: PlanRecord): string[] {
+  // An unknown key may be that of any cluster. A volume that is new there has no data to lose.
+  const isSure = plan !== record.unknown;
+  if (plan.named("covey_volume", from).some(({ prior }) => isSure || prior))
+    return [
+      `The program still declares '${from}', whose tasks would get an empty volume. Remove it, or remove renamed_from. A later deploy may use the name again.`,
+    ];
+  return (isSure ? plan : record).destroyed
+    .filter(({ type, name }) => type === "covey_volume" && name === from)
+    .map(({ model }) => model as VolumeModel)
+    .filter((one) => one.on_destroy === "delete" && one.delete_after_ms < handOverMs)
+    .map(
+      (one) =>
+        `Terraform may destroy '${from}' first, and its data is deleted ${one.delete_after_ms} ms later. Deploy it with on_destroy = "keep" before you rename it.`,
+    );
 }
 
-/** Terraform plans volumes in any order, so the later one of a pair does the check. */
-export function noteDeclared(
-  context: Context,
-  plan: VolumePlan,
-  prior: VolumeModel | undefined,
-): void {
-  const { name, renamed_from: from } = plan;
-  if (isUnknown(name)) return;
-  const isNew = prior?.name !== name;
-  if (prior && isNew) plansOf(context).destroyed.set(prior.name, prior);
-  const isNews = typeof from === "string" && (isNew || from !== prior.renamed_from);
-  plansOf(context).declared.set(name, { plan, isNew, takes: isNews ? from : undefined });
-  checkPairs(context, name);
-}
-
-export function noteDestroyed(context: Context, state: VolumeModel): void {
-  plansOf(context).destroyed.set(state.name, state);
-  checkPairs(context, state.name);
-}
-
-function checkPairs(context: Context, one: string): void {
-  const { declared, destroyed } = plansOf(context);
-  for (const [name, { plan, takes }] of declared) {
-    if (takes === undefined || takes === name || ![name, takes].includes(one)) continue;
-    const title = `Volume '${name}' cannot take over '${takes}' yet`;
-    const namesake = declared.get(takes);
-    if (namesake && mayHaveDataFor(plan, namesake))
-      context.diagnostics.error(
-        title,
-        `The program still declares '${takes}', whose tasks would get an empty volume. Remove it, or remove renamed_from. A later deploy may use the name again.`,
-      );
-    const former = destroyed.get(takes);
-    if (former?.on_destroy === "delete" && former.delete_after_ms < handOverMs)
-      context.diagnostics.error(
-        title,
-        `Terraform may destroy '${takes}' first, and its data is deleted ${former.delete_after_ms} ms later. Deploy it with on_destroy = "keep" before you rename it.`,
-      );
-  }
-}
-
-/** The keys of new clusters are not known, so they cannot be told apart. But they have no data. */
-function mayHaveDataFor({ cluster }: VolumePlan, { plan, isNew }: Planned): boolean {
-  if (isUnknown(cluster) || isUnknown(plan.cluster)) return !isNew;
-  return isSameCluster(cluster, plan.cluster);
-}
-
-/** Warns if the service gets a volume without data where it had another one. */
-export function warnOfEmptyVolume(context: Context, plan: ServicePlan, prior?: ServiceModel): void {
-  for (const warning of emptyVolumeWarnings(context, plan, prior))
-    context.diagnostics.warn(...warning);
-}
-
-/** @param prior the same service, or the one whose place it takes */
-export function emptyVolumeWarnings(
-  context: Context,
-  { name, volumes }: ServicePlan,
-  prior: ServiceModel | undefined,
-): (readonly [summary: string, detail: string])[] {
-  if (isUnknown(name) || !allKnown(volumes)) return [];
+/**
+ * Warns if a service gets a volume without data where it had another one. Terraform plans a volume
+ * before the services that refer to it.
+ * @param service its `prior` is the same service, or the one whose place it takes
+ */
+export function ofEmptyVolumes(service: Declared, record: PlanRecord): Finding[] {
+  const { name, volumes } = service.model as ServicePlan;
+  if (service.type !== "covey_service" || isUnknown(name) || !allKnown(volumes)) return [];
+  const prior = service.prior?.model as ServiceModel | undefined;
   const kept = (volumes ?? []).map(({ volume }) => volume);
   const lost = (prior?.volumes ?? []).filter(({ volume }) => !kept.includes(volume));
   return (volumes ?? []).flatMap(({ volume, target }) => {
     const former = lost.find((one) => one.target === target)?.volume;
-    if (former === undefined || !startsEmpty(plansOf(context).declared.get(volume))) return [];
-    return [
-      [
-        `Service '${name}' gets an empty volume at ${target}`,
-        `Service '${prior?.name}' has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
-      ],
-    ];
+    if (former === undefined || !startsEmpty(record.around(service).find("covey_volume", volume)))
+      return [];
+    return warning(
+      `Service '${name}' gets an empty volume at ${target}`,
+      `Service '${prior?.name}' has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
+    );
   });
 }
 
-function startsEmpty(planned: Planned | undefined): boolean {
-  if (!planned || planned.takes !== undefined) return false;
-  const { restore_from: source, fill_from: files, adopt, nodes } = planned.plan;
-  const isUnused = planned.isNew || (!isUnknown(nodes) && nodes?.length === 0);
+export function warnOfEmptyVolume(
+  { diagnostics, providerData }: DeferrableContext<ProviderData>,
+  plan: ServicePlan,
+  prior: ServiceModel | undefined,
+): void {
+  const service = {
+    ...plannedOf("covey_service", plan),
+    prior: prior && plannedOf("covey_service", prior),
+  };
+  for (const one of ofEmptyVolumes(service, providerData.plan))
+    diagnostics.warn(one.summary, one.detail);
+}
+
+function startsEmpty(volume: Declared | undefined): boolean {
+  if (!volume || takenBy(volume) !== undefined) return false;
+  const { restore_from: source, fill_from: files, adopt, nodes } = volume.model as VolumePlan;
+  const isUnused = !volume.prior || (!isUnknown(nodes) && nodes?.length === 0);
   return isUnused && [source, files, adopt].every((one) => one === null);
 }

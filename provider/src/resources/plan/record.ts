@@ -1,0 +1,108 @@
+/**
+ * Terraform plans each resource alone and in any order, so no resource sees the others. The record
+ * is the provider's only memory of a plan. Its entries are keyed by cluster, type and name, because
+ * one stack may have several clusters with equal names in them.
+ */
+import { accessOf, isSameAccess } from "../cluster-client";
+import type { AccessKey } from "../keys/access-key";
+import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
+import type { Planned } from "../replacements/planned";
+
+/** A resource that the program declares. `prior` undefined: the plan creates it. */
+export interface Declared extends Planned {
+  readonly prior: Planned | undefined;
+}
+
+/** What Terraform has planned so far. */
+export interface PlanPart {
+  readonly destroyed: readonly Planned[];
+  readonly declared: readonly Declared[];
+}
+
+/** The part of a plan that is in one cluster. */
+export class ClusterPlan implements PlanPart {
+  readonly destroyed: Planned[] = [];
+  readonly declared: Declared[] = [];
+  /** The services that do not fit into the cluster as it is. */
+  readonly withoutPlace = new Set<string>();
+  /** The summaries of the findings that were reported. */
+  readonly said = new Set<string>();
+  readonly #byName = new Map<string, Declared[]>();
+
+  declare(one: Declared): void {
+    this.declared.push(one);
+    if (one.name !== undefined)
+      this.#byName.set(`${one.type}/${one.name}`, [...this.named(one.type, one.name), one]);
+  }
+
+  /** There may be several in the part for unknown keys, which can stand for several clusters. */
+  named(type: string, name: string): readonly Declared[] {
+    return this.#byName.get(`${type}/${name}`) ?? [];
+  }
+
+  find(type: string, name: string): Declared | undefined {
+    return this.named(type, name).at(-1);
+  }
+}
+
+export class PlanRecord implements PlanPart {
+  readonly destroyed: Planned[] = [];
+  readonly declared: Declared[] = [];
+  /** For keys that are known only in the apply: of a new cluster, or of one that gets new secrets or voters. */
+  readonly unknown = new ClusterPlan();
+  /** The node with encryption on each machine. Nodes of several clusters compete for one machine. */
+  readonly encryptedMachines = new Map<string, string>();
+  /** One refusal is enough, because a moved cluster would have one for each of its resources. */
+  isRefused = false;
+  /** By the text of a key. A cluster has several keys. */
+  readonly #clusters = new Map<string, { access: AccessKey; plan: ClusterPlan }>();
+
+  destroy(former: Planned): void {
+    this.destroyed.push(former);
+    this.around(former).destroyed.push(former);
+  }
+
+  /** A resource whose key changes is in the parts of both keys. */
+  declare(one: Declared): void {
+    this.declared.push(one);
+    for (const part of new Set([this.around(one), this.home(one)])) part.declare(one);
+  }
+
+  /** The part for the cluster in which the resource has been until this plan. */
+  home(one: Planned & Partial<Declared>): ClusterPlan {
+    return this.around(one.prior ?? one);
+  }
+
+  /** The part of the plan that is in the resource's cluster. */
+  around({ type, model }: Planned): ClusterPlan {
+    if (type === "covey_node")
+      return this.#partOf(model["cluster"], (text) => accessKeyOf(decodeJoinKey(text)));
+    return this.in(model[type === "covey_cluster" ? "access_key" : "cluster"]);
+  }
+
+  /** @param key the attribute `cluster` of a service or a similar resource */
+  in(key: unknown): ClusterPlan {
+    return this.#partOf(key, accessOf);
+  }
+
+  #partOf(key: unknown, decode: (text: string) => AccessKey): ClusterPlan {
+    if (typeof key !== "string") return this.unknown;
+    const known = this.#clusters.get(key);
+    if (known) return known.plan;
+    const access = orNothing(() => decode(key));
+    if (!access) return this.unknown;
+    const same = [...this.#clusters.values()].find((one) => isSameAccess(one.access, access));
+    const plan = same?.plan ?? new ClusterPlan();
+    this.#clusters.set(key, { access, plan });
+    return plan;
+  }
+}
+
+/** The resource itself reports an invalid key. */
+function orNothing(decode: () => AccessKey): AccessKey | undefined {
+  try {
+    return decode();
+  } catch {
+    return undefined;
+  }
+}
