@@ -477,6 +477,7 @@ describe("whatever Terraform knows only later", () => {
 
       name: "lb",
       instances: 2,
+      everywhere: false,
       image: "i",
       cpus: 1,
       memory: MiB,

@@ -58,6 +58,18 @@ describe("a load balancer", () => {
     });
   });
 
+  it("runs everywhere in place of a number of instances, and refuses both together", () => {
+    const made = cluster();
+    const props = { listeners: [{ port: 80, service: "web" }], everywhere: true };
+    made.addLoadBalancer("front", props);
+    expect(() => made.addLoadBalancer("both", { ...props, instances: 2 })).toThrow(
+      "load balancer 'both': everywhere runs one instance on each node, so you cannot also set instances (2); leave out one of the two",
+    );
+    const resource = synthesised(made);
+    expect(resource).toMatchObject({ name: "front", everywhere: true });
+    expect(resource).not.toHaveProperty("instances");
+  });
+
   it("names 127.0.0.1 for a listener on loopback", () => {
     const listeners = [{ port: 8080, service: "web", loopback: true }];
     const front = cluster().addLoadBalancer("front", { listeners });

@@ -87,6 +87,12 @@ export interface LoadBalancerProps extends Limits {
   readonly https?: Https;
   /** Number of instances, each on a different node. @default 1 */
   readonly instances?: number;
+  /**
+   * In place of `instances`: one instance on every node that meets the constraints, new nodes
+   * included. Instances that already run stay when you switch to it.
+   * @default false
+   */
+  readonly everywhere?: boolean | Late;
   /** HAProxy 2.6 or later on Debian. @default "haproxy:3.0" */
   readonly image?: string | Image;
   /** Share of processors of each instance. @default 0.5 */
@@ -122,7 +128,10 @@ export interface LoadBalancerConfig extends LoadBalancerProps {
 /** HAProxy on the nodes' own addresses, in front of services. Made by `Cluster.addLoadBalancer`. */
 export class LoadBalancer extends Construct {
   readonly name: string;
+  /** 1 if the load balancer runs `everywhere`. */
   readonly instances: number;
+  /** If Terraform knows the value only later, the engine's code for it. */
+  readonly everywhere: boolean;
   /** A copy. */
   readonly listeners: readonly Listener[];
   readonly resource: LoadBalancerResource;
@@ -133,14 +142,16 @@ export class LoadBalancer extends Construct {
     super(scope, id);
     this.name = checkedName("load balancer", config.name);
     this.instances = config.instances ?? 1;
+    this.everywhere = (config.everywhere ?? false) as boolean;
     this.listeners = listOf(config.listeners);
     this.#https = config.https;
-    checkInstances(this.name, this.instances);
+    checkInstances(this.name, config);
     checkPorts(this.name, config);
     const balancer = {
       name: this.name,
       cluster: config.accessKey,
-      instances: this.instances,
+      ...((config.instances !== undefined || !this.everywhere) && { instances: this.instances }),
+      ...(this.everywhere && { everywhere: this.everywhere }),
       listeners: whenKnown(this.listeners, (known) =>
         known.map((one) => listenerConfig(this.name, one)),
       ),
@@ -239,7 +250,12 @@ function checkServers({ name, maxServers = 32 }: LoadBalancerConfig, service: Se
     );
 }
 
-function checkInstances(name: string, instances: number): void {
+function checkInstances(name: string, { instances, everywhere }: LoadBalancerProps): void {
+  if (instances === undefined) return;
+  if (everywhere === true)
+    throw new Error(
+      `load balancer '${name}': everywhere runs one instance on each node, so you cannot also set instances (${instances}); leave out one of the two`,
+    );
   checked(
     instances,
     () => Number.isInteger(instances) && instances >= 0,

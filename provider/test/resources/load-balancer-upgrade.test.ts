@@ -82,9 +82,10 @@ describe.each(recorded.map((one) => [String(one.put["name"]), one] as const))(
       expect(await terraform.plan(type, config(), read)).toMatchObject({ planned: read.state });
 
       const scaled = await apply(config({ instances: 7 }), read);
-      await apply(config({ cpus: 3 }), scaled);
+      const spread = await apply(config({ instances: null, everywhere: true }), scaled);
+      await apply(config({ cpus: 3 }), spread);
       expect(cluster.puts).toMatchObject(
-        [120_000, 15_000, 120_000].map((graceMs) => ({ health: { graceMs } })),
+        [120_000, 15_000, 15_000, 120_000].map((graceMs) => ({ health: { graceMs } })),
       );
     });
   },

@@ -57,6 +57,30 @@ test("a load balancer is put as a service, settled, changed in place and deleted
   expect(cluster.services.size).toBe(0);
 });
 
+test("a switch to everywhere and back changes only where the instances run", async () => {
+  const edge = { attribute: "edge", operator: "LIKE", value: "yes" };
+  const counted = { ...config, instances: 2, constraints: [edge] };
+  const everywhere = { ...config, everywhere: true, constraints: [edge] };
+  const switched = await terraform.apply(everywhere, await terraform.apply(counted));
+  expect(switched.error).toBe("");
+  const [before, after] = cluster.puts;
+  expect(after).toEqual({ ...before, instances: 1, everywhere: true, constraints: [edge] });
+  expect(await terraform.isSettled(everywhere, await terraform.read(switched))).toBe(true);
+  expect(await terraform.isSettled(everywhere, await terraform.import("front"))).toBe(true);
+
+  const back = await terraform.apply(counted, switched);
+  expect(cluster.puts[2]).toEqual(before);
+  expect(await terraform.isSettled(counted, await terraform.read(back))).toBe(true);
+});
+
+test.each([
+  [{ instances: 2 }, /2 contradicts everywhere/],
+  [{ constraints: [{ attribute: "rack", operator: "UNIQUE" }] }, /UNIQUE spreads a number/],
+])("everywhere is refused together with %j", async (more, message) => {
+  const said = await terraform.validate({ ...config, everywhere: true, ...more });
+  expect(said.map(({ detail }) => detail).join("\n")).toMatch(message);
+});
+
 test("its configuration is in the plan where it is known, and what is not known yet is settled later", async () => {
   const known = await terraform.plan(config);
   expect(attribute(known.planned, "haproxy_config")).toContain("_web._tcp.service.consul");

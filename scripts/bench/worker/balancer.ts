@@ -17,6 +17,7 @@ export function balancerService(port: number, more: Partial<LoadBalancerModel> =
     cluster: "",
     image: haproxyImage,
     instances: 1,
+    everywhere: null,
     cpus: 0.5,
     memory_mib: 128,
     address: "node",

@@ -130,12 +130,16 @@ describe("a service with an instance on every node", () => {
     );
   });
 
-  it("keeps its instances when a number of them becomes one on every node", () => {
+  it.each<Partial<ServiceSpec>>([
+    {},
+    { sharedPorts: [80], constraints: [{ attribute: "node", operator: "UNIQUE" }] },
+  ])("keeps its instances when a number of them becomes one on every node, with %j", (more) => {
     const { world, put, ids } = benchOf("n1", "n2", "n3");
-    put(serviceSpec("web", { instances: 2 }));
+    const counted = { ...serviceSpec("web", { instances: 2 }), ...more };
+    put(counted);
     world.settle();
     const before = ids();
-    put(web);
+    put({ ...web, ...more, constraints: [] });
     world.settle();
     expect(ids()).toEqual(expect.arrayContaining(before));
     expect(ids()).toHaveLength(3);

@@ -41,6 +41,10 @@ export interface LoadBalancerConfig extends cdktf.TerraformMetaArguments {
   */
   readonly drainMs?: number;
   /**
+  * In place of `instances`: one instance on every node that meets the constraints, new nodes included. Nodes that are unavailable, drained or deactivated do not count.
+  */
+  readonly everywhere?: boolean | cdktf.IResolvable;
+  /**
   * Serves the listener on port 443, or else the one on port 80, by HTTPS, and redirects HTTP to it. Needs `domains`, `certificates` or both.
   */
   readonly https?: LoadBalancerHttps;
@@ -2260,6 +2264,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
     this._constraints.internalValue = config.constraints;
     this._cpus = config.cpus;
     this._drainMs = config.drainMs;
+    this._everywhere = config.everywhere;
     this._https.internalValue = config.https;
     this._image = config.image;
     this._instances = config.instances;
@@ -2405,6 +2410,22 @@ export class LoadBalancer extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get drainMsInput() {
     return this._drainMs;
+  }
+
+  // everywhere - computed: false, optional: true, required: false
+  private _everywhere?: boolean | cdktf.IResolvable;
+  public get everywhere() {
+    return this.getBooleanAttribute('everywhere');
+  }
+  public set everywhere(value: boolean | cdktf.IResolvable) {
+    this._everywhere = value;
+  }
+  public resetEverywhere() {
+    this._everywhere = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get everywhereInput() {
+    return this._everywhere;
   }
 
   // haproxy_config - computed: true, optional: false, required: false
@@ -2691,6 +2712,7 @@ export class LoadBalancer extends cdktf.TerraformResource {
       constraints: cdktf.listMapper(loadBalancerConstraintsToTerraform, false)(this._constraints.internalValue),
       cpus: cdktf.numberToTerraform(this._cpus),
       drain_ms: cdktf.numberToTerraform(this._drainMs),
+      everywhere: cdktf.booleanToTerraform(this._everywhere),
       https: loadBalancerHttpsToTerraform(this._https.internalValue),
       image: cdktf.stringToTerraform(this._image),
       instances: cdktf.numberToTerraform(this._instances),
@@ -2759,6 +2781,12 @@ export class LoadBalancer extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      everywhere: {
+        value: cdktf.booleanToHclTerraform(this._everywhere),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       https: {
         value: loadBalancerHttpsToHclTerraform(this._https.internalValue),

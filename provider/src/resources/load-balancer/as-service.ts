@@ -21,10 +21,11 @@ import type { LoadBalancerModel } from "./schema";
  */
 const handOverDirectory = { source: "/var/opt", target: "/run/hand-over", read_only: false };
 
-const { image, instances, cpus, memMiB, constraints } = serviceInputFields;
+const { image, instances, everywhere, cpus, memMiB, constraints } = serviceInputFields;
 /** Fields that a load balancer has in common with its service. */
-const sameFields = { image, instances, cpus, memMiB, constraints };
+const sameFields = { image, instances, everywhere, cpus, memMiB, constraints };
 
+/** `everywhere` implies it, and allows no constraint that compares nodes. */
 const oneOnEachNode = { attribute: "node", operator: "UNIQUE", value: null };
 
 /** With a small share of a busy processor, HAProxy can take a minute until it listens. */
@@ -37,7 +38,7 @@ export function asService(
   model: LoadBalancerModel,
   statusToken = statusTokenOf(model.cluster, model.name),
 ): ServiceModel {
-  const { stats, name, cluster, image, instances, cpus, memory_mib, timeouts } = model;
+  const { stats, name, cluster, image, instances, everywhere, cpus, memory_mib, timeouts } = model;
   return {
     ...emptyService,
     id: model.id,
@@ -45,6 +46,7 @@ export function asService(
     cluster,
     image,
     instances,
+    everywhere,
     cpus,
     memory_mib,
     timeouts,
@@ -78,7 +80,7 @@ export function asService(
       grace_ms: graceMs,
       max_failures: 3,
     },
-    constraints: [oneOnEachNode, ...(model.constraints ?? [])],
+    constraints: [...(everywhere ? [] : [oneOnEachNode]), ...(model.constraints ?? [])],
     // HAProxy ends by itself earlier, and much earlier without a successor (haproxy-program.sh).
     kill_grace_ms: lingersForMs + model.drain_ms,
     container: {
@@ -135,8 +137,8 @@ export function keepingInstances(
 ): ServiceModel {
   if (view === undefined || wanted.health === null) return wanted;
   const former = { ...wanted, health: { ...wanted.health, grace_ms: formerGraceMs } };
-  const { instances, constraints } = serviceModel(view, former);
-  return matches(view, { ...former, instances, constraints }) ? former : wanted;
+  const { instances, everywhere, constraints } = serviceModel(view, former);
+  return matches(view, { ...former, instances, everywhere, constraints }) ? former : wanted;
 }
 
 function matches(view: ServiceView, wanted: ServiceModel): boolean {

@@ -184,6 +184,7 @@ const nothing: Omit<LoadBalancerModel, "id" | "name" | "cluster"> = {
   ...noOptions,
   image: "",
   instances: 0,
+  everywhere: null,
   cpus: 0,
   memory_mib: 0,
   listeners: [],

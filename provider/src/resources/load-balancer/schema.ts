@@ -8,6 +8,7 @@ import {
   stringMatches,
 } from "../../plugin";
 import type { Model, PlanModel } from "../../plugin";
+import { everywhereAlone } from "../service/rules";
 import { serviceSchema } from "../service/schema";
 import { serviceTimeouts } from "../timeouts";
 import { dnsLabel, whole } from "../validators";
@@ -32,6 +33,7 @@ const longestDrainMs = 590_000;
 export const loadBalancerSchema = {
   description:
     "HAProxy as a service of the cluster. It listens on its nodes' own addresses and forwards to instances of services, which it finds in Consul's DNS, so instances can come and go without a change here. When its settings change, a new instance takes over the sockets of the old one, which finishes its requests: no connection is dropped. Import it with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+  validators: [everywhereAlone],
   attributes: {
     id: ofService.id,
     name: string({
@@ -54,6 +56,7 @@ export const loadBalancerSchema = {
       validators: whole(0, 1000),
       description: "Number of instances, each on a different node.",
     }),
+    everywhere: ofService.everywhere,
     cpus: number({
       optional: true,
       default: 0.5,
