@@ -86,9 +86,13 @@ describeWith("sshd", sshdProbe, "a machine over SSH", () => {
       const name = `[127.0.0.1]:${server.port}`;
       const changed = client.file("known_changed", `${name} ${keys.publicKey(other)}`);
       const revoked = client.file("known_revoked", `@revoked * ${keys.publicKey(keys.host)}`);
-      await expect(
-        client.use(client.without("hostKey", { knownHostsFile: changed }), whoAmI),
-      ).rejects.toThrow(/has another key for it.*ssh-keygen -R "\[127\.0\.0\.1\]:\d+"/);
+      const logIn = () =>
+        client.use(client.without("hostKey", { knownHostsFile: changed }), whoAmI);
+      const [, advice = "false"] =
+        /has another key for it.*'(.*)'$/.exec(await logIn().catch(String)) ?? [];
+      expect(spawnSync("sh", ["-c", advice]).status).toBe(0);
+      expect(readFileSync(changed, "utf8")).not.toContain(keys.publicKey(other).split(" ")[1]);
+      expect(await logIn()).toBe(username);
       await expect(
         client.use(client.without("hostKey", { knownHostsFile: revoked }), whoAmI),
       ).rejects.toThrow(/marked @revoked/);

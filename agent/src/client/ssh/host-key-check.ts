@@ -23,6 +23,9 @@ export interface HostKeyCheck {
   whyRefused(key: Buffer): string | undefined;
 }
 
+const compareFirst =
+  "Either the machine was reinstalled, or somebody intercepts the connection: compare with 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on the machine itself";
+
 /** @throws SshError if the given key or file cannot be used */
 export async function hostKeyCheck(
   endpoint: SshEndpoint,
@@ -48,7 +51,7 @@ function byGivenKey(endpoint: SshEndpoint, given: string): HostKeyCheck {
     whyRefused: (key) =>
       hostKeyFingerprint(key) === wanted.fingerprint
         ? undefined
-        : `${nameOf(endpoint)} shows ${describeKey(key)}, but host_key is ${wanted.fingerprint}. Either the machine was reinstalled, or somebody intercepts the connection: compare with 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on the machine itself before you change host_key`,
+        : `${nameOf(endpoint)} shows ${describeKey(key)}, but host_key is ${wanted.fingerprint}. ${compareFirst}, then set host_key to "${hostKeyFingerprint(key)}"`,
   };
 }
 
@@ -79,8 +82,10 @@ async function byKnownHosts(endpoint: SshEndpoint, settings?: SshSettings): Prom
     knownHostsFile === undefined
       ? [...new Set([...usual, ...(settings?.knownHostsFiles.filter(existsSync) ?? [])])]
       : [fromHome(knownHostsFile)];
-  const lines: KnownHost[] = [];
-  for (const file of files) lines.push(...(await readLines(file, knownHostsFile !== undefined)));
+  const byFile = await Promise.all(
+    files.map((file) => readLines(file, knownHostsFile !== undefined)),
+  );
+  const lines = byFile.flat();
   const where = files.join(" and ");
   const { port } = endpoint;
   const host =
@@ -100,8 +105,9 @@ async function byKnownHosts(endpoint: SshEndpoint, settings?: SshSettings): Prom
       if (verdict === "trusted") return undefined;
       const shown = `${nameOf(endpoint)} shows ${describeKey(key)}`;
       if (verdict === "revoked") return `${shown}, which is marked @revoked in ${where}`;
+      const holders = files.filter((_, at) => knownKeyTypes(byFile[at] ?? [], host, port).length);
       if (verdict === "changed")
-        return `${shown}, but ${where} has another key for it. Either the machine was reinstalled, or somebody intercepts the connection: compare with 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on the machine itself, then remove the old key with 'ssh-keygen -R ${quotedName({ ...endpoint, host })}'`;
+        return `${shown}, but ${where} has another key for it. ${compareFirst}, then trust the new key with '${renewal(holders, { ...endpoint, host }, key)}'`;
       return `${shown}, and ${where} has no key for it; ${howToSee(endpoint)}`;
     },
   };
@@ -131,6 +137,16 @@ function nameOf({ host, port }: SshEndpoint): string {
   return port === 22 ? host : `${host}:${port}`;
 }
 
-function quotedName({ host, port }: SshEndpoint): string {
-  return port === 22 ? host : `"[${host}]:${port}"`;
+/**
+ * The command that replaces a host's keys. It adds the very key that the user has compared, and
+ * also works behind a jump host, which ssh-keyscan does not.
+ */
+function renewal(files: readonly string[], { host, port }: SshEndpoint, key: Buffer): string {
+  const name = port === 22 ? host : `[${host}]:${port}`;
+  // The server chooses this text, and the user pastes it into a shell.
+  const type = keyTypeOf(key)?.replaceAll(/[^\w.@-]/g, "") ?? "";
+  return [
+    ...files.map((file) => `ssh-keygen -f "${file}" -R "${name}"`),
+    `echo "${name}" ${type} ${key.toString("base64")} >> "${files[0]}"`,
+  ].join(" && ");
 }
