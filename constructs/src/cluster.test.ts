@@ -201,7 +201,7 @@ describe("a cluster", () => {
     const stack = newStack();
     new Cluster(stack, "prod", { voters: 3 }).addNode("one", Host.local());
     expect(() => synthesize(stack, true)).toThrow(
-      "cluster 'prod' has 3 voters but 1 nodes: add 2 more with addNode, or lower voters",
+      "cluster 'prod' has 3 voters but 1 nodes: add 2 more with addNode. Lower voters only before the first deploy, and keep a dead node in the program until you have its successor",
     );
   });
 

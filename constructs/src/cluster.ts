@@ -364,7 +364,7 @@ export class Cluster extends DeployTarget {
     const missing = isLate(this.voters) ? 0 : this.voters - this.allNodes.length;
     if (missing <= 0) return [];
     return [
-      `cluster '${this.name}' has ${this.voters} voters but ${this.allNodes.length} nodes: add ${missing} more with addNode, or lower voters`,
+      `cluster '${this.name}' has ${this.voters} voters but ${this.allNodes.length} nodes: add ${missing} more with addNode. Lower voters only before the first deploy, and keep a dead node in the program until you have its successor`,
     ];
   }
 }

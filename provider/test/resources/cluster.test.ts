@@ -85,11 +85,6 @@ describe("a cluster that changes", () => {
     ["name", { ...config, name: "test" }, "name"],
     ["datacenter", { ...config, datacenter: "dc2" }, "datacenter"],
     [
-      "set of voters, most of which would go at once",
-      { ...config, voters: { n1: "10.0.0.1", n4: "10.0.0.4", n5: "10.0.0.5" } },
-      "voters",
-    ],
-    [
       "kind of Consul",
       { ...config, consul: { mode: "external", address: "http://127.0.0.1:8500" } },
       "consul.mode",
@@ -144,12 +139,21 @@ describe("a cluster whose voters change", () => {
     expect((await terraform.apply(config, founded)).error).toBe("");
   });
 
-  test("names those that must stay if too many go at once", async () => {
-    const config = { name: "prod", voters: votersOf(1, 4, 5) };
-    const { diagnostics } = await terraform.plan(config, founded);
-    expect(diagnostics.map(({ detail }) => detail)).toEqual([
-      "Cluster 'prod' has the voters n1, n2, n3. They can change while it runs if 2 of them stay: change them in several applies. As written, this plan replaces the cluster.",
-    ]);
+  test.each([
+    ["most are swapped", [1, 4, 5]],
+    ["three become one", [2]],
+  ])("is not replaced if %s: the plan is refused, and its advice works", async (_, ends) => {
+    const refused = await terraform.plan({ name: "prod", voters: votersOf(...ends) }, founded);
+    expect(refused.requiresReplace).toEqual([]);
+    expect(refused.diagnostics).toMatchObject([{ severity: "error" }]);
+    expect(refused.diagnostics[0]?.detail).toContain("Keep 3 voters, and replace at most 1");
+    const advised = await terraform.plan({ name: "prod", voters: votersOf(2, 3, 4) }, founded);
+    expect([advised.requiresReplace, advised.diagnostics]).toEqual([[], []]);
+  });
+
+  test("may have any voters if another name replaces it", async () => {
+    const plan = await terraform.plan({ name: "other", voters: votersOf(4) }, founded);
+    expect([plan.requiresReplace, plan.diagnostics]).toEqual([["name"], []]);
   });
 });
 

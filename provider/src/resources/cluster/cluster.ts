@@ -53,7 +53,7 @@ export const clusterResource = withProviderData<ProviderData>().resource({
       context.providerData.recoveryFiles?.keep(context, present(state.join_key, "join_key"));
     }
     if (!isSame(Object.keys(state.voters), Object.keys(plan.voters))) {
-      if (!(await canChange(state, plan.voters))) throw tooManyAtOnce(plan, state);
+      if (!(await canChange(state, plan.voters))) throw tooManyAtOnce(state);
       await changeVoters(context, accessOf(state, plan.voters), Object.keys(plan.voters));
     }
     return withKey(plan, keyOf(state));
@@ -71,15 +71,18 @@ export const clusterResource = withProviderData<ProviderData>().resource({
     if (prior && !isUnknown(planned.consul) && planned.consul.mode !== prior.consul.mode)
       request.requireReplace(["consul", "mode"]);
     const { voters } = planned;
-    if (prior && !isUnknown(voters) && !(await canChange(prior, voters))) {
-      request.requireReplace(["voters"]);
-      const { summary, detail } = tooManyAtOnce(planned, prior);
-      context.diagnostics.warn(summary, `${detail} As written, this plan replaces the cluster.`);
-    }
+    if (prior && isKept(planned, prior) && !isUnknown(voters) && !(await canChange(prior, voters)))
+      throw tooManyAtOnce(prior);
     const key = prior && keyOf(prior);
     return planDerived(planSecrets(context, planned, key), key);
   },
 });
+
+/** Another name, datacenter or kind of Consul replaces the cluster, with any voters. */
+function isKept({ name, datacenter, consul }: ClusterPlan, prior: ClusterModel): boolean {
+  const isSameConsul = isUnknown(consul) || consul.mode === prior.consul.mode;
+  return name === prior.name && datacenter === prior.datacenter && isSameConsul;
+}
 
 /**
  * Whether the running cluster can change to these voters. Voters may have changed outside Terraform
@@ -103,13 +106,16 @@ function accessOf(state: ClusterModel, voters: ClusterModel["voters"]): AccessKe
   return { ...access, endpoints: [...new Set([...endpoints, ...endpointsOf(voters)])] };
 }
 
-function tooManyAtOnce({ name, voters }: ClusterPlan, prior: ClusterModel): PluginError {
-  const names = Object.keys(prior.voters);
+function tooManyAtOnce({ name, voters }: ClusterModel): PluginError {
+  const names = Object.keys(voters);
   const majority = Math.floor(names.length / 2) + 1;
-  const shrinks = !isUnknown(voters) && Object.keys(voters).length < majority;
+  const way =
+    names.length === 1
+      ? `Keep the name '${names.join()}' for the first node.`
+      : `Keep ${names.length} voters, and replace at most ${names.length - majority} of them in one deploy. A dead voter may stay in the program until you have its successor.`;
   return new PluginError(
     "Too many voters change at once",
-    `Cluster '${String(name)}' has the voters ${names.join(", ")}. They can change while it runs if ${majority} of them stay${shrinks ? "" : ": change them in several applies"}.`,
+    `Cluster '${name}' has the voters ${names.join(", ")}, and keeps its data only if ${majority} of them stay${majority === 1 ? "s" : ""}. Nothing was changed. ${way} If most voters are lost for good, see docs/operations/disaster-recovery.md. For a new and empty cluster, undo this change and destroy the old one first.`,
     ["voters"],
   );
 }

@@ -134,7 +134,7 @@ export const clusterSchema = {
       required: true,
       validators: [voterCount(), voterNames(), eachElement(hostAddress()), distinctAddresses()],
       description:
-        "The nodes that elect the master, as a map of names to IPv4 addresses or DNS names: 1, 3, 5 or 7 of them. Each has a `covey_node` of the same name. Voters change in place, one at a time, if a majority of them stays; otherwise the cluster is replaced.",
+        "The nodes that elect the master, as a map of names to IPv4 addresses or DNS names: 1, 3, 5 or 7 of them. Each has a `covey_node` of the same name. Voters change in place, one at a time, if a majority of them stays; otherwise the plan is refused.",
     }),
     consul: single(
       {
