@@ -12,7 +12,7 @@ export interface FakeBehaviour {
   readonly missingVoters?: readonly string[];
   /** Number of tasks, which end 4 s after a drain began. */
   readonly tasks?: number;
-  /** Nodes that the master reports as dead. All others are alive. */
+  /** Dead nodes; they are forgotten once the agent's directory has a file `forgot`. All others are alive. */
   readonly dead?: readonly string[];
   /** Nodes that hold the volume `orders`, until the agent's directory has a file `moved`. */
   readonly holders?: readonly string[];
@@ -47,7 +47,8 @@ const ofNode = (method, url) => {
   if (name === undefined) return undefined;
   if (method === "GET") {
     const isDead = (behaviour.dead ?? []).includes(name);
-    return () => ({ name, status: isDead ? "dead" : "alive", attached: !isDead, draining: drain !== undefined });
+    const gone = isDead && existsSync("forgot");
+    return () => ({ name, gone, status: isDead ? "dead" : "alive", attached: !isDead, draining: drain !== undefined });
   }
   if (!isDrain) return () => { console.log("forgets " + url); return {}; };
   return () => {

@@ -6,13 +6,14 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { LocalConnection, Machines, nodePaths, removeRemains } from "../../src/connection";
+import type { TestPlan } from "../../src/plugin/testing";
 import { defaultNodeTiming } from "../../src/resources";
 import { sshdProbe, SshKeys, SshServer } from "../connection/ssh-server";
-import { clusterName, Driver, joinKey } from "./driver";
-import type { Outcome } from "./driver";
+import { clusterName, Driver, joinKey, watching } from "./driver";
+import type { Model, Outcome } from "./driver";
 import { writeFakeBundle } from "./fake-agent";
 import type { FakeBehaviour } from "./fake-agent";
-import { LocalNodes, nodeConfig } from "./local-nodes";
+import { configIn, LocalNodes, nodeConfig } from "./local-nodes";
 
 jest.setTimeout(120_000);
 
@@ -53,7 +54,7 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
     net: number,
     behaviour: FakeBehaviour,
     told?: (line: string) => void,
-  ): Promise<{ readonly over: Driver; readonly node: Outcome; readonly other: Outcome }> {
+  ): Promise<{ over: Driver; node: Outcome; other: Outcome; config: Model }> {
     const bundle = writeFakeBundle(join(nodes.directory, "covey.js"), behaviour);
     const nodeTiming = { ...defaultNodeTiming, pollMs: 50, readMs: 1500, lostMs: 500 };
     const over = new Driver("covey_node", { bundle, machines, nodeTiming }, told);
@@ -70,13 +71,20 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
     const runtime = join(nodes.directory, "runtime");
     writeFileSync(runtime, `#!/bin/sh\nexec '${process.execPath}' "$@"\n`, { mode: 0o755 });
     const more = { ssh, local: null, runtime };
-    const node = await over.apply(nodeConfig("n3", key, join(nodes.directory, "n3"), more));
+    const config = nodeConfig("n3", key, join(nodes.directory, "n3"), more);
+    const node = await over.apply(config);
     expect(node.error).toBe("");
     // Closes connections, as the end of a Terraform run does.
     await machines.close();
-    return { over, node, other };
+    return { over, node, other, config };
   }
 
+  const forget = (): void => writeFileSync(join(nodes.directory, "n1/forgot"), "");
+  const errorsOf = async (plan: Promise<TestPlan>): Promise<string> =>
+    (await plan).diagnostics
+      .filter(({ severity }) => severity === "error")
+      .map(({ summary, detail }) => `${summary}: ${detail}`)
+      .join();
   const logOfCluster = (): string => readFileSync(join(nodes.directory, "n1/agent.log"), "utf8");
 
   test("is a warning on refresh, and its state is kept", async () => {
@@ -93,20 +101,92 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
     expect(read.warnings[0]?.detail).toContain(`127.0.0.1:${way.port}`);
   });
 
-  test("stays an error on refresh where another machine answers in its place", async () => {
-    const { over, node } = await made(22, {});
-    const strange = new SshKeys();
-    const other = await SshServer.start(strange);
-    way.leadTo(other.port);
-    try {
-      expect((await over.read(node)).error).toMatch(
-        /could not check the host key[^]*-refresh=false/,
-      );
-      expect((await over.destroy(node)).error).toContain("could not check the host key");
-    } finally {
-      await other.stop();
+  test("is left out of deploys while it is dead, and is updated when it is back", async () => {
+    const { over, node, config } = await made(27, { dead: ["n3"] });
+    way.cut();
+    const edited = { ...config, attributes: { rack: "r2" } };
+
+    const read = await over.read(node);
+    expect(read.warnings[0]?.detail).toContain("'covey forget n3'");
+    expect(await over.isSettled(config, read)).toBe(true);
+    const left = await over.apply(edited, read);
+    expect([left.error, left.state?.["status"]]).toEqual(["", "lost"]);
+    expect(left.warnings).toMatchObject([{ summary: "Node 'n3' is lost" }]);
+    expect(await over.isSettled(edited, await over.read(left))).toBe(true);
+
+    way.leadTo(server.port);
+    expect((await over.apply(edited, await over.read(left))).error).toBe("");
+    expect(configIn(join(nodes.directory, "n3"))["attributes"]).toEqual({ rack: "r2" });
+  });
+
+  test("gives its address to a node of another name once it is forgotten", async () => {
+    const { node, config } = await made(28, { dead: ["n3"] });
+    way.cut();
+    const cluster = joinKey({ n1: "127.77.28.1", n2: "127.77.28.2", n4: "127.77.28.3" });
+    const swap = async (): Promise<string> => {
+      const planner = watching(() => Promise.resolve(undefined));
+      // Terraform may plan a destroy with the state from before the refresh.
+      await planner.planOf("covey_node", null, node);
+      return errorsOf(planner.planOf("covey_node", { ...config, name: "n4", cluster }));
+    };
+
+    expect(await swap()).toContain("run 'covey forget n3'");
+    forget();
+    expect(await swap()).toBe("");
+  });
+
+  describe("where a machine with other keys answers in its place", () => {
+    let strange: SshKeys;
+    let stranger: SshServer;
+    beforeAll(async () => {
+      strange = new SshKeys();
+      stranger = await SshServer.start(strange);
+    });
+    afterAll(async () => {
+      await stranger.stop();
       strange.remove();
-    }
+    });
+    const withLogin = (config: Model, login: Model): Model => ({
+      ...config,
+      ssh: { ...(config["ssh"] as Model), ...login },
+    });
+
+    test("stays an error, until the program has the key that the error names", async () => {
+      const { over, node, config } = await made(22, {});
+      way.leadTo(stranger.port);
+
+      const read = await over.read(node);
+      const error = await errorsOf(over.plan(config, read));
+      expect(error).toContain("could not check the host key");
+      expect(error).not.toContain("covey forget");
+      expect((await over.destroy(node)).error).toContain("could not check the host key");
+
+      const host_key = /set host_key to "(.*?)"/.exec(error)?.[1];
+      const renewed = withLogin(config, { host_key, private_key_file: strange.user });
+      const applied = await over.apply(renewed, read);
+      expect([applied.error, applied.state?.["status"]]).toEqual(["", "alive"]);
+    });
+
+    test.each([
+      [29, "host key", () => ({})],
+      [30, "login", () => ({ host_key: strange.publicKey(strange.host) })],
+    ])("is given up once it is forgotten (%d: another %s)", async (net, _, login) => {
+      const { over, node: before, config: first } = await made(net, { dead: ["n3"] });
+      const config = withLogin(first, login());
+      const state = withLogin(before.prior.state as Model, login());
+      const node = { ...before, prior: { ...before.prior, state } } as Outcome;
+      way.leadTo(stranger.port);
+
+      const advice = "run 'covey forget n3' and deploy again";
+      expect(await errorsOf(over.plan(config, await over.read(node)))).toContain(advice);
+      expect((await over.destroy(node)).error).toContain(advice);
+
+      forget();
+      expect(await over.isSettled(config, await over.read(node))).toBe(true);
+      const { error, state: after, warnings } = await over.destroy(node);
+      expect([error, after]).toEqual(["", undefined]);
+      expect(warnings[0]?.summary).toContain("was given up");
+    });
   });
 
   test("is not given up while its cluster still has it", async () => {

@@ -29,7 +29,7 @@ const role = (name: string): Declared => ["covey_role", { ...key(), name }];
 const shop = (name: string): Declared => ["covey_cluster", { name, voters: { a: "10.207.9.1" } }];
 const node = (name: string, address = "10.207.9.1"): Declared => [
   "covey_node",
-  { name, address, cluster: joinKey({ a: "10.207.9.9" }) },
+  { name, address, cluster: joinKey({ a: "127.77.7.99" }) },
 ];
 const mounts = (name: string): Model => ({ volumes: [{ volume: name, target: "/data" }] });
 

@@ -3,6 +3,7 @@ import { defaultPorts } from "@covey/agent/contract";
 import { PluginError, present, timeoutMs, withProviderData } from "../../plugin";
 import type { PlanRequest, WriteContext } from "../../plugin";
 import { apiOf, decodeJoinKey } from "../keys/join-key";
+import { allKnown } from "../known";
 import { redact } from "./redact";
 import type { ProviderData } from "../provider-data";
 import { completeRotation } from "../rotation/complete";
@@ -11,6 +12,7 @@ import type { Operation } from "../timeouts";
 import { deadlineIn, deferrable } from "../waiting";
 import type { Deadline } from "../waiting";
 import { planEncryption } from "./encryption";
+import type { Context } from "./engine-of";
 import { refuseImpossibleFirewall } from "./firewall";
 import { firewallOf } from "./install/agent-config";
 import type { NodeFacts } from "./install/agent-config";
@@ -27,16 +29,17 @@ import { installNode, prepareNode } from "./install/install-node";
 import type { InstallOptions, Prepared } from "./install/install-node";
 import { accessOf } from "./node-access";
 import { awaitMachine } from "./install/new-machine";
+import { askAbout, isStillLost, planOfLost, withWayOut } from "./lost-node";
 import { checkMachine, prepareMachine } from "./machine-needs";
 import { isInstalledAt } from "./new-ssh-address";
 import { planNode } from "./node-plan";
 import type { PlannedHashes } from "./node-plan";
 import { plannedRuntimeHash, runtimeOn } from "./install/node-runtime";
 import { offeredResources } from "./offered-resources";
-import { readNode } from "./read/read-node";
+import { readNode, whyUnread } from "./read/read-node";
 import { hasOnlyNewSshAddress, isMoved, isOfOtherCluster, refuseHarmfulMove } from "./refuse-move";
 import { nodeSchema } from "./schema/schema";
-import type { NodeModel } from "./schema/schema";
+import type { NodeModel, NodePlan } from "./schema/schema";
 import { targetOf } from "./target";
 
 type Write = WriteContext<typeof nodeSchema, ProviderData>;
@@ -65,7 +68,8 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       await destroyNode(context, before, limitOf(plan, "update"));
       context.saveState({ ...plan, status: "down" });
       await machineOf(context, plan, "update");
-    }
+    } else if (before.status === "lost" && (await staysAway(context, plan)))
+      return { ...plan, runtime_hash: plan.runtime_hash ?? state.runtime_hash, status: "lost" };
     return settle(context, plan, "update", (install) => inTurn(context, plan, install));
   },
 
@@ -79,13 +83,32 @@ export const nodeResource = withProviderData<ProviderData>().resource({
       const { summary, detail, path } = planned.problem;
       throw new PluginError(summary, detail, path);
     }
-    if (request.prior) await refuseHarmfulMove(context, planned.plan, request.prior);
-    planEncryption(context, planned.plan, request.prior);
-    refuseImpossibleFirewall(planned.plan);
-    await checkMachine(context, planned.plan, request.prior);
-    return planned.plan;
+    const { prior } = request;
+    const plan = prior?.status === "lost" ? planOfLost(planned.plan, prior) : planned.plan;
+    if (prior?.status === "refused") await checkLogin(context, plan, prior);
+    if (prior) await refuseHarmfulMove(context, plan, prior);
+    planEncryption(context, plan, prior);
+    refuseImpossibleFirewall(plan);
+    await checkMachine(context, plan, prior);
+    return plan;
   },
 });
+
+async function staysAway(context: Write, plan: NodeModel): Promise<boolean> {
+  const failure = await whyUnread(context, plan);
+  return failure !== undefined && isStillLost(context, plan, failure);
+}
+
+/** The refresh's login has failed. That is an error, unless the program has one that works. */
+async function checkLogin(context: Context, plan: NodePlan, prior: NodeModel): Promise<void> {
+  const { ssh, docker } = plan;
+  if (!allKnown(ssh) || !allKnown(docker)) return;
+  await explained(prior.name, async () => {
+    const failure = await whyUnread(context, { ...prior, ssh, docker });
+    if (failure?.error.field !== "ssh" || failure.isSilence) return;
+    throw withWayOut(failure.error, prior.name, await askAbout(context, prior));
+  });
+}
 
 /**
  * Hashes the programs. Reports an unreadable Node.js program at its attribute, before anything is

@@ -75,9 +75,8 @@ async function checkPair(
 ): Promise<void> {
   const { plan } = context.providerData;
   if (plan.isRefused) return;
-  const refused = refusalOf(former, next, addressOf);
-  plan.isRefused = refused !== undefined;
-  if (refused) throw await refused;
+  const refused = await refusalOf(former, next, addressOf);
+  if (refused) report(context, former, [refused]);
   // A plan does not say which new resource is the successor, so only the first candidate is named.
   const { said } = plan.around(former);
   const findings = said.has(former.title) ? [] : ofSuccessors(former, next, plan);

@@ -1,3 +1,4 @@
+import { InstallError } from "../../../connection";
 import { pause } from "../../waiting";
 import type { Deadline } from "../../waiting";
 import type { Context } from "../engine-of";
@@ -28,6 +29,7 @@ export async function awaitMachine(
       );
       return;
     } catch (error) {
+      if (!(error instanceof InstallError)) throw error;
       if (!isUnreached(error) || isUnknownName(error) || deadline.passed) throw error;
       operation.info(
         `node ${name}: ${error.message}; the machine may still be booting, so the provider tries again for up to ${deadline.ms / 1000} s`,

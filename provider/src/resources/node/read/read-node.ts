@@ -3,51 +3,56 @@ import type { Connection } from "../../../connection";
 import { ContainerConnection, findMachine, hasRemains, statusOf } from "../../../connection/docker";
 import type { OuterEngine } from "../../../connection/docker";
 import { present } from "../../../plugin";
-import type { ResourceContext } from "../../../plugin";
-import type { ProviderData } from "../../provider-data";
 import { awaitsCompletion } from "../../rotation/complete";
 import { withEngine } from "../engine-of";
 import type { Context, DockerModel } from "../engine-of";
 import { explained, operationOf } from "../explained";
 import { configHashOfFile } from "../install/agent-config";
+import { type Failure, unread } from "../lost-node";
 import { askAgent, parseAccess } from "../node-access";
 import { nameOf } from "../schema/schema";
 import type { NodeModel } from "../schema/schema";
 import { targetOf } from "../target";
-import { asItWas, isUnreached } from "../unreached";
+import { isUnreached } from "../unreached";
 
 /**
  * Reads a node from its machine. Down: installed, but its agent does not answer. Gone: nothing is
- * left of it. An unreachable machine only causes a warning, because a dead machine must not block
- * plans for the others.
+ * left of it. A machine that cannot be read only causes a warning, because a dead machine must not
+ * block plans for the others.
  */
-export async function readNode(
-  context: ResourceContext<ProviderData>,
-  state: NodeModel,
-): Promise<NodeModel | undefined> {
-  const { machines } = context.providerData;
-  const { docker } = state;
-  const inside = (connection: Connection): Promise<NodeModel | undefined> =>
-    look(context, connection, state);
+export function readNode(context: Context, state: NodeModel): Promise<NodeModel | undefined> {
   return explained(state.name, () =>
-    docker === null
-      ? machines.use(targetOf(state), operationOf(context), inside).catch((error: unknown) => {
-          if (isUnreached(error)) return asItWas(context, state, error);
-          throw withWayOut(error);
-        })
-      : readContainer(context, state, docker, inside),
+    readMachine(context, state).catch((error: unknown) =>
+      unread(context, state, failureOf(state, error)),
+    ),
   );
 }
 
-/** Terraform gives a refresh only the state, so a login that the user has corrected is not tried. */
-function withWayOut(error: unknown): unknown {
-  if (!(error instanceof InstallError) || error.field !== "ssh") return error;
-  const message = `${error.message}.\n\nThis is the login of the last deploy. If you have changed it in the program, deploy once with the variable TF_CLI_ARGS_apply=-refresh=false`;
-  return new InstallError(error.step, message, error.field, { cause: error.cause });
+/** undefined: Covey can read the node's machine. */
+export function whyUnread(context: Context, node: NodeModel): Promise<Failure | undefined> {
+  return readMachine(context, node).then(
+    () => undefined,
+    (error: unknown) => failureOf(node, error),
+  );
+}
+
+function readMachine(context: Context, state: NodeModel): Promise<NodeModel | undefined> {
+  const inside = (connection: Connection): Promise<NodeModel | undefined> =>
+    look(context, connection, state);
+  return state.docker === null
+    ? context.providerData.machines.use(targetOf(state), operationOf(context), inside)
+    : readContainer(context, state, state.docker, inside);
+}
+
+/** @throws the error, unless it is one of the machine */
+function failureOf({ docker }: NodeModel, error: unknown): Failure {
+  if (!(error instanceof InstallError)) throw error;
+  const isOfEngine = docker !== null && error.field !== "ssh";
+  return { error, isSilence: isOfEngine ? statusOf(error) === undefined : isUnreached(error) };
 }
 
 async function look(
-  context: ResourceContext<ProviderData>,
+  context: Context,
   connection: Connection,
   state: NodeModel,
 ): Promise<NodeModel | undefined> {
@@ -75,7 +80,7 @@ async function look(
 
 /** Without its hash, the next deploy updates the node, and that completes a rotation. */
 async function shownHash(
-  { diagnostics }: ResourceContext<ProviderData>,
+  { diagnostics }: Context,
   config: string,
   answers: boolean,
 ): Promise<string> {
@@ -119,33 +124,23 @@ async function isGone(connection: Connection, state: NodeModel): Promise<boolean
 }
 
 /**
- * Reads a node in a container. It is gone if neither container nor volume is left. If the engine
- * cannot be reached, the node may still
- * work, so the old state is kept with a warning.
+ * Reads a node in a container. It is gone if neither container nor volume is left.
  * @param inside reads the node from its running container
  */
-async function readContainer(
+function readContainer(
   context: Context,
   state: NodeModel,
   docker: DockerModel,
   inside: (connection: Connection) => Promise<NodeModel | undefined>,
 ): Promise<NodeModel | undefined> {
   const down = { ...state, status: "down" };
-  try {
-    return await withEngine(context, docker, async (engine) => {
-      const found = await find(engine, state);
-      if (found === "gone") return undefined;
-      if (found === "down") return down;
-      const { programHash } = context.providerData;
-      return (await inside(new ContainerConnection(engine, nameOf(state), programHash))) ?? down;
-    });
-  } catch (error) {
-    // Keep errors that the engine or the SSH server answered. Anything else means that the engine
-    // cannot be reached.
-    if (!(error instanceof InstallError) || statusOf(error) !== undefined) throw error;
-    if (error.field === "ssh" && !isUnreached(error)) throw error;
-    return asItWas(context, state, error);
-  }
+  return withEngine(context, docker, async (engine) => {
+    const found = await find(engine, state);
+    if (found === "gone") return undefined;
+    if (found === "down") return down;
+    const { programHash } = context.providerData;
+    return (await inside(new ContainerConnection(engine, nameOf(state), programHash))) ?? down;
+  });
 }
 
 async function find(engine: OuterEngine, state: NodeModel): Promise<"running" | "down" | "gone"> {

@@ -46,11 +46,12 @@ export async function destroyNode(
   await explained(state.name, async () => {
     if (!isOverSsh(state)) return remove();
     const access = accessInState(state);
-    if (await removeUnlessLost(removal, access, context.signal, remove)) return;
+    const why = await removeUnlessLost(removal, access, context.signal, remove);
+    if (why === undefined) return;
     if (access) await forgetNode(removal, access);
     removal.warn(
       `Node '${state.name}' was given up because its machine is lost`,
-      `The machine could not be reached for ${removal.timing.lostMs / 1000} s, and the cluster considers the node dead, so the cluster was told to forget it. If the machine comes back, its agent joins the cluster again. To clean up then, import the node with 'terraform import covey_node.NAME ${importId(state)}' and destroy it.`,
+      `${why}. If the machine comes back, its agent joins the cluster again. To clean up then, import the node with 'terraform import covey_node.NAME ${importId(state)}' and destroy it.`,
     );
   });
 }

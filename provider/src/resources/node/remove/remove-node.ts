@@ -1,4 +1,4 @@
-import { Keeper, reasonOf } from "../../../connection";
+import { InstallError, Keeper, reasonOf } from "../../../connection";
 import type { Connection, NodePaths } from "../../../connection";
 import type { Deadline } from "../../waiting";
 import { drainNode } from "./drain-node";
@@ -41,7 +41,8 @@ export async function removeNode(options: RemoveOptions): Promise<void> {
   const agent =
     isOurs && agentPid !== undefined ? await askAgent(access, timing.readMs) : undefined;
   if (access && !isOurs)
-    throw new Error(
+    throw new InstallError(
+      "remove the node",
       `${paths.directory} now belongs to node '${access.node}' of cluster '${access.cluster}'; nothing was removed from it`,
     );
   await refuseWithVolumes(access);

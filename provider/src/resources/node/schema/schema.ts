@@ -165,7 +165,8 @@ export const nodeSchema = {
     api: string({ computed: true, description: "URL of the node's own API." }),
     status: string({
       computed: true,
-      description: '`"alive"`, or `"down"`: then the next apply starts the node again.',
+      description:
+        '`"alive"`; `"down"`: the next apply starts the node again; `"lost"`: its machine is away, and applies leave it out; `"refused"`: its last login has failed.',
     }),
     agent_hash: string({ computed: true, description: "SHA-256 of the agent's program." }),
     runtime_hash: string({
