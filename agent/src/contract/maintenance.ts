@@ -5,7 +5,11 @@ import { nameSchema } from "./service";
 export const shutdownLeaseMs = 120_000;
 
 /** `PUT /v1/shutdown`. */
-export const shutdownSchema = z.strictObject({ nodes: z.array(nameSchema).min(1).max(5000) });
+export const shutdownSchema = z.strictObject({
+  nodes: z.array(nameSchema).min(1).max(5000),
+  /** For the audit log. Absent: the machines are switched off. */
+  reason: z.literal("reboot").optional(),
+});
 
 /** `GET /v1/shutdown` (master). */
 export interface ShutdownView {

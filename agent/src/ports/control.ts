@@ -100,8 +100,8 @@ export type DrainEnd = "gone" | "restart";
 /** The master's methods for nodes and their tasks. They throw ControlError. */
 interface NodesControl {
   nodes(): NodeView[];
-  /** Tasks that have not moved after `deadlineMs` are killed. */
-  drain(node: string, deadlineMs: number, end?: DrainEnd): Promise<void>;
+  /** Tasks that have not moved after `deadlineMs` are killed. Resolves to false if it was draining. */
+  drain(node: string, deadlineMs: number, end?: DrainEnd): Promise<boolean>;
   undrain(node: string): Promise<void>;
   /**
    * Transfers leadership to the named voter, or to any fit one. Resolves when that voter is master.

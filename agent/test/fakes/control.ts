@@ -398,8 +398,9 @@ export class FakeControl
     return this.nodeViews;
   }
 
-  drain(node: string, deadlineMs: number, end?: DrainEnd): Promise<void> {
-    return this.change(["drain", node, deadlineMs, end].join(" ").trim());
+  async drain(node: string, deadlineMs: number, end?: DrainEnd): Promise<boolean> {
+    await this.change(["drain", node, deadlineMs, end].join(" ").trim());
+    return true;
   }
 
   undrain(node: string): Promise<void> {

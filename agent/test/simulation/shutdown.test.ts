@@ -179,3 +179,19 @@ it("lets `covey reboot` move a user before it stops the only member, without whi
   });
   expect(orders).toEqual([`reboot ${node} with 0 tasks`]);
 });
+
+it("a reboot is one drain, one stop and one start in the audit log", async () => {
+  await deploy(1);
+  await cluster.pass(60_000);
+  await reboot(siteOf(cluster, []), { nodes: ["n4"], ignored: [], again: false, deadlineMs: 0 });
+  await cluster.pass(5000);
+  const texts = world
+    .masterControl()
+    .activity()
+    .map(({ text }) => text);
+  expect(texts.filter((one) => /drain|stopped the|started again/.test(one)).reverse()).toEqual([
+    "drained node 'n4'",
+    "stopped the tasks of n4 for a reboot",
+    "node 'n4' has started again",
+  ]);
+});

@@ -1,3 +1,4 @@
+import { recordedMaster } from "../../src/api/access/recorded-master";
 import type { Machine, Site } from "../../src/cli/power/site";
 import { builtInFrameworks as frameworks } from "../../src/frameworks/built-in";
 import { maintenanceFramework } from "../../src/frameworks/maintenance/commands";
@@ -11,7 +12,7 @@ const bootMs = 20_000;
 /** A simulated cluster as `covey reboot` and `covey shutdown` see it. Machines add to `orders`. */
 export function siteOf(cluster: VolumeCluster, orders: string[]): Site {
   const { world } = cluster;
-  const master = () => world.masterControl();
+  const master = () => recordedMaster(world.masterControl(), undefined);
   const maintenance = () => master().commandsOf(maintenanceFramework);
   /** As the API's client, it repeats only a call that has a deadline. */
   const ask = async <T>(work: () => T | Promise<T>, call?: CallOptions): Promise<T> => {
@@ -29,10 +30,11 @@ export function siteOf(cluster: VolumeCluster, orders: string[]): Site {
         ask(() => atOnce(standingProblems({ master: master(), frameworks, consul: undefined }))),
       objections: () => ask(() => maintenance().objections()),
       shutdown: () => ask(() => maintenance().shutdown()),
-      putShutdown: ({ nodes }, call) => ask(() => maintenance().putShutdown(nodes), call),
+      putShutdown: ({ nodes, reason }, call) =>
+        ask(async () => void (await maintenance().putShutdown(nodes, reason)), call),
       cancelShutdown: (call) => ask(() => maintenance().cancelShutdown(), call),
       drain: (node, deadlineMs, call) =>
-        ask(() => master().drain(node, deadlineMs, "restart"), call),
+        ask(async () => void (await master().drain(node, deadlineMs, "restart")), call),
       undrain: (node, call) => ask(() => master().undrain(node), call),
       transfer: (to, call) => ask(() => master().transfer(to), call),
     },

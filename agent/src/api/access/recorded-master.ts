@@ -25,7 +25,11 @@ type Descriptions = {
 
 /** The words for each change. They name things, and repeat no value that could be a secret. */
 const descriptions: Descriptions = {
-  drain: (name) => ofNode(name, "drained"),
+  drain: (name, _deadlineMs, end) => ({
+    ...ofNode(name, "drained"),
+    // A reboot drains in steps, and the machine drains itself once more when it goes down.
+    hasChanged: (began) => end !== "restart" || began !== false,
+  }),
   undrain: (name) => ofNode(name, "ended the drain of"),
   forget: (name) => ofNode(name, "forgot"),
   deactivate: (name) => ofNode(name, "deactivated"),

@@ -41,9 +41,9 @@ export const masterRoutes: readonly MasterRoute[] = [
   serve(api.listTasks, listTasks),
 ];
 
-function drain(master: MasterControl, request: FastifyRequest): Promise<void> {
+async function drain(master: MasterControl, request: FastifyRequest): Promise<void> {
   const { deadlineMs, untilRestart } = parseBody(drainSchema, request, "the drain request");
-  return master.drain(parseName(request), deadlineMs, untilRestart ? "restart" : undefined);
+  await master.drain(parseName(request), deadlineMs, untilRestart ? "restart" : undefined);
 }
 
 function transfer(master: MasterControl, request: FastifyRequest): Promise<MasterTerm> {

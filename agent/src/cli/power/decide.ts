@@ -53,7 +53,7 @@ export function workFaults(
         [`service '${spec.name}' is ${phase}`, problem ?? []].flat().join(": "),
       ),
     ...volumes
-      .filter(counts)
+      .filter((one) => counts(one) && one.declared)
       .flatMap(({ spec, members }) =>
         members
           .filter(({ state, problem }) => problem ?? !restingStates.includes(state))

@@ -2,7 +2,7 @@
 # Runs as root on a node's machine. Arguments: look, forget, reboot or poweroff, and the cluster's name.
 #
 # The mark holds the boot that `covey reboot` has ended, until that command has finished all its
-# machines. So any laptop can see which machines are done.
+# machines. So any laptop can see which machines are done. After 12 hours the run counts as given up.
 set -eu
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 mark=/var/lib/covey-reboot.$2
@@ -20,6 +20,7 @@ case $1 in
     for program in reboot poweroff; do
       command -v "$program" >/dev/null || fail "the program '$program' is not installed"
     done
+    [ -z "$(find "$mark" -mmin +720 2>/dev/null)" ] || rm -f "$mark"
     if [ -s "$mark" ] && [ "$(cat "$mark")" != "$boot" ]; then echo rebooted; else echo due; fi
     ;;
   forget) rm -f "$mark" ;;

@@ -1,6 +1,6 @@
 import { serviceSpec } from "../../../test/samples/specs";
 import { sampleNode, sampleService, sampleTask } from "../../../test/samples/views";
-import type { NodeView } from "../../contract/index";
+import { ApiError, type NodeView, type ProblemCode } from "../../contract/index";
 import { drainWaits, machineFaults } from "./decide";
 import { reboot, type RebootWish } from "./reboot";
 import { shutdown } from "./shutdown";
@@ -9,6 +9,9 @@ import type { Machine, Site } from "./site";
 const names = ["n1", "n2", "n3"];
 const db = sampleService(serviceSpec("db", { mayStop: { command: ["may"], timeoutMs: 1000 } }));
 const soon = <T>(answer: () => T): Promise<T> => Promise.resolve().then(answer);
+
+const refusal = (code: ProblemCode) => (): Promise<never> =>
+  Promise.reject(new ApiError({ type: "", title: "", status: 400, detail: code, code }, "n1"));
 
 interface Host {
   view: NodeView;
@@ -180,6 +183,27 @@ describe("reboot", () => {
     expect(room.deeds).toEqual(["reboot n2", ...inTurn]);
   });
 
+  it("names at its end only what it has rebooted itself", async () => {
+    const lastLine = async (nodes: string[]): Promise<string | undefined> => {
+      const told: string[] = [];
+      await reboot(room.site({ tell: (one) => told.push(one) }), { ...all, nodes });
+      return told.at(-1);
+    };
+    room.host("n2").mark = "rebooted";
+    expect(await lastLine(["n2"])).toMatch(/rebooted no machine.*'covey reboot n2'$/);
+    expect([await lastLine(["n2"]), room.deeds]).toEqual(["rebooted n2", ["reboot n2"]]);
+    room.host("n2").mark = "rebooted";
+    expect(await lastLine(["n2", "n3"])).toBe("rebooted n3");
+  });
+
+  it("works with a master of 0.4.0, which refuses a shutdown's reason", async () => {
+    const { cluster } = room.site();
+    const putShutdown: typeof cluster.putShutdown = (body) =>
+      body.reason ? refusal("bad-request")() : cluster.putShutdown(body);
+    await reboot(room.site({ cluster: { ...cluster, putShutdown } }), all);
+    expect([room.deeds, room.harmed]).toEqual([inTurn, []]);
+  });
+
   it("gives the node back if its member refuses to stop", async () => {
     room.refuses = true;
     await expect(reboot(room.site(), all)).rejects.toThrow("n2 was not rebooted, and takes tasks");
@@ -269,4 +293,12 @@ it.each([
   await expect(reboot(room.site(more), all)).rejects.toThrow(message);
   await expect(shutdown(room.site(more))).rejects.toThrow(message);
   expect([room.stopped, room.deeds, room.host("n2").view.draining]).toEqual([[], [], false]);
+});
+
+it("both commands tell a caller without the right that nothing was changed", async () => {
+  const no = refusal("forbidden");
+  const orders = { drain: no, undrain: no, transfer: no, putShutdown: no, cancelShutdown: no };
+  const site = room.site({ cluster: { ...room.site().cluster, ...orders } });
+  await expect(reboot(site, all)).rejects.toThrow(/\nNothing was changed on n2$/);
+  await expect(shutdown(site)).rejects.toThrow(/\nNothing was changed$/);
 });

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { withSettings } from "../../client/index";
 import { isMissing, type SshServer } from "../../contract/index";
 import { confirm } from "../confirm";
-import { clientOf, type ConnectionOptions, connections, reachOf } from "../connection";
+import { clientOf, type ConnectionOptions, connections, lastingReach } from "../connection";
 import { findCluster } from "../find-cluster";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
@@ -26,7 +26,7 @@ export async function withSite(
   work: (site: Site) => Promise<void>,
 ): Promise<void> {
   const { terminal, screen } = world;
-  const reach = reachOf(options, terminal);
+  const { reach, stop } = lastingReach(options, terminal);
   const machineOf = machinesOf(options, world, reach.ca);
   const [client, slow] = [clientOf(reach), clientOf({ ...reach, timeoutMs: objectionsMs })];
   const interruption = new AbortController();
@@ -64,6 +64,7 @@ export async function withSite(
     });
     await work(site);
   } finally {
+    stop();
     client.close();
     slow.close();
   }

@@ -4,6 +4,7 @@ import { UsageError } from "../usage-error";
 import { handOver, takesTasks } from "../vacate";
 import { drainWaits, machineFaults, nextNode, objectionFaults, workFaults } from "./decide";
 import {
+  isForbidden,
   listed,
   loginEveryMs,
   presentNodes,
@@ -70,17 +71,25 @@ class Reboot {
     else await this.refuseUnlessWhole(due);
     if (due.length > 0) await site.confirm(`Reboot ${namesOf(due)}, one at a time?`);
     for (const { machine } of wish.again ? targets : []) await machine.forgetReboot();
+    const rebooted: Target[] = [];
     for (;;) {
       const node = await this.whole(due);
       const target = due.find(({ name }) => name === node?.name);
       if (!node || !target) break;
       // The order of an interrupted run may have taken effect only now.
-      if (!(await target.machine.isRebooted())) await this.take(node, target);
+      if (!(await target.machine.isRebooted())) {
+        await this.take(node, target);
+        rebooted.push(target);
+      }
       due = due.filter((one) => one !== target);
     }
     if (due.length > 0) throw new Error(`${namesOf(due)} left the cluster. ${toContinue}`);
     await Promise.all(targets.map(({ machine }) => machine.forgetReboot()));
-    site.tell(`rebooted ${namesOf(targets)}`);
+    site.tell(
+      rebooted.length > 0
+        ? `rebooted ${namesOf(rebooted)}`
+        : `this run has rebooted no machine, and has ended the unfinished one. To reboot now, run 'covey reboot ${targets.map(({ name }) => name).join(" ")}'`,
+    );
   }
 
   private async refuseUnlessWhole(due: readonly Target[]): Promise<void> {
@@ -145,11 +154,12 @@ class Reboot {
     try {
       site.tell(`${name}: draining`);
       await this.drain(node);
-      await stopTasks(site, [name]);
+      await stopTasks(site, [name], "reboot");
       await site.pause(0);
       site.tell(`${name}: rebooting`);
       await machine.goDown("reboot");
     } catch (error) {
+      if (isForbidden(error)) rethrowWith(`Nothing was changed on ${name}`)(error);
       rethrowWith(`${name} was not rebooted, and ${await this.giveBack(node)}. ${toContinue}`)(
         error,
       );

@@ -2,6 +2,7 @@
 import { errorMessage } from "../../contract/index";
 import { shutdownLeaseMs } from "../../contract/maintenance";
 import {
+  isForbidden,
   listed,
   loginEveryMs,
   presentNodes,
@@ -25,6 +26,8 @@ export async function shutdown(site: Site, ignored: readonly string[] = []): Pro
     await stopTasks(site, names);
     await site.pause(0);
   } catch (cause) {
+    if (isForbidden(cause))
+      throw new Error(`${errorMessage(cause)}\nNothing was changed`, { cause });
     const after = await cluster.cancelShutdown(site.patiently()).then(
       () => "The tasks start again",
       () => returns,

@@ -1,5 +1,5 @@
 /** The cluster and the machines as `covey reboot` and `covey shutdown` use them, and their common steps. */
-import { type ApiClient, errorMessage, type NodeView } from "../../contract/index";
+import { type ApiClient, ApiError, errorMessage, type NodeView } from "../../contract/index";
 import { shutdownLeaseMs } from "../../contract/maintenance";
 
 /** A node's machine. Each method throws if it is not reached, or if its user may not reboot it. */
@@ -100,11 +100,20 @@ export async function waitUntil(
 }
 
 /** Lets the master stop the nodes' tasks in order. They stay stopped for a whole lease afterwards. */
-export async function stopTasks(site: Site, nodes: readonly string[]): Promise<void> {
+export async function stopTasks(
+  site: Site,
+  nodes: readonly string[],
+  reason?: "reboot",
+): Promise<void> {
   const { cluster } = site;
   let [renewedMs, told] = [-Infinity, ""];
   const renew = async (): Promise<void> => {
-    await cluster.putShutdown({ nodes }, site.patiently());
+    await cluster.putShutdown({ nodes, reason }, site.patiently()).catch((error: unknown) => {
+      // A master of 0.4.0 does not know `reason`.
+      if (!reason || !(error instanceof ApiError) || error.problem.code !== "bad-request")
+        throw error;
+      return cluster.putShutdown({ nodes }, site.patiently());
+    });
     renewedMs = site.nowMs();
   };
   await renew();
@@ -118,6 +127,11 @@ export async function stopTasks(site: Site, nodes: readonly string[]): Promise<v
     return view.stopping;
   });
   await renew();
+}
+
+/** All orders need the same right, so a caller without it has changed nothing. */
+export function isForbidden(error: unknown): boolean {
+  return error instanceof ApiError && error.problem.code === "forbidden";
 }
 
 export function listed(lines: readonly string[]): string {

@@ -8,8 +8,8 @@ import type { BuiltInFramework } from "../../ports/framework";
 export interface MaintenanceCommands {
   objections(): Promise<Objection[]>;
   shutdown(): ShutdownView;
-  /** Begins the shutdown of these nodes, or renews its lease. */
-  putShutdown(nodes: readonly string[]): Promise<void>;
+  /** Begins the shutdown of these nodes, or renews its lease. Resolves to whether it began. */
+  putShutdown(nodes: readonly string[], reason?: "reboot"): Promise<boolean>;
   /** The nodes that have not gone down take tasks again. */
   cancelShutdown(): Promise<void>;
 }
@@ -26,9 +26,10 @@ export const maintenanceFramework: BuiltInFramework<MaintenanceCommands> = {
     putShutdown: {
       ...operating,
       doing: () => "shut nodes down",
-      done: (nodes) => {
+      done: (nodes, reason) => {
         const named = nodes.length > 5 ? `${nodes.length} nodes` : nodes.join(", ");
-        return deed(`stopped the tasks of ${named} for a shutdown`);
+        const text = `stopped the tasks of ${named} for a ${reason ?? "shutdown"}`;
+        return { ...deed(text), hasChanged: (began) => began !== false };
       },
     },
     cancelShutdown: {
@@ -40,9 +41,10 @@ export const maintenanceFramework: BuiltInFramework<MaintenanceCommands> = {
   routes: [
     serve(api.objections, (commands) => commands.objections()),
     serve(api.shutdown, (commands) => commands.shutdown()),
-    serve(api.putShutdown, (commands, request) =>
-      commands.putShutdown(request.body(shutdownSchema, "the shutdown").nodes),
-    ),
+    serve(api.putShutdown, async (commands, request) => {
+      const { nodes, reason } = request.body(shutdownSchema, "the shutdown");
+      await commands.putShutdown(nodes, reason);
+    }),
     serve(api.cancelShutdown, (commands) => commands.cancelShutdown()),
   ],
 };

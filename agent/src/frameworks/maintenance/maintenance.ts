@@ -55,14 +55,18 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
     return this.host.desired().maintenance?.shutdowns ?? [];
   }
 
-  private async put(nodes: readonly string[]): Promise<void> {
+  private async put(nodes: readonly string[]): Promise<boolean> {
+    let begins = true;
     await this.change((all) => {
       this.refuseUnknown();
+      const stopping = new Set(this.stoppingNodes());
+      begins = nodes.some((node) => !stopping.has(node));
       const untilMs = this.host.clock.wallMs() + shutdownLeaseMs;
       const named = new Set(nodes);
       const added = [...named].map((node) => ({ node, startedAtMs: this.startOf(node), untilMs }));
       return [...all.filter(({ node }) => !named.has(node)), ...added];
     });
+    return begins;
   }
 
   private startOf(node: string): number {
@@ -112,8 +116,12 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
     if (this.host.unread() ?? this.host.recovering()) return;
     for (const tasks of this.dueOn(this.stoppingNodes()).values())
       for (const task of tasks) if (!task.isBeingKilled) this.master.kill(task, "node-drained");
-    if (this.stored.some((one) => this.isOver(one)))
-      await this.change((all) => all.filter((one) => !this.isOver(one)));
+    const over = this.stored.filter((one) => this.isOver(one));
+    if (over.length === 0) return;
+    await this.change((all) => all.filter((one) => !this.isOver(one)));
+    for (const { node: name, startedAtMs } of over)
+      if ((this.master.infoOf(name)?.startedAtMs ?? startedAtMs) !== startedAtMs)
+        this.host.note?.({ kind: "node", name, text: `node '${name}' has started again` });
   }
 
   private isOver({ node, untilMs }: NodeShutdown): boolean {

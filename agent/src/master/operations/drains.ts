@@ -7,7 +7,7 @@ export async function drain(
   name: string,
   deadlineMs: number,
   end?: DrainEnd,
-): Promise<void> {
+): Promise<boolean> {
   await term.writer.settled();
   const byMs = term.now().wallMs + deadlineMs;
   const before = admittedNode(term, name);
@@ -18,6 +18,7 @@ export async function drain(
   await term.writer.commit([{ kind: "put-node", node }]);
   const { gone, untilRestartOf } = node;
   term.dispatch({ kind: "drain", node: name, byMs, gone, untilRestartOf });
+  return !before.draining;
 }
 
 export async function undrain(term: Term, name: string): Promise<void> {

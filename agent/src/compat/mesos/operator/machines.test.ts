@@ -10,7 +10,7 @@ const nowMs = 2e12;
  */
 async function windowsLeft(
   startMs: number,
-  prepare: (master: MasterControl) => Promise<void> = () => Promise.resolve(),
+  prepare: (master: MasterControl) => Promise<unknown> = () => Promise.resolve(),
 ): Promise<number> {
   const bench = new MasterBench("n1", "n2");
   const master = bench.master("n1");
