@@ -118,6 +118,8 @@ export interface VolumeView {
   readonly uid: string;
   /** false: it was destroyed, but its data is still there. */
   readonly declared: boolean;
+  /** It is not declared, and its data is deleted after `deleteAfterMs`. */
+  readonly doomed?: true;
   readonly members: readonly VolumeMemberView[];
   /** The standing problems of its shared storage. */
   readonly storageProblems?: readonly Report[];

@@ -13,6 +13,13 @@ beforeEach(async () => {
 const begin = (name: string, to?: string) =>
   cluster.world.settled(cluster.volumes.beginImport(name, to));
 
+const endsOfImports = (): string[] =>
+  cluster.world
+    .masterControl()
+    .activity()
+    .map(({ text }) => text)
+    .filter((text) => text.startsWith("an import"));
+
 it.each<[string, (id: string) => unknown]>([
   ["was cancelled", (id) => cluster.world.settled(cluster.volumes.cancelImport("data", id))],
   ["has not called for 30 s", () => undefined],
@@ -39,6 +46,13 @@ it.each<[string, (id: string) => unknown]>([
   expect(cluster.member("data")).toMatchObject({ tasks, oldCopies: [] });
   expect(cluster.member("data").givenUp).toContain(cause);
   expect(disk.records.size).toBe(1);
+  expect(endsOfImports()).toEqual(["an import ended without replacing the data of volume 'data'"]);
+});
+
+it("the audit log tells that an import has replaced the data", async () => {
+  await begin("data", "n3");
+  await cluster.pass(20_000);
+  expect(endsOfImports()).toEqual(["an import replaced the data of volume 'data'"]);
 });
 
 it("a volume without a node goes where its service may run", async () => {

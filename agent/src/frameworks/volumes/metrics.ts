@@ -23,8 +23,8 @@ const metrics: readonly {
   {
     name: "covey_volume_trouble",
     help: "1 if its node is unavailable or a step fails.",
-    read: (_, { state, problem }) =>
-      Number(state === "lost" || state === "unreachable" || problem !== undefined),
+    read: ({ doomed }, { state, problem }) =>
+      Number((!doomed && (state === "lost" || state === "unreachable")) || problem !== undefined),
   },
   {
     name: "covey_volume_last_backup_timestamp_seconds",

@@ -21,7 +21,9 @@ export function volumeProblems(volume: VolumeView): RaisedProblem[] {
       message: `its backup failed: ${backupError}`,
     });
   else if (volume.isBackupOld) found.push(oldBackup(volume));
-  return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem }));
+  // No task waits for a volume that nobody declares.
+  const mild = volume.declared ? {} : ({ severity: "warning" } as const);
+  return found.map((problem) => ({ kind: "volume", name: spec.name, ...problem, ...mild }));
 }
 
 function storageGone({ missingStorage: storage }: VolumeView): Found[] {
@@ -46,11 +48,11 @@ function otherData(name: string, { oldCopies }: VolumeMemberView): Found[] {
   return [{ cause: "other-data", severity: "error", message }];
 }
 
-function memberProblems({ spec }: VolumeView, member: VolumeMemberView): Found[] {
+function memberProblems({ spec, doomed }: VolumeView, member: VolumeMemberView): Found[] {
   const { state, summary, problem, full, usedMiB = 0 } = member;
   const found = otherData(spec.name, member);
   if (state === "lost" || state === "unreachable")
-    return [{ cause: state, severity: "error", message: summary }, ...found];
+    return doomed ? [] : [{ cause: state, severity: "error", message: summary }, ...found];
   if (problem !== undefined) found.push({ cause: "stuck", severity: "error", message: problem });
   if (full !== undefined) found.push({ cause: "full", severity: "error", message: full });
   else if (usedMiB >= spec.sizeMiB * nearlyFull)

@@ -18,6 +18,7 @@ import { type Copy, type Member, recordFields, type Volume } from "../../model/v
 import type { Catalog } from "../../ports/catalog";
 import { every } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
+import type { Deed } from "../../ports/control/watch";
 import type { FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { ImportCalls, OrderVolume } from "../../ports/volumes";
@@ -106,11 +107,13 @@ export class Registry {
     return this.writing.run(async () => {
       await this.host.settled();
       const changed = change();
-      for (const one of changed) {
-        if (typeof one === "string") continue;
+      const deeds = changed.flatMap((one) => {
+        if (typeof one === "string") return [];
         const before = this.volumes.get(one.name);
-        if (before) checkChange(before, one);
-      }
+        if (!before) return [];
+        checkChange(before, one);
+        return endOfStaging(before, one);
+      });
       await this.host.commit(
         changed.map((one) =>
           typeof one === "string"
@@ -118,6 +121,7 @@ export class Registry {
             : this.stored.put(one.name, readStored(recordFields, one)),
         ),
       );
+      for (const deed of deeds) this.host.note?.(deed);
     });
   }
 
@@ -214,4 +218,16 @@ export function isInstance({ spec }: LiveTask): boolean {
 
 export function withMember(volume: Volume, number: number, member: Member): Volume {
   return { ...volume, states: volume.states.with(number, member) };
+}
+
+/** For the audit log: the request of an import or a restore does not tell whether data was replaced. */
+function endOfStaging({ states: [before] }: Volume, { name, states: [after] }: Volume): Deed[] {
+  const { staged } = before ?? {};
+  if (!staged || after?.staged?.key === staged.key) return [];
+  const work = staged.imported ? "an import" : "a restore";
+  const text =
+    after?.restoreId === staged.key
+      ? `${work} replaced the data of volume '${name}'`
+      : `${work} ended without replacing the data of volume '${name}'`;
+  return [{ kind: "volume", name, text }];
 }

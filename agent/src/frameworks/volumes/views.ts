@@ -42,6 +42,7 @@ export function viewVolume(
     spec,
     uid,
     declared: removed === undefined,
+    ...(removed === "delete" && { doomed: true }),
     members: states.map((member, number) =>
       viewMember({ registry, volume, number, member, memory: memories[number] }),
     ),
@@ -154,7 +155,10 @@ function awayState(seen: Seen, { node }: Copy): Said | undefined {
 }
 
 function waysOut({ volume, number, member }: Seen): string {
-  const { name, members, replaceAfterMs } = volume;
+  const { name, members, replaceAfterMs, removed } = volume;
+  if (removed === "delete") return "wait until the volume is deleted";
+  if (removed)
+    return `give up this volume, which no program declares, by 'covey volumes rm ${name}'`;
   if (members < 2 && !volume.backup && member.old.length === 0)
     return "give up its data by removing what uses the volume from the program";
   if (members === 2)
