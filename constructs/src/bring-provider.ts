@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Annotations, type IStackSynthesizer, type TerraformStack } from "./engine";
+import { warnOfCutOffState } from "./local-state";
 import { lockProvider, packageHash, type RequiredProviders } from "./lock-file";
 import {
   filesBesideProvider,
@@ -44,6 +45,7 @@ export function bringProvider(stack: TerraformStack): void {
       const block = installationBlock();
       if (block?.hasProvider === false)
         Annotations.of(stack).addWarning(explain(block.file, pluginsIn(folderIn(session))));
+      warnOfCutOffState(stack);
       own.synthesize(session);
       const folder = folderIn(session);
       install(join(pluginsIn(folder), providerSource), version);

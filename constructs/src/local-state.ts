@@ -1,7 +1,7 @@
 /** Reads which resources a stack's local state has, while the stack is synthesized. */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { TerraformBackend, type TerraformStack } from "./engine";
+import { Annotations, TerraformBackend, type TerraformStack } from "./engine";
 
 export interface StoredResource {
   readonly address: string;
@@ -47,6 +47,19 @@ export function storedResources(stack: TerraformStack): readonly StoredResource[
   );
 }
 
+/** Terraform stops at such a state before it starts the provider, and names no way out. */
+export function warnOfCutOffState(stack: TerraformStack): void {
+  const file = stateFileOf(stack);
+  if (file === undefined) return;
+  try {
+    JSON.parse(textOf(file) || "{}");
+  } catch {
+    Annotations.of(stack).addWarning(
+      `Terraform's state is lost: ${file} is cut off. To bring it back, run 'covey recover-state --stack ${stack.node.id}'`,
+    );
+  }
+}
+
 function stateFileOf(stack: TerraformStack): string | undefined {
   const backend = stack.node.findAll().find((one) => TerraformBackend.isBackend(one));
   const { terraform } = (backend?.toTerraform() ?? {}) as {
@@ -67,7 +80,7 @@ function resourcesIn(file: string): NonNullable<State["resources"]> {
   try {
     return (JSON.parse(textOf(file)) as State).resources ?? [];
   } catch {
-    // Terraform reports a damaged state itself.
+    // `warnOfCutOffState` reports it.
     return [];
   }
 }

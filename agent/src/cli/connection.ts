@@ -12,7 +12,10 @@ import {
   withSettings,
 } from "../client/index";
 import { endpointsIn, parseAgentFile, trustedBy } from "./agent-file";
-import { findCluster } from "./find-cluster";
+import { findCluster, warnOf } from "./find-cluster";
+import { followVoters } from "./follow-voters";
+import { Look } from "./look";
+import { lostStates } from "./lost-state";
 import type { Terminal } from "./terminal";
 import { UsageError } from "./usage-error";
 
@@ -107,11 +110,15 @@ export function routeOf(
   try {
     const [hosts, choice] = [withSettings(ssh, env), routeChoice(env["COVEY_ROUTE"])];
     if (hosts.length === 0 && choice !== "ssh") return {};
-    const tunnels = new Tunnels(() => Promise.resolve(hosts), connections);
-    return { ssh: hosts, route: new Route(tunnels, choice) };
+    return { ssh: hosts, route: routeThrough(() => hosts, { env }) };
   } catch (cause) {
     throw new UsageError(errorMessage(cause), { cause });
   }
+}
+
+function routeThrough(hosts: () => readonly SshHost[], { env }: Pick<Terminal, "env">): Route {
+  const tunnels = new Tunnels(() => Promise.resolve(hosts()), connections);
+  return new Route(tunnels, routeChoice(env["COVEY_ROUTE"]));
 }
 
 /** Throws UsageError. */
@@ -120,7 +127,42 @@ export function connect(
   terminal: Terminal,
   audience?: Audience,
 ): ApiClient {
-  return clientOf(reachOf(options, terminal, audience));
+  if (audience === "this agent") return clientOf(reachOf(options, terminal, audience));
+  const { reach, stop } = lastingReach(options, terminal);
+  const client = clientOf(reach);
+  const close = client.close.bind(client);
+  return Object.assign(client, {
+    close() {
+      stop();
+      close();
+    },
+  });
+}
+
+/**
+ * Like `reachOf`, for a command that may run long: until `stop`, its endpoints follow the cluster's
+ * voters, and its SSH hosts the project's state.
+ */
+export function lastingReach(
+  options: ConnectionOptions,
+  terminal: Terminal,
+): { readonly reach: Reach; readonly stop: () => void } {
+  const first = reachOf(options, terminal);
+  const endpoints = [...first.endpoints];
+  let { ssh = [] } = first;
+  const reach = { ...first, endpoints, route: first.route && routeThrough(() => ssh, terminal) };
+  const findAgain = (): readonly string[] => {
+    try {
+      const found = placeOf(options, { ...terminal, error: () => undefined });
+      if (found.ca !== first.ca) return [];
+      ssh = found.ssh ?? ssh;
+      return found.endpoints;
+    } catch {
+      // A deploy may just be writing the state.
+      return [];
+    }
+  };
+  return { reach, stop: followVoters(endpoints, { client: clientOf(reach), findAgain }) };
 }
 
 /** Throws UsageError if an endpoint is not an https URL. */
@@ -183,12 +225,15 @@ function foundPieces(
   if (audience === "this agent" || pieces.token !== undefined || pieces.ca !== undefined) return {};
   const name = options.cluster ?? terminal.env["COVEY_CLUSTER"];
   const key = principalKeyOf(terminal);
-  if (key && (name ?? key.cluster) === key.cluster) return key;
+  if (key && (name ?? key.cluster) === key.cluster) {
+    warnOf(lostStates(terminal, new Look(terminal)), terminal);
+    return key;
+  }
   const { place, looked } = findCluster(name, terminal);
   return place ?? { looked: `${looked}; COVEY_ACCESS_KEY, for a key from 'covey principals key'` };
 }
 
-function principalKeyOf({ env }: Terminal): PrincipalKey | undefined {
+export function principalKeyOf({ env }: Terminal): PrincipalKey | undefined {
   try {
     return decodePrincipalKey(env["COVEY_ACCESS_KEY"]);
   } catch (cause) {

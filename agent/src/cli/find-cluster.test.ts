@@ -1,4 +1,5 @@
 import { CommandLine } from "../../test/benches/command-line";
+import { recoveryText } from "../contract/index";
 
 const address = "127.77.5.31";
 const project = "/home/me/project";
@@ -186,5 +187,63 @@ describe("a configuration whose agent is down", () => {
   test("and such a command wants its agent named, whatever is found", async () => {
     line.files[node] = line.configuration();
     expect((await line.run("vacate")).error).toMatch(/no agent is named/);
+  });
+});
+
+describe("a lost state", () => {
+  const state = `${project}/terraform.shop.tfstate`;
+  const recovery = `${project}/terraform.demo.tfstate.recovery`;
+  const noteOf = (workspace: string): string =>
+    recoveryText("demo", "covey1j.x", { state: { stack: "shop", workspace } });
+  const root = `${project}/cdktf.out/stacks/shop`;
+  const remote = { [`${root}/.terraform/terraform.tfstate`]: '{"backend":{"type":"s3"}}' };
+  const work = '{"resources":[{"type":"covey_service"}]}';
+  const remedy = "To bring it back, run 'covey recover-state --stack shop'";
+
+  test.each<[string, Record<string, string>]>([
+    ["empty", { [state]: "", [recovery]: noteOf("default") }],
+    ["missing", { [recovery]: noteOf("default") }],
+    ["cut off", { [state]: '{"version":4,"reso' }],
+    ["without the cluster", { [state]: '{"resources":[]}', [recovery]: noteOf("default") }],
+    ["empty in a remote backend", { ...remote, [recovery]: noteOf("default") }],
+    ["empty, with a file of 0.4.0", { [state]: "", [`${state}.backup`]: work, [recovery]: "" }],
+    ["missing, in a stack without a cluster", { [`${state}.backup`]: work }],
+  ])("that is %s is named with its remedy", async (_how, files) => {
+    line.files = { [`${project}/cdktf.json`]: "{}", ...files };
+    line.pulled = { [root]: "" };
+    for (const command of ["status", "services", "doctor"]) {
+      const { code, out, error } = await line.run(command);
+      expect((out + error).split(remedy)).toHaveLength(2);
+      expect(code).not.toBe(0);
+    }
+  });
+
+  test("is a warning for a command that reaches the cluster of another stack", async () => {
+    line.files = {
+      [`${project}/cdktf.json`]: "{}",
+      [`${project}/terraform.base.tfstate`]: line.state("demo"),
+      [state]: "",
+      [`${state}.backup`]: work,
+    };
+    const { code, error } = await line.run("status");
+    expect([code, error]).toEqual([0, expect.stringContaining(remedy)]);
+  });
+
+  test.each<[string, Record<string, string>]>([
+    ["a first deploy that has just begun", { [state]: "" }],
+    ["a destroy", { [state]: '{"resources":[]}', [`${state}.backup`]: work }],
+    ["another workspace", { [recovery]: noteOf("prod") }],
+    ["a backend that cannot be asked", { ...remote, [recovery]: noteOf("default") }],
+    ["an encrypted state", { [state]: '{"encrypted_data":"x"}', [recovery]: noteOf("default") }],
+  ])("is not suspected because of %s", async (_what, files) => {
+    line.files = { [`${project}/cdktf.json`]: "{}", ...files };
+    expect((await line.run("status")).error).toContain("no agent is named");
+  });
+
+  test("is not suspected after a move to a remote backend", async () => {
+    const left = { [state]: "", [`${state}.backup`]: work, [recovery]: noteOf("default") };
+    line.files = { ...remote, ...left };
+    line.pulled = { [root]: line.state("demo") };
+    expect(await line.run("status")).toMatchObject({ code: 0, error: "" });
   });
 });

@@ -1,5 +1,6 @@
 import type { ClusterPlace } from "./cluster-place";
 import { Look } from "./look";
+import { LostStateError, lostStates } from "./lost-state";
 import { machineClusters, nodesFolder } from "./machine-clusters";
 import { isInProject, projectClusters } from "./project-clusters";
 import { table } from "./table";
@@ -14,15 +15,19 @@ interface Found {
 
 /**
  * Finds the cluster of this project, or outside of projects that of this machine; with a `name`,
- * the one of that name in either. Throws UsageError if several match, or none has the name.
+ * the one of that name in either. Throws UsageError if several match, none has the name, or
+ * the state is lost.
  */
 export function findCluster(name: string | undefined, terminal: Terminal): Found {
   const look = new Look(terminal);
   const ofProject = projectClusters(terminal, look);
+  const lost = lostStates(terminal, look, ofProject);
   const isSettled = name === undefined && (ofProject.length > 0 || isInProject(terminal, look));
   const all = distinct(isSettled ? ofProject : [...ofProject, ...machineClusters(look)]);
   const meant = all.filter((one) => name === undefined || one.name === name);
   if (meant.length > 1) throw several(name, meant);
+  if (meant.length === 0 && lost.length > 0) throw new LostStateError(lost.join("\n"));
+  warnOf(lost, terminal);
   const looked = [
     `Terraform's state in ${terminal.folder} and the folders above it`,
     isSettled
@@ -32,6 +37,11 @@ export function findCluster(name: string | undefined, terminal: Terminal): Found
   ].join("; ");
   if (name !== undefined && meant.length === 0) throw unknown(name, all, looked);
   return { place: meant[0], looked };
+}
+
+/** For a command that reaches a cluster in spite of a lost state. */
+export function warnOf(lost: readonly string[], terminal: Terminal): void {
+  for (const one of lost) terminal.error(`covey: warning: ${one}\n`);
 }
 
 /** The project and the machine may know the same cluster; each cluster has its own CA. */

@@ -23,6 +23,7 @@ interface ClusterAttributes {
 
 /** Terraform's local state, and that of a CDKTF stack beside its cdktf.json. */
 const stateFile = /^terraform\.(.+\.)?tfstate$/;
+export const stacksFolder = "cdktf.out/stacks";
 export const projectFile = /^cdktf\.json$|\.tf(\.json)?$/;
 
 /** The clusters of the current folder, or else of the nearest parent folder that has any. */
@@ -51,9 +52,9 @@ function localClusters(folder: string, look: Look): ClusterPlace[] {
 
 /** The clusters of a plain Terraform project, and of the stacks in CDKTF's output. */
 function remoteClusters(folder: string, terminal: Terminal, look: Look): ClusterPlace[] {
-  const stacks = join(folder, "cdktf.out/stacks");
+  const stacks = join(folder, stacksFolder);
   return [folder, ...look.names(stacks).map((stack) => join(stacks, stack))]
-    .filter((root) => isRemote(look.text(join(root, ".terraform/terraform.tfstate"))))
+    .filter((root) => isRemote(root, look))
     .flatMap((root) => {
       try {
         return clustersIn(pullState(root, terminal), root);
@@ -68,7 +69,8 @@ function remoteClusters(folder: string, terminal: Terminal, look: Look): Cluster
  * The file names the backend that `terraform init` set up. It does not exist for a local backend
  * without configuration.
  */
-function isRemote(text: string | undefined): boolean {
+export function isRemote(root: string, look: Look): boolean {
+  const text = look.text(join(root, ".terraform/terraform.tfstate"));
   const { backend } = (parseObject(text) ?? {}) as { backend?: { readonly type?: string } };
   return backend?.type !== undefined && backend.type !== "local";
 }

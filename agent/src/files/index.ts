@@ -7,6 +7,8 @@ import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } fro
 import { open, rename, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 
+export { findState, type StatePlace, textOf } from "./terraform-state";
+
 interface Options {
   /** Default: 0600. The umask applies. */
   readonly mode?: number;

@@ -1,5 +1,6 @@
 import { CommandLine } from "../../../test/benches/command-line";
 import { sampleNode } from "../../../test/samples/views";
+import { encodePrincipalKey } from "../../contract/principal-key";
 import type { CheckResult } from "../../model/node/self-test";
 import { processTerminal } from "../terminal";
 import { checkTools } from "./own-machine";
@@ -43,6 +44,20 @@ test.each([
   const shown = await line.run("doctor", "n1", "--json");
   expect(JSON.parse(shown.out)).toContainEqual({ node: "n1", ...checks[0] });
   expect(shown.code).toBe(code);
+});
+
+test("a principal who has no SSH key passes while the API answers directly", async () => {
+  const { COVEY_API: api = "", COVEY_TOKEN: token = "" } = line.env;
+  const { ca } = (JSON.parse(line.configuration()) as { tls: { ca: string } }).tls;
+  const ssh = [{ host: address, port: 1, user: "ann", address }];
+  const key = encodePrincipalKey({ cluster: "demo", endpoints: [api], ca, token, ssh });
+  const control = line.fake.control();
+  const members = control.agent.members();
+  control.agent.members = () => members;
+  line.env = { COVEY_ACCESS_KEY: key };
+  const { code, out } = await line.run("doctor");
+  expect(out).toMatch(/ssh +skipped .*ann@127.77.5.173/);
+  expect(code).toBe(0);
 });
 
 test("a node that could not run its test does not pass", async () => {

@@ -16,13 +16,15 @@ import {
   addConnectionOptions,
   clientOf,
   type ConnectionOptions,
+  principalKeyOf,
   reachOf,
   routeOf,
 } from "../connection";
 import type { Workbench } from "../init/workbench";
 import { Look } from "../look";
+import { LostStateError, lostStates } from "../lost-state";
 import { checkCodeOf } from "../problems";
-import { isInProject } from "../project-clusters";
+import { isInProject, projectClusters } from "../project-clusters";
 import { cell, table } from "../table";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
@@ -52,14 +54,22 @@ export function registerDoctor(
     .option("--json", "print the checks as JSON")
     .action(async (node: string | undefined, options: Options) => {
       const tools = checkTools(terminal, nodeVersion, isInProject(terminal, new Look(terminal)));
-      const others = await examine(node, options, terminal).catch((error: unknown) =>
+      // The table has what the search for the cluster would warn of.
+      const quiet = { ...terminal, error: () => undefined };
+      const others = await examine(node, options, quiet).catch((error: unknown) =>
         fail(error, terminal),
       );
-      const found = [...tools, ...others];
+      const found = [...tools, ...checkState(terminal), ...others];
       terminal.out(options.json ? `${JSON.stringify(found, undefined, 2)}\n` : show(found));
       const code = checkCodeOf(found.map(({ status }) => status));
       if (code !== 0) terminal.exit(code);
     });
+}
+
+function checkState(terminal: Terminal): Finding[] {
+  const look = new Look(terminal);
+  const lost = lostStates(terminal, look, projectClusters(terminal, look));
+  return lost.map((message) => ({ check: "state", status: "error", message }));
 }
 
 async function examine(
@@ -70,12 +80,24 @@ async function examine(
   const reach = node === undefined ? reachIfAny(options, terminal) : reachOf(options, terminal);
   const named = options.ssh && routeTo(options.ssh, terminal);
   const message = "no cluster was found in this project or on this machine";
-  const parts = await Promise.all([
+  const [ofNamed, logins, ofCluster] = await Promise.all([
     checkLogins(named),
     checkLogins(reach?.route),
     reach ? checkCluster(reach, node) : [{ check: "api", status: "skipped", message } as const],
   ]);
-  return parts.flat();
+  const isDirect = ofCluster[0]?.status === "ok" && reach?.route?.through === undefined;
+  // The holder of a principal's key installs no nodes, and may have no login.
+  const needsNone = isDirect && reach?.token === principalKeyOf(terminal)?.token;
+  return [...ofNamed, ...(needsNone ? logins.map(asUnneeded) : logins), ...ofCluster];
+}
+
+function asUnneeded(login: Finding): Finding {
+  if (login.status === "ok") return login;
+  return {
+    ...login,
+    status: "skipped",
+    message: `not needed while the API answers directly. ${login.message}`,
+  };
 }
 
 /** A cluster that is named wrongly is a mistake of the command line, but none at all is not. */
@@ -83,6 +105,7 @@ function reachIfAny(options: Options, terminal: Terminal): Reach | undefined {
   try {
     return reachOf(options, terminal);
   } catch (error) {
+    if (error instanceof LostStateError) return undefined;
     if (
       error instanceof UsageError &&
       /^no agent is named.*No cluster was found/.test(error.message)

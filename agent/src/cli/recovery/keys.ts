@@ -1,7 +1,7 @@
 /** Reads a cluster's join key from a recovery file or a backup. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { joinKeyIn } from "../../contract/index";
+import { joinKeyIn, noteIn } from "../../contract/state-recovery";
 import { backupParts } from "../../model/backup/backup";
 import { take, withBackupFolder, withFile } from "../backup/file";
 import { parseObject } from "../look";
@@ -13,6 +13,8 @@ export interface Key {
   readonly cluster: string;
   /** The certificate of the cluster's authority. */
   readonly ca: string;
+  /** Its recovery file says that the first deploy has not finished. */
+  readonly isUnfinished?: true;
 }
 
 /** Far more than a recovery file has. */
@@ -23,7 +25,8 @@ export async function readKey(path: string, world: Pick<World, "terminal">): Pro
   if (statSync(path).isFile()) {
     const start = (await withFile(path, (file) => take(file, startBytes))).toString();
     const text = joinKeyIn(start);
-    if (text !== undefined) return decoded(text, path);
+    if (text !== undefined)
+      return { ...decoded(text, path), ...(noteIn(start).isUnfinished && { isUnfinished: true }) };
     if (!/^.{0,20}covey-(sealed-)?backup/.test(start))
       throw new UsageError(
         `'${path}' is neither a backup nor a recovery file, which has a line that begins with 'covey1j.'`,
@@ -41,7 +44,7 @@ export function keyOfBackup(folder: string): Key {
   return decoded(readFileSync(file, "utf8").trim(), file);
 }
 
-function decoded(text: string, path: string): Key {
+export function decoded(text: string, path: string): Key {
   const json = Buffer.from(text.slice(text.indexOf(".") + 1), "base64url").toString();
   const { cluster, authority } = (parseObject(json) ?? {}) as {
     cluster?: string;

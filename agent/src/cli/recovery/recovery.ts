@@ -1,17 +1,19 @@
 /** The steps of `covey recover-state` and `covey rebuild`. The state alone says which are done. */
-import { existsSync, mkdtempSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { hostOfNode } from "../../client/index";
 import { type ApiClient, type StateRecovery, recoveryFileName } from "../../contract/index";
+import { errorMessage } from "../../model/error-message";
 import { removing, withBackupFolder } from "../backup/file";
 import { restoreFolder, type RestoreOptions } from "../backup/restore";
 import { clientOf, routeOf } from "../connection";
 import { clustersIn } from "../project-clusters";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
-import { type Key, keyOfBackup, readKey } from "./keys";
+import { decoded, type Key, keyOfBackup, readKey } from "./keys";
 import { openProject, type Project, type ProjectOptions } from "./project";
+import { beyondRecovery, emptyIfCutOff, placeOf, recoveryFileOf, stateBefore } from "./remains";
 import { fetchBackup, type Repository } from "./repository";
 import {
   changes,
@@ -31,6 +33,8 @@ export interface RecoveryOptions extends ProjectOptions, RestoreOptions {
   readonly backup?: string;
 }
 
+const isMachine = (one: Resource): boolean => isCluster(one) || isNode(one);
+
 const requestMs = 130_000;
 /** They travel in one variable of the environment, which holds 128 KiB, and may have keys. */
 const hostsMax = 16;
@@ -47,14 +51,21 @@ export async function recover(
     throw new UsageError("there is no terminal on which to confirm the restore: add --yes");
   const paths = files.map((file) => resolve(world.terminal.folder, file));
   const scratch = mkdtempSync(join(tmpdir(), "covey-recovery-"));
-  const start = (): Recovery => new Recovery(world, options, scratch);
+  const start = async (): Promise<Recovery> => {
+    const { terminal } = world;
+    const project = openProject(terminal, options);
+    const aside = await emptyIfCutOff(project, placeOf(project, terminal));
+    if (aside !== undefined)
+      terminal.error(`covey: the state was cut off, and is kept as ${aside}\n`);
+    return new Recovery(world, options, project, scratch);
+  };
   await removing(scratch, async () => {
     const [path] = paths;
     if (!options.isRebuild) {
       const keys = await Promise.all(paths.map((one) => readKey(one, world)));
-      await start().recoverState(keys);
-    } else if (path === undefined) await start().rebuild();
-    else await withBackupFolder(path, world, (folder) => start().rebuild(folder));
+      await (await start()).recoverState(keys);
+    } else if (path === undefined) await (await start()).rebuild();
+    else await withBackupFolder(path, world, async (folder) => (await start()).rebuild(folder));
   });
 }
 
@@ -62,23 +73,35 @@ class Recovery {
   readonly #project: Project;
   readonly #terraform: Terraform;
   /** The program's resources with their values, and what the state had of them at the start. */
-  readonly #plan: readonly Change[];
+  #plan: readonly Change[];
 
   constructor(
     private readonly world: World,
     private readonly options: RecoveryOptions,
+    project: Project,
     private readonly scratch: string,
   ) {
-    this.#project = openProject(world.terminal, options);
+    this.#project = project;
     this.#terraform = new Terraform(this.#project, world.terminal.env, scratch);
     this.#terraform.init();
     this.#plan = this.#terraform.plan();
   }
 
   async recoverState(given: readonly Key[]): Promise<void> {
-    const keys = given.length > 0 ? given : await this.#findKeys();
+    const former = stateBefore(placeOf(this.#project, this.world.terminal));
+    const keys = given.length > 0 ? given : await this.#findKeys(former);
     this.#dropStrays(keys);
-    this.#finish(keys);
+    if (former !== undefined) this.#keepFrom(former);
+    try {
+      this.#finish(keys);
+    } catch (error) {
+      if (error instanceof UsageError || !keys.some((one) => one.isUnfinished)) throw error;
+      this.#tell(errorMessage(error).replace(/^.*\n/, ""));
+      this.#tell(
+        "the first deploy has not finished, so the next deploy creates the cluster's work",
+      );
+      this.#finish(keys, true);
+    }
   }
 
   async rebuild(folder = this.#fetch()): Promise<void> {
@@ -88,7 +111,6 @@ class Recovery {
         `the backup is of cluster '${key.cluster}', so the stack must have that cluster and no other`,
       );
     this.#dropStrays([key]);
-    const isMachine = (one: Resource): boolean => isCluster(one) || isNode(one);
     if (this.#plan.some((one) => isOfCovey(one) && !isMachine(one) && !isNew(one))) {
       await this.#withCluster(refuseSilent);
       this.#tell("the cluster runs and the state knows its work, so nothing is restored");
@@ -100,10 +122,18 @@ class Recovery {
     this.#finish([key]);
   }
 
-  #finish(keys: readonly Key[]): void {
-    this.#tell("reading the program's resources from the cluster");
-    const recovery = this.#recovery(keys, false);
-    const warnings = takeOver(this.#terraform, recovery, isOfCovey);
+  #keepFrom(former: string): void {
+    const kept = beyondRecovery(former, this.#plan);
+    if (kept === undefined) return;
+    this.#tell("taking what the cluster cannot tell from the state's backup");
+    this.#terraform.push(kept);
+    this.#plan = this.#terraform.plan();
+  }
+
+  #finish(keys: readonly Key[], isUnfinished = false): void {
+    this.#tell(`reading the program's ${isUnfinished ? "nodes" : "resources from the cluster"}`);
+    const recovery = { ...this.#recovery(keys, false), isUnfinished };
+    const warnings = takeOver(this.#terraform, recovery, isUnfinished ? isMachine : isOfCovey);
     this.#tell(...new Set([...warnings, ...this.#terraform.refresh()]));
     this.world.terminal.out(verdict(this.#terraform.plan()));
   }
@@ -124,13 +154,20 @@ class Recovery {
     return this.#plan.filter(isCluster).map(({ values }) => String(values["name"]));
   }
 
-  async #findKeys(): Promise<readonly Key[]> {
-    const files = this.#clusters().map((name) =>
-      join(this.#project.folder, recoveryFileName(name)),
-    );
-    return this.options.backup === undefined && files.every((file) => existsSync(file))
-      ? Promise.all(files.map((file) => readKey(file, this.world)))
-      : [keyOfBackup(this.#fetch())];
+  /** @param former the state before an interrupted run, which has the keys too */
+  async #findKeys(former: string | undefined): Promise<readonly Key[]> {
+    if (this.options.backup !== undefined) return [keyOfBackup(this.#fetch())];
+    const place = placeOf(this.#project, this.world.terminal);
+    const stored = clustersIn(former, "the state's backup");
+    const keys: Key[] = [];
+    for (const name of this.#clusters()) {
+      const file = recoveryFileOf(name, this.#project, place);
+      const { joinKey, source = "" } = stored.find((one) => one.name === name) ?? {};
+      if (file !== undefined) keys.push(await readKey(file, this.world));
+      else if (joinKey !== undefined) keys.push(decoded(joinKey, source));
+      else return [keyOfBackup(this.#fetch())];
+    }
+    return keys;
   }
 
   #fetch(): string {
@@ -171,7 +208,8 @@ async function refuseSilent(client: ApiClient): Promise<void> {
 
 function verdict(plan: readonly Change[]): string {
   const open = plan.filter(changes);
-  const has = `The state has ${plan.filter((one) => !isNew(one)).length} of the program's ${plan.length} resources`;
+  const declared = plan.filter(({ action }) => action !== "delete");
+  const has = `The state has ${declared.filter((one) => !isNew(one)).length} of the program's ${declared.length} resources`;
   if (open.length === 0) return `${has}, and the plan is empty.\n`;
   const others = open.some((one) => isNew(one) && !isOfCovey(one))
     ? "Covey recovers only its own resources: import those of other providers before you deploy.\n"

@@ -6,7 +6,7 @@ import type { Change, Resource, Terraform } from "./terraform";
 
 export const isCluster = ({ type }: Resource): boolean => type === "covey_cluster";
 export const isNode = ({ type }: Resource): boolean => type === "covey_node";
-export const isOfCovey = ({ type }: Resource): boolean => type.startsWith("covey_");
+export const isOfCovey = ({ type }: Pick<Resource, "type">): boolean => type.startsWith("covey_");
 export const isNew = ({ action }: Change): boolean => action === "create";
 export const changes = ({ action }: Change): boolean => action !== "no-op";
 
@@ -25,7 +25,8 @@ export function takeOver(
   const wanted = all.filter((one) => isWanted(one) && isNew(one));
   // A program that gets restored things back often changes others too, such as its load balancer.
   const addsWork = wanted.length > 0 && !wanted.some((one) => isCluster(one) || isNode(one));
-  if (!addsWork) refuseAltered(all);
+  // What the program no longer has stays in the state, because the targets leave it out.
+  if (!addsWork) refuseAltered(all.filter(({ action }) => action !== "delete"));
   if (wanted.length === 0) return [];
   if (wanted.some((one) => isCluster(one) && one.values["ca_certificate"] === undefined))
     throw new UsageError(

@@ -1,10 +1,16 @@
 import { spawnSync } from "node:child_process";
-import { join } from "node:path";
-import { recoveryVariable, type StateRecovery } from "../../contract/index";
+import { writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import {
+  recoveringVariable,
+  recoveryVariable,
+  type StateRecovery,
+} from "../../contract/state-recovery";
 import { parseObject } from "../look";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
 import { findProgram, type Project } from "./project";
+import { isStale, lockIn } from "./stale-lock";
 
 export interface Resource {
   readonly address: string;
@@ -26,6 +32,9 @@ interface ShownPlan {
     readonly change: { readonly actions: string[]; readonly after: Resource["values"] | null };
   }[];
 }
+
+/** cdktf ends at Ctrl-C, while its Terraform still saves the state and holds the lock. */
+const lockWait = "-lock-timeout=20s";
 
 /**
  * Runs Terraform in a project, with its backend and locks. Each call blocks, so that Ctrl-C ends
@@ -60,14 +69,21 @@ export class Terraform {
   }
 
   forget(address: string): void {
-    this.#run(["state", "rm", address]);
+    this.#run(["state", "rm", lockWait, address]);
+  }
+
+  /** Writes a state in the place of an empty one. */
+  push(state: string): void {
+    const file = `${this.#planFile}.tfstate`;
+    writeFileSync(file, state, { mode: 0o600 });
+    this.#run(["state", "push", lockWait, file]);
   }
 
   /** Compares the program with the state, without a refresh, and saves the plan for `apply`. */
   plan(recovery?: StateRecovery, targets: readonly Resource[] = []): readonly Change[] {
     const words = [...this.#variables, ...targets.map(({ address }) => `-target=${address}`)];
     this.#run(
-      ["plan", "-no-color", "-refresh=false", `-out=${this.#planFile}`, ...words],
+      ["plan", "-no-color", "-refresh=false", lockWait, `-out=${this.#planFile}`, ...words],
       recovery,
     );
     const shown = JSON.parse(this.#run(["show", "-json", this.#planFile])) as ShownPlan;
@@ -92,22 +108,35 @@ export class Terraform {
   }
 
   #apply(words: readonly string[], recovery?: StateRecovery): readonly string[] {
-    const lines = this.#run(["apply", "-json", ...words], recovery);
+    const lines = this.#run(["apply", "-json", lockWait, ...words], recovery);
     return diagnosticsIn(lines, "warning").filter((one) => !one.includes("-target"));
   }
 
   #run(words: readonly string[], recovery?: StateRecovery): string {
     const { status, stdout, stderr, error } = spawnSync(this.#program, words, {
       cwd: this.project.root,
-      env: { ...this.env, TF_INPUT: "0", [recoveryVariable]: recovery && JSON.stringify(recovery) },
+      env: {
+        ...this.env,
+        TF_INPUT: "0",
+        [recoveringVariable]: "1",
+        [recoveryVariable]: recovery && JSON.stringify(recovery),
+      },
       encoding: "utf8",
       maxBuffer: 2 ** 29,
     });
     if (status === 0) return stdout;
     const why = error?.message ?? [...diagnosticsIn(stdout, "error"), stderr].join("\n").trim();
-    throw new Error(
-      `'terraform ${words[0]}' failed. Remove the cause, and repeat this command.\n${why}`,
-    );
+    const lock = words[0] === "force-unlock" ? undefined : lockIn(why);
+    if (!lock)
+      throw new Error(
+        `'terraform ${words[0]}' failed. Remove the cause, and repeat this command.\n${why}`,
+      );
+    if (!isStale(lock))
+      throw new Error(
+        `${lock.who} has locked the state. Wait until that Terraform has ended, and repeat this command. If it was killed, first run '${basename(this.#program)} -chdir=${JSON.stringify(this.project.root)} force-unlock -force ${lock.id}'`,
+      );
+    this.#run(["force-unlock", "-force", lock.id]);
+    return this.#run(words, recovery);
   }
 }
 

@@ -78,7 +78,7 @@ async function usualLogin(settings: KeySettings): Promise<Login> {
   if (files.length === 0) remarks.push("no IdentityFile and no default key file in ~/.ssh exists");
   throw new SshError(
     step,
-    `there is no key to log in with (${remarks.join("; ")}): add one with ssh-add, or set private_key_file`,
+    `there is no key to log in with (${remarks.join("; ")}): add one with ssh-add, or name one in COVEY_SSH_KEY_FILE or, in the program, private_key_file`,
   );
 }
 

@@ -50,10 +50,13 @@ export class Tunnels {
   async checkLogins(): Promise<readonly LoginCheck[]> {
     const checks = (await this.hosts()).map(async (host) => {
       const login = this.connections.to(host).open();
-      const problem = await login.then(async ({ sessions }) => {
-        const said = await whyNoCommand(sessions);
-        return said && `${describeEndpoint(host)} accepts the key, but runs no command: ${said}`;
-      }, errorMessage);
+      const problem = await login.then(
+        async ({ sessions }) => {
+          const said = await whyNoCommand(sessions);
+          return said && `${describeEndpoint(host)} accepts the key, but runs no command: ${said}`;
+        },
+        (error: unknown) => named(describeEndpoint(host), error).message,
+      );
       return { host: describeEndpoint(host), address: host.address, problem };
     });
     return Promise.all(checks);
