@@ -89,6 +89,19 @@ test("the tunnel serves the console on loopback until Ctrl-C, and adds no rights
   await expect(fetch(`${origin}/health`)).rejects.toThrow("fetch failed");
 });
 
+test("the tunnel says what to do when its agent has gone", async () => {
+  const shown = new Promise<string>((resolve) => (covey.onShown = resolve));
+  const free = await holdPort();
+  await free.release();
+  const running = covey.run("console", "--tunnel", String(free.port));
+  await shown;
+  await covey.close();
+  await expect(fetch(`http://127.0.0.1:${free.port}/health`)).rejects.toThrow("fetch failed");
+  covey.interrupt();
+  expect((await running).error).toContain("run 'covey console' again");
+  await covey.start();
+});
+
 test("the tunnel passes nothing to an agent of another authority", async () => {
   const other = await ThreeAgents.start();
   const tunnel = new ConsoleTunnel({ endpoint: other.at("n1").url, ca: tls.ca, timeoutMs: 20_000 });

@@ -51,7 +51,15 @@ async function openConsole(options: ConsoleOptions, { terminal, screen }: World)
     show(new URL(agent.endpoint).origin, await certificateRemark(agent));
     return;
   }
-  const tunnel = new ConsoleTunnel(agent);
+  let hasTold = false;
+  // A session is valid only at the agent that began it, so the tunnel cannot change to another.
+  const tunnel = new ConsoleTunnel(agent, (error) => {
+    if (!hasTold)
+      terminal.error(
+        `covey: ${agent.endpoint} does not answer (${explainFault(error)}). To sign in at another agent, press Ctrl-C and run 'covey console' again\n`,
+      );
+    hasTold = true;
+  });
   const origin = await listen(tunnel, typeof options.tunnel === "number" ? options.tunnel : 0);
   const interrupted = new Promise<void>((resolve) => screen.onInterrupt(resolve));
   show(origin, `It leads to ${agent.endpoint} until you press Ctrl-C.`);

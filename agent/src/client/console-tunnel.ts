@@ -33,7 +33,11 @@ export class ConsoleTunnel {
   private readonly sockets = new Set<Socket>();
   private readonly server = createServer((browser) => this.join(browser));
 
-  constructor(private readonly agent: TrustedAgent) {}
+  /** @param onFault gets the error of each connection that did not reach the agent */
+  constructor(
+    private readonly agent: TrustedAgent,
+    private readonly onFault?: (error: unknown) => void,
+  ) {}
 
   /** Returns the origin for the browser. `port` 0: any that is free. */
   async listen(port: number): Promise<string> {
@@ -55,10 +59,16 @@ export class ConsoleTunnel {
       this.sockets.delete(browser);
       gone.abort();
     });
-    connectTo(this.agent, gone.signal).then((agent) => {
-      addAbortSignal(gone.signal, agent.on("error", cut));
-      browser.pipe(agent).pipe(browser);
-    }, cut);
+    connectTo(this.agent, gone.signal).then(
+      (agent) => {
+        addAbortSignal(gone.signal, agent.on("error", cut));
+        browser.pipe(agent).pipe(browser);
+      },
+      (error: unknown) => {
+        if (!gone.signal.aborted) this.onFault?.(error);
+        cut();
+      },
+    );
   }
 }
 

@@ -7,7 +7,12 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
 import type { OutsideFramework } from "../compat/mesos/client/outside-framework";
-import { addConnectionOptions, connect, reachOf, type ConnectionOptions } from "../cli/connection";
+import {
+  addConnectionOptions,
+  connect,
+  lastingReach,
+  type ConnectionOptions,
+} from "../cli/connection";
 import { processTerminal } from "../cli/terminal";
 import { digestedText, serviceSchema, toServiceSpec, type ServiceView } from "../contract/index";
 import { sameSpec } from "../frameworks/services/version";
@@ -45,7 +50,7 @@ export function registerScheduler(program: Command): void {
 }
 
 async function runScheduler(file: string, options: SchedulerOptions): Promise<void> {
-  const { endpoints, ...reach } = reachOf(options, processTerminal);
+  const { endpoints, ...reach } = lastingReach(options, processTerminal).reach;
   const { createLog } = await import("../adapters/log/log.js");
   const { systemClock: clock } = await import("../adapters/system/clock.js");
   const { systemRandom: random } = await import("../adapters/system/random.js");

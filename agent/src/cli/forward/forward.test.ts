@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer as createHttpsServer } from "node:https";
 import { connect, createServer, type AddressInfo, type Server, type Socket } from "node:net";
 import { buffer, text } from "node:stream/consumers";
+import { waitFor } from "../../../../scripts/wait";
 import { CommandLine } from "../../../test/benches/command-line";
 import { ThreeAgents, type Name } from "../../../test/benches/three-agents";
 import { TestAuthority } from "../../../test/fakes/certificates";
@@ -105,6 +106,39 @@ it.each(["db:5432", "db:sql", "db"])(
     expect(ended?.code).toBe(0);
   },
 );
+
+it("goes on with the voters that it has learnt of, when its only agent is gone", async () => {
+  await runTask("n2", echo);
+  const first = agents.at("n3");
+  const [sample] = first.control.members();
+  const asked = jest
+    .spyOn(first.control, "members")
+    .mockReturnValue([{ ...sample!, voter: true, api: agents.at("n1").url }]);
+  const dial = await forward();
+  // The second question shows that the first answer has arrived.
+  await waitFor({ what: "two questions", deadlineMs: 50_000 }, () => asked.mock.calls[1]);
+  await first.api.close();
+  expect(await text(dial().end("hello"))).toBe("hello");
+});
+
+it("finds the project's present agents when none of its own answers", async () => {
+  await runTask("n2", echo);
+  const deploy = (name: Name): void => {
+    const cluster = {
+      endpoints: [agents.at(name).url],
+      ca_certificate: agents.ca,
+      token: agents.token,
+    };
+    covey.files = { "/home/me/project/terraform.tfstate": covey.state("demo", cluster) };
+  };
+  covey.env = {};
+  deploy("n3");
+  const dial = await forward();
+  deploy("n1");
+  await agents.at("n3").api.close();
+  const echoed = () => text(dial().end("hello")).catch(() => undefined);
+  expect(await waitFor({ what: "an echo", deadlineMs: 50_000 }, echoed)).toBe("hello");
+});
 
 it("keeps 40 connections apart, with one entry in the audit log", async () => {
   await runTask("n2", echo);

@@ -5,7 +5,7 @@ import type { ForwardView } from "../../contract/forward";
 import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
 import { reset } from "../../websocket/tcp-tunnel";
-import { addConnectionOptions, reachOf, type ConnectionOptions } from "../connection";
+import { addConnectionOptions, lastingReach, type ConnectionOptions } from "../connection";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";
 import type { World } from "../world";
@@ -28,9 +28,10 @@ export function registerForward(command: Command, { terminal, screen, fail }: Wo
     .addHelpText("after", examples)
     .action(async (words: string[], options: ConnectionOptions) => {
       let forwards: readonly PortForward[] = [];
+      let lasting: ReturnType<typeof lastingReach> | undefined;
       try {
         const targets = words.map(parseTarget);
-        const reach = reachOf(options, terminal);
+        const { reach } = (lasting = lastingReach(options, terminal));
         forwards = targets.map((target) => new PortForward(target, reach, terminal));
         const lines: string[] = [];
         for (const one of forwards) lines.push(await one.start());
@@ -42,6 +43,7 @@ export function registerForward(command: Command, { terminal, screen, fail }: Wo
         fail(error, terminal);
       } finally {
         for (const one of forwards) one.stop();
+        lasting?.stop();
       }
       // The command does not wait for agents that no longer answer.
       terminal.exit(0);

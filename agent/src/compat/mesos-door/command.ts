@@ -6,7 +6,7 @@ import {
   addConnectionOptions,
   placeOf,
   readPiece,
-  reachOf,
+  lastingReach,
   type ConnectionOptions,
 } from "../../cli/connection";
 import type { Terminal } from "../../cli/terminal";
@@ -83,7 +83,8 @@ function doorOptions(options: MesosDoorOptions, terminal: Terminal): DoorOptions
       "a client certificate needs its key: give both --cert-file and --key-file",
     );
   if (cert === undefined || key === undefined) {
-    const { token, ...way } = reachOf(options, terminal);
+    // The door follows the voters as long as its process runs.
+    const { token, ...way } = lastingReach(options, terminal).reach;
     return { ...way, anyName, identity: { token } };
   }
   const { endpoints, ca, route, timeoutMs } = placeOf(options, terminal);

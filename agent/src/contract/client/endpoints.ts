@@ -6,14 +6,22 @@ const maxRedirects = 3;
  * For requests to the master, the last known master is asked before it.
  */
 export class Endpoints {
-  readonly #all: readonly string[];
+  readonly #given: readonly string[];
   #lastGood: string | undefined;
   #lastMaster: string | undefined;
 
-  /** Throws TypeError if there is none, or one is not an https URL. */
+  /**
+   * Throws TypeError if there is none, or one is not an https URL.
+   * @param endpoints its owner may change it later
+   */
   constructor(endpoints: readonly string[]) {
     if (endpoints.length === 0) throw new TypeError("no endpoint given: name at least one agent");
-    this.#all = endpoints.map(originOf);
+    endpoints.forEach(originOf);
+    this.#given = endpoints;
+  }
+
+  get #all(): readonly string[] {
+    return this.#given.map(originOf);
   }
 
   /** In the order in which they should be asked. */

@@ -70,10 +70,10 @@ class Sender {
   /** Throws TypeError for an endpoint that is not an https URL. */
   constructor(options: ApiClientOptions) {
     this.#rounds = new Rounds(options);
-    const { length } = options.endpoints;
     for (const [name, route] of Object.entries<Route>(api)) {
       if (route.stream === "events") continue;
       const method = async (...given: unknown[]): Promise<unknown> => {
+        const { length } = options.endpoints;
         // Such a request changes the agent that gets it, so it must not go to just any.
         if (route.of === "agent" && route.method !== "GET" && length !== 1)
           throw new Error(
