@@ -85,9 +85,9 @@ test("on a Mac, covey init without hosts says what to do instead", async () => {
 });
 
 test("covey init trusts no unknown host key by itself", async () => {
-  expect(await init()).toContain("its host key is unknown");
+  await expect(init()).rejects.toThrow("its host key is unknown");
   expect(fs.existsSync(join(mac.home, ".ssh/known_hosts"))).toBe(false);
-  fs.rmSync(join(mac.folder, "main.ts"));
+  expect(fs.existsSync(join(mac.folder, "main.ts"))).toBe(false);
 });
 
 test("covey init finds the private network", async () => {

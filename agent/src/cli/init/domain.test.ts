@@ -17,6 +17,6 @@ it.each(["", "shop", "*.example.org", 'a".org'])("refuses the domain '%s'", (typ
 it("writes a program that prints the domain's address", () => {
   const wish = { name: "shop", engine: "cdktf", machines: [], taken: [] } as const;
   expect(programOf({ ...wish, domain: "a.org" })).toMatch(
-    /TerraformOutput, .*const web = .*domains: \["a.org"\].*front.url\(\)/s,
+    /TerraformOutput, .*const web = .*everywhere: true.*domains: \["a.org"\].*front.url\(\)/s,
   );
 });

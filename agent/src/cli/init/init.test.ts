@@ -281,6 +281,17 @@ describe("in a project that exists", () => {
     expect(folder.text("main.ts")).toMatch(/\/\/ mine\n$/);
   });
 
+  test("of a program for one server it names all that must be raised for three", async () => {
+    await folder.init("10.0.0.1");
+    folder.put("main.ts", `${folder.text("main.ts")}// members: 1, instances: 1, instances: 10\n`);
+    const lines = folder.text("main.ts").split("\n");
+    const { out } = await folder.init("10.0.0.1", "10.0.0.2", "10.0.0.3");
+    const named = [...out.matchAll(/line (\d+): set (\w+): 3/g)];
+    expect(named.map(([, , name]) => name)).toEqual(["voters", "members", "instances"]);
+    for (const [, line, name] of named) expect(lines[Number(line) - 1]).toContain(`${name}: 1,`);
+    expect((await folder.init("10.0.0.1", "10.0.0.2")).out).not.toContain("raise");
+  });
+
   test("a main.ts that is another program is left alone", async () => {
     folder.put("main.ts", "serve();");
     await folder.init();

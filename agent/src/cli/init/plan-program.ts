@@ -62,11 +62,32 @@ function compareHosts(file: string, text: string, machines: readonly Machine[]):
     some.length === 0
       ? []
       : [`${file} is unchanged; ${what}:\n\n${some.map((one) => `  ${hostOf(one)},\n`).join("")}`];
+  const nodes = text.match(/\bHost\.\w+\(/g)?.length ?? 0;
+  const readdress =
+    nodes === 1
+      ? "before you add hosts, deploy its node with this address"
+      : "if these nodes are not deployed yet, give them these addresses";
   const lines = [
+    ...advice(readdress, other),
     ...advice("to include these hosts, add them to its nodes, each with a new number", missing),
-    ...advice("if these nodes are not deployed yet, give them these addresses", other),
+    ...(missing.length > 0 && nodes + missing.length >= 3 ? countsToRaise(file, text) : []),
   ];
   return lines.length === 0 ? [`${file} is unchanged`] : lines;
+}
+
+/** More nodes alone survive no failure, so this names each count that is still made for one node. */
+function countsToRaise(file: string, text: string): string[] {
+  if (!/\bvoters: 1\b/.test(text)) return [];
+  const counts = text
+    .split("\n")
+    .flatMap((line, index) =>
+      [...line.matchAll(/\b(voters|members|instances): [12]\b/g)].map(
+        ([, name]) => `  line ${index + 1}: set ${name}: 3\n`,
+      ),
+    );
+  return [
+    `to survive the loss of a server, also raise these in ${file}, but not the instances of a service that must run only once:\n\n${counts.join("")}`,
+  ];
 }
 
 /** Whether the program builds an image, or will once the user has followed the advice. */

@@ -133,12 +133,12 @@ function portsOf(app: OwnApp): string {
   return `  ports: [\n${lines.join("")}  ],`;
 }
 
-function balancerOf({ domain, machines }: Wish): string {
+function balancerOf({ domain }: Wish): string {
   if (domain === undefined) return "";
   return `
 // Point the domain at the nodes. The cluster then gets its certificate from Let's Encrypt.
 const front = cluster.addLoadBalancer("front", {
-  instances: ${Math.max(1, machines.length)},
+  everywhere: true,
   cpus: 0.2,
   address: "any",
   listeners: [{ port: 443, service: web }],

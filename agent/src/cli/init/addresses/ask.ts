@@ -1,4 +1,5 @@
 /** Runs this folder's scripts on machines with the user's own `ssh`. */
+import { UsageError } from "../../usage-error";
 import { sshWords, type Login } from "../machine";
 import type { Workbench } from "../workbench";
 import { parseDescription, parseScan, type Description } from "./answers";
@@ -9,6 +10,7 @@ export interface Asking extends Pick<Workbench, "ssh" | "isInteractive"> {
   readonly acceptsNewKeys: boolean;
 }
 
+const keyRefused = "Host key verification failed";
 const answerWithinMs = 20_000;
 /** The user may look a fingerprint up in the provider's console. */
 const confirmWithinMs = 300_000;
@@ -26,7 +28,10 @@ const always = [
   "ClearAllForwardings=yes",
 ];
 
-/** For each machine its description, or why it gave none and what to do. */
+/**
+ * For each machine its description, or why it gave none and what to do.
+ * @throws UsageError for host keys that are not trusted: no deploy could work
+ */
 export async function describeAll(
   logins: readonly Login[],
   asking: Asking,
@@ -46,6 +51,7 @@ export async function describeAll(
     first: await ssh(wordsFor(login.typed, unattended), { input, deadlineMs: answerWithinMs }),
   }));
   const answers: (Description | string)[] = [];
+  const untrusted: string[] = [];
   // One after the other, because ssh asks on the terminal.
   for (const { login, first } of results) {
     const asks = isInteractive && isKeyUnknown(first);
@@ -53,7 +59,11 @@ export async function describeAll(
     const result = asks ? await ssh(wordsFor(login.typed, []), options) : first;
     const description = parseDescription(result.stdout);
     answers.push(description.addresses.length > 0 ? description : explain(login, result));
+    if (result.stderr.includes(keyRefused))
+      untrusted.push(`host '${login.typed.text}': ${explain(login, result)}.\n`);
   }
+  if (untrusted.length > 0)
+    throw new UsageError(`${untrusted.join("")}Nothing was changed. Then run this command again`);
   return answers;
 }
 
@@ -84,7 +94,7 @@ function wordsFor(host: Login["typed"], options: readonly string[]): string[] {
 }
 
 function isKeyUnknown({ stderr }: SshResult): boolean {
-  return stderr.includes("Host key verification failed") && !/HAS CHANGED|REVOKED/.test(stderr);
+  return stderr.includes(keyRefused) && !/HAS CHANGED|REVOKED/.test(stderr);
 }
 
 function explain({ typed }: Login, result: SshResult): string {

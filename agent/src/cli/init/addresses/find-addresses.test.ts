@@ -155,6 +155,15 @@ describe("a machine that does not answer", () => {
   test.each([
     [unknown, /host key is unknown\. Run 'ssh 203\.0\.113\.1' .*--accept-new-host-keys/],
     [changed, /host key has changed/],
+  ])("with %j stops the command before it writes or installs", async (stderr, why) => {
+    const folder = failing(stderr);
+    const { code, out, error } = await folder.init(...hosts);
+    expect([code, error]).toEqual([2, expect.stringMatching(why)]);
+    expect(out).not.toMatch(/Next|install/);
+    expect(folder.text("main.ts")).toBeFalsy();
+  });
+
+  test.each([
     ["root@x: Permission denied (publickey).", /refused the login.*ssh-add/],
     ["no answer within 20 s", /addresses: no answer within 20 s\. Try 'ssh/],
   ])("with %j is written as it was named, with what is open", async (stderr, why) => {
@@ -164,7 +173,7 @@ describe("a machine that does not answer", () => {
   });
 
   test("gets its address from a second run, and is not added twice", async () => {
-    const folder = failing(unknown);
+    const folder = failing("no answer within 20 s");
     await folder.init(...hosts);
     const { out } = await cloud(aws, folder).init(...hosts);
     expect(out).toContain(
@@ -173,13 +182,11 @@ describe("a machine that does not answer", () => {
     expect(out).not.toContain("add them");
   });
 
-  test.each([
-    [unknown, "172.31.16.9"],
-    [changed, "203.0.113.1"],
-  ])("is confirmed on a terminal only if its key is new: %j", async (stderr, address) => {
-    const folder = failing(stderr);
-    folder.isInteractive = true;
-    await folder.init("203.0.113.1");
-    expect(addressesIn(folder)).toBe(address);
+  test("is confirmed on a terminal only if its key is new", async () => {
+    const [fresh, known] = [failing(unknown), failing(changed)];
+    fresh.isInteractive = known.isInteractive = true;
+    await fresh.init("203.0.113.1");
+    expect(addressesIn(fresh)).toBe("172.31.16.9");
+    expect((await known.init("203.0.113.1")).error).toContain("host key has changed");
   });
 });
