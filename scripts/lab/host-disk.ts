@@ -16,6 +16,11 @@ export class HostDisk {
 
   async create(mebibytes: number): Promise<void> {
     await run("truncate", ["-s", `${mebibytes}M`, this.file]);
+    await this.erase();
+  }
+
+  /** Makes a new filesystem. The disk must not be mounted. */
+  async erase(): Promise<void> {
     // Reserves nothing for root, who is the only user here. There is no journal, because only the
     // machine's own kernel could crash.
     const options = ["-m", "0", "-O", "^has_journal", "-E", "nodiscard"];

@@ -1,5 +1,14 @@
 import { spawn } from "node:child_process";
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { attempt, run, type CommandResult } from "../command";
 import { engine, type EngineCall } from "../engine";
@@ -97,10 +106,17 @@ export class LabHost {
     const { name, cgroup } = this.options;
     writeEtc(this.#path("etc"), etcFiles({ ...settings, name, cgroup }));
     writeFileSync(this.#path("init.sh"), hostInit);
-    const key = this.#path(`etc/${hostKeyFile}`);
-    const quiet = ["-q", "-t", "ed25519", "-N", "", "-C", name];
-    await settled<unknown>([run("ssh-keygen", [...quiet, "-f", key]), this.disk.create(diskMib)]);
-    return readFileSync(`${key}.pub`, "utf8").trim().split(" ").slice(0, 2).join(" ");
+    await settled([this.#createKey(), this.disk.create(diskMib)]);
+    return this.#publicKey();
+  }
+
+  /** See `Lab.erase`. @returns the host's public key */
+  async erase(keyOf: LabHost | undefined): Promise<string> {
+    await this.kill();
+    await this.disk.erase();
+    if (keyOf === undefined) await this.#createKey();
+    else for (const end of ["", ".pub"]) copyFileSync(keyOf.#keyFile + end, this.#keyFile + end);
+    return this.#publicKey();
   }
 
   /**
@@ -266,6 +282,29 @@ export class LabHost {
   get engineSocket(): string | undefined {
     const first = this.processes.first();
     return first === undefined ? undefined : `/proc/${first}/root/run/docker.sock`;
+  }
+
+  get #keyFile(): string {
+    return this.#path(`etc/${hostKeyFile}`);
+  }
+
+  async #createKey(): Promise<void> {
+    rmSync(this.#keyFile, { force: true });
+    await run("ssh-keygen", [
+      "-q",
+      "-t",
+      "ed25519",
+      "-N",
+      "",
+      "-C",
+      this.name,
+      "-f",
+      this.#keyFile,
+    ]);
+  }
+
+  #publicKey(): string {
+    return readFileSync(`${this.#keyFile}.pub`, "utf8").trim().split(" ").slice(0, 2).join(" ");
   }
 
   #startInit(consul: string): void {

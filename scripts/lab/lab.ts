@@ -60,6 +60,10 @@ export class Lab {
     return this.state.hosts.map((host) => this.#host(plan, host));
   }
 
+  get livingHosts(): LabHost[] {
+    return this.hosts.filter(({ isUp }) => isUp);
+  }
+
   host(name: string): LabHost {
     const found = this.hosts.find((host) => host.name === name);
     if (found) return found;
@@ -134,6 +138,16 @@ export class Lab {
 
   async boot(name: string, signal?: AbortSignal): Promise<void> {
     await this.host(name).boot(foundPrograms().consul, signal);
+  }
+
+  /**
+   * Switches a host off and empties its disk. It keeps its address.
+   * @param keyOf the host whose SSH key it has afterwards, which may be itself; by default a new key
+   */
+  async erase(name: string, keyOf?: string): Promise<void> {
+    const hostKey = await this.host(name).erase(keyOf === undefined ? undefined : this.host(keyOf));
+    const hosts = this.state.hosts.map((one) => (one.name === name ? { ...one, hostKey } : one));
+    writeState(this.folder, { ...this.state, hosts });
   }
 
   /**

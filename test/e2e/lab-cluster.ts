@@ -4,10 +4,13 @@ import { join } from "node:path";
 import * as today from "@covey/constructs";
 import type { Cluster, ClusterProps, Repository, Size } from "@covey/constructs";
 import { App, TerraformStack, Testing } from "cdktf";
+import { errorMessage } from "../../agent/src/model/error-message";
 import { coveyCli } from "../../scripts/covey";
 import { Lab } from "../../scripts/lab/lab";
 import { releasedConstructs, type ReleasedVersion } from "../../scripts/released";
 import { type Outcome, TerraformProject } from "./terraform-project";
+
+const hostLogs = readFileSync(join(__dirname, "host-logs.sh"), "utf8");
 
 /** `covey`: the constructs that made the cluster, which may be those of a release. */
 export type Program = (cluster: Cluster, covey: typeof today) => void;
@@ -111,6 +114,25 @@ export class LabCluster {
   deploy(program: Program, without: readonly string[] = []): Promise<Outcome> {
     this.write(program, without);
     return this.project.apply();
+  }
+
+  /**
+   * The cluster's own account and the ends of its logs, for the report of a fault, because the lab is
+   * removed afterwards. It never rejects.
+   * @param commands further commands of `covey`, such as `logs db --tail 60`
+   */
+  async evidence(commands: readonly string[] = [], covey = this.covey): Promise<string> {
+    const asked = ["status", "services", "volumes", "tasks", ...commands].map(async (command) => {
+      const { stdout, stderr } = await covey.tries(...command.split(" "));
+      return `=== covey ${command}\n${stdout}${stderr}`;
+    });
+    const logs = this.lab.livingHosts.map(async (host) => {
+      const { stdout, stderr } = await host.exec(["sh", "-c", hostLogs]);
+      return `=== host ${host.name}\n${stdout}${stderr}`;
+    });
+    return (await Promise.all([...asked, ...logs].map((one) => one.catch(errorMessage)))).join(
+      "\n",
+    );
   }
 
   async down(): Promise<void> {

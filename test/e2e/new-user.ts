@@ -1,4 +1,4 @@
-import { spawn } from "node:child_process";
+import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -20,6 +20,13 @@ export interface NewUserOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Default 15 minutes. */
   readonly commandWithinMs?: number;
+}
+
+interface Started {
+  readonly child: ChildProcessWithoutNullStreams;
+  readonly closed: Promise<unknown>;
+  /** Its output on both streams so far. */
+  readonly said: () => string;
 }
 
 /**
@@ -60,32 +67,38 @@ export class NewUser {
     return said;
   }
 
+  /** Starts a program, and does not wait for its end. */
+  starts([program = "", ...args]: readonly string[]): Started {
+    // A terminal sends its signals to a whole group of processes.
+    const child = spawn(program, args, { cwd: this.folder, env: this.env, detached: true });
+    let said = "";
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (text: string) => (said += text));
+    return { child, closed: once(child, "close"), said: () => said };
+  }
+
   /**
    * Starts a program that never ends. When it has printed these texts, `use` runs, and then Ctrl-C.
    * @throws Error if it does not print them
    */
   async follows(
-    [program = "", ...args]: readonly string[],
+    command: readonly string[],
     texts: readonly string[],
     use?: (said: string) => Promise<void>,
   ): Promise<void> {
-    // A terminal sends the signal to a whole group of processes.
-    const child = spawn(program, args, { cwd: this.folder, env: this.env, detached: true });
-    const closed = once(child, "close");
-    let said = "";
+    const { child, closed, said } = this.starts(command);
     const shown = new Promise<void>((resolve) => {
       for (const stream of [child.stdout, child.stderr])
-        stream.setEncoding("utf8").on("data", (text: string) => {
-          said += text;
-          if (texts.every((one) => said.includes(one))) resolve();
+        stream.on("data", () => {
+          if (texts.every((one) => said().includes(one))) resolve();
         });
     });
     try {
       await Promise.race([shown, closed, sleep(120_000, undefined, { ref: false })]);
-      for (const text of texts) expect(said).toContain(text);
-      await use?.(said);
+      for (const text of texts) expect(said()).toContain(text);
+      await use?.(said());
     } catch (cause) {
-      throw new Error(`${[program, ...args].join(" ")} said:\n${said.slice(-2500)}`, { cause });
+      throw new Error(`${command.join(" ")} said:\n${said().slice(-2500)}`, { cause });
     } finally {
       if (child.pid !== undefined) signalProcess(-child.pid, "SIGINT");
       await closed;

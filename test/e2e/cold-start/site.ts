@@ -3,10 +3,11 @@ import { Resolver } from "node:dns/promises";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { Duration, Size } from "@covey/constructs";
-import { type CommandResult, run } from "../../../scripts/command";
+import type { CommandResult } from "../../../scripts/command";
 import type { LabHost } from "../../../scripts/lab/lab-host";
 import { coveyDir } from "../../../scripts/paths";
 import { LabCluster } from "../lab-cluster";
+import { type Container, containersOf, shellIn } from "../lab-containers";
 
 const diskMib = 24_576;
 
@@ -14,11 +15,6 @@ export const replaceAfter = Duration.seconds(20);
 
 /** The props that the members of all systems get. */
 export const members = { form: "directory", replaceAfter } as const;
-
-interface Container {
-  readonly host: LabHost;
-  readonly id: string;
-}
 
 export class Site extends LabCluster {
   readonly slowCovey = this.covey.with({ deadlineMs: 400_000 });
@@ -40,11 +36,11 @@ export class Site extends LabCluster {
 
   /** Gives a host that is off a new, empty disk. It keeps its address and its SSH key. */
   eraseDisk(name: string): Promise<void> {
-    return this.lab.host(name).disk.create(diskMib);
+    return this.lab.erase(name, name);
   }
 
   get livingHosts(): LabHost[] {
-    return this.lab.hosts.filter(({ isUp }) => isUp);
+    return this.lab.livingHosts;
   }
 
   /** Asks the living nodes' name servers. */
@@ -76,35 +72,11 @@ export class Site extends LabCluster {
   /** Appends the cluster's own account and the end of each log to a file, and returns its path. */
   async saveEvidence(name: string, heading: string): Promise<string> {
     const file = join(coveyDir, `${name}-${process.pid}.log`);
-    for (const command of ["status", "volumes", "tasks"]) {
-      const { stdout, stderr } = await this.slowCovey.tries(command);
-      appendFileSync(file, `=== ${heading}: covey ${command}\n${stdout}${stderr}\n`);
-    }
-    const logs = `tail -n 200 /var/lib/covey/lab/*/*.log /var/lib/covey/lab/*/consul/*.log
-      for one in $(docker ps --all --format '{{.Names}}'); do echo "--- $one"; docker logs --tail 200 "$one" 2>&1; done`;
-    for (const host of this.livingHosts) {
-      const { stdout } = await host.exec(["sh", "-c", logs]);
-      appendFileSync(file, `=== ${heading}: ${host.name}\n${stdout}\n`);
-    }
+    appendFileSync(file, `##### ${heading}\n${await this.evidence()}\n`);
     return file;
   }
 
-  async #containers(service: string): Promise<Container[]> {
-    const ofHosts = this.livingHosts.map(async (host) => {
-      const all = (await host.engine("GET", "/containers/json")) as Listed[];
-      const own = all.filter(({ Labels }) => Labels["covey.task"]?.startsWith(`${service}.`));
-      return own.map(({ Id: id }) => ({ host, id }));
-    });
-    return (await Promise.all(ofHosts)).flat();
+  #containers(service: string): Promise<Container[]> {
+    return containersOf(this.lab, `${service}.`);
   }
-}
-
-interface Listed {
-  readonly Id: string;
-  readonly Labels: Readonly<Record<string, string>>;
-}
-
-function shellIn({ host, id }: Container, script: string): Promise<string> {
-  const [program, ...args] = host.enterCommand(["docker", "exec", id, "sh", "-ec", script]);
-  return run(program, args, { deadlineMs: 120_000 });
 }

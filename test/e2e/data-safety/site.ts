@@ -2,13 +2,13 @@
 import { Resolver } from "node:dns/promises";
 import { Duration, Health, Schedule, Size } from "@covey/constructs";
 import type { Backup, Cluster, Postgres } from "@covey/constructs";
-import { run } from "../../../scripts/command";
 import { consulVoters } from "../../../scripts/lab/consul-voters";
 import type { LabHost } from "../../../scripts/lab/lab-host";
 import { ensureOldRsync } from "../../../scripts/old-rsync";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
+import { containersOf, psql, type Container as Running } from "../lab-containers";
 import { addSmallCeph, type CephImages } from "../systems/ceph-lab";
 import { expectDone } from "../terraform-project";
 
@@ -34,9 +34,7 @@ const keeper = `trap '[ -f /tmp/zero-at-stop ] && busybox dd if=/dev/zero of=/da
 export const patience = { deadlineMs: 180_000, everyMs: 500 };
 
 /** A running container, and its root folder as this machine reaches it. */
-export interface Container {
-  readonly host: LabHost;
-  readonly id: string;
+export interface Container extends Running {
   readonly root: string;
 }
 
@@ -154,25 +152,19 @@ export class Site {
   }
 
   get hosts(): LabHost[] {
-    return this.place.lab.hosts.filter(({ isUp }) => isUp);
+    return this.place.lab.livingHosts;
   }
 
   /** Asks each host's Docker for the running containers whose task's id begins so. */
   async containers(prefix: string): Promise<Container[]> {
-    const found: Container[] = [];
-    for (const host of this.hosts) {
-      const all = (await host.engine("GET", "/containers/json")) as Listed[];
-      for (const { Id: id, Labels } of all) {
-        if (Labels["covey.task"]?.startsWith(prefix) !== true) continue;
+    const running = await containersOf(this.place.lab, prefix);
+    return Promise.all(
+      running.map(async (one) => {
+        const { host, id } = one;
         const { State } = (await host.engine("GET", `/containers/${id}/json`)) as Inspected;
-        found.push({
-          host,
-          id,
-          root: `/proc/${host.processes.first()}/root/proc/${State.Pid}/root`,
-        });
-      }
-    }
-    return found;
+        return { ...one, root: `/proc/${host.processes.first()}/root/proc/${State.Pid}/root` };
+      }),
+    );
   }
 
   /** The only container of the service that mounts the volume of files. */
@@ -218,12 +210,8 @@ export class Site {
     return this.sql(primary, statements);
   }
 
-  /** The cluster's own account of a failure, because the lab is removed afterwards. */
-  async evidence(): Promise<string> {
-    const logs = ["db", "db-database-shop"].map((name) => `logs ${name} --tail 60`);
-    const commands = ["problems", "volumes", "tasks", ...logs];
-    const outputs = commands.map((one) => this.place.covey(...one.split(" ")).catch(String));
-    return `\n${(await Promise.all(outputs)).join("\n")}`;
+  evidence(): Promise<string> {
+    return this.place.evidence(["db", "db-database-shop"].map((name) => `logs ${name} --tail 60`));
   }
 
   /** Waits until the cluster can bear the next fault. */
@@ -237,19 +225,6 @@ export class Site {
       return services.every(({ phase }) => phase === "running");
     });
   }
-}
-
-/** @param target a word of the container's shell */
-async function psql({ host, id }: Container, target: string, text: string): Promise<string[]> {
-  const script = `psql -qAt -v ON_ERROR_STOP=1 ${target}`;
-  const [program, ...args] = host.enterCommand(["docker", "exec", "-i", id, "sh", "-c", script]);
-  const output = await run(program, args, { input: Buffer.from(text) });
-  return output.split("\n").filter((line) => line !== "");
-}
-
-interface Listed {
-  readonly Id: string;
-  readonly Labels: Readonly<Record<string, string>>;
 }
 
 interface Inspected {

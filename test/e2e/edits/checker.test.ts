@@ -1,6 +1,7 @@
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
+import { SeededRun } from "../seeded-run";
 import { faultsOf, type Observation, type Plan } from "./checker";
-import { editOf, kindsOfRun } from "./kinds";
+import { editOf, edits } from "./kinds";
 import { firstShop, type Names, type Shop } from "./shop";
 
 const empty: Plan = { errors: [], warnings: [], changes: [], effects: {} };
@@ -119,7 +120,9 @@ it("excuses neither a failed deploy nor a next plan with changes or errors", () 
 
 describe("the edits of a run", () => {
   const kindsOf = (seed: number, count?: number) =>
-    kindsOfRun(new SeededRandom(seed), undefined, count);
+    new SeededRun(edits, { COVEY_SEED: `${seed}`, COVEY_EDITS: count?.toString() }).steps.map(
+      ([, kind]) => kind,
+    );
 
   it("are the same 60 in an order that the seed chooses, and a short run is their beginning", () => {
     expect(kindsOf(1)).toHaveLength(60);

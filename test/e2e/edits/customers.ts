@@ -36,6 +36,7 @@ export async function visit(shop: Asked, route: string): Promise<string> {
 
 export class Customers {
   answered = 0;
+  written = 0;
   #failures: FailedRequest[] = [];
   #isGoing = true;
   readonly #confirmed = { database: new Set<string>(), files: new Set<string>() };
@@ -43,12 +44,15 @@ export class Customers {
   readonly #underWay = new Set<Promise<void>>();
   readonly #clients: Promise<void>[];
 
-  constructor(private readonly shop: Asked) {
+  /** @param front the load balancer, which may be another for each request */
+  constructor(
+    private readonly front: () => Asked,
+    stores: readonly Store[],
+  ) {
     this.#clients = [
-      () => visit(shop, "page"),
-      () => visit({ ...shop, agent: this.#kept }, "page"),
-      () => this.#write("database"),
-      () => this.#write("files"),
+      () => visit(front(), "page"),
+      () => visit({ ...front(), agent: this.#kept }, "page"),
+      ...stores.map((store) => () => this.#write(store)),
     ].map((request) => this.#repeat(request));
   }
 
@@ -63,7 +67,7 @@ export class Customers {
   /** Each missing write is returned once, so that a loss counts against one edit. */
   async takeMissing(store: Store): Promise<string[]> {
     const confirmed = [...this.#confirmed[store]];
-    const lines = (await visit(this.shop, routeOf[store])).split("\n");
+    const lines = (await visit(this.front(), routeOf[store])).split("\n");
     if (lines.at(-1) !== "listed") throw new Error(`the list of ${store} was cut off`);
     const found = new Set(lines);
     const missing = confirmed.filter((id) => !found.has(id));
@@ -79,9 +83,10 @@ export class Customers {
 
   async #write(store: Store): Promise<void> {
     const id = randomUUID();
-    const text = await visit(this.shop, `${routeOf[store]}?${id}`);
+    const text = await visit(this.front(), `${routeOf[store]}?${id}`);
     if (text !== "stored") throw new RequestFailed("web", `answered '${text}'`);
     this.#confirmed[store].add(id);
+    this.written++;
   }
 
   async #repeat(request: () => Promise<unknown>): Promise<void> {

@@ -3,25 +3,23 @@
  * refuses or warns. `COVEY_SEED`, `COVEY_EDITS` and `COVEY_KINDS` choose seed, number and kinds.
  */
 import { errorMessage } from "../../../agent/src/model/error-message";
-import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { describeWith } from "../../../agent/test/needs";
 import { attempt, run } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
+import { SeededRun } from "../seeded-run";
 import { type Fault, faultsOf, isRefused, type Observation } from "./checker";
-import { editOf, kindsOfRun } from "./kinds";
+import { editOf, edits } from "./kinds";
 import { firstShop } from "./shop";
 import { Site } from "./site";
 
 jest.setTimeout(1_800_000);
 
-const { COVEY_SEED: seed = "1", COVEY_EDITS: count, COVEY_KINDS: chosen } = process.env;
-const random = new SeededRandom(`edits ${seed}`);
-const kinds = kindsOfRun(random.fork("order"), chosen?.split(","), Number(count) || undefined);
+const order = new SeededRun(edits);
 const say = (line: string) => process.stderr.write(`edits: ${line}\n`);
 
-describeWith("a lab", missingForLab, `edits with seed ${seed}`, () => {
+describeWith("a lab", missingForLab, `edits with seed ${order.seed}`, () => {
   let [shop, former] = [firstShop, firstShop];
   let site: Site | undefined;
   /** It runs `shop`. undefined: an edit has broken it. */
@@ -48,8 +46,8 @@ describeWith("a lab", missingForLab, `edits with seed ${seed}`, () => {
     await attempt("docker", ["rmi", "--force", ...new Set(built.split("\n").filter(Boolean))]);
   });
 
-  it.each(kinds.map((kind, index) => [index + 1, kind]))("%i: %s", async (number, kind) => {
-    const edit = editOf(kind, { shop, former, random: random.fork(`${number}`) });
+  it.each(order.steps)("%i: %s", async (number, kind) => {
+    const edit = editOf(kind, { shop, former, random: order.randomOf(number) });
     const here = await (sound ??= repairedSite());
     const [startedMs, answered] = [performance.now(), here.answered];
     sound = undefined;
@@ -61,7 +59,7 @@ describeWith("a lab", missingForLab, `edits with seed ${seed}`, () => {
     const figures = `${here.answered - answered} answers in ${Math.round((performance.now() - startedMs) / 1000)} s`;
     say(`${number}, ${kind}: ${outcomeOf(seen, faults)} (${figures})`);
     if (faults.length > 0) say(`${planOf(seen)}\n${await here.evidence(shop)}`);
-    expect(faults.length > 0 ? [...faults, repetitionOf(number)] : []).toEqual([]);
+    expect(faults.length > 0 ? [...faults, order.repetitionOf(number)] : []).toEqual([]);
   });
 });
 
@@ -78,9 +76,4 @@ function planOf({ plan }: Observation): string {
   const warnings = plan.warnings.map(({ summary }) => `warning: ${summary}`);
   const effects = Object.entries(plan.effects).map(([name, effect]) => `${name}: ${effect}`);
   return ["the plan said:", ...plan.changes, ...effects, ...warnings].join("\n  ");
-}
-
-function repetitionOf(number: number): string {
-  const ofKinds = chosen === undefined ? "" : ` COVEY_KINDS='${chosen}'`;
-  return `repeat it with: COVEY_SEED=${seed} COVEY_EDITS=${number}${ofKinds} npm run test:long -- edits`;
 }

@@ -1,5 +1,6 @@
-/** The edits that people make, and their seeded order. */
+/** The edits that people make. */
 import type { SeededRandom } from "../../../agent/test/fakes/seeded-random";
+import type { Repertoire } from "../seeded-run";
 import { firstShop, hosts, type Names, type Shop } from "./shop";
 
 export interface Edit {
@@ -109,36 +110,9 @@ const kinds: Readonly<Record<string, Kind>> = {
   "two stacks": { times: 2, change: otherCode, deploy: "with staging" },
 };
 
-/**
- * The kinds of a run's edits. A shorter run is the beginning of a longer one with the same seed.
- * @param chosen these kinds in turn; by default all kinds, shuffled
- * @throws Error for an unknown kind
- */
-export function kindsOfRun(
-  random: SeededRandom,
-  chosen?: readonly string[],
-  count?: number,
-): string[] {
-  const all = Object.entries(kinds).flatMap(([name, { times }]) => Array<string>(times).fill(name));
-  const round = chosen ?? shuffled(all, random);
-  round.forEach(kindOf);
-  return Array.from({ length: count ?? round.length }, (_, index) => round[index % round.length]!);
-}
+export const edits: Repertoire = { test: "edits", countVariable: "COVEY_EDITS", kinds };
 
 export function editOf(kind: string, moment: Moment): Edit {
-  const { change, deploy } = kindOf(kind);
+  const { change, deploy } = kinds[kind]!;
   return { shop: change(moment), ...(deploy && { deploy }) };
-}
-
-function kindOf(name: string): Kind {
-  const kind = kinds[name];
-  if (kind) return kind;
-  throw new Error(`there is no edit '${name}'; there are: ${Object.keys(kinds).join(", ")}`);
-}
-
-export function shuffled<T>(items: readonly T[], random: SeededRandom): T[] {
-  return items
-    .map((item) => ({ item, at: random.next() }))
-    .sort((a, b) => a.at - b.at)
-    .map(({ item }) => item);
 }

@@ -6,7 +6,7 @@ import { Construct } from "constructs";
 import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { demoImage, haproxyImage } from "../../../scripts/paths";
 import type { LabCluster } from "../lab-cluster";
-import { shuffled } from "./kinds";
+import { shuffled } from "../seeded-run";
 import { type HostName, hosts, type Shop } from "./shop";
 
 /** The load balancer listens on h1, and staging's only instance on h4. */

@@ -5,6 +5,7 @@ import { errorMessage } from "../../../agent/src/model/error-message";
 import { haproxyImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
+import { containersOf } from "../lab-containers";
 import type { Outcome } from "../terraform-project";
 import { type Answer, isRefused, type Observation, type Plan, textsOf } from "./checker";
 import { Customers, visit } from "./customers";
@@ -52,7 +53,7 @@ export class Site {
     await this.#calm();
     for (const route of ["orders", "uploads"])
       await waitFor(`the route ${route}`, patience, () => visit(this.#front, route));
-    this.#customers = new Customers(this.#front);
+    this.#customers = new Customers(() => this.#front, ["database", "files"]);
   }
 
   async play(before: Shop, { shop: after, deploy }: Edit): Promise<Observation> {
@@ -84,16 +85,8 @@ export class Site {
     return { before, after, plan, missing: { database, files }, ...seen };
   }
 
-  /** The cluster's state and the ends of its logs, for the report of a fault. */
-  async evidence({ names }: Shop): Promise<string> {
-    const commands = ["services", "status", "tasks", `logs ${names.database} --tail 150`];
-    const logs =
-      "cat /proc/loadavg; tail -n 100 $(find /var/lib/covey/shop -maxdepth 3 -name '*.log')";
-    const outputs = [
-      ...commands.map((one) => this.#covey(...one.split(" "))),
-      ...hosts.map((host) => this.#place.lab.host(host).shell(logs)),
-    ];
-    return (await Promise.all(outputs.map((one) => one.catch(errorMessage)))).join("\n");
+  evidence({ names }: Shop): Promise<string> {
+    return this.#place.evidence([`logs ${names.database} --tail 150`], this.#covey);
   }
 
   async down(): Promise<void> {
@@ -147,14 +140,9 @@ export class Site {
 
   /** The services of running containers by the containers' ids, as Docker tells them. */
   async #containers(): Promise<Map<string, string>> {
-    const lists = hosts.map((host) => this.#place.lab.host(host).engine("GET", "/containers/json"));
-    const all = (await Promise.all(lists)).flat() as {
-      readonly Id: string;
-      readonly Labels: Readonly<Record<string, string>>;
-    }[];
-    return new Map(
-      all.flatMap(({ Id, Labels: { "covey.service": name } }) => (name ? [[Id, name]] : [])),
-    );
+    const all = await containersOf(this.#place.lab);
+    const ours = all.filter(({ host }) => hosts.some((name) => name === host.name));
+    return new Map(ours.flatMap(({ id, service }) => (service ? [[id, service]] : [])));
   }
 
   /** Waits until no instance starts or stops, so that the late effects of an edit count against it. */

@@ -118,11 +118,8 @@ export function watched(body: () => Promise<void>): () => Promise<void> {
   return async () => {
     const [name, startedMs] = [expect.getState().currentTestName, performance.now()];
     await body().catch(async (error: unknown) => {
-      const said = ["problems", "volumes", "logs store-coordinator --tail 30"];
-      const evidence = await Promise.all(
-        said.map((one) => place.covey(...one.split(" ")).catch(String)),
-      );
-      report(`failed: ${name}: ${String(error)}\n${evidence.join("\n")}`);
+      const evidence = await place.evidence(["logs store-coordinator --tail 30"]);
+      report(`failed: ${name}: ${String(error)}\n${evidence}`);
       throw error;
     });
     report(`passed: ${name}: ${seconds(performance.now() - startedMs)}`);
