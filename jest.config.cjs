@@ -56,7 +56,7 @@ module.exports = {
       "constructs/src/**/*.test.ts",
       "console/src/**/*.test.ts",
       "scripts/**/*.test.ts",
-      "test/e2e/edits/*.test.ts",
+      "test/e2e/{bad-days,edits}/*.test.ts",
     ]),
     quickProject("simulation", ["agent/test/simulation/**/*.test.ts"]),
     project("slow", slow),

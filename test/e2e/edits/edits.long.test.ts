@@ -4,10 +4,10 @@
  */
 import { errorMessage } from "../../../agent/src/model/error-message";
 import { describeWith } from "../../../agent/test/needs";
-import { attempt, run } from "../../../scripts/command";
 import { ensureHaproxyImage } from "../../../scripts/images/haproxy-image";
 import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
+import { removeBuiltImages } from "../built-images";
 import { SeededRun } from "../seeded-run";
 import { type Fault, faultsOf, isRefused, type Observation } from "./checker";
 import { editOf, edits } from "./kinds";
@@ -42,8 +42,7 @@ describeWith("a lab", missingForLab, `edits with seed ${order.seed}`, () => {
 
   afterAll(async () => {
     await site?.down();
-    const built = await run("docker", ["images", "--quiet", "--filter", "label=test=edits"]);
-    await attempt("docker", ["rmi", "--force", ...new Set(built.split("\n").filter(Boolean))]);
+    await removeBuiltImages("edits");
   });
 
   it.each(order.steps)("%i: %s", async (number, kind) => {
