@@ -36,8 +36,16 @@ describeWith("a lab", missingForLab, `bad days with seed ${order.seed}`, () => {
   /** It runs `shop`. undefined: a mishap has broken it. */
   let sound: Site | undefined;
 
-  /** A mishap may leave anything behind, so the next one gets a new lab, and no fault hides another. */
-  async function newSite(): Promise<Site> {
+  /** Deploys a new release without a flaw, in a new lab if necessary, so that no fault hides another. */
+  async function repairedSite(number: number): Promise<Site> {
+    const release = { ...firstShop.release, code: `good-${number}`, schema: shop.release.schema };
+    shop = { ...shop, release, job: firstShop.job, staging: undefined };
+    try {
+      await site?.reset(shop);
+      if (site) return site;
+    } catch (error) {
+      say(`a good program does not deploy, so a new lab starts: ${errorMessage(error)}`);
+    }
     await site?.down();
     await ensureHaproxyImage(say);
     // It is the smaller one of the two, and each empty server pulls it again.
@@ -48,7 +56,7 @@ describeWith("a lab", missingForLab, `bad days with seed ${order.seed}`, () => {
 
   /** Returns the faults. */
   async function play(number: number, kind: string): Promise<string[]> {
-    const here = sound ?? (await newSite());
+    const here = sound ?? (await repairedSite(number));
     sound = undefined;
     await here.awaitVoters(shop);
     const mishap = mishapOf(kind, shop, order.randomOf(number));
@@ -61,8 +69,8 @@ describeWith("a lab", missingForLab, `bad days with seed ${order.seed}`, () => {
     const seconds = Math.round((performance.now() - startedMs) / 1000);
     say(`  ${seconds} s, ${seen.confirmedWrites} confirmed writes, ${failed} failed requests`);
     const faults = faultsOf(seen);
-    if (!faults.some(({ rule }) => rule === "state" || rule === "next plan"))
-      [sound, shop] = [here, (seen.afterwards ?? seen.pursuits.at(-1)!).shop];
+    shop = (seen.afterwards ?? seen.pursuits.at(-1)!).shop;
+    if (faults.length === 0) sound = here;
     return faults.map(({ rule, text }) => `${rule}: ${text}`);
   }
 

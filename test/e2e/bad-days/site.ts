@@ -46,6 +46,12 @@ export class Site implements World {
         await this.#routeLinks(host);
         await this.meet(host);
       } else await this.kill(host);
+    await this.reset(shop);
+  }
+
+  /** Deploys this shop. @throws Error unless it runs afterwards */
+  async reset(shop: Shop): Promise<void> {
+    await this.destroyStaging();
     const { code, text } = await (await this.write("production", shop)).deploy();
     if (code !== 0) throw new Error(complaintOf(text));
     const differences = differencesOf(shop, await this.settle(shop));
