@@ -27,7 +27,7 @@ export { ensureAddress, networkName, planAddress } from "./network/node-network"
 export type { AddressPlan, NodeName } from "./network/node-network";
 export { nodePaths, runtimeHashOf, runtimePath } from "./install/node-paths";
 export type { NodePaths } from "./install/node-paths";
-export { checkDataDirectory, checkEngine, checkPorts } from "./install/preflight";
+export { checkDataDirectory, checkEngine, checkPorts, installedOwner } from "./install/preflight";
 export type { NeededPort } from "./install/preflight";
 export type { Operation } from "./connection";
 export type { Program } from "./install/program";

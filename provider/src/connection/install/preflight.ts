@@ -63,6 +63,14 @@ export async function checkDataDirectory(
   return config;
 }
 
+/** undefined: no node is installed there. */
+export async function installedOwner(
+  connection: Connection,
+  paths: NodePaths,
+): Promise<Owner | undefined> {
+  return ownerOf((await connection.readFile(paths.config)) ?? "");
+}
+
 function refused(paths: NodePaths, why: string): InstallError {
   return new InstallError("check the data directory", `${paths.directory} ${why}`, "data_dir");
 }
