@@ -164,6 +164,7 @@ async function settle(
   operation: Operation,
   when: (install: () => Promise<void>) => Promise<void>,
 ): Promise<NodeModel> {
+  const { recoveryFiles } = context.providerData;
   let { runtime_hash } = plan;
   let voted = (): Promise<void> => Promise.resolve();
   // From here on there is something to remove: an interrupted create leaves a tainted node instead
@@ -189,15 +190,16 @@ async function settle(
           context.diagnostics.warn("Consul was downloaded for the nodes", news);
         begin();
         context.log.info(`node ${plan.name}: installing on ${connection.description}`);
+        recoveryFiles?.keepBeforeInstall(context, plan.cluster);
         const boot = await installNode(options, prepared, uninterrupted);
-        context.providerData.recoveryFiles?.keep(context, plan.cluster);
         if (boot === "none" && operation === "create") warnOfBoot(context, plan, machine, prepared);
         // The installation's steps have their own deadlines; this one covers the agent's start.
         const deadline = deadlineIn(limitOf(plan, operation), context.signal);
         deadline.throwIfInterrupted();
         context.log.info(`node ${plan.name}: waiting until the cluster has it`);
-        if (await isAttached(context, options, prepared, deadline))
-          voted = () => awaitVoter(context, options.facts, deadline);
+        if (!(await isAttached(context, options, prepared, deadline))) return;
+        recoveryFiles?.keep(context, plan.cluster);
+        voted = () => awaitVoter(context, options.facts, deadline);
       },
     );
   await explained(plan.name, async () => {

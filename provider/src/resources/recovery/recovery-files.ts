@@ -29,6 +29,11 @@ export class RecoveryFiles {
     }
   }
 
+  /** A machine has room for a node with this key. The file comes first, because a deploy may be killed. */
+  keepBeforeInstall(context: Context, joinKey: string): void {
+    this.keep(context, joinKey);
+  }
+
   /** A node was installed with this key, or the living cluster has changed to it. */
   keep(context: Context, joinKey: string): void {
     const file = this.#fileOf(joinKey);
