@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UNKNOWN } from "../../src/plugin";
 import { aService } from "./a-service";
-import { Driver, type Model, type Outcome } from "./driver";
+import { Driver, joinKey, type Model, type Outcome } from "./driver";
 import type { FakeCluster } from "./fake-cluster";
 
 jest.setTimeout(30_000);
@@ -42,6 +42,24 @@ async function used(config: Model, nodes = ["n1"]): Promise<Outcome> {
   const state = { ...(planned as Model), id: "id", uid: "uid", nodes };
   return { state, prior: { state }, error: "", warnings: [] };
 }
+
+describe("a volume with three members", () => {
+  const three = (more: Model = {}) => said("covey_volume", volume("db", { members: 3, ...more }));
+  const addNode = (name: string, key: unknown) =>
+    terraform.planOf("covey_node", { name, address: "127.77.7.98", cluster: key });
+
+  it("warns of a cluster with one node, until the plan adds two", async () => {
+    cluster.nodes = [{ name: "n1" }, { name: "old", gone: true }];
+    expect(await three()).toMatch(/^warning: .* the cluster has 1.* Set members to 1/);
+    for (const name of ["n2", "n3"]) await addNode(name, joinKey({ n1: "127.0.0.1" }));
+    expect(await three()).toBe("");
+  });
+
+  it("warns in the first deploy, when no cluster can be asked", async () => {
+    await addNode("n1", UNKNOWN);
+    expect(await three({ cluster: UNKNOWN })).toContain("the cluster has 1");
+  });
+});
 
 describe("a service that mounts another volume at the same path", () => {
   async function planWith(more: Model): Promise<string> {

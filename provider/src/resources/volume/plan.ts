@@ -7,6 +7,7 @@ import { isSameCluster } from "../cluster-client";
 import { inputOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
 import { allKnown } from "../known";
+import { askBriefly } from "../plan/ask-briefly";
 import { type Finding, warning } from "../plan/finding";
 import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
@@ -24,12 +25,33 @@ export async function planVolume(
 ): Promise<VolumePlan> {
   const { prior } = request;
   const plan = planSettings(context, request);
+  await warnOfTooFewNodes(context, plan, prior);
   if (typeof plan.fill_from !== "string") return plan;
   if (prior?.name !== plan.name && plan.renamed_from === null) await checkFirstFiles(context, plan);
   if (!prior?.fill_from) return plan;
   // Another machine may have the files at another path, and Terraform lets a plan keep the prior value.
   const { fill_from, nodes } = prior;
   return isDeepStrictEqual({ ...plan, fill_from, nodes }, { ...prior }) ? prior : plan;
+}
+
+/** A volume depends on its program's nodes, so the record has them. Otherwise the cluster is asked. */
+async function warnOfTooFewNodes(
+  context: Context,
+  { name, cluster, members }: VolumePlan,
+  prior: VolumeModel | undefined,
+): Promise<void> {
+  if (isUnknown(members) || members <= (prior?.members ?? 1)) return;
+  const { declared } = context.providerData.plan.in(cluster);
+  const planned = declared.filter(({ type }) => type === "covey_node");
+  if (planned.length >= members) return;
+  const running = await askBriefly(context, cluster, (client, call) => client.nodes(call));
+  const names = [...planned, ...(running ?? []).filter(({ gone }) => !gone)].map((one) => one.name);
+  const count = new Set(names.map((one) => one ?? Symbol())).size;
+  if (count > 0 && count < members)
+    context.diagnostics.warn(
+      `Volume '${String(name)}' has more members than its cluster has nodes`,
+      `Each of its ${members} members needs a node of its own, and the cluster has ${count}, so the others cannot start. Set members to ${count}, or add ${members - count} more nodes.`,
+    );
 }
 
 function planSettings(
