@@ -109,13 +109,18 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
     const read = await over.read(node);
     expect(read.warnings[0]?.detail).toContain("'covey forget n3'");
     expect(await over.isSettled(config, read)).toBe(true);
-    const left = await over.apply(edited, read);
+    const bundle = writeFakeBundle(join(nodes.directory, "newer.js"), { release: 2 });
+    const newer = new Driver("covey_node", { ...over.data, bundle });
+    const left = await newer.apply(edited, read);
     expect([left.error, left.state?.["status"]]).toEqual(["", "lost"]);
     expect(left.warnings).toMatchObject([{ summary: "Node 'n3' is lost" }]);
-    expect(await over.isSettled(edited, await over.read(left))).toBe(true);
+    expect(await newer.isSettled(edited, await newer.read(left))).toBe(true);
 
     way.leadTo(server.port);
-    expect((await over.apply(edited, await over.read(left))).error).toBe("");
+    const back = await newer.read(left);
+    expect(await newer.isSettled(edited, back)).toBe(false);
+    const updated = await newer.read(await newer.apply(edited, back));
+    expect(updated.state?.["agent_hash"]).toBe(await bundle.hash());
     expect(configIn(join(nodes.directory, "n3"))["attributes"]).toEqual({ rack: "r2" });
   });
 
@@ -228,10 +233,14 @@ describeWith("sshd and docker", needs, "a node whose machine is lost", () => {
   });
 
   test("stays in the state if nobody knows whether it is gone", async () => {
-    const { over, node, other } = await made(26, { dead: ["n3"] });
+    const { over, node, other, config } = await made(26, { dead: ["n3"] });
     expect((await over.destroy(other)).error).toBe("");
     way.cut();
 
+    // The fault may be in the network of the machine that deploys, so the node is not left out.
+    const read = await over.read(node);
+    expect(read.state).toEqual(node.state);
+    expect((await over.apply({ ...config, attributes: { a: "b" } }, read)).error).not.toBe("");
     const { error, state } = await over.destroy(node);
 
     expect(error).toMatch(/No master of cluster .* could be asked.*terraform state rm/);
