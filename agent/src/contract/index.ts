@@ -20,6 +20,7 @@ export {
   wireguard,
   wireguardOwner,
 } from "../model/node/wireguard";
+export { fingerprint } from "../model/fingerprint";
 export { isPublicAddress } from "../model/private-address";
 export { aliasBridgePrefix } from "../model/node/alias-network";
 export { isFailure, selfTestName } from "../model/node/self-test";

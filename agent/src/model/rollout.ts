@@ -22,11 +22,12 @@ export function stalledMsOf({ health }: Paced): number {
   return Math.max(usualStalledMs, health?.graceMs ?? 0);
 }
 
-/** How long an update of this many instances waits on purpose: for its canary, and between steps. */
+/** How long an update of this many instances waits on purpose: for its canary, between steps, and for a slow start. */
 export function plannedWaitMs(spec: Paced, instances: number): number {
   const { canary, pauseMs = 0 } = spec.update ?? {};
   const steps = Math.ceil(instances / atOnceOf(spec, instances));
-  return (canary === undefined ? 0 : watchMsOf(spec)) + steps * pauseMs;
+  const slowStartMs = stalledMsOf(spec) - usualStalledMs;
+  return (canary === undefined ? 0 : watchMsOf(spec)) + steps * pauseMs + slowStartMs;
 }
 
 /** How the master asks a load balancer what each server has answered, to judge a canary. */

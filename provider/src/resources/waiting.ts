@@ -10,6 +10,8 @@ export interface Deadline {
   readonly passed: boolean;
   /** The same deadline, later by this time. */
   extendedBy(moreMs: number): Deadline;
+  /** A deadline this long from now, with the same interrupt. */
+  anew(ms: number): Deadline;
 }
 
 /** With a longer delay, Node's timers fire at once. */
@@ -24,6 +26,7 @@ export function deadlineIn(ms: number, interrupt: AbortSignal, spentMs = 0): Dea
   return {
     ms,
     extendedBy: (moreMs) => deadlineIn(ms + moreMs, interrupt, performance.now() - startMs),
+    anew: (anewMs) => deadlineIn(anewMs, interrupt),
     signal: AbortSignal.any([timeout, interrupt]),
     throwIfInterrupted: () => {
       if (interrupt.aborted)

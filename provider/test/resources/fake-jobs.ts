@@ -8,6 +8,9 @@ type Json = Readonly<Record<string, unknown>>;
 export class FakeJobs {
   /** The image of the job at the start of each run. A run of the image `broken` fails. */
   readonly runs: string[] = [];
+  /** The last run does not end. */
+  isSlow = false;
+  #lastId = "";
 
   /** As they were put, by name. */
   constructor(private readonly jobs: Map<string, JobInput>) {}
@@ -15,22 +18,30 @@ export class FakeJobs {
   /** Returns undefined for other routes. */
   answer(method: string | undefined, path: string, body: string): [number, unknown] | undefined {
     const [, ofRun, rest] = /^\/v1\/jobs\/([^/?]+)\/runs(.*)/.exec(path) ?? [];
-    if (ofRun !== undefined) return this.#run(ofRun, rest ?? "");
+    if (ofRun !== undefined) return this.#run(method, ofRun, rest ?? "", body);
     const name = /^\/v1\/jobs\/([^/?]+)$/.exec(path)?.[1];
     if (name === undefined) return undefined;
     if (method === "PUT") return this.#put(name, JSON.parse(body) as JobInput);
     const job = this.jobs.get(name);
     if (!job) return [404, { code: "not-found", detail: `there is no job '${name}'` }];
-    if (method !== "DELETE") return [200, viewOf(job)];
+    if (method !== "DELETE") return [200, { ...viewOf(job), last: this.#runsOf(name)[0] }];
     this.jobs.delete(name);
     return [204, undefined];
   }
 
-  #run(job: string, rest: string): [number, unknown] {
+  #run(method: string | undefined, job: string, rest: string, body: string): [number, unknown] {
     if (rest.includes("/output")) return [200, "no such table"];
-    if (rest === "") this.runs.push(this.jobs.get(job)?.image ?? "");
+    if (method !== "POST") return [200, rest === "" ? this.#runsOf(job) : this.#runsOf(job)[0]];
+    this.runs.push(this.jobs.get(job)?.image ?? "");
+    this.#lastId = `20260601T000000Z-${(JSON.parse(body) as { key: string }).key}`;
+    return [200, { ...this.#runsOf(job)[0], state: "running" }];
+  }
+
+  /** Only the last one. */
+  #runsOf(job: string): Json[] {
     const end = this.runs.at(-1) === "broken" ? "failed" : "succeeded";
-    return [200, { job, id: "r1", state: rest === "" ? "running" : end, message: "exited with 3" }];
+    const state = this.isSlow ? "running" : end;
+    return this.runs.length > 0 ? [{ job, id: this.#lastId, state, message: "exited with 3" }] : [];
   }
 
   #put(name: string, job: JobInput): [number, unknown] {

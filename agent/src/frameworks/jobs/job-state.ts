@@ -2,7 +2,7 @@ import type { JobNotice } from "../../contract/index";
 import type { JobSpec } from "../../model/job";
 import type { Refusal } from "../../model/sharing/scheduler";
 import { shownProvision } from "../../model/task/provision";
-import { fingerprint } from "../kit/fingerprint";
+import { fingerprint } from "../../model/fingerprint";
 import type { RanFor } from "./ran-for";
 import type { Round, Run } from "./run";
 

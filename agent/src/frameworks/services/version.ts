@@ -3,7 +3,7 @@ import { shownProvision } from "../../model/task/provision";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { TaskTerms } from "../../model/task/task";
 import { termsOf } from "../../model/task/task";
-import { canonicalJson, fingerprint } from "../kit/fingerprint";
+import { canonicalJson, fingerprint } from "../../model/fingerprint";
 
 const versions = new WeakMap<ServiceSpec, string>();
 /** A new master keeps the definitions of its copy, and compares all with the store's at each write. */

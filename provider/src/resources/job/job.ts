@@ -2,14 +2,14 @@ import { isDeepStrictEqual } from "node:util";
 import { formatTime } from "@covey/agent/contract";
 import type { JobView } from "@covey/agent/contract";
 import { timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
-import { isSameCluster } from "../cluster-client";
+import { accessOf, isSameCluster, withCluster } from "../cluster-client";
 import { plannedId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import { emptyJob, jobInput, jobModel } from "./job-input";
-import { runOnDeploy } from "./run-on-deploy";
+import { runOnDeploy, withOwedRun } from "./run-on-deploy";
 import {
   isSameSchedule,
   plannedWords,
@@ -38,7 +38,7 @@ const job: DeclaredResource<JobView, JobModel> = {
     // A state without words is from a release that did not say how it reads six fields.
     if (state.schedule_in_words === null) warnOfReadings(diagnostics, state);
     const next_runs = state.next_runs ?? view.nextMs.map(formatTime);
-    return withWords(jobModel(view, { ...state, next_runs }));
+    return withWords(withOwedRun(jobModel(view, { ...state, next_runs }), state, view));
   },
   imported: (view, place) =>
     withWords(jobModel(view, { ...emptyJob, ...place, next_runs: view.nextMs.map(formatTime) })),
@@ -52,10 +52,14 @@ export const jobResource = withProviderData<ProviderData>().resource({
   schema: jobSchema,
   ...stored,
 
-  create: async (context, plan) => runOnDeploy(context, await stored.create(context, plan)),
+  async create(context, plan) {
+    const resumes = plan.run_on_deploy === true && (await isStored(plan));
+    return runOnDeploy(context, await stored.create(context, plan), resumes);
+  },
   async update(context, plan, state) {
     const updated = await stored.update(context, plan, state);
-    return isOnlyKeyNew(plan, state) ? updated : runOnDeploy(context, updated);
+    if (isOnlyKeyNew(plan, state)) return updated;
+    return runOnDeploy(context, updated, state.run_on_deploy === null);
   },
 
   delete(context, state) {
@@ -77,6 +81,14 @@ export const jobResource = withProviderData<ProviderData>().resource({
     };
   },
 });
+
+/** A deploy that was killed has left the job in the cluster, but not in the state. */
+function isStored({ cluster, name }: JobModel): Promise<boolean> {
+  return withCluster(accessOf(cluster), (client) => client.findJob(name)).then(
+    Boolean,
+    () => false,
+  );
+}
 
 /** New secrets or voters change the access key, which is no reason to run a migration again. */
 function isOnlyKeyNew(plan: JobModel, state: JobModel): boolean {

@@ -1,54 +1,124 @@
 /** Runs a job with `run_on_deploy` after it was stored, and waits for its success. */
-import { randomUUID } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { buffer } from "node:stream/consumers";
-import type { RunView } from "@covey/agent/contract";
+import { isDeepStrictEqual } from "node:util";
+import { fingerprint, type JobView, type RunView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { accessOf, callsUntil, persist, withCluster } from "../cluster-client";
 import { told } from "../problems";
 import { type Deadline, deadlineIn, describeDuration, pause } from "../waiting";
+import { emptyJob, jobInput } from "./job-input";
 import type { JobModel } from "./schema";
 
 const patienceMs = 3_600_000;
 const pollMs = 250;
 const outputMs = 10_000;
 const shownLines = 20;
+/** Begins the key of a deploy's run. The fingerprint of the job and a random part follow. */
+const ofDeploy = "deploy";
 
 interface Context {
   readonly signal: AbortSignal;
   saveState(state: JobModel): void;
 }
 
-/** @throws PluginError unless the run succeeds */
-export async function runOnDeploy(context: Context, job: JobModel): Promise<JobModel> {
+/** How long a deploy waits for a run of a job with this time limit. */
+export function runWithinMs(timeoutMs: number | null | undefined): number {
+  return Math.max(patienceMs, timeoutMs ?? 0);
+}
+
+/**
+ * @param resumes whether an earlier deploy has left the job unfinished, so that its run may count
+ * @throws PluginError unless the run succeeds
+ */
+export async function runOnDeploy(
+  context: Context,
+  job: JobModel,
+  resumes: boolean,
+): Promise<JobModel> {
   if (job.run_on_deploy !== true) return job;
   // If the run fails, the next plan sees this difference and runs the job again.
   context.saveState({ ...job, run_on_deploy: null });
-  const deadline = deadlineIn(Math.max(patienceMs, job.timeout_ms ?? 0), context.signal);
+  const { name } = job;
+  const deadline = deadlineIn(runWithinMs(job.timeout_ms), context.signal);
   await withCluster(accessOf(job.cluster), async (client) => {
-    const run = await told(`Job '${job.name}' could not be run`, () =>
-      runToEnd(client, job.name, deadline),
-    );
+    const run = await told(`Job '${name}' could not be run`, async () => {
+      const view = await persist(deadline, () => client.findJob(name, callsUntil(deadline)));
+      const key = `${ofDeploy}${fingerprint(view?.spec ?? null)}`;
+      const left = resumes ? await leftRun(client, name, key, deadline) : undefined;
+      return toEnd(client, left ?? (await begin(client, name, key, deadline)), deadline);
+    });
     if (run.state === "succeeded") return;
-    const end = isOpen(run) ? `has not ended after ${describeDuration(deadline.ms)}` : "has ended";
+    const [end, next] = isOpen(run)
+      ? [
+          `has not ended after ${describeDuration(deadline.ms)}`,
+          `The run goes on. Deploy again to wait for it, or end it with 'covey stop ${name} ${run.id}'. If the job needs more time, raise its 'timeout'.`,
+        ]
+      : ["has ended", "The next deploy runs the job again."];
     throw new PluginError(
-      `Job '${job.name}' did not succeed`,
-      `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}\n\nThe next apply runs the job again.`,
+      `Job '${name}' did not succeed`,
+      `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}\n\n${next}`,
     );
   });
   return job;
+}
+
+/**
+ * The refreshed job, without `run_on_deploy` if a deploy still owes its run. A killed deploy has
+ * stored another definition than the state's, and a recovered state knows nothing of a failed run.
+ */
+export function withOwedRun(found: JobModel, state: JobModel, { last }: JobView): JobModel {
+  const isOwed =
+    (last !== undefined && isOfDeploy(last) && last.state !== "succeeded") ||
+    !isDeepStrictEqual(definitionOf(found), definitionOf(state));
+  return isOwed && state.run_on_deploy === true ? { ...found, run_on_deploy: null } : found;
+}
+
+/** The state of an earlier release lacks the defaults of newer attributes. */
+function definitionOf(job: JobModel): unknown {
+  const given = Object.entries(job).filter(([, value]) => value !== null);
+  return jobInput({ ...job, ...emptyJob, ...Object.fromEntries(given) });
+}
+
+function isOfDeploy({ id }: RunView): boolean {
+  return id.includes(`-${ofDeploy}`);
+}
+
+/** The last deploy's run, if it is of this definition and has not failed. */
+async function leftRun(
+  client: CoveyClient,
+  name: string,
+  key: string,
+  deadline: Deadline,
+): Promise<RunView | undefined> {
+  const run = (await persist(deadline, () => client.runs(name, callsUntil(deadline)))).find(
+    isOfDeploy,
+  );
+  return run?.id.includes(`-${key}`) && (isOpen(run) || run.state === "succeeded")
+    ? run
+    : undefined;
+}
+
+function begin(
+  client: CoveyClient,
+  name: string,
+  key: string,
+  deadline: Deadline,
+): Promise<RunView> {
+  // With a key, a request that is repeated after a change of master starts no second run.
+  const request = { args: [], env: {}, key: `${key}${randomBytes(6).toString("hex")}` };
+  return persist(deadline, () => client.requestRun(name, request, callsUntil(deadline)));
 }
 
 function isOpen({ state }: RunView): boolean {
   return state === "waiting" || state === "running";
 }
 
-async function runToEnd(client: CoveyClient, name: string, deadline: Deadline): Promise<RunView> {
+async function toEnd(client: CoveyClient, first: RunView, deadline: Deadline): Promise<RunView> {
   const call = callsUntil(deadline);
-  // With a key, a request that is repeated after a change of master starts no second run.
-  const request = { args: [], env: {}, key: randomUUID().replaceAll("-", "") };
-  let run = await persist(deadline, () => client.requestRun(name, request, call));
-  const { id } = run;
+  const { job: name, id } = first;
+  let run = first;
   while (isOpen(run)) {
     await pause(pollMs, deadline);
     deadline.throwIfInterrupted();

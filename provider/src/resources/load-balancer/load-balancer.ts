@@ -6,8 +6,15 @@ import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } f
 import { allKnown } from "../known";
 import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
-import { deadlineOf, readService, service, settleService } from "../service/operations";
+import {
+  deadlineOf,
+  readService,
+  service,
+  type Settling,
+  settleService,
+} from "../service/operations";
 import { warnWhereNoPlace, warnWhereNoSuccessor } from "../service/foresee";
+import { isUnfinished } from "../service/unfinished";
 import { asService, fromService, keepingInstances } from "./as-service";
 import type { Balancing } from "./balancing";
 import { contradictions } from "./contradictions";
@@ -19,7 +26,7 @@ import { loadBalancerSchema } from "./schema";
 import type { LoadBalancerModel, LoadBalancerPlan } from "./schema";
 
 type Write = WriteContext<typeof loadBalancerSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics" | "log">;
+type Terms = Omit<Settling, "wasPut">;
 
 /** A load balancer is stored, refreshed and deleted as a service of the cluster. */
 export const loadBalancerResource = withProviderData<ProviderData>().resource({
@@ -95,7 +102,7 @@ async function planLoadBalancer(
   const config = known ? checkedConfig(known) : UNKNOWN;
   if (known) warnOfExpiry(context, known);
   if (known && !isUnknown(cluster)) await warnOfRoom(context, { ...known, cluster }, prior);
-  const changes = prior === undefined || prior.haproxy_config !== config;
+  const changes = prior === undefined || prior.haproxy_config !== config || isUnfinished(context);
   return {
     ...planned,
     id,
@@ -144,7 +151,7 @@ function checkedConfig(balancing: Balancing): string {
 async function settle(
   context: Write,
   plan: LoadBalancerModel,
-  terms: Settling,
+  terms: Terms,
   current?: ServiceView,
 ): Promise<LoadBalancerModel> {
   const [wrong] = contradictions(plan);
@@ -154,10 +161,8 @@ async function settle(
     id: declaredId(terms.access, plan.name),
     haproxy_config: checkedConfig(plan),
   };
-  const view = await settleService(keepingInstances(asService(made), current), {
+  const view = await settleService(context, keepingInstances(asService(made), current), {
     ...terms,
-    diagnostics: context.diagnostics,
-    log: context.log,
     wasPut: ({ version, healthy }) => context.saveState({ ...made, version, healthy }),
   });
   return { ...made, version: view.version, healthy: view.healthy };

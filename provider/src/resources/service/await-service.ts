@@ -7,8 +7,9 @@ import { PluginError } from "../../plugin";
 import { describeDuration, pause } from "../waiting";
 import { sentence } from "../problems";
 import type { Deadline } from "../waiting";
-import { callsUntil, persist } from "../cluster-client";
+import { persist } from "../cluster-client";
 import { leftBehind } from "./left-behind";
+import { Patience } from "./patience";
 
 const pollMs = 250;
 /** Most changes are complete within the first polls, and the user waits for them. */
@@ -49,20 +50,22 @@ interface Helps {
 export async function awaitService(
   client: CoveyClient,
   put: ServiceView,
-  deadline: Deadline,
+  first: Deadline,
   { tell, makeRoom }: Helps = {},
 ): Promise<ServiceView> {
   const since = new StageClock(makeRoom);
   const progress = new Progress(client, put.spec.name, tell);
-  const call = callsUntil(deadline);
+  const patience = new Patience(client, put, first);
   let view = put;
   for (let polls = 0; ; polls++) {
     const stage = stageOf(view);
     const forMs = await since.at(stage);
-    if (stage === "running" && (view === put || isSteady(view, forMs))) return view;
+    if (stage === "running" && isSteady(view, forMs, put)) return view;
     if (stage === "promotion" || (stage === "certificate" && forMs >= certificateMs)) return view;
     const hopeless = whyHopeless(view, stage, forMs);
     if (hopeless !== undefined) throw await failed(client, view, hopeless);
+    await patience.note(view);
+    const { deadline } = patience;
     await pause(pauseAfter(polls), deadline);
     deadline.throwIfInterrupted();
     if (deadline.passed) {
@@ -70,7 +73,7 @@ export async function awaitService(
       throw await tooLate(client, view, deadline, progress.last);
     }
     await progress.look(stage);
-    view = await current(client, view, deadline, call);
+    view = await current(client, view, patience);
   }
 }
 
@@ -171,7 +174,9 @@ function pauseAfter(polls: number): number {
   return polls < firstPolls.count ? firstPolls.everyMs : pollMs;
 }
 
-function isSteady({ spec }: ServiceView, runningForMs: number): boolean {
+function isSteady(view: ServiceView, runningForMs: number, put: ServiceView): boolean {
+  const { spec, failures } = view;
+  if (view === put && failures === 0) return true;
   const isChecked = spec.health !== undefined || spec.readiness !== undefined;
   return isChecked || leastOf(spec) === 0 || runningForMs >= steadyMs;
 }
@@ -179,8 +184,7 @@ function isSteady({ spec }: ServiceView, runningForMs: number): boolean {
 async function current(
   client: CoveyClient,
   put: ServiceView,
-  deadline: Deadline,
-  call: { readonly signal: AbortSignal },
+  { deadline, call }: Patience,
 ): Promise<ServiceView> {
   const { name } = put.spec;
   const view = await persist(deadline, () => client.findService(name, call));
@@ -242,7 +246,7 @@ async function rolledBack(
       ];
   return new PluginError(
     summary,
-    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the service and apply again.`,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the cause and deploy again.`,
   );
 }
 
@@ -252,32 +256,32 @@ async function tooLate(
   deadline: Deadline,
   lastSeen: string | undefined,
 ): Promise<PluginError> {
-  const { nodes, updated, spec } = view;
+  const { nodes, updated, spec, step } = view;
   const healthy =
     nodes === undefined
       ? `${updated} of ${leastOf(spec)} instances are healthy`
       : `${updated} of ${nodes} nodes have a healthy instance`;
+  const stand = step ? `job '${step.job}' has not ended` : healthy;
   const seen = view.problem === undefined && lastSeen ? `. Last seen: ${lastSeen}` : "";
-  return failed(client, view, `${healthy} after ${describeDuration(deadline.ms)}${seen}`);
+  const rollback =
+    view.fallback === undefined || step ? "" : ", and is rolled back if it makes no progress";
+  const look = `covey why ${step?.job ?? spec.name}`;
+  const next = `The update goes on in the cluster${rollback}: '${look}' shows how far it is. Deploy again to wait for its result. If it needs more time, raise 'timeouts' of '${spec.name}'${step ? " or 'timeout' of the job" : ""}.`;
+  const reason = `${stand} after ${describeDuration(deadline.ms)} without progress${seen}`;
+  return failed(client, view, reason, next);
 }
 
 async function failed(
   client: CoveyClient,
   view: ServiceView,
   reason: string,
+  next = `The service stays as it was put. Correct the cause and deploy again, or look with 'covey why ${view.spec.name}'.`,
 ): Promise<PluginError> {
-  const { name } = view.spec;
   const problem = view.problem === undefined ? "" : ` ${sentence(view.problem)}`;
-  const [summary, next] =
-    view.fallback === undefined
-      ? [`Service '${name}' does not run`, "The service stays as it was put"]
-      : [
-          `Service '${name}' ${isDown(view) ? "does not run" : "was not updated"}`,
-          "The update goes on, and is rolled back if it makes no progress",
-        ];
+  const oldServes = (view.fallback ?? view.step) !== undefined && !isDown(view);
   return new PluginError(
-    summary,
-    `${sentence(reason)}${problem}${await details(client, view.spec)}\n\n${next}; correct its definition and apply again, or look with 'covey why ${name}'.`,
+    `Service '${view.spec.name}' ${oldServes ? "was not updated" : "does not run"}`,
+    `${sentence(reason)}${problem}${await details(client, view.spec)}\n\n${next}`,
   );
 }
 

@@ -1,12 +1,11 @@
-import { plannedWaitMs } from "@covey/agent/contract";
 import type { ServiceView } from "@covey/agent/contract";
 import { timeoutMs } from "../../plugin";
-import type { OperationContext } from "../../plugin";
+import type { OperationContext, ResourceContext } from "../../plugin";
 import { accessOf, callsUntil, persist, withCluster } from "../cluster-client";
 import type { Declared } from "../declared";
 import type { AccessKey } from "../keys/access-key";
 import { orLastSeen } from "../last-seen";
-import { mayHaveBeenDone, told } from "../problems";
+import { mayHaveBeenDone, sentence, told } from "../problems";
 import { progressOf } from "../progress";
 import { serviceTimeouts } from "../timeouts";
 import type { Operation } from "../timeouts";
@@ -16,6 +15,7 @@ import { awaitService, leftToDo } from "./await-service";
 import { awaitsPredecessor, makeRoomFor } from "./retire";
 import type { ServiceModel } from "./schema";
 import { serviceInput } from "./service-input";
+import { hasLostPlace, noteDeployed, noteRefresh, noteUnfinished } from "./unfinished";
 
 /** Services of the cluster, also those that other resources consist of. */
 export const service: Declared<ServiceView> = {
@@ -28,7 +28,7 @@ export const service: Declared<ServiceView> = {
 };
 
 /** Parameters of `settleService`, which serves every resource that is a service in the cluster. */
-interface Settling extends Pick<OperationContext, "diagnostics" | "log"> {
+export interface Settling {
   readonly access: AccessKey;
   readonly deadline: Deadline;
   /**
@@ -42,9 +42,11 @@ interface Settling extends Pick<OperationContext, "diagnostics" | "log"> {
 
 /** Stores the service and waits until it runs in this version. */
 export function settleService(
+  context: ResourceContext,
   model: ServiceModel,
-  { access, deadline, doubt, wasPut, diagnostics, log }: Settling,
+  { access, deadline, doubt, wasPut }: Settling,
 ): Promise<ServiceView> {
+  const { diagnostics } = context;
   const { name } = model;
   return withCluster(access, async (client) => {
     const call = callsUntil(deadline);
@@ -57,16 +59,22 @@ export function settleService(
       ),
     );
     wasPut(put);
-    const waitMs = plannedWaitMs(put.spec, put.nodes ?? put.scale?.wish ?? put.spec.instances);
-    const tell = progressOf({ log }, `service '${name}' waits:`);
+    if (hasLostPlace(context, put)) {
+      const detail = `This deploy does not change it. ${sentence(put.problem ?? put.phase)}`;
+      diagnostics.warn(`Service '${name}' lacks instances`, detail);
+      return put;
+    }
+    noteUnfinished(context);
+    const tell = progressOf(context, `service '${name}' waits:`);
     // Without an answer, the wait ends with the service's own reason.
     const makeRoom = (): Promise<boolean> =>
       awaitsPredecessor(client, model)
         .then((waits) => waits || makeRoomFor(client, serviceInput(model), { diagnostics }))
         .catch(() => false);
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
-      awaitService(client, put, deadline.extendedBy(waitMs), { tell, makeRoom }),
+      awaitService(client, put, deadline, { tell, makeRoom }),
     );
+    noteDeployed(context, view);
     const warning = leftToDo(view);
     if (warning) diagnostics.warn(...warning);
     return view;
@@ -78,13 +86,14 @@ export function settleService(
  * service of this name.
  */
 export function readService<S extends { readonly name: string; readonly cluster: string }>(
-  context: OperationContext,
+  context: ResourceContext,
   state: S,
   modelOf: (view: ServiceView) => S,
 ): Promise<S | undefined> {
   const { name } = state;
   return orLastSeen(context, `Service '${name}'`, state, async () => {
     const view = await withCluster(accessOf(state.cluster), (client) => service.find(client, name));
+    if (view) noteRefresh(context, view);
     return view && modelOf(view);
   });
 }

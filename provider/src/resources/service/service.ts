@@ -6,19 +6,22 @@ import type { ProviderData } from "../provider-data";
 import { warnOfDatabase } from "../volume/plan";
 import { warnOfEmptyVolume } from "../volume/renames";
 import { warnOfOtherProcessors } from "./default-images";
-import { plannedEffect } from "./effect";
+import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
 import { warnOfInterruptions } from "./interruptions";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
-import { deadlineOf, readService, service, settleService } from "./operations";
+import { deadlineOf, readService, service, type Settling, settleService } from "./operations";
 import { retire } from "./retire";
 import { serviceSchema } from "./schema";
 import type { ServiceModel, ServicePlan } from "./schema";
 import { emptyService, serviceModel } from "./service-input";
+import { isUnfinished } from "./unfinished";
 
 type Write = WriteContext<typeof serviceSchema, ProviderData>;
-type Settling = Omit<Parameters<typeof settleService>[1], "wasPut" | "diagnostics" | "log">;
+type Terms = Omit<Settling, "wasPut">;
+
+const continues = "an unfinished update goes on";
 
 /** The resource `covey_service`. A write waits until the service runs. */
 export const serviceResource = withProviderData<ProviderData>().resource({
@@ -74,10 +77,12 @@ async function planService(
   await warnWhereNoPlace(context, planned, prior);
   const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
   await warnOfInterruptions(context, plan, prior);
-  return plan;
+  if (!prior || !isUnfinished(context)) return plan;
+  const effect = plan.effect === null || plan.effect === nothingRestarts ? continues : plan.effect;
+  return { ...plan, version: UNKNOWN, healthy: UNKNOWN, effect };
 }
 
-async function settle(context: Write, plan: ServiceModel, terms: Settling): Promise<ServiceModel> {
+async function settle(context: Write, plan: ServiceModel, terms: Terms): Promise<ServiceModel> {
   const id = declaredId(terms.access, plan.name);
   const withView = ({ version, healthy }: { version: string; healthy: number }): ServiceModel => ({
     ...plan,
@@ -85,10 +90,8 @@ async function settle(context: Write, plan: ServiceModel, terms: Settling): Prom
     version,
     healthy,
   });
-  const view = await settleService(plan, {
+  const view = await settleService(context, plan, {
     ...terms,
-    diagnostics: context.diagnostics,
-    log: context.log,
     wasPut: (put) => context.saveState(withView(put)),
   });
   return withView(view);
