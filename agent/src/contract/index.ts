@@ -184,3 +184,4 @@ export type { RepositoryView } from "./backup";
 export { backupProblems, fillProblems, volumeProblems } from "./volume-rules";
 export { joinKeyIn, recoveryFileName, recoveryText, recoveryVariable } from "./state-recovery";
 export type { StateRecovery } from "./state-recovery";
+export { mayBelongTo, noteIn, recoveringVariable, recoverStateCommand } from "./state-recovery";
