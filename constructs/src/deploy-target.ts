@@ -5,6 +5,7 @@ import type { Node } from "./node";
 import { BuiltImage, type Image } from "./image";
 import { Job } from "./job";
 import type { JobProps } from "./job";
+import { warnOfDefaultMemory } from "./default-memory";
 import { LoadBalancer } from "./load-balancer";
 import type { LoadBalancerProps } from "./load-balancer";
 import { followMoves } from "./moves";
@@ -57,6 +58,7 @@ export abstract class DeployTarget extends Construct {
       accessKey: this.reference,
     });
     this.allServices.push(service);
+    warnOfDefaultMemory(service, props, this);
     for (const node of this.allNodes) service.dependOn(node);
     return service;
   }
@@ -74,6 +76,7 @@ export abstract class DeployTarget extends Construct {
       accessKey: this.reference,
     });
     this.allJobs.push(job);
+    warnOfDefaultMemory(job, props, this);
     for (const node of this.allNodes) job.dependOn(node);
     return job;
   }

@@ -126,6 +126,18 @@ describe("a task that must run", () => {
     expect([report?.state, report?.reason]).toEqual(expected);
     expect(report?.message).toMatch(message);
   });
+
+  it.each<[Partial<TaskSpec>, string]>([
+    [{ labels: { "covey.job": "migrate" } }, "64 MiB of memory: raise 'memory' of job 'migrate'"],
+    [
+      { labels: { "covey.service": "web" }, memLimitMiB: 96 },
+      "raise 'memoryLimit' of service 'web', or its 'memory' of 64 MiB",
+    ],
+  ])("that was killed for its memory names the prop to raise: %j", (more, advice) => {
+    const aim = { ...fresh, spec: { ...spec, ...more }, seen: true };
+    const step = decideTask(aim, { ...exited, exitCode: 137, oomKilled: true });
+    expect(step).toMatchObject({ report: { message: expect.stringContaining(advice) as unknown } });
+  });
 });
 
 describe("a task that must end", () => {

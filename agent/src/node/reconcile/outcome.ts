@@ -1,4 +1,5 @@
 import type { TaskSpec } from "../../model/task/task";
+import { taskLabels } from "../../model/task/task-labels";
 import type { TaskReport } from "./step";
 
 /** A container as `decide` sees it. */
@@ -68,8 +69,11 @@ function describeExit(exitCode: number | undefined): string {
 }
 
 /** Docker reports the same for a container at its limit and for the victim of a full node. */
-function memoryLack({ memMiB, memLimitMiB = memMiB }: TaskSpec): string {
+function memoryLack({ memMiB, memLimitMiB = memMiB, labels }: TaskSpec): string {
+  const kind = (["job", "service"] as const).find((one) => labels[taskLabels[one]] !== undefined);
+  // The task of another framework belongs to no job and no service.
+  const of = kind === undefined ? "" : ` of ${kind} '${labels[taskLabels[kind]] ?? ""}'`;
   return memLimitMiB === memMiB
-    ? `it used more than its ${memMiB} MiB of memory: give it more`
-    : `it used more than its limit of ${memLimitMiB} MiB of memory, or its node had none to spare: raise the limit, or reserve more than ${memMiB} MiB`;
+    ? `it used more than its ${memMiB} MiB of memory: raise 'memory'${of}`
+    : `it used more than its limit of ${memLimitMiB} MiB of memory, or its node had none to spare: raise 'memoryLimit'${of}, or its 'memory' of ${memMiB} MiB`;
 }
