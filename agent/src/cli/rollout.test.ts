@@ -109,6 +109,9 @@ it("says how long a certificate is valid, or why there is none", () => {
   expect(showRollout({ ...view, certificate: valid })).toBe(
     "\ncertificate of shop.example.org and 1 more: valid until 2026-09-01T00:00:00Z\n",
   );
+  expect(showRollout({ ...view, certificate: { ...valid, delivered: false } })).toContain(
+    ": not served yet, valid until 2026-09-01",
+  );
   const missing = {
     domains: ["shop.example.org"],
     notAfterMs: undefined,

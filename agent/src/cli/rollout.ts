@@ -101,11 +101,14 @@ export function showRollout({ rolledBack: back, certificate }: ServiceView): str
   return said.length === 0 ? "" : `\n${said.map((one) => `${one}\n`).join("")}`;
 }
 
-function certificateSentence({ domains, notAfterMs, problem, nextMs }: CertificateView): string {
+function certificateSentence(certificate: CertificateView): string {
+  const { domains, notAfterMs, problem, nextMs, delivered } = certificate;
   const [first = "", ...others] = domains;
   const name = others.length === 0 ? first : `${first} and ${others.length} more`;
   const until =
-    notAfterMs === undefined ? "there is none yet" : `valid until ${formatTime(notAfterMs)}`;
+    notAfterMs === undefined
+      ? "there is none yet"
+      : `${delivered ? "" : "not served yet, "}valid until ${formatTime(notAfterMs)}`;
   const why = problem === undefined ? "" : `: ${cell(problem)}`;
   const next =
     problem === undefined || nextMs === undefined

@@ -289,7 +289,7 @@ const rows = {
     },
     certificate: {
       meaning:
-        "Its HTTPS certificate cannot be ordered or renewed. It is an error while the service has no valid one.",
+        "Its HTTPS certificate cannot be ordered or renewed, or its instances do not serve the new one. It is an error while the service has no valid one.",
       remedy:
         "Remove the cause that the message names, such as a wrong DNS record, then run `covey renew NAME`.",
       page: "guides/https",

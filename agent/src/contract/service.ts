@@ -189,6 +189,17 @@ export interface CertificateView {
   readonly nextMs?: number | undefined;
 }
 
+/** How far a service has come without the instances that have no place. */
+interface ShortageView {
+  /**
+   * `updated`: all instances that have a place are ready in the present version. `held`: the members
+   * of a service with volumes cannot go on without one whose node is lost.
+   */
+  readonly state: "updating" | "updated" | "held";
+  /** Empty: the node has left the cluster, or the place was missing for another reason. */
+  readonly lostNodes: readonly string[];
+}
+
 /** One version of a service, in the answer of `GET /v1/services/NAME/history`. */
 export interface ServiceVersionView {
   readonly version: string;
@@ -246,6 +257,11 @@ export interface ServiceView {
    * `isLasting`: for longer than a deploy takes. undefined: it is declared.
    */
   readonly retired?: { readonly users: readonly string[]; readonly isLasting: boolean } | undefined;
+  /**
+   * A node is lost or some instances have no place, and the present version is not the cause.
+   * undefined: nothing is missing, the version itself does not fit, or the master is older than 0.5.0.
+   */
+  readonly shortage?: ShortageView | undefined;
   /** An instance stays on a draining node, because no other node takes its successor. */
   readonly cannotMove?: true | undefined;
   /** undefined: no member refuses to stop. */

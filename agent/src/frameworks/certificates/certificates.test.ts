@@ -112,6 +112,24 @@ describe("a certificate", () => {
     expect(served()).toEqual(["order-2", "order-2"]);
   });
 
+  it("is a standing problem while it is not served, until the advised renewal", async () => {
+    const problems = () =>
+      serviceProblems(bench.view()).filter(({ cause }) => cause === "certificate");
+    const renew = async (): Promise<void> => {
+      await bench.cluster.settled(bench.services.renewCertificate("web"));
+      for (let round = 0; round < 100 && served().length === 2; round++) await bench.pass(250);
+    };
+    await deploy(web);
+    await renew();
+    await bench.crash(bench.view().version, 12, 1000);
+    await bench.pass(25_000);
+    expect(served()).toEqual(["order-1", "order-1"]);
+    expect(problems()).toMatchObject([{ message: expect.stringContaining("'covey renew web'") }]);
+    await renew();
+    await bench.pass(25_000);
+    expect([served(), problems()]).toEqual([["order-3", "order-3"], []]);
+  });
+
   it("stays when the service goes back to a version that had none", async () => {
     const { version } = await bench.deploy(web);
     await bench.pass(25_000);

@@ -18,6 +18,10 @@ export interface NodeFacts {
   readonly explainImage: (image: string, node: string) => string | undefined;
   /** Whether the node fails a check that concerns such a task. */
   readonly failsSelfTest: (node: string, task: TaskNeeds) => boolean;
+  /** The nodes of the cluster whose agents the master has given up waiting for, by name. */
+  readonly lostNodes: () => readonly string[];
+  /** Also true for a node that has left the cluster. */
+  readonly isLost: (node: string) => boolean;
 }
 
 /** As `heldAgainst`: a node that fails its self-test comes after all others. */
@@ -33,6 +37,8 @@ export const noFacts: NodeFacts = {
   explainOlder: () => undefined,
   explainImage: () => undefined,
   failsSelfTest: () => false,
+  lostNodes: () => [],
+  isLost: () => false,
 };
 
 interface Others extends Pick<NodeFacts, "explainImage"> {
@@ -62,6 +68,11 @@ export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): 
     explainImage,
     failsSelfTest: (node, task) =>
       master.infoOf(node)?.failedChecks?.some((one) => concerns(one, task)) ?? false,
+    lostNodes: () =>
+      Object.keys(host.desired().nodes)
+        .filter((node) => master.isLost(node))
+        .sort(),
+    isLost: (node) => master.isLost(node),
   };
 }
 

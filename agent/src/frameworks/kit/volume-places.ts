@@ -108,6 +108,11 @@ export class VolumeNeed {
     return this.uses.some(({ volume }) => volume.members > 1);
   }
 
+  /** The nodes that have its data. Empty: there is no data yet, or it is lost. */
+  get homes(): string[] {
+    return this.uses.flatMap(({ member }) => member.copy?.node ?? []);
+  }
+
   /** Whether all its volumes follow it to any node. */
   get roams(): boolean {
     return this.uses.length > 0 && this.uses.every(({ member }) => roams(member));

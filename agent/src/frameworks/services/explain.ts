@@ -25,6 +25,7 @@ import { scaleView } from "./scale/scale-view";
 import { isWhole, lacksRoom, wantedOf } from "./service-state";
 import type { InstanceCounts } from "./instance-counts";
 import { refusalView, stopSentence, type Stops } from "./leaving";
+import { heldSentence, type Shortage, shortageView } from "./shortage";
 import { unreadSentence } from "./unread";
 import { unreadySentence } from "./unready";
 import { asWritten } from "./version";
@@ -38,6 +39,8 @@ export interface ViewInput {
   readonly canary?: number | undefined;
   /** Why an instance does not get its volumes. */
   readonly volumeProblem?: string | undefined;
+  readonly shortage?: Shortage | undefined;
+  readonly lostNodes: () => readonly string[];
   /** undefined: no member is asked to stop. */
   readonly stops?: Stops | undefined;
   /** Why the master offers no more of each node. */
@@ -70,6 +73,7 @@ export function viewService(input: ViewInput): ServiceView {
         step: { ...service.step, job: service.spec.beforeUpdate ?? "" },
       }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
+    ...withShortage(input, phase),
     ...(cannotMove(input) && { cannotMove: true }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
@@ -80,6 +84,14 @@ export function viewService(input: ViewInput): ServiceView {
       input.everywhere?.ready ?? ready.filter((one) => one.version === service.version).length,
     failures: service.ended,
   };
+}
+
+function withShortage(input: ViewInput, phase: ServicePhase): Pick<ServiceView, "shortage"> {
+  const { shortage, everywhere, lostNodes, recovering } = input;
+  if (recovering) return {};
+  if (shortage) return { shortage: shortageView(shortage, lostNodes()) };
+  const lost = everywhere && phase === "running" ? lostNodes() : [];
+  return lost.length > 0 ? { shortage: shortageView("updated", lost) } : {};
 }
 
 /** undefined: a service that has its `min` also has room for the extra instances that its load needs. */
@@ -193,7 +205,7 @@ function withCrashes(
 }
 
 function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
-  const { service, volumeProblem } = input;
+  const { service } = input;
   if (input.recovering) return { problem: notYetKnown };
   if (service.unread)
     return { problem: unreadSentence(service.spec.name, service.unread, input.agents) };
@@ -202,9 +214,14 @@ function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
   if (phase === "failing") return explainFailing(service);
   const lost = lostOnlyOne(input);
   if (lost) return { problem: lostSentence(lost) };
-  if (phase === "unplaceable")
-    return volumeProblem === undefined ? explainNoPlace(input) : { problem: volumeProblem };
-  return { problem: waitSentence(input) };
+  return phase === "unplaceable" ? explainUnplaceable(input) : { problem: waitSentence(input) };
+}
+
+function explainUnplaceable(input: ViewInput): Trouble {
+  const { service, counts, shortage, volumeProblem } = input;
+  const problem =
+    volumeProblem ?? (shortage === "held" ? heldSentence(service, counts) : undefined);
+  return problem === undefined ? explainNoPlace(input) : { problem };
 }
 
 /** undefined: the service has not waited for any of its instances for long. */

@@ -1,5 +1,6 @@
 import type { RolledBack } from "../../contract/index";
 import { readStored } from "../../model/definition/read";
+import { leastOf } from "../../model/scale";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { ImageBuild } from "../../model/task/task";
 import { ControlError } from "../../ports/control";
@@ -102,6 +103,12 @@ export class GoodVersions {
   /** Whether this definition is known to be good, so that nobody needs to judge it again. */
   isGood(spec: ServiceSpec): boolean {
     return this.good.get(spec.name)?.spec === spec;
+  }
+
+  /** Whether the last good version wanted at least as many instances as this definition. */
+  hadAll(spec: ServiceSpec): boolean {
+    const { stored, spec: good = stored?.spec } = this.good.get(spec.name) ?? {};
+    return good !== undefined && leastOf(good) >= leastOf(spec);
   }
 
   /** The last good version needs no canary: a rollback must not wait for one. */

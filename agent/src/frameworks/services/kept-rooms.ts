@@ -1,5 +1,6 @@
 /** An instance keeps its room for its successor: through a restart, a back-off and an update. */
 import { leastOf } from "../../model/scale";
+import type { ServiceSpec } from "../../model/service";
 import { noResources } from "../../model/sharing/resources";
 import type { KeptRoom } from "../../model/sharing/room-want";
 import { explainNode } from "../kit/constraints";
@@ -7,6 +8,7 @@ import type { KnownNodes } from "../kit/nodes";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
 import { type ServiceState, wantedOf } from "./service-state";
+import { isOnePerNode } from "./succession";
 
 /**
  * Room is kept for this long after the back-off. A version without a place is rolled back sooner.
@@ -96,11 +98,19 @@ export class KeptRooms {
   }
 
   private open(vacancy: Vacancy): void {
-    const { service: name, node, taskId } = vacancy.instance;
+    const { service: name, taskId } = vacancy.instance;
     const spec = this.services.get(name)?.spec;
-    if (!spec || (spec.everywhere && this.countsOf(name).nodes.on(node) > 1)) return;
+    if (!spec || this.hasSuccessor(spec, vacancy.instance)) return;
     const own = this.vacancies.get(name) ?? new Map<string, Vacancy>();
     this.vacancies.set(name, own.set(taskId, vacancy));
+  }
+
+  private hasSuccessor(spec: ServiceSpec, old: Instance): boolean {
+    const counts = this.countsOf(spec.name);
+    if (spec.everywhere) return counts.nodes.on(old.node) > 1;
+    const isBeside = (one: Instance): boolean =>
+      one !== old && one.node === old.node && counts.isAlive(one);
+    return isOnePerNode(spec) && [...counts.instances.values()].some(isBeside);
   }
 
   /** Instances that yield keep no room. */

@@ -11,6 +11,7 @@ import { Placing, type PlacingTerms, type Room, unranked } from "../kit/placemen
 import { fixedPort } from "../kit/ports";
 import { planService, plannedKills, spareInstances } from "./plan";
 import { lacksRoom, type ServiceState } from "./service-state";
+import { supersededOf } from "./succession";
 
 /** Kills the instances of a service that is no longer wanted. */
 export function killOrphans(state: SchedulerState, name: string, at: Instant): SchedulerCall[] {
@@ -39,10 +40,25 @@ export function killSurplus(
     return plannedKills(input, plan)
       .filter(mayEnd(service))
       .map(({ instance, reason }) => kill(state, instance, reason, at));
+  const superseded = input.canary ? [] : supersededOf(service.spec, input.counts, at.nowMs);
+  if (superseded.length > 0)
+    return superseded
+      .filter((instance) => mayEnd(service)({ instance }))
+      .map((one) => kill(state, one, `replaced by version ${service.version}`, at));
+  return makeRoom(state, service, () => spareInstances(input, plan), at);
+}
+
+function makeRoom(
+  state: SchedulerState,
+  service: ServiceState,
+  old: () => readonly Instance[],
+  at: Instant,
+): SchedulerCall[] {
+  const { name, yields } = service.spec;
   // The pool tells a yielding instance of no node, and an old one above `min` may go in any case.
-  const lacksIdleRoom = service.spec.yields === true && input.counts.good >= leastOf(service.spec);
+  const lacksIdleRoom = yields === true && state.counts(name).good >= leastOf(service.spec);
   if (service.awaitsRoom === true || !(service.unplaced || lacksIdleRoom)) return [];
-  const spares = spareInstances(input, plan)
+  const spares = old()
     .map((instance) => ({ service, instance }))
     .filter(mayEnd(service));
   const enough = spares.find((one) => lacksIdleRoom || wouldMakeRoom(state, one, [], at));

@@ -17,6 +17,8 @@ export interface MembersPlan {
   /** By number: the instances to launch now. */
   readonly launch: ReadonlyMap<number, VolumeNeed>;
   readonly kills: readonly PlannedKill[];
+  /** The numbers of the members that cannot run, because their node is lost. */
+  readonly absent: ReadonlySet<number>;
   /** undefined: the service has neither `mayStop`, `beforeStop` nor `last`. */
   readonly leaving?: LeavingPlan;
   /** Why an instance does not get its volumes. */
@@ -25,7 +27,9 @@ export interface MembersPlan {
 
 interface Surroundings {
   readonly volumes: Volumes;
-  readonly nodes: Pick<KnownNodes, "deadlineMsOf">;
+  readonly nodes: Pick<KnownNodes, "deadlineMsOf" | "facts">;
+  /** The last good version wanted as many members. */
+  readonly hadAll: boolean;
   readonly nowMs: number;
   /** As in `Stops`. */
   readonly handsOver: Instance | undefined;
@@ -61,6 +65,7 @@ export function planMembers(
   const mayLaunch = ([number, need]: [number, VolumeNeed]): boolean =>
     !byNumber.has(number) && !need.isStopped && !need.mistake && !(asks && need.awaitsStop);
   const plan = {
+    absent: absentOf(service, { staying, needs }, around),
     launch: new Map([...needs.entries()].filter(mayLaunch)),
     problem: mistake ?? waiting.map((need) => need.problem).find(Boolean),
   };
@@ -68,7 +73,8 @@ export function planMembers(
   const alive = all.filter(({ instance }) => counts.isAlive(instance));
   if (asks || spec.last !== undefined || seen.some((one) => isAsked(one.spec))) {
     const wanted = alive.filter((one) => mustBeAsked(one, handsOver));
-    const due = counts.dying > 0 ? [] : dueOf(wanted, { staying, isSteady, handsOver, asks });
+    const others = { staying, absent: plan.absent, isSteady, handsOver, asks };
+    const due = counts.dying > 0 ? [] : dueOf(wanted, others);
     const kills = alive.filter((one) => !wanted.includes(one));
     return { ...plan, kills, leaving: { wanted, due } };
   }
@@ -87,6 +93,20 @@ interface Members {
   readonly needs: readonly VolumeNeed[];
   /** The definition cannot work. That must not cost a running instance. */
   readonly isWrong: boolean;
+}
+
+/** A member has no home after its node was forgotten. One that was never there is not absent. */
+function absentOf(
+  { unplaced }: ServiceState,
+  { staying, needs }: Pick<Members, "staying" | "needs">,
+  { nodes, hadAll }: Surroundings,
+): Set<number> {
+  const isAbsent = ({ homes }: VolumeNeed, number: number): boolean => {
+    const one = staying[number];
+    if (one) return isLostSight(one);
+    return homes.length > 0 ? homes.some(nodes.facts.isLost) : hadAll && unplaced;
+  };
+  return new Set(needs.flatMap((need, number) => (isAbsent(need, number) ? number : [])));
 }
 
 /** The instances that must stop, sooner or later. */

@@ -21,6 +21,8 @@ export interface PlanInput {
   readonly nowMs: number;
   /** So many instances of the new version are tried out beside the old ones. undefined: no limit. */
   readonly canary?: number | undefined;
+  /** How many instances have no place through no fault of this version (see `Shortage`). */
+  readonly missing?: number | undefined;
 }
 
 /** How many instances to launch and to kill. */
@@ -47,7 +49,8 @@ export interface PlannedKill {
  * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
  * end of a good one.
  */
-export function planService({ spec, wish, counts, nowMs, canary }: PlanInput): Plan {
+export function planService(input: PlanInput): Plan {
+  const { spec, wish, counts, nowMs, canary, missing = 0 } = input;
   const wanted = wish ?? spec.instances;
   if (spec.exclusive) return planExclusive(wanted, counts);
   if (canary !== undefined) return planCanary(wanted, canary, counts);
@@ -70,7 +73,7 @@ export function planService({ spec, wish, counts, nowMs, canary }: PlanInput): P
     mayMakeRoom:
       launch > 0 &&
       goodReady === good &&
-      alive >= leastOf(spec) &&
+      alive + missing >= leastOf(spec) &&
       !(dying > 0 && isRoomComing(counts.instances.values(), nowMs)),
   };
 }

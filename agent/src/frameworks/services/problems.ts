@@ -47,7 +47,7 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
     ...retiredProblems(service),
     ...(service.reports ?? []).map((one) => ({ ...one, cause: reportedCause(one.cause) })),
   );
-  if (certificate) found.push(...certificateProblems(certificate));
+  if (certificate) found.push(...certificateProblems(spec.name, certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
 }
 
@@ -89,12 +89,18 @@ function unreadyProblem({
 }
 
 /** A failing renewal is a warning for as long as clients still accept the old certificate. */
-function certificateProblems({ notAfterMs, expired, problem }: CertificateView): Problem[] {
-  if (problem === undefined) return [];
+function certificateProblems(name: string, certificate: CertificateView): Problem[] {
+  const { notAfterMs, expired, problem, delivered } = certificate;
+  if (problem === undefined) return delivered || notAfterMs === undefined ? [] : [unserved(name)];
   const said = (severity: Problem["severity"], state: string): Problem[] => [
     { cause: "certificate", severity, message: `${state}: ${problem}` },
   ];
   if (notAfterMs === undefined) return said("error", "it has no certificate yet");
   if (expired) return said("error", "its certificate has expired");
   return said("warning", `its certificate expires at ${formatTime(notAfterMs)}`);
+}
+
+function unserved(name: string): Problem {
+  const message = `its new certificate is issued, but its instances do not serve it: 'covey why ${name}' says whether the update was rolled back. The cluster tries again within an hour, and 'covey renew ${name}' tries at once`;
+  return { cause: "certificate", severity: "warning", message };
 }

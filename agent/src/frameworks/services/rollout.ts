@@ -1,6 +1,6 @@
 import { isDying } from "../kit/known-task";
 import type { SchedulerState } from "./scheduler-state";
-import { isWhole, type ServiceState, wantedOf } from "./service-state";
+import { type ServiceState, wantedOf } from "./service-state";
 
 /** How far the last change of a service has come. */
 export interface Rollout {
@@ -24,7 +24,7 @@ export function rolloutOf(state: SchedulerState, service: ServiceState, nowMs: n
   const wanted = state.everywherePlan(service, Infinity)?.nodes.length ?? wantedOf(service);
   return {
     name,
-    isOver: service.wasReached || isReached(state, service),
+    isOver: service.wasReached || isReached(state, service, nowMs),
     isReplacing: instances.some(({ version }) => version !== service.version),
     missing: Math.max(0, wanted - counts.good),
     delayMs: Math.max(0, service.backoff.untilMs - nowMs),
@@ -32,10 +32,10 @@ export function rolloutOf(state: SchedulerState, service: ServiceState, nowMs: n
   };
 }
 
-/** The wanted instances are ready, and all others have ended. */
-export function isReached(state: SchedulerState, service: ServiceState): boolean {
+/** The wanted instances that have a place are ready, and all others have ended. */
+export function isReached(state: SchedulerState, service: ServiceState, nowMs: number): boolean {
   const counts = state.counts(service.spec.name);
   // These two come first, because the plan of a service on every node is costly.
   if (counts.dying > 0 || counts.alive !== counts.currentReady) return false;
-  return isWhole(service, counts, state.everywherePlan(service, Infinity));
+  return state.isComplete(service, nowMs);
 }

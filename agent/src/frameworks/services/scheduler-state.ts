@@ -1,4 +1,5 @@
 import type { Random } from "../../ports/random";
+import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
 import type { TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
@@ -9,6 +10,7 @@ import { noBackoff } from "../kit/backoff";
 import { type EverywherePlan, planEverywhere } from "./everywhere";
 import type { Instance } from "./instance";
 import { serviceOf } from "./instance";
+import { isLostSight } from "../kit/known-task";
 import { noFacts, selfTestPenalty, type NodeFacts } from "../kit/node-facts";
 import { KnownNodes } from "../kit/nodes";
 import type { PlacingTerms, Room } from "../kit/placement";
@@ -22,7 +24,8 @@ import { nextSettledMs } from "./pace";
 import type { Plan, PlanInput } from "./plan";
 import { planService } from "./plan";
 import type { ServiceState } from "./service-state";
-import { isWhole, provenAtMs, wantedOf } from "./service-state";
+import { isWhole, lacksRoom, provenAtMs, wantedOf } from "./service-state";
+import { type Shortage, shortageOfInstances, shortageOfMembers } from "./shortage";
 import { heldPorts, predecessorsOf } from "./succession";
 import { InstanceCounts } from "./instance-counts";
 import type { UnreadService } from "./unread";
@@ -36,8 +39,21 @@ const roomCheckMs = 1000;
 /** How often members look whether the deadline of a drain has come near. */
 const drainCheckMs = 60_000;
 
-/** Whether a version may replace all instances, after it was tried out or because somebody said so. */
-export type IsPromoted = (service: string, version: string) => boolean;
+/** The scheduler's questions about versions of services, which it does not keep itself. */
+export interface VersionsKnown {
+  /** The definition has been judged, and is kept as good. */
+  isGood(spec: ServiceSpec): boolean;
+  /** Whether a version may replace all instances, after it was tried out or because somebody said so. */
+  isPromoted(service: string, version: string): boolean;
+  /** Whether the last good version wanted at least as many instances. */
+  hadAll(spec: ServiceSpec): boolean;
+}
+
+export const noVersions: VersionsKnown = {
+  isGood: () => false,
+  isPromoted: () => true,
+  hadAll: () => false,
+};
 
 /** Begins the job that must run before this version of a service, and tells how it is. */
 export type StepOf = (spec: ServiceSpec, version: string, at: Instant) => StepState;
@@ -73,7 +89,7 @@ export class SchedulerState {
   constructor(
     readonly random: Random,
     private readonly stepOf: StepOf = () => ({ state: "succeeded" }),
-    private readonly isPromoted: IsPromoted = () => true,
+    private readonly versions: VersionsKnown = noVersions,
     facts: NodeFacts = noFacts,
   ) {
     this.nodes = new KnownNodes(facts, (node, change) => this.recount(node, change));
@@ -166,7 +182,44 @@ export class SchedulerState {
     const counts = this.counts(spec.name);
     const canary = this.canaryOf(service);
     const wish = service.scaler?.wish;
-    return { spec, wish, version, counts, draining: this.nodes.draining, nowMs: at.nowMs, canary };
+    const { nowMs } = at;
+    // An old instance ends for a new one only while no other has ended without a successor.
+    const isShort = counts.alive < leastOf(spec) && this.isShortAnyway(service);
+    const missing =
+      isShort && this.keptRooms.of(spec.name, nowMs).length === 0
+        ? leastOf(spec) - counts.alive
+        : 0;
+    return { spec, wish, version, counts, draining: this.nodes.draining, nowMs, canary, missing };
+  }
+
+  /** Whether the next instance has no place, and that may be so in any version. */
+  private isShortAnyway(service: ServiceState): boolean {
+    return (
+      lacksRoom(service) &&
+      (this.versions.hadAll(service.spec) || this.nodes.facts.lostNodes().length > 0)
+    );
+  }
+
+  /** undefined: the service has none. One on every node is whole without the lost nodes. */
+  shortageOf(service: ServiceState, nowMs: number): Shortage | undefined {
+    const { name, everywhere, exclusive } = service.spec;
+    const counts = this.counts(name);
+    if (everywhere || service.step || isWhole(service, counts)) return undefined;
+    if (exclusive && [...counts.instances.values()].some(isLostSight)) return "held";
+    const absent = this.membersPlan(service, nowMs)?.absent.size;
+    if (absent !== undefined)
+      return shortageOfMembers(service, counts, { absent, stops: this.stops.get(name), nowMs });
+    return this.isShortAnyway(service)
+      ? shortageOfInstances(counts, this.keptRooms.of(name, nowMs))
+      : undefined;
+  }
+
+  /** The service is whole, or lacks only instances that have no place because of a shortage. */
+  isComplete(service: ServiceState, nowMs: number): boolean {
+    return (
+      isWhole(service, this.counts(service.spec.name), this.everywherePlan(service, nowMs)) ||
+      this.shortageOf(service, nowMs) === "updated"
+    );
   }
 
   /**
@@ -176,7 +229,12 @@ export class SchedulerState {
   canaryOf(service: ServiceState): number | undefined {
     const { spec, version } = service;
     const { name, update, exclusive, volumes } = spec;
-    if (update?.canary === undefined || exclusive || volumes || this.isPromoted(name, version))
+    if (
+      update?.canary === undefined ||
+      exclusive ||
+      volumes ||
+      this.versions.isPromoted(name, version)
+    )
       return undefined;
     const counts = this.counts(name);
     const isOld = (one: Instance): boolean => one.version !== version && counts.isAlive(one);
@@ -203,7 +261,8 @@ export class SchedulerState {
     if (!volumes) return undefined;
     const around = { volumes: this.volumes, nodes: this.nodes, nowMs };
     const handsOver = this.stops.get(name)?.handsOver;
-    return planMembers(service, this.counts(name), { ...around, handsOver });
+    const hadAll = this.versions.hadAll(service.spec);
+    return planMembers(service, this.counts(name), { ...around, handsOver, hadAll });
   }
 
   /** Notes which members must stop. `mayAsk` false: none is asked for the moment. */
@@ -315,8 +374,8 @@ export class SchedulerState {
   }
 
   private provenAtMs(service: ServiceState, { nowMs }: Instant): number | undefined {
-    const everywhere = () => this.everywherePlan(service, nowMs);
-    return provenAtMs(service, this.counts(service.spec.name), everywhere);
+    const isComplete = () => this.isComplete(service, nowMs);
+    return provenAtMs(service, this.counts(service.spec.name), isComplete);
   }
 
   /** Notes since when the present version has had this many ready instances. */
@@ -326,7 +385,9 @@ export class SchedulerState {
     // A canary that is ready waits on purpose, and so do members that are asked to stop.
     const isAsking = (this.stops.get(spec.name)?.due.length ?? 0) > 0;
     const hasLeast = service.scaler !== undefined && isWhole(service, counts);
-    const waits = isAsking || hasLeast || ready >= (this.canaryOf(service) ?? Infinity);
+    // In a shortage the time counts only while an instance starts.
+    const isShort = (this.shortageOf(service, nowMs) ?? "starting") !== "starting";
+    const waits = isAsking || hasLeast || isShort || ready >= (this.canaryOf(service) ?? Infinity);
     if (!progress || ready > progress.ready || progress.waits || waits)
       service.progress = { ready, waits, atMs: nowMs };
   }

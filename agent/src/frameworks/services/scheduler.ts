@@ -8,7 +8,7 @@ import { isTerminal } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Random } from "../../ports/random";
 import { amend, meetConstraints } from "./amend";
-import { type IsPromoted, SchedulerState, type StepOf } from "./scheduler-state";
+import { noVersions, SchedulerState, type StepOf, type VersionsKnown } from "./scheduler-state";
 import { type IsVouchedFor, keptOf } from "./broken-nodes";
 import type { CrashLoop } from "./crash-records";
 import { isCrashLoop } from "./crashes";
@@ -24,7 +24,7 @@ import { isAtWork, launched, noteReport } from "./instance";
 import type { Stops } from "./leaving";
 import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./kills";
 import { useOffers } from "./launch";
-import { changeSpec, isWhole, newService, recordFailure, type ServiceState } from "./service-state";
+import { changeSpec, newService, recordFailure, type ServiceState } from "./service-state";
 import type { Balancer, Canary } from "./canary-watch";
 import { Rebalancer } from "./rebalance";
 import { isReached, type Rollout, rolloutOf } from "./rollout";
@@ -52,13 +52,6 @@ export interface KernelView {
   readonly nowMs?: number;
   /** The version of each agent, by node. */
   readonly agents?: ReadonlyMap<string, string> | undefined;
-}
-
-/** The scheduler's questions about versions of services, which it does not keep itself. */
-export interface VersionsKnown {
-  /** The definition has been judged, and is kept as good. */
-  isGood(spec: ServiceSpec): boolean;
-  isPromoted: IsPromoted;
 }
 
 /** The scheduler's questions about the cluster's room, beside its offers. */
@@ -97,12 +90,11 @@ export class ServicesScheduler {
   constructor(
     random: Random,
     stepOf?: StepOf,
-    private readonly versions: VersionsKnown = { isGood: () => false, isPromoted: () => true },
+    private readonly versions: VersionsKnown = noVersions,
     /** Absent: the scheduler runs outside the master, and knows only its offers. */
     private readonly rooms?: RoomsKnown,
   ) {
-    const isPromoted: IsPromoted = (...version) => versions.isPromoted(...version);
-    this.state = new SchedulerState(random, stepOf, isPromoted, rooms?.facts);
+    this.state = new SchedulerState(random, stepOf, versions, rooms?.facts);
     this.rebalancer = new Rebalancer(this.state);
   }
 
@@ -420,6 +412,8 @@ export class ServicesScheduler {
       everywhere,
       canary,
       volumeProblem,
+      shortage: state.shortageOf(service, kernel.nowMs ?? -Infinity),
+      lostNodes: state.nodes.facts.lostNodes,
       stops: state.stops.get(service.spec.name),
       ...kernel,
     };
@@ -505,15 +499,15 @@ export class ServicesScheduler {
       const service = state.services.get(name);
       seeksMore ||= (service?.sought ?? 0) > before;
       state.schedule(name, at, service ? this.judge(service, at) : Infinity);
-      this.noteReached(service);
+      this.noteReached(service, at);
     }
     const asked = this.askForOffers(state.seeking.size > 0, seeksMore);
     if (asked) calls.push({ kind: asked });
     return calls;
   }
 
-  private noteReached(service: ServiceState | undefined): void {
-    if (this.isRecovered && service?.wasReached === false && isReached(this.state, service))
+  private noteReached(service: ServiceState | undefined, { nowMs }: Instant): void {
+    if (this.isRecovered && service?.wasReached === false && isReached(this.state, service, nowMs))
       this.state.change(service.spec.name, { wasReached: true });
   }
 
@@ -525,8 +519,7 @@ export class ServicesScheduler {
     const { spec, ended } = service;
     const counts = this.state.counts(spec.name);
     if (!this.mayJudge(service) || ended > 0 || counts.currentReady === 0) return;
-    if (isWhole(service, counts, this.state.everywherePlan(service, at.nowMs)))
-      this.pronounce(service, { kind: "good" }, at);
+    if (this.state.isComplete(service, at.nowMs)) this.pronounce(service, { kind: "good" }, at);
   }
 
   private pronounce(service: ServiceState, verdict: ServiceVerdict["verdict"], at: Instant): void {
@@ -554,6 +547,7 @@ export class ServicesScheduler {
         service,
         everywhere: state.everywherePlan(service, at.nowMs),
         canary: state.canaryOf(service),
+        shortage: state.shortageOf(service, at.nowMs),
       },
       counts,
       at,

@@ -170,10 +170,10 @@ function hasItsLeast(
 export function provenAtMs(
   service: ServiceState,
   counts: InstanceCounts,
-  everywhere: () => EverywherePlan | undefined = () => undefined,
+  isComplete: () => boolean,
 ): number | undefined {
   if (service.ended === 0 && service.backoff.rounds === 0) return undefined;
-  if (!isWhole(service, counts, everywhere())) return undefined;
+  if (!isComplete()) return undefined;
   let sinceMs = service.backoff.roundSinceMs;
   for (const { readySinceMs = -Infinity } of counts.instances.values())
     sinceMs = Math.max(sinceMs, readySinceMs);

@@ -111,6 +111,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       (spec, version, at) => this.takeStep(spec, version, at),
       {
         isGood: (spec) => this.versions.isGood(spec),
+        hadAll: (spec) => this.versions.hadAll(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
       {

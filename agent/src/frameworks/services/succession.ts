@@ -1,7 +1,9 @@
 import type { ServiceSpec } from "../../model/service";
 import { sharedPortsOf } from "../../model/task/task-labels";
 import type { Instance } from "./instance";
+import type { InstanceCounts } from "./instance-counts";
 import { isDying, isLostSight } from "../kit/known-task";
+import { isSettled } from "./pace";
 
 /**
  * An instance with shared ports hands them over to its successor on the same node without refusing
@@ -17,6 +19,28 @@ export function predecessorsOf(
 ): readonly Instance[] {
   if (!isHandedOver(spec)) return [];
   return [...own].filter((one) => one.version !== version && !isDying(one) && !isLostSight(one));
+}
+
+/** Whether a second instance on a node can only be the successor of the first. */
+export function isOnePerNode(spec: ServiceSpec): boolean {
+  return (
+    isHandedOver(spec) &&
+    spec.constraints.some(
+      ({ attribute, operator }) => attribute === "node" && operator === "UNIQUE",
+    )
+  );
+}
+
+/**
+ * Old instances beside a settled successor. They must end even while other instances have no place,
+ * or two versions would answer at one port.
+ */
+export function supersededOf(spec: ServiceSpec, counts: InstanceCounts, nowMs: number): Instance[] {
+  if (counts.alive === counts.good || !isOnePerNode(spec)) return [];
+  const alive = [...counts.instances.values()].filter((one) => counts.isAlive(one));
+  const settled = alive.filter((one) => counts.isGood(one) && isSettled(spec, one, nowMs));
+  const served = new Set(settled.map(({ node }) => node));
+  return alive.filter((one) => !counts.isGood(one) && served.has(one.node));
 }
 
 /** Orders old instances: first those whose node has a successor that is ready. */

@@ -5,6 +5,7 @@ import type { EverywherePlan } from "./everywhere";
 import type { InstanceCounts } from "./instance-counts";
 import { stalledMsOf, watchMsOf } from "../../model/rollout";
 import { isWhole, lacksRoom, type ServiceState } from "./service-state";
+import type { Shortage } from "./shortage";
 
 /** After this many ended instances, a version counts as bad. */
 const failuresMost = 3;
@@ -26,40 +27,35 @@ interface Judged {
   readonly everywhere: EverywherePlan | undefined;
   /** As in `PlanInput`. */
   readonly canary: number | undefined;
+  readonly shortage?: Shortage | undefined;
 }
 
 /**
  * Judges the present version of a service. It is good once all instances have been healthy for a
- * while, and bad when they end again and again, find no place, or make no progress.
+ * while, and bad when they end again and again, find no place, or make no progress. Instances
+ * that have no place because of a shortage do not count.
  */
-export function judge(
-  { service, everywhere, canary }: Judged,
-  counts: InstanceCounts,
-  at: Instant,
-): Verdict {
-  if (canary !== undefined) return judgeCanary(service, counts, canary, at);
-  if (isWhole(service, counts, everywhere)) {
+export function judge(judged: Judged, counts: InstanceCounts, at: Instant): Verdict {
+  const { service, everywhere, canary, shortage } = judged;
+  if (canary !== undefined) return judgeCanary(judged, counts, canary, at);
+  if (isWhole(service, counts, everywhere) || shortage === "updated") {
     const ready = [...counts.instances.values()].filter(isReady);
     const sinceMs = Math.max(...ready.map((one) => one.readySinceMs ?? at.nowMs));
     const goodMs = sinceMs + provenAfterMs;
     if (ready.length === 0) return { kind: "open", againMs: Infinity };
     return goodMs <= at.nowMs ? { kind: "good" } : { kind: "open", againMs: goodMs };
   }
-  const verdict = judgeUnfinished(service, at);
+  const verdict = judgeUnfinished(judged, at);
   return verdict.kind === "bad" ? { ...verdict, why: service.kept?.why ?? verdict.why } : verdict;
 }
 
 /** It is promoted after `watchMs` in which all of its instances were ready. */
-function judgeCanary(
-  service: ServiceState,
-  counts: InstanceCounts,
-  canary: number,
-  at: Instant,
-): Verdict {
+function judgeCanary(judged: Judged, counts: InstanceCounts, canary: number, at: Instant): Verdict {
+  const { service } = judged;
   const { spec } = service;
   const failed = judgeFailures(service);
   if (failed) return failed;
-  if (counts.goodReady < canary) return judgeUnfinished(service, at);
+  if (counts.goodReady < canary) return judgeUnfinished(judged, at);
   if (spec.update?.promote === "manual") return { kind: "open", againMs: Infinity };
   const ready = [...counts.instances.values()].filter(
     (one) => one.version === service.version && isReady(one),
@@ -69,7 +65,8 @@ function judgeCanary(
   return untilMs <= at.nowMs ? { kind: "promoted" } : { kind: "open", againMs: untilMs };
 }
 
-function judgeUnfinished(service: ServiceState, at: Instant): Verdict {
+function judgeUnfinished(judged: Judged, at: Instant): Verdict {
+  const { service } = judged;
   const { spec, step, backoff, progress } = service;
   if (step?.state === "failed")
     return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${step.message}` };
@@ -78,7 +75,7 @@ function judgeUnfinished(service: ServiceState, at: Instant): Verdict {
   const failed = backoff.rounds >= 2 && judgeFailures(service);
   if (failed) return failed;
   const sinceMs = (progress?.atMs ?? at.nowMs) + (spec.update?.pauseMs ?? 0);
-  return judgeWait(service, sinceMs, at);
+  return judgeWait(judged, sinceMs, at);
 }
 
 function judgeFailures({ version, ended, failures }: ServiceState): Verdict | undefined {
@@ -87,10 +84,11 @@ function judgeFailures({ version, ended, failures }: ServiceState): Verdict | un
   return { kind: "bad", why: `${ended} of its instances ended; the last: ${last.message}` };
 }
 
-function judgeWait(service: ServiceState, sinceMs: number, { nowMs }: Instant): Verdict {
-  const mostMs = lacksRoom(service) ? unplacedMostMs : stalledMsOf(service.spec);
+function judgeWait({ service, shortage }: Judged, sinceMs: number, { nowMs }: Instant): Verdict {
+  const isUnplaced = lacksRoom(service) && shortage === undefined;
+  const mostMs = isUnplaced ? unplacedMostMs : stalledMsOf(service.spec);
   if (sinceMs + mostMs > nowMs) return { kind: "open", againMs: sinceMs + mostMs };
-  const why = lacksRoom(service)
+  const why = isUnplaced
     ? "no node takes its next instance"
     : `no further instance became healthy within ${Math.round(mostMs / 60_000)} min`;
   return { kind: "bad", why };
