@@ -1,7 +1,7 @@
 import { createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { UNKNOWN } from "../../src/plugin";
-import { accessKey, clusterName, type Driver } from "./driver";
+import { accessKey, clusterName, type Driver, joinKey } from "./driver";
 import type { Model } from "./driver";
 import type { FakeCluster } from "./fake-cluster";
 import { aService } from "./a-service";
@@ -214,6 +214,15 @@ describe("where the cluster has no place for it", () => {
     expect(diagnostics[0]?.detail).toMatch(/^1 of 3 instances have a place; .* not counted in\.$/);
     expect(cluster.dryRuns).toMatchObject([{ name: "web", instances: 3, memMiB: 64 }]);
     expect(cluster.puts).toEqual([]);
+  });
+
+  test.each([
+    ["a known key", () => joinKey({ a: "127.77.7.99" })],
+    ["a key that changes with the voters", () => UNKNOWN],
+  ])("the plan does not warn if it adds a node with %s", async (_, key) => {
+    cluster.dryRun = full;
+    await terraform.planOf("covey_node", { name: "b", address: "127.77.7.98", cluster: key() });
+    expect((await terraform.plan(config)).diagnostics).toEqual([]);
   });
 
   test("the question has neither secrets nor the variables that would need them", async () => {

@@ -29,7 +29,8 @@ const footprint = [
 
 /**
  * Warns in the plan if the cluster has no place for all instances at present. Says nothing if the
- * needs are unchanged or not known yet, or if the cluster cannot tell. The apply finds out then.
+ * needs are unchanged or not known yet, if the plan adds nodes, or if the cluster cannot tell. The
+ * apply finds out then.
  */
 export async function warnWhereNoPlace(
   context: Context,
@@ -43,22 +44,28 @@ export async function warnWhereNoPlace(
   if (!view || view.placed >= view.wanted) return;
   const { cluster } = planned as ServiceModel;
   context.providerData.plan.in(cluster).withoutPlace.add(view.service);
-  context.diagnostics.warn(
-    `Service '${view.service}' does not fit into cluster '${accessOf(cluster).cluster}' as it is now`,
-    `${sentence(view.summary)} Nodes that this apply adds, and what it removes, are not counted in.`,
-  );
+  if (!addsNodes(context, cluster))
+    context.diagnostics.warn(
+      `Service '${view.service}' does not fit into cluster '${accessOf(cluster).cluster}' as it is now`,
+      `${sentence(view.summary)} What this apply removes is not counted in.`,
+    );
   await warnOfRetired(context, cluster, view);
 }
 
 /**
  * For an update that replaces an instance without which requests fail. Warns if the nodes have no
- * room for its successor beside it, because the old one then stops first.
+ * room for its successor beside it, because the old one then stops first. Only the `running` instances
+ * need a successor.
  */
 export async function warnWhereNoSuccessor(
   context: Context,
   planned: ServicePlan,
   title: string,
+  running = Infinity,
 ): Promise<void> {
+  // A successor with shared ports needs room on the node of its predecessor, so no new node helps.
+  const takesAnyNode = planned.shared_ports === null;
+  if (takesAnyNode && addsNodes(context, planned.cluster)) return;
   // Under another name it counts on no room of the old instances. Shared ports need no room.
   const successor = {
     ...planned,
@@ -69,11 +76,21 @@ export async function warnWhereNoSuccessor(
   };
   if (!allKnown(needsOf(successor))) return;
   const view = await dryRunOf(context, successor);
-  if (view && view.placed < view.wanted)
+  if (view && view.placed < Math.min(view.wanted, running))
     context.diagnostics.warn(
       `Updating ${title} may fail requests`,
-      "The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, add a node, or free as much room as one instance needs.",
+      `The nodes have no room for a new instance beside the old one, so the old one stops first. To avoid that, ${takesAnyNode ? "add a node, or " : ""}free as much room as one instance needs.`,
     );
+}
+
+/**
+ * A dry run knows only the present nodes. The constructs make services depend on all nodes, so those
+ * are planned first. The key of a node is unknown while the voters change.
+ */
+function addsNodes({ providerData: { plan } }: Context, cluster: unknown): boolean {
+  return [plan.in(cluster), plan.unknown].some(({ declared }) =>
+    declared.some(({ type, prior }) => type === "covey_node" && !prior),
+  );
 }
 
 /** A renamed system gets the ports and the room of its former self, which a dry run counts as taken. */
