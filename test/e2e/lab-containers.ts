@@ -27,11 +27,16 @@ export async function containersOf(lab: Lab, prefix = ""): Promise<Container[]> 
       .map(({ Id: id, Labels, Ports }) => ({
         host,
         id,
-        service: Labels["covey.service"],
+        service: serviceOf(Labels["covey.spec"]),
         port: Ports?.find(({ PublicPort }) => PublicPort)?.PublicPort,
       }));
   });
   return (await Promise.all(ofHosts)).flat();
+}
+
+function serviceOf(spec = "{}"): string | undefined {
+  const { id, framework } = JSON.parse(spec) as { id?: string; framework?: string };
+  return framework === "services" ? id?.split(".")[0] : undefined;
 }
 
 /** Runs a script of `sh`, and resolves to its output. */
