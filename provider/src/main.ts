@@ -5,8 +5,14 @@
 import { realpathSync } from "node:fs";
 import { dirname, join } from "node:path";
 // First, because the modules loaded after it must not print into the handshake.
-import { attributes, isUnknown, serveProvider, withProviderData } from "./plugin";
-import { recoveryVariable, type StateRecovery, version } from "@covey/agent/contract";
+import { attributes, isUnknown, type Resource, serveProvider, withProviderData } from "./plugin";
+import {
+  recoveringVariable,
+  recoveryVariable,
+  type StateRecovery,
+  version,
+} from "@covey/agent/contract";
+import { findState } from "@covey/agent/files";
 import { consulSupply, fileDigest, Machines, ProgramHashes, runtimesIn } from "./connection";
 import type { Runtimes } from "./connection";
 import {
@@ -24,7 +30,7 @@ import {
   volumeResource,
   backupResource,
   Contacts,
-  findState,
+  LostState,
   reachAgentsBy,
   useOwnKey,
   recovering,
@@ -46,14 +52,14 @@ const voterTurns = new VoterTurns();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
-let state: StoredState | undefined;
-const storedState = (): StoredState =>
-  (state ??= new StoredState(findState(process.cwd(), setting), setting("TERRAFORM_BINARY_NAME")));
+const statePlace = findState(process.cwd(), setting);
+const storedState = new StoredState(statePlace, setting("TERRAFORM_BINARY_NAME"));
+const lostState = new LostState(statePlace, storedState);
 const routes = new SshRoutes({
   connections: machines.connections,
   env: process.env,
   recovery,
-  stored: (cluster, mayPull) => storedState().hostsOf(cluster, mayPull),
+  stored: (cluster, mayPull) => storedState.hostsOf(cluster, mayPull),
 });
 
 export const provider = withProviderData<ProviderData>().provider({
@@ -101,12 +107,18 @@ export const provider = withProviderData<ProviderData>().provider({
     notifyResource,
     frameworkResource,
   ].map((resource) => {
-    const served = recovery
-      ? recovering(resource, recovery)
-      : withPlanChecks(resource, (type, id) => storedState().addressOf(type, id));
+    const served = recovery ? recovering(resource, recovery) : guarded(resource);
     return resource === nodeResource ? routes.watching(served) : served;
   }),
 });
+
+/** A recovery plans only to see the program, and its state is incomplete. */
+function guarded(resource: Resource<ProviderData>): Resource<ProviderData> {
+  if (setting(recoveringVariable) !== undefined) return resource;
+  return lostState.watching(
+    withPlanChecks(resource, (type, id) => storedState.addressOf(type, id)),
+  );
+}
 
 function dataOf(accessKey: string | undefined): ProviderData {
   return {
@@ -114,7 +126,7 @@ function dataOf(accessKey: string | undefined): ProviderData {
     joinKeyFile: setting("COVEY_JOIN_KEY_FILE"),
     sshKeyFile: setting("COVEY_SSH_KEY_FILE"),
     dockerCertPath: setting("DOCKER_CERT_PATH"),
-    recoveryFiles: new RecoveryFiles(findState(process.cwd(), setting)),
+    recoveryFiles: new RecoveryFiles(statePlace),
     bundle: bundleBeside(__filename),
     runtimes: runtimesBeside(__filename),
     programHash: (path) => hashes.of(path),

@@ -62,7 +62,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [...agent("cli/recovery/ cli/backup/"), ...provider("resources/recovery/")],
-    tests: "lost-state lost-state-plain all-lost",
+    tests: "lost-state lost-state-plain empty-state all-lost",
   },
   {
     sources: agent("model/ contract/since.ts adapters/consul/store/"),

@@ -16,7 +16,7 @@ export { defaultNodeTiming } from "./provider-data";
 export type { AgentBundle, ProviderData } from "./provider-data";
 export { recovering } from "./recovery/recovering";
 export { RecoveryFiles } from "./recovery/recovery-files";
-export { findState } from "./recovery/state-files";
+export { LostState } from "./recovery/lost-state";
 export { notifyResource } from "./notify/notify";
 export { roleResource } from "./role/role";
 export { serviceResource } from "./service/service";

@@ -2,10 +2,11 @@ import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { recoveryFileName } from "@covey/agent/contract";
+import { noteIn, recoveryFileName } from "@covey/agent/contract";
+import { findState } from "@covey/agent/files";
 import { makeAuthority } from "../../src/connection";
 import type { OperationContext } from "../../src/plugin";
-import { findState, RecoveryFiles } from "../../src/resources";
+import { RecoveryFiles } from "../../src/resources";
 import { decodeJoinKey, encodeJoinKey } from "../../src/resources/keys/join-key";
 import { clusterName, joinKey } from "./driver";
 
@@ -88,4 +89,19 @@ test("a workspace's state and its backups become private, also the one that come
   expect(["", ".backup", ".17.backup"].map((end) => modeOf(state + end))).toEqual([
     0o600, 0o600, 0o600,
   ]);
+});
+
+test("the file names its state, and says so until the first deploy has seen a master", () => {
+  const root = "cdktf.out/stacks/shop";
+  put("cdktf.json", "{}");
+  put(`${root}/.terraform/terraform.tfstate`, '{"backend":{"type":"s3"}}');
+  const key = joinKey(voters);
+  files(root).keepBeforeInstall(context, key);
+  files(root).follow(context, key);
+  const state = { stack: "shop", workspace: "default" };
+  expect(noteIn(text())).toEqual({ state, isUnfinished: true });
+  files(root).keep(context, key);
+  files(root).keepBeforeInstall(context, key);
+  expect(noteIn(text())).toEqual({ state, isUnfinished: false });
+  expect(said).toEqual(["Keep a copy of the recovery file"]);
 });

@@ -44,7 +44,8 @@ describeWith("a lab", missingForLab, "a lost state", () => {
   it("makes a deploy refuse, and then comes back from the file with an empty plan", async () => {
     await shop.checkOut(["h1"]);
     const refused = await shop.tries("cdktf", "deploy", "--auto-approve");
-    expect(refused.text).toContain("'covey recover-state'");
+    expect(refused.text).toContain("'covey recover-state --stack shop'");
+    expect(refused.text).not.toContain("to add");
     expect(fs.existsSync(file)).toBe(false);
     const startedMs = Date.now();
     expect(await covey("recover-state", copy)).toContain("the plan is empty");

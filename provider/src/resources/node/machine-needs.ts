@@ -170,7 +170,7 @@ function listed(sentences: readonly string[]): string {
  * A login may be slow, but a machine that exists accepts a connection at once. That second
  * connection is the exception, because `ufw limit` counts it.
  */
-async function exists(
+export async function exists(
   connection: Connection,
   ssh: NonNullable<NodeModel["ssh"]>,
 ): Promise<boolean> {

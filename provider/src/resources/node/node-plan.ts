@@ -56,7 +56,7 @@ export function planNode(
     ...planned,
     address,
     id: place ?? UNKNOWN,
-    data_dir: config.data_dir ?? (place === undefined ? UNKNOWN : `/var/lib/covey/${place}`),
+    data_dir: config.data_dir ?? (place === undefined ? UNKNOWN : defaultDataDir(place)),
     api: isUnknown(address) ? UNKNOWN : apiOf(address),
     status: "alive",
     agent_hash: hashes.agent,
@@ -69,6 +69,11 @@ export function planNode(
       plan: { ...plan, config_hash: planConfigHash(plan, key) },
     }
   );
+}
+
+/** @param id `CLUSTER/NAME` */
+export function defaultDataDir(id: string): string {
+  return `/var/lib/covey/${id}`;
 }
 
 function containerProblem(plan: NodePlan): PlannedNode | undefined {

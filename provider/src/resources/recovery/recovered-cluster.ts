@@ -13,11 +13,12 @@ import { sentence } from "../problems";
 import { deadlineIn } from "../waiting";
 
 /** Longer than a change of master. */
-const answerMs = 20_000;
+export const answerMs = 20_000;
 
 export function recoveredCluster({
   joinKeys,
   isRebuild,
+  isUnfinished,
 }: StateRecovery): Pick<ResourceDefinition<typeof clusterSchema>, "create" | "modifyPlan"> {
   return {
     // The known certificate shows the command line that this provider recovers.
@@ -36,7 +37,8 @@ export function recoveredCluster({
         // The new voters found the cluster again, whatever their names.
         return withKey(plan, { ...key, voters: plan.voters, founders: undefined });
       }
-      const [voters, wanted] = [await votersOf(access, signal), Object.keys(plan.voters)];
+      const voters = isUnfinished ? Object.keys(key.voters) : await votersOf(access, signal);
+      const wanted = Object.keys(plan.voters);
       if (!isSame(voters, wanted)) throw differs("voters", wanted.join(", "), voters.join(", "));
       return withKey(plan, key);
     },

@@ -5,10 +5,15 @@
 import type { StateRecovery } from "@covey/agent/contract";
 import { isUnknown, PluginError } from "../../plugin";
 import type { Resource, ResourceDefinition } from "../../plugin";
+import { reasonOf } from "../../connection";
+import { UnreachableError } from "../../client";
+import { accessOf, persist, withCluster } from "../cluster-client";
 import { clusterResource } from "../cluster/cluster";
 import { nodeResource } from "../node/node";
 import type { ProviderData } from "../provider-data";
-import { recoveredCluster } from "./recovered-cluster";
+import { isPassing, sentence } from "../problems";
+import { deadlineIn } from "../waiting";
+import { answerMs, recoveredCluster } from "./recovered-cluster";
 
 export function recovering(
   resource: Resource<ProviderData>,
@@ -44,6 +49,8 @@ const placeholders: Readonly<Record<string, unknown>> = { string: "missing", lis
 function byReading(definition: ResourceDefinition): ResourceDefinition["create"] {
   return async (context, plan) => {
     const { planned } = context;
+    if (definition.type !== "covey_node")
+      await awaitMaster(String(plan["cluster"]), context.signal);
     const open = Object.entries(definition.schema.attributes).filter(([name]) =>
       isUnknown(planned[name]),
     );
@@ -55,4 +62,19 @@ function byReading(definition: ResourceDefinition): ResourceDefinition["create"]
     ]);
     return { ...plan, ...(Object.fromEntries(values) as typeof plan) };
   };
+}
+
+/** Without a master a refresh keeps what it is given, so the state would have what may not exist. */
+async function awaitMaster(cluster: string, signal: AbortSignal): Promise<void> {
+  const [access, deadline] = [accessOf(cluster), deadlineIn(answerMs, signal)];
+  try {
+    await withCluster(access, (client) => persist(deadline, () => client.voters({ signal })));
+  } catch (error) {
+    deadline.throwIfInterrupted();
+    if (error instanceof UnreachableError || isPassing(error))
+      throw new PluginError(
+        `Cluster '${access.cluster}' has no master that answers`,
+        `${sentence(reasonOf(error))} Only a master knows what the cluster has.`,
+      );
+  }
 }

@@ -1,13 +1,19 @@
 import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { moveIntoPlaceSync, replaceFileSync } from "@covey/agent/files";
-import { joinKeyIn, recoveryFileName, recoveryText } from "@covey/agent/contract";
+import { moveIntoPlaceSync, replaceFileSync, type StatePlace, textOf } from "@covey/agent/files";
+import {
+  joinKeyIn,
+  mayBelongTo,
+  noteIn,
+  recoveryFileName,
+  recoveryText,
+} from "@covey/agent/contract";
 import { reasonOf } from "../../connection";
 import type { OperationContext } from "../../plugin";
 import { originOf } from "../keys/access-key";
-import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
-import { protectState, type StatePlace, textOf } from "./state-files";
+import { accessKeyOf, decodeJoinKey, type JoinKey } from "../keys/join-key";
+import { protectState } from "./state-files";
 
 type Context = Pick<OperationContext, "diagnostics">;
 
@@ -31,23 +37,38 @@ export class RecoveryFiles {
 
   /** A machine has room for a node with this key. The file comes first, because a deploy may be killed. */
   keepBeforeInstall(context: Context, joinKey: string): void {
-    this.keep(context, joinKey);
+    this.#keep(context, joinKey, (isUnfinished) => isUnfinished ?? true);
   }
 
-  /** A node was installed with this key, or the living cluster has changed to it. */
+  /** The cluster runs with this key. */
   keep(context: Context, joinKey: string): void {
+    this.#keep(context, joinKey, () => false);
+  }
+
+  /** @param staysUnfinished gets what the cluster's file says so far, if it has one */
+  #keep(
+    context: Context,
+    joinKey: string,
+    staysUnfinished: (isUnfinished: boolean | undefined) => boolean,
+  ): void {
     const file = this.#fileOf(joinKey);
-    const kept = keyIn(file);
-    if (kept === joinKey) return;
+    const before = textOf(file) ?? "";
+    const kept = joinKeyIn(before);
     const isUpdate = isSameOrigin(kept, joinKey);
+    const isUnfinished = staysUnfinished(isUpdate ? noteIn(before).isUnfinished : undefined);
+    const note = { state: this.place, isUnfinished };
+    const text = recoveryText(decodeJoinKey(joinKey).cluster, joinKey, note);
+    if (text === before) return;
     try {
       if (!isUpdate && existsSync(file)) moveIntoPlaceSync(file, `${file}.${Date.now()}.old`);
-      write(file, joinKey);
+      write(file, text);
+      if (kept === joinKey) return;
       context.diagnostics.warn(
         isUpdate ? "The recovery file has changed" : "Keep a copy of the recovery file",
         `${file} holds the cluster's keys. ${isUpdate ? "Replace your copy of it" : "Copy it to a safe place away from this machine, such as a password manager"}. If Terraform's state is lost, 'covey recover-state FILE' brings it back.`,
       );
     } catch (error) {
+      if (kept === joinKey) return;
       context.diagnostics.warn(
         "The recovery file could not be written",
         `${reasonOf(error)}. Without it or a backup, a lost state cannot be recovered. 'covey backup FILE' also saves the keys.`,
@@ -65,7 +86,20 @@ export class RecoveryFiles {
   follow(context: Context, joinKey: string): void {
     const kept = keyIn(this.#fileOf(joinKey));
     if (isSameOrigin(kept, joinKey) && versionOf(kept) <= versionOf(joinKey))
-      this.keep(context, joinKey);
+      this.#keep(context, joinKey, Boolean);
+  }
+
+  /** The cluster's file and its key, unless the file belongs to another stack or workspace. */
+  find(cluster: string): { readonly file: string; readonly key: JoinKey } | undefined {
+    const file = join(this.place.folder, recoveryFileName(cluster));
+    const text = textOf(file) ?? "";
+    try {
+      const key = decodeJoinKey(joinKeyIn(text) ?? "");
+      return mayBelongTo(this.place, text) ? { file, key } : undefined;
+    } catch {
+      // The file is missing or damaged.
+      return undefined;
+    }
   }
 
   remove(joinKey: string): void {
@@ -96,11 +130,10 @@ function isSameOrigin(kept: string | undefined, joinKey: string): kept is string
   }
 }
 
-function write(file: string, joinKey: string): void {
+function write(file: string, text: string): void {
   hideFromGit(file);
   const draft = `${file}.new`;
   rmSync(draft, { force: true });
-  const text = recoveryText(decodeJoinKey(joinKey).cluster, joinKey);
   replaceFileSync(file, text, { draft, flag: "wx" });
 }
 

@@ -2,10 +2,10 @@ import { execFile } from "node:child_process";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { SshHost } from "@covey/agent/contract";
+import { type StatePlace, textOf } from "@covey/agent/files";
 import { hostsInState } from "../../client";
 import { isObject } from "../keys/key-text";
 import type { WantedCluster } from "../way-to-agents";
-import { type StatePlace, textOf } from "./state-files";
 
 const pullMs = 30_000;
 const stateBytesMax = 256 * 1024 * 1024;
@@ -26,7 +26,7 @@ export class StoredState {
 
   /** @param program Terraform's, if the user has named it */
   constructor(
-    private readonly place: StatePlace,
+    private readonly place: Pick<StatePlace, "folder" | "file">,
     private readonly program: string | undefined,
   ) {}
 
@@ -48,6 +48,19 @@ export class StoredState {
       (one) => one.type === type && one.instances.some(({ attributes }) => attributes?.id === id),
     );
     return found && [found.module ?? [], type, found.name].flat().join(".");
+  }
+
+  /** Whether the state has any of Covey's resources, as far as it can be read. */
+  async hasResources(): Promise<boolean> {
+    const { resources = [] } = ((await this.#own(true)) ?? {}) as State;
+    return resources.some(
+      ({ type, instances }) => type.startsWith("covey_") && instances.length > 0,
+    );
+  }
+
+  /** Whether a local state of the project has the cluster with this authority. */
+  async isInAnyStack(ca: string): Promise<boolean> {
+    return "resources" in (await this.#neighbour(ca));
   }
 
   async #own(mayPull: boolean): Promise<object | undefined> {

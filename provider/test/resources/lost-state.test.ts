@@ -1,0 +1,100 @@
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { recoveryFileName, recoveryText } from "@covey/agent/contract";
+import { UNKNOWN, withProviderData } from "../../src/plugin";
+import { InProcessTerraform } from "../../src/plugin/testing";
+import { clusterResource, LostState, nodeResource, StoredState } from "../../src/resources";
+import type { ProviderData } from "../../src/resources";
+import { authority, clusterName, joinKey, type Model, providerData } from "./driver";
+
+const voters = { a: "10.0.0.1" };
+const cluster = { name: clusterName, voters };
+const remedy = "'covey recover-state --stack shop'";
+let folder: string;
+
+beforeEach(() => (folder = fs.mkdtempSync(join(tmpdir(), "covey-lost-"))));
+afterEach(() => fs.rmSync(folder, { recursive: true }));
+
+const put = (name: string, text: string): void => fs.writeFileSync(join(folder, name), text);
+
+function putRecoveryFile(stack?: string, workspace = "default"): void {
+  const state = stack === undefined ? undefined : { stack, workspace };
+  put(recoveryFileName(clusterName), recoveryText(clusterName, joinKey(voters), { state }));
+}
+
+function putState(stack: string): void {
+  const attributes = { id: clusterName, ca_certificate: authority.certificate };
+  const resources = [
+    { type: "covey_cluster", name: "c", instances: [{ attributes }] },
+    { type: "covey_node", name: "a", instances: [{ attributes: {} }] },
+  ];
+  put(`terraform.${stack}.tfstate`, JSON.stringify({ resources }));
+}
+
+/** The errors of one plan of the stack `shop`, which creates these resources. */
+async function errorsOf(resources: Record<string, Model>): Promise<string> {
+  const file = join(folder, "terraform.shop.tfstate");
+  const place = { folder, file, stack: "shop", workspace: "default" };
+  const lost = new LostState(place, new StoredState(place, undefined));
+  const terraform = new InProcessTerraform(
+    withProviderData<ProviderData>().provider({
+      name: "covey",
+      address: "example.invalid/covey/covey",
+      version: "0.0.0",
+      schema: { attributes: {} },
+      configure: () => providerData(),
+      resources: [clusterResource, nodeResource].map((one) => lost.watching(one)),
+    }),
+  );
+  await terraform.configure();
+  const errors: string[] = [];
+  for (const [type, config] of Object.entries(resources)) {
+    const { diagnostics } = await terraform.plan(type, config);
+    errors.push(...diagnostics.filter((one) => one.severity === "error").map((one) => one.detail));
+  }
+  return errors.join("\n");
+}
+
+test.each([undefined, "", '{"resources":[]}'])(
+  "the state %p beside the recovery file is refused, until the user deletes that file",
+  async (state) => {
+    if (state !== undefined) put("terraform.shop.tfstate", state);
+    putRecoveryFile("shop");
+    const error = await errorsOf({ covey_cluster: cluster });
+    expect(error).toContain(remedy);
+    fs.rmSync(/delete (\S+)\.$/.exec(error)?.[1] ?? "");
+    expect(await errorsOf({ covey_cluster: cluster })).toBe("");
+  },
+);
+
+test("a file of 0.4.0 names no stack, and counts unless a stack has its cluster", async () => {
+  putRecoveryFile();
+  expect(await errorsOf({ covey_cluster: cluster })).toContain(remedy);
+  putState("staging");
+  expect(await errorsOf({ covey_cluster: cluster })).toBe("");
+});
+
+test.each([
+  ["another stack", "staging", "default"],
+  ["another workspace", "shop", "prod"],
+])("the file of %s blocks nothing", async (_whose, stack, workspace) => {
+  putRecoveryFile(stack, workspace);
+  expect(await errorsOf({ covey_cluster: cluster })).toBe("");
+});
+
+test("a cluster on other servers, and the replacement of one that the state has, are planned", async () => {
+  putRecoveryFile("shop");
+  expect(await errorsOf({ covey_cluster: { ...cluster, voters: { a: "10.9.9.9" } } })).toBe("");
+  putState("shop");
+  expect(await errorsOf({ covey_cluster: cluster })).toBe("");
+});
+
+test("a fresh checkout is refused if a machine has the node already", async () => {
+  const covey_node = { name: "a", cluster: UNKNOWN, local: {}, data_dir: folder };
+  const plan = (): Promise<string> => errorsOf({ covey_cluster: cluster, covey_node });
+  expect(await plan()).toBe("");
+  const tls = { ca: authority.certificate };
+  put("agent.json", JSON.stringify({ cluster: clusterName, node: "a", tls }));
+  expect(await plan()).toMatch(/already has its node 'a'.*'covey recover-state --stack shop'/s);
+});
