@@ -1,4 +1,4 @@
-import { linkAddress } from "./link-address";
+import { linkAddress, linkRange } from "./link-address";
 
 describe("the address of a link", () => {
   const all = Array.from({ length: 5000 }, (_, index) => linkAddress("c", "n1", `db-${index}`));
@@ -6,6 +6,8 @@ describe("the address of a link", () => {
   it("lies in the reserved range, and is neither a network's nor a broadcast", () => {
     const octets = (index: number) => all.map((one) => Number(one.split(".")[index]));
     expect([Math.min(...octets(0)), Math.max(...octets(0))]).toEqual([241, 254]);
+    // The firewall closes this range.
+    expect(linkRange).toBe("241.0.0.0-254.255.255.255");
     expect([Math.min(...octets(3)), Math.max(...octets(3))]).toEqual([1, 254]);
   });
 

@@ -4,6 +4,7 @@
 //	probe ask   tcp|udp HOST PORT prints one answer
 //	probe watch tcp|udp HOST PORT asks for ever, on a new connection each time
 //	probe hold  tcp|udp HOST PORT asks for ever, on one socket
+//	probe tell  udp HOST PORT TEXT sends one datagram, which the server prints
 package main
 
 import (
@@ -15,11 +16,20 @@ import (
 	"time"
 )
 
+const told = "told: "
+
 func main() {
 	if os.Args[1] == "serve" {
 		serve(os.Getenv("NAME") + " " + os.Getenv("COVEY_NODE") + "\n")
 	}
 	mode, network, address := os.Args[1], os.Args[2], net.JoinHostPort(os.Args[3], os.Args[4])
+	if mode == "tell" {
+		socket, err := net.Dial(network, address)
+		check(err)
+		_, err = socket.Write([]byte(told + os.Args[5]))
+		check(err)
+		return
+	}
 	var socket net.Conn
 	for {
 		var err error
@@ -74,7 +84,10 @@ func serve(name string) {
 	check(err)
 	go func() {
 		for buffer := make([]byte, 1500); ; {
-			if _, from, err := packets.ReadFrom(buffer); err == nil {
+			if size, from, err := packets.ReadFrom(buffer); err == nil {
+				if text := string(buffer[:size]); strings.HasPrefix(text, told) {
+					fmt.Println(text)
+				}
 				packets.WriteTo([]byte(name), from)
 			}
 		}

@@ -1,3 +1,4 @@
+import { linkRange } from "../../model/link-address";
 import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
 import { ephemeral } from "./chosen-ports";
 import type { TaskPorts } from "./task-ports";
@@ -43,6 +44,8 @@ const beforeDnat = -110;
  *   the machine's own DNS server, may have the same ports at another address.
  * - A neighbour can route packets to a container's own address, which no port rule sees. The
  *   forward chain stops those.
+ * - A neighbour can also route packets to a link's address. They would leave with the node's
+ *   address, which other nodes trust. So that rule comes before all that accept by port.
  */
 export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
   const { address, allow, doors, ownPorts, ranges } = terms;
@@ -69,14 +72,15 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
     set("public_ports", "inet_service", open),
     intervals("task_ports", "inet_service", atAddress),
     set("host_ports", "inet_service", hosted),
+    membersOnly,
+    forgeryGuard(facts.bridges),
     chains(address, fronts),
     frontGuard(fronts),
     chosenGuard(terms, facts.ports),
   ].join("");
 }
 
-function chains(address: string, fronts: readonly string[]): string {
-  return `chain members_only {
+const membersOnly = `chain members_only {
   ct direction reply accept
   iifname "lo" accept
   iifname @bridges accept
@@ -85,9 +89,24 @@ function chains(address: string, fronts: readonly string[]): string {
   ip6 saddr @allow6 accept
   counter drop
 }
-chain ports {
+`;
+
+/**
+ * Docker gives the node's address to every packet whose source lies in a bridge's subnet, wherever
+ * it came from. Each bridge has its own rule, because nftables before 1.1 cannot look for the
+ * result of `fib` in a set of interfaces.
+ */
+function forgeryGuard(bridges: readonly string[]): string {
+  const rules = devices(bridges).map((one) => `  fib saddr oifname ${one} goto members_only\n`);
+  return `chain forged {\n${rules.join("")}}\n`;
+}
+
+function chains(address: string, fronts: readonly string[]): string {
+  return `chain ports {
   type filter hook prerouting priority ${beforeDnat}; policy accept;
   ip saddr @nodes accept
+  ip daddr ${linkRange} fib daddr type != local goto members_only
+  ip daddr != ${address} iifname != @bridges ct state new jump forged
   meta l4proto != { tcp, udp } accept
   tcp dport @doors accept
 ${fronts.map((front) => `  ${front} accept\n`).join("")}  ip daddr ${address} th dport @own_ports goto members_only
