@@ -52,6 +52,18 @@ it("runs afterRename before start, and only with renamedFrom", () => {
   });
 });
 
+it.each([
+  { partOf: "k", own: undefined, volume: "oldv", system: "old" },
+  { partOf: "k", own: "old-meta", volume: "old-meta", system: "old" },
+  { partOf: "kv", own: undefined, volume: "old", system: "old" },
+  { partOf: "kv", own: "old-meta", volume: "old-meta", system: "old-meta" },
+])("takes over $volume as a part of $partOf whose definition names $own", (one) => {
+  const volume = { ...definition.volume, ...(one.own && { renamedFrom: one.own }) };
+  const made = built({ renamedFrom: "old" }, { partOf: one.partOf, volume });
+  expect(made.volume["renamed_from"]).toBe(one.volume);
+  expect(made.service["system"]).toMatchObject({ renamed_from: one.system });
+});
+
 it("lets the user's props override the system's", () => {
   const own = { members: 5, image: "mine", size: Size.gibibytes(2), onDestroy: "keep" } as const;
   const { service, volume } = built({ ...own, readOnlyRoot: true });

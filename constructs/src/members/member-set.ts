@@ -3,7 +3,7 @@ import { dependOn } from "../depend-on";
 import { File } from "../file";
 import { given } from "../given";
 import { checked, holdsAny } from "../late";
-import type { Service, ServiceProps } from "../service";
+import type { Service, ServiceProps, SystemPart } from "../service";
 import type { Size } from "../size";
 import type { DataVolume, DataVolumeProps } from "../volume";
 import { type BasicGround, nameForClients } from "./ground";
@@ -87,9 +87,8 @@ export class MemberSet {
     definition: MemberDefinition,
   ) {
     const { kind, title = kind, members, volume, after = [], partOf = name } = definition;
-    const system = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
-    const { renamedFrom } = props;
-    const takesOver = renamedFrom !== undefined && !definition.disposable;
+    const part = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
+    const { system, formerVolume } = takeOverOf(name, part, definition);
     this.title = `${title} '${name}'`;
     this.members = checkedMembers(this.title, props.members ?? members.default, members);
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
@@ -97,7 +96,7 @@ export class MemberSet {
     this.volume = cluster.addVolume(name, {
       ...volume,
       ...given(props, "size", ...volumeProps),
-      ...(takesOver && { renamedFrom: renamedFrom + name.slice(partOf.length) }),
+      ...(formerVolume !== undefined && { renamedFrom: formerVolume }),
       members: this.members,
     });
     const service = this.#serviceProps(props, withRename(this.title, props, definition));
@@ -174,6 +173,22 @@ export class MemberSet {
       },
     };
   }
+}
+
+/**
+ * The volume that a set takes over in a rename. A definition that names it wins over the user's
+ * `renamedFrom`, which is the same for all sets of a system.
+ */
+function takeOverOf(
+  name: string,
+  system: SystemPart,
+  { volume, disposable }: MemberDefinition,
+): { readonly system: SystemPart; readonly formerVolume?: string } {
+  if (system.renamedFrom === undefined || disposable) return { system };
+  const formerVolume = volume.renamedFrom ?? system.renamedFrom + name.slice(system.name.length);
+  // The plan takes a set without `partOf` for a whole system, and compares its former name.
+  const isWhole = system.name === name;
+  return { formerVolume, system: isWhole ? { ...system, renamedFrom: formerVolume } : system };
 }
 
 /** The definition without its parts of `Renaming`, and with the script before its `start`. */
