@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { File, isLate, Job, product, Size } from "../../../kit";
 import type { Image, JobProps } from "../../../kit";
+import { defaultImages } from "../../default-images";
 import { checkedMemory, confFiles, javaOptions } from "../installation";
 import { apiEnv, program } from "./daemons";
 import { type Layout, ownSettingsOf } from "./layout";
@@ -9,6 +10,7 @@ import type { ContainerSizes } from "./props";
 import { clientSettings, usersFolder } from "./settings";
 
 const submitPath = "/program/submit.sh";
+const findJarPath = "/program/find-jar.sh";
 
 /** The client's container has the files of a streaming job here. */
 const shippedPath = "/streaming";
@@ -78,6 +80,7 @@ export function clientJob(layout: Layout, props: AnyProps): JobProps {
   const where = `${layout.title}, application '${jar ?? mapper ?? ""}'`;
   const heapKib = product(checkedMemory(where, "memory", memory, 256), 512);
   const own = { ...ownSettingsOf(where, settings), "mapreduce.job.tags": "${env.YARN_TAGS}" };
+  const isFormer = isJarOfFormerImage(jar);
   return {
     image: layout.image,
     ...(layout.props.registryAuth && { registryAuth: layout.props.registryAuth }),
@@ -101,9 +104,24 @@ export function clientJob(layout: Layout, props: AnyProps): JobProps {
       ...confFiles(clientSettings(layout, layout.containersOf(where, props), own)),
       "/program/api.sh": File.program(join(program, "api.sh")),
       [submitPath]: File.program(join(program, "submit.sh")),
+      ...(isFormer && { [findJarPath]: File.program(join(program, "find-jar.sh")) }),
     },
-    container: { cpuHardLimit: false, ...job.container, entrypoint: ["bash", submitPath] },
+    container: {
+      cpuHardLimit: false,
+      ...job.container,
+      entrypoint: ["bash", isFormer ? findJarPath : submitPath],
+    },
   };
+}
+
+/**
+ * Hadoop's own jars have its version in their names. A program that names one of a former default
+ * image must also run on a new cluster, which has today's image.
+ */
+function isJarOfFormerImage(jar = ""): boolean {
+  const { formerImages = [] } = defaultImages.hadoop;
+  const version = /^\/opt\/hadoop\/.*-(\d+\.\d+\.\d+)[^/]*\.jar$/.exec(jar)?.[1];
+  return version !== undefined && formerImages.some((image) => image.endsWith(`:${version}`));
 }
 
 function commandOf(where: string, props: AnyProps): string[] {
