@@ -7,15 +7,16 @@ import { navigate } from "../../route/router";
 import { counted, formatCpus, formatSize, sum } from "../../text/amounts";
 import { isDark } from "../../ui/theme";
 import { ownerName, taskStanding, taskTitle } from "../tasks/standing";
-import { formatMeasure, litOwner, measure, occupancyOfNode } from "./map-state";
+import { colourOfOwner, formatMeasure, litOwner, measure, occupancyOfNode } from "./map-state";
 import { paintTiles } from "./paint";
-import { type Box, type Tile, tileAt, tileTasks } from "./tiles";
+import { type Box, namesBeside, type Tile, tileAt, tileTasks } from "./tiles";
 
 /** From the left: the node's tasks, what is reserved, and what is free. */
 export function NodeBox({ node }: { readonly node: NodeView }): VNode {
   const unit = measure.value;
   const tasks = tasksByNode.value.get(node.name) ?? noTasks;
-  const { total, used, reserved, free } = occupancyOfNode(node, unit);
+  const occupancy = occupancyOfNode(node, unit);
+  const { total, used, reserved, free } = occupancy;
   const hidden = used - sum(tasks, (task) => task[unit]);
   const widthOf = (amount: number): string => `${total > 0 ? (amount / total) * 100 : 0}%`;
   const amounts = Object.entries({ requested: used, reserved, free }).map(
@@ -34,6 +35,14 @@ export function NodeBox({ node }: { readonly node: NodeView }): VNode {
       {reserved > 0 && (
         <div class="reserved" style={{ width: widthOf(reserved) }} title={amounts[1]} />
       )}
+      <div class="names">
+        {namesBeside(tasks, unit, occupancy).map(({ name, count }) => (
+          <span key={name}>
+            <span class="swatch" style={{ background: colourOfOwner(name) }} />
+            {count > 1 ? `${name} × ${count}` : name}
+          </span>
+        ))}
+      </div>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import type { LiveTask } from "../../contract";
-import { occupancyOf, tileAt, tileTasks } from "./tiles";
+import { namesBeside, occupancyOf, tileAt, tileTasks } from "./tiles";
 
 function task(id: string, memMiB: number, role = "services"): LiveTask {
   return { id, service: id.charAt(0), memMiB, role } as LiveTask;
@@ -42,4 +42,16 @@ it("counts as reserved only what the role's own tasks leave of it", () => {
     reserved: 200,
     free: 500,
   });
+});
+
+it("names the tasks of a node only while their tiles are slivers", () => {
+  const tasks = [task("a.1", 64), task("b.1", 256), task("b.2", 256), task("c.1", 64)];
+  const namesOn = (total: number) =>
+    namesBeside(tasks, "memMiB", { total, used: 640, reserved: 0, free: total - 640 });
+  expect(namesOn(65_536)).toMatchObject([
+    { name: "b", count: 2 },
+    { name: "a", count: 1 },
+    { name: "c", count: 1 },
+  ]);
+  expect(namesOn(1024)).toEqual([]);
 });

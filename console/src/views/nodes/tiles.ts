@@ -2,6 +2,7 @@
 import type { LiveTask, ReservationView } from "../../contract";
 import { groupBy } from "../../live/collections";
 import { sum } from "../../text/amounts";
+import { compareNames } from "../../text/words";
 import { ownerName } from "../tasks/standing";
 
 export type Measure = "memMiB" | "cpus";
@@ -41,6 +42,21 @@ export function occupancyOf(contents: Contents, measure: Measure): Occupancy {
   });
   const reserved = Math.min(unused, Math.max(0, total - used));
   return { total, used, reserved, free: Math.max(0, total - used - reserved) };
+}
+
+/** Below this share of its box, the tiles of a node are too narrow for their names. */
+const namedFromShare = 0.25;
+
+/** The names that a nearly empty node lists beside its tiles, the largest first. */
+export function namesBeside(
+  tasks: readonly LiveTask[],
+  measure: Measure,
+  { total, free }: Occupancy,
+): { readonly name: string; readonly count: number }[] {
+  if (free < total * (1 - namedFromShare)) return [];
+  return [...groupBy(tasks, ownerName)]
+    .map(([name, own]) => ({ name, count: own.length, size: sum(own, (task) => task[measure]) }))
+    .sort((a, b) => b.size - a.size || compareNames(a.name, b.name));
 }
 
 /** Tasks of one service lie together, and keep their order when others come and go. */
