@@ -15,10 +15,15 @@ import { run } from "./command";
 import { coveyDir, providerSource, repository } from "./paths";
 
 /** The commit of each release. Tests of upgrades begin with these versions. */
-const commits = { "0.1.0": "ca81a86", "0.2.0": "b845ba5", "0.3.0": "c290d52c" } as const;
+const commits = {
+  "0.1.0": "ca81a86",
+  "0.2.0": "b845ba5",
+  "0.3.0": "c290d52c",
+  "0.4.0": "758c0b95",
+} as const;
 export type ReleasedVersion = keyof typeof commits;
 export const releasedVersions = Object.keys(commits) as readonly ReleasedVersion[];
-export const lastRelease: ReleasedVersion = "0.3.0";
+export const lastRelease: ReleasedVersion = "0.4.0";
 
 const releases = join(coveyDir, "releases");
 const platform = `linux_${process.arch === "x64" ? "amd64" : process.arch}`;

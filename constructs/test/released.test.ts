@@ -13,11 +13,13 @@ import * as covey from "../src/index";
 import first from "./released/0.1.0.json";
 import second from "./released/0.2.0.json";
 import third from "./released/0.3.0.json";
+import fourth from "./released/0.4.0.json";
 import { announced } from "./released/announced";
 import { digested } from "./released/digested";
 import { declareReleased } from "./released/program";
 import { declareSince020 } from "./released/program-0.2.0";
 import { declareSince030 } from "./released/program-0.3.0";
+import { declareSince040 } from "./released/program-0.4.0";
 
 /** Each attribute's JSON by `TYPE.ID.ATTRIBUTE`. Nested objects, such as `env`, go on with dots. */
 function attributesOf(value: unknown, path = ""): (readonly [string, string])[] {
@@ -60,6 +62,7 @@ describe.each([
   { release: "0.1.0", released: first, declare: declareReleased },
   { release: "0.2.0", released: second, declare: declareSince020 },
   { release: "0.3.0", released: third, declare: declareSince030 },
+  { release: "0.4.0", released: fourth, declare: declareSince040 },
 ] as const)("a program written against version $release", ({ release, released, declare }) => {
   const folder = mkdtempSync(join(tmpdir(), "covey-released-"));
   const stack = new TerraformStack(Testing.app({ outdir: join(folder, "out") }), "released");

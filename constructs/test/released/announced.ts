@@ -55,6 +55,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // The program of PostgreSQL's members.
     /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],
+  "0.4.0": [],
 };
 
 const reads = (prop: string, ...types: string[]): string[] =>
@@ -89,4 +90,5 @@ export const conflicts: Readonly<Record<ReleasedVersion, readonly string[]>> = {
     "implements Ground",
   ],
   "0.3.0": [],
+  "0.4.0": [],
 };
