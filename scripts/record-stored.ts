@@ -16,11 +16,13 @@ import { operatorCall } from "../test/e2e/operator-call";
 import {
   jobsSince020,
   jobsSince030,
+  jobsSince040,
   principals,
   roles,
   services,
   servicesSince020,
   servicesSince030,
+  servicesSince040,
 } from "../agent/test/stored/every-option";
 
 const agentId = (value: string) => ({ agent_id: { value } });
@@ -35,8 +37,14 @@ async function main(): Promise<void> {
     const versions = await cluster.withClient(async (client) => {
       for (const role of roles) await client.putRole(role);
       for (const principal of principals) await client.putPrincipal(principal);
-      for (const job of [...jobsSince020, ...jobsSince030]) await client.putJob(job);
-      for (const service of [...services, ...servicesSince020, ...servicesSince030])
+      for (const job of [...jobsSince020, ...jobsSince030, ...jobsSince040])
+        await client.putJob(job);
+      for (const service of [
+        ...services,
+        ...servicesSince020,
+        ...servicesSince030,
+        ...servicesSince040,
+      ])
         await client.putService(service);
       await client.rotateKeys();
       await client.setVoters(["n1"]);

@@ -15,7 +15,7 @@ const firstOf = (one: (typeof since)[string]): string =>
   typeof one === "string" ? one : one.since;
 const kindOf = (part: string): string => part.split(/[.=[]/)[0] ?? "";
 
-describe.each(["0.1.0", "0.2.0", "0.3.0"])(
+describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0"])(
   "the table of versions, compared with release %s",
   (release) => {
     const knownThen = read(`${release}-parts.json`) as readonly string[];
@@ -43,7 +43,7 @@ describe.each(["0.1.0", "0.2.0", "0.3.0"])(
 );
 
 it("today's agents know every part that the last release knew", () => {
-  const knownThen = read("0.3.0-parts.json") as readonly string[];
+  const knownThen = read("0.4.0-parts.json") as readonly string[];
   expect(knownThen.filter((part) => !parts.includes(part))).toEqual([]);
 });
 

@@ -213,6 +213,23 @@ export const servicesSince030: readonly ServiceInput[] = [
   },
 ];
 
+const containerSince040 = {
+  image: "team/tool:4",
+  links: Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`to${index}`, "careful"])),
+  container: {
+    aliases: ["db", "my_api"],
+    tmpfs: [{ path: "/scratch", sizeMiB: 8, options: ["exec"] }],
+  },
+} satisfies Partial<JobInput>;
+
+/** Jobs with the options that version 0.4.0 added. */
+export const jobsSince040: readonly JobInput[] = [{ ...containerSince040, name: "named" }];
+
+/** Services with the options that version 0.4.0 added, but for those that need a volume. */
+export const servicesSince040: readonly ServiceInput[] = [
+  { ...containerSince040, name: "aliased", constraints: nowhere },
+];
+
 export const roles: readonly RoleInput[] = [
   {
     name: "eng/web",

@@ -3,9 +3,11 @@ import { join } from "node:path";
 import {
   jobsSince020,
   jobsSince030,
+  jobsSince040,
   services as firstServices,
   servicesSince020,
   servicesSince030,
+  servicesSince040,
 } from "../../../test/stored/every-option";
 import {
   jobSchema,
@@ -57,6 +59,11 @@ describe.each([
     services: [...firstServices, ...servicesSince020, ...servicesSince030],
     more: ["items"],
   },
+  {
+    release: "0.4.0",
+    services: [...firstServices, ...servicesSince020, ...servicesSince030, ...servicesSince040],
+    more: ["items"],
+  },
 ])("what agents of $release have stored, with every option used", ({ release, services, more }) => {
   const { versions, values, copy } = recordOf(release);
   const state = opened(values);
@@ -95,6 +102,10 @@ describe.each([
 it.each([
   ...jobsSince020.map((input) => ({ release: "0.2.0", input })),
   ...[...jobsSince020, ...jobsSince030].map((input) => ({ release: "0.3.0", input })),
+  ...[...jobsSince020, ...jobsSince030, ...jobsSince040].map((input) => ({
+    release: "0.4.0",
+    input,
+  })),
 ])(
   "job $input.name of $release is read whole, and the next apply changes nothing",
   ({ release, input }) => {
