@@ -25,6 +25,7 @@ async function main(): Promise<void> {
       const { code, text } = await shop.place.deploy((cluster, covey) => {
         shop.program(greeting)(cluster, covey);
         since030(shop)(cluster, covey);
+        since040(shop)(cluster, covey);
       });
       if (code !== 0) throw new Error(text);
     }
@@ -72,6 +73,23 @@ function since030({ place }: ReleasedShop): Program {
       mayStop: agrees,
       beforeStop: agrees,
       last: "leader",
+    });
+  };
+}
+
+/** A volume that is filled from a folder, a mount of a part of it, and aliases. */
+function since040({ place }: ReleasedShop): Program {
+  const folder = join(place.project.dir, "pages");
+  mkdirSync(join(folder, "site"), { recursive: true });
+  writeFileSync(join(folder, "site/index.html"), "imported\n");
+  return (cluster, { Size }) => {
+    const size = Size.mebibytes(16);
+    const volume = cluster.addVolume("pages", { size, fillFrom: folder, essential: false });
+    cluster.addService("pages", {
+      image: place.image(demoImage),
+      port: 80,
+      volumes: [volume.at("/www", { subpath: "site", copyFromImage: true })],
+      container: { aliases: ["site"] },
     });
   };
 }

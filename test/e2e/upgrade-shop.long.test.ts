@@ -1,4 +1,4 @@
-/** An upgrade from 0.2.0 and from 0.3.0 under load, with jobs, volumes of each form, HTTPS and PostgreSQL. */
+/** An upgrade from each release since 0.2.0 under load, with jobs, volumes of each form, HTTPS and PostgreSQL. */
 import { type ApiClient, version } from "../../agent/src/contract/index";
 import { ensureOldPostgresImage } from "../../scripts/images/postgres-image";
 import { waitFor } from "../../scripts/wait";
@@ -12,6 +12,7 @@ jest.setTimeout(900_000);
 describe.each([
   { release: "0.2.0", mayChange: ["db", "front"] },
   { release: "0.3.0", mayChange: ["db"] },
+  { release: "0.4.0", mayChange: [] },
 ] as const)("an upgrade from $release", ({ release, mayChange }) => {
   const shop = new ReleasedShop();
   const { place } = shop;
