@@ -78,6 +78,7 @@ const edits: Readonly<Record<string, (shop: Shop, word: string) => Shop>> = {
   setting: (shop, setting) => ({ ...shop, setting }),
   instances: (shop) => ({ ...shop, instances: shop.instances === 2 ? 3 : 2 }),
   listener: (shop) => ({ ...shop, adminPort: shop.adminPort + 1 }),
+  everywhere: (shop) => ({ ...shop, isEverywhere: !shop.isEverywhere }),
 };
 
 const correctCode = (cue: RegExp): Correction => ({

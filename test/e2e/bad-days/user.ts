@@ -5,7 +5,7 @@ import type { Outcome } from "../terraform-project";
 import { adviceIn, complaintOf, diagnosticsOf } from "./advice";
 import { type Deploy, differencesOf, maxSteps } from "./checker";
 import type { Observation, Pursuit, Rest, Sight } from "./checker";
-import type { Interruption, Mishap, Wish } from "./kinds";
+import type { Correction, Interruption, Mishap, Wish } from "./kinds";
 import type { Project } from "./project";
 import type { Shop } from "./shop";
 import type { Site } from "./site";
@@ -13,6 +13,7 @@ import type { Site } from "./site";
 export class User {
   /** What they did, for the report. */
   readonly story: string[] = [];
+  readonly #made = new Set<Correction>();
 
   constructor(
     private readonly site: Site,
@@ -78,14 +79,17 @@ export class User {
     return [...diagnosticsOf(outcome.text, "Warning"), status.text].join("\n");
   }
 
+  /** A user who sees their own mistake corrects it, and ignores the advice for other causes. */
   async #step(project: Project, wish: Wish, output: string): Promise<Outcome> {
     const { stage = "production", corrections = [] } = wish;
-    const correction = corrections.find(({ cue }) => cue.test(output));
+    const correction = corrections.find((one) => !this.#made.has(one) && one.cue.test(output));
     if (correction) {
+      this.#made.add(correction);
       this.story.push(correction.name);
       await correction.act?.(this.site);
       this.shop = correction.change?.(this.shop) ?? this.shop;
       await this.site.write(stage, this.shop);
+      return project.deploy();
     }
     const { commands, deploy } = adviceIn(output);
     for (const command of commands) {
