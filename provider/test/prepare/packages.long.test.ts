@@ -49,6 +49,7 @@ async function deploy({ prepare = true, isNew = true, user = "root" } = {}): Pro
     address: "10.0.0.1",
     docker_socket: "/run/docker.sock",
     ssh: {},
+    encryption: null,
     prepare,
   };
   const server = new Server(new ProcessShell(["docker", ...engine, "exec", "-u", user, id, "sh"]));
@@ -67,7 +68,10 @@ describeWith("Docker", dockerProbe, "preparing a machine", () => {
       "mkdir -p /run/systemd/system; offer deb apparmor 1 apparmor_parser; dpkg -i /repo/*.deb; rm /configured",
     );
     const start = "pgrep -x dockerd || setsid -f dockerd >/dev/null 2>&1";
-    await program("systemctl", `[ "$*" = "enable --now docker" ] || exit 1; ${start}`);
+    const jobs = '[ "$1" != list-jobs ] || { touch /jobs; exec cat /jobs; }';
+    const refusal = '[ "$*" = "enable --now docker" ] && modinfo xt_addrtype || exit 1';
+    await program("systemctl", `${jobs}; ${refusal}; ${start}`);
+    await program("modinfo", "true");
   });
   afterEach(() => docker("rm", "--force", id));
 
@@ -89,7 +93,15 @@ describeWith("Docker", dockerProbe, "preparing a machine", () => {
     expect(await shell("find /var /run -name 'covey*'")).toBe("");
   });
 
+  it("does not wait for a cloud-init whose units are switched off", async () => {
+    await shell(`${debian}; mkdir /run/cloud-init`);
+    await program("cloud-init", "exit 124");
+    await deploy();
+    expect(await configured()).toBe(allOfDebian);
+  });
+
   it("waits for cloud-init, and keeps the Docker that it installs", async () => {
+    await shell("echo '131 cloud-final.service start waiting' >/jobs");
     await shell(`${debian}; offer deb docker-ce 1 dockerd; mkdir /run/cloud-init`);
     await program("cloud-init", '[ "$*" = "status --wait" ] && dpkg -i /repo/docker-ce*; exit 2');
     await deploy();
@@ -155,6 +167,39 @@ describeWith("Docker", dockerProbe, "preparing a machine", () => {
     );
     await expect(deploy()).rejects.toThrow(refusal);
     expect(await configured()).toBe("");
+  });
+
+  describe("with a kernel that lacks Docker's modules", () => {
+    const offerModules = (kernel: string): Promise<string> =>
+      shell(`offer rpm kernel-modules-extra ${kernel} modules-${kernel}-1`);
+    const boot = (kernel: string): Promise<string> =>
+      program("uname", `[ "$1" = -r ] && echo ${kernel}-1 || exec /bin/uname "$@"`);
+
+    beforeEach(async () => {
+      await system("almalinux", "10.1");
+      await shell(`${tools("rpm")}; offer rpm docker-ce 1 dockerd`);
+      await program("modinfo", "test -e /usr/bin/modules-$(uname -r)");
+      await boot("6");
+    });
+
+    it("names them without `prepare`, and installs them although Docker is installed", async () => {
+      await shell("dnf install -y docker-ce");
+      await offerModules("6");
+      expect(await deploy({ prepare: false })).toContain(
+        "\n  dnf install -y kernel-modules-extra-6-1\n",
+      );
+      expect(await deploy()).toBe("");
+      expect(await configured()).toContain("kernel-modules-extra-6");
+    });
+
+    it("leads to a new kernel if the repositories have dropped the running one", async () => {
+      await offerModules("7");
+      await shell("offer rpm kernel 7 vmlinuz");
+      const error = await deploy().catch(String);
+      await shell(/run '([^']+)' and 'reboot' there/.exec(error)?.[1] ?? "false");
+      await boot("7");
+      expect(await deploy()).toBe("");
+    });
   });
 
   it("takes Amazon Linux's own Docker", async () => {

@@ -15,13 +15,7 @@ add_docker_repository() {
 
 install_by_dnf() {
   case " $* " in
-  *" docker-ce "*)
-    add_docker_repository "$DOCKER_REPOSITORY" "$RELEASE"
-    # RHEL 10 keeps the modules for Docker's packet rules in a package that cloud images lack.
-    if has modinfo && ! modinfo xt_addrtype >/dev/null 2>&1; then
-      when_unlocked dnf -y install "kernel-modules-extra-$(uname -r)" || true
-    fi
-    ;;
+  *" docker-ce "*) add_docker_repository "$DOCKER_REPOSITORY" "$RELEASE" ;;
   esac
   # 'dnf install' upgrades a package that is installed.
   for package; do

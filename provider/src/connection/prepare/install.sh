@@ -33,9 +33,13 @@ if [ $# -gt 0 ]; then
 fi
 
 [ "$START_DOCKER" = yes ] || exit 0
+# A Docker with other settings may start without the modules, so only its failure is an error.
+advice=
+[ -z "$MODULES" ] || when_unlocked dnf -y install "$MODULES" || advice=$WITHOUT_MODULES
 if [ -d /run/systemd/system ]; then
   systemctl enable --now docker || {
     journalctl --unit docker --lines 30 --output cat | grep -i 'failed to\|unable to' | tail -n 3
+    [ -z "$advice" ] || echo "$advice"
     exit 1
   }
 elif ! docker_runs; then

@@ -14,6 +14,8 @@ export interface Survey {
   readonly docker: "installed" | "snap" | "podman" | undefined;
   /** Docker does not answer at its usual socket. An engine at another socket is the user's own. */
   readonly isDockerDown: boolean;
+  /** The package with the running kernel's modules, if Docker is down and lacks them. */
+  readonly missingModules: string | undefined;
   /** Docker labels containers, and SELinux enforces the labels. */
   readonly hasSelinuxLabels: boolean;
   readonly firewall: "ufw" | "firewalld" | undefined;
@@ -72,11 +74,20 @@ export function dockerRepository({ system }: Survey): string {
   return `https://download.docker.com/linux/${["fedora", "centos"].includes(system) ? system : "rhel"}`;
 }
 
+/** A new minor release takes the packages of older kernels out of the repositories. */
+export const newKernelAdvice =
+  "run 'dnf install -y kernel kernel-modules-extra' and 'reboot' there, and deploy again";
+
 /** One sentence for each thing that `prepare` would install or start. */
 export function lacksOf(survey: Survey): string[] {
   const docker = lacksDocker(survey) ? "is not installed" : "does not answer";
   return [
     ...(survey.isDockerDown ? [`Docker ${docker}, and the deploy fails without it`] : []),
+    ...(survey.missingModules === undefined
+      ? []
+      : [
+          `Docker needs the kernel module xt_addrtype from ${survey.missingModules}. If dnf does not find that package, ${newKernelAdvice}`,
+        ]),
     ...missingPrograms(survey).map(
       ({ name, use }) => `${name} is missing, which is needed for ${use}`,
     ),
@@ -92,6 +103,7 @@ export function commandsFor(survey: Survey): string[] {
   return [
     ...(packages.includes("docker-ce") ? [repository] : []),
     ...(packages.length > 0 ? [`${install[survey.installer]} ${packages.join(" ")}`] : []),
+    ...(survey.missingModules === undefined ? [] : [`${install.dnf} ${survey.missingModules}`]),
     ...(survey.isDockerDown ? ["systemctl enable --now docker"] : []),
   ];
 }
@@ -126,7 +138,7 @@ export function wireguardObstacleOf(survey: Survey, installs: boolean): string |
     )
     .map(({ name }) => name);
   if (missing.length === 0) return undefined;
-  const needs = { ...survey, missing, isDockerDown: false };
+  const needs = { ...survey, missing, isDockerDown: false, missingModules: undefined };
   return (
     [
       `${lacksOf(needs).join("; ")}.`,

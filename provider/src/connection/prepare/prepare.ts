@@ -4,7 +4,13 @@ import type { CommandResult, Connection, Operation } from "../connection";
 import { InstallError } from "../install-error";
 import { withVariables } from "../shell/quoting";
 import scripts from "./generated.json";
-import { dockerRepository, packagesFor, programs, wireguardPrograms } from "./needs";
+import {
+  dockerRepository,
+  newKernelAdvice,
+  packagesFor,
+  programs,
+  wireguardPrograms,
+} from "./needs";
 import type { Survey } from "./needs";
 
 const step = "prepare the machine";
@@ -30,6 +36,7 @@ export async function surveyMachine(
   const oneOf = <T extends string>(name: string, ...values: readonly T[]): T | undefined =>
     values.find((value) => all(name).includes(value));
   const isUsual = usualSockets.some((one) => one === socket);
+  const isDockerDown = isUsual && (await isDown(connection));
   return {
     system: all("system").join(),
     release: /^\d+/.exec(all("version").join())?.[0] ?? "",
@@ -38,7 +45,8 @@ export async function surveyMachine(
     missing: all("missing"),
     isInterrupted: all("interrupted").length > 0,
     docker: isUsual ? oneOf("docker", "installed", "snap", "podman") : "installed",
-    isDockerDown: isUsual && (await isDown(connection)),
+    isDockerDown,
+    missingModules: isDockerDown ? all("modules")[0] : undefined,
     hasSelinuxLabels: all("selinux").length > 0,
     firewall: oneOf("firewall", "ufw", "firewalld"),
     identity: all("identity")[0],
@@ -81,6 +89,8 @@ export async function installMissing(
     START_DOCKER: survey.isDockerDown ? "yes" : "no",
     DOCKER_REPOSITORY: dockerRepository(survey),
     RELEASE: survey.release,
+    MODULES: survey.missingModules ?? "",
+    WITHOUT_MODULES: `Docker needs the kernel module xt_addrtype, and dnf cannot install it for the running kernel: ${newKernelAdvice}.`,
   });
   const { code, stderr } = await call(connection, scripts.detached, script, ...packages);
   if (code !== 0)

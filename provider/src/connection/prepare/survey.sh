@@ -15,7 +15,11 @@ boot=$(cat /proc/sys/kernel/random/boot_id) && network=$(readlink /proc/self/ns/
 # Either package manager can be installed on the other family, where it manages nothing.
 case " ${ID:-} ${ID_LIKE:-} " in
 *" debian "* | *" ubuntu "*) has apt-get && echo installer=apt ;;
-*" fedora "* | *" rhel "* | *" centos "*) has dnf && echo installer=dnf ;;
+*" fedora "* | *" rhel "* | *" centos "*)
+  has dnf && echo installer=dnf
+  # RHEL 10 keeps the modules for Docker's packet rules in a package that cloud images lack.
+  has modinfo && ! modinfo xt_addrtype >/dev/null 2>&1 && echo "modules=kernel-modules-extra-$(uname -r)"
+  ;;
 esac
 for program; do has "$program" || echo "missing=$program"; done
 [ ! -e "$pending" ] || echo interrupted=yes
