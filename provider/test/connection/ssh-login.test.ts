@@ -162,6 +162,45 @@ describeWith("sshd", sshdProbe, "a login without a key in the program", () => {
     ]);
   });
 
+  test("leads to a plain key where ssh logs in by a certificate", async () => {
+    const [authority = "", own = ""] = strangers;
+    const [key, allowed] = [join(folder, "id_ed25519"), join(folder, "authorized_keys")];
+    copyFileSync(own, key);
+    copyFileSync(`${own}.pub`, `${key}.pub`);
+    execFileSync("ssh-keygen", ["-q", "-s", authority, "-I", "me", "-n", userInfo().username, key]);
+    process.env["SSH_AUTH_SOCK"] = agentWith(key);
+    const more = [
+      `TrustedUserCAKeys ${authority}.pub`,
+      "Match all",
+      `AuthorizedKeysFile ${allowed}`,
+    ];
+    const strict = await SshServer.start(keys, { more });
+    try {
+      await expect(logIn({ port: strict.port })).rejects.toThrow(
+        /only by a certificate.* add a plain public key to ~\S+\/authorized_keys/,
+      );
+      copyFileSync(`${key}.pub`, allowed);
+      await expectLogin({ port: strict.port });
+    } finally {
+      await strict.stop();
+    }
+  });
+
+  test("names sshd's penalties if the server hangs up each time", async () => {
+    const punishing = createServer((socket) =>
+      socket
+        .on("error", () => undefined)
+        .resume()
+        .end("Not allowed at this time\r\n"),
+    );
+    await once(punishing.listen(0, "127.0.0.1"), "listening");
+    keyAs("id_ed25519");
+    const login = logIn({ port: (punishing.address() as AddressInfo).port });
+    await expect(login.finally(() => punishing.close())).rejects.toThrow(
+      /After failed logins.*PerSourcePenalties.*wait, and try again/,
+    );
+  });
+
   test("connects again after sshd has turned it away in a crowd", async () => {
     let count = 0;
     const crowded = createServer((near) => {

@@ -16,6 +16,7 @@ const connectionsMax = 3;
 /** For each address of a name. Node.js gives one up after 250 ms, too soon for a distant server. */
 const addressMs = 1500;
 const crowdedPauseMs = 300;
+const hungUp = /lost before handshake|ECONNRESET|EPIPE/i;
 /** ssh2's default order. Types of known keys of the host go first, as with ssh. */
 const keyAlgorithms: readonly ServerHostKeyAlgorithm[] = [
   "ssh-ed25519",
@@ -95,8 +96,8 @@ async function offerKeys(
 
 /** sshd hangs up after six refused keys (MaxAuthTries), and at once in a crowd (MaxStartups). */
 function isWorthAnother(cause: unknown, left: readonly LoginKey[]): boolean {
-  const passing = /too many authentication|lost before handshake|ECONNRESET|EPIPE/i;
-  return left.length > 0 && passing.test(errorMessage(cause));
+  const why = errorMessage(cause);
+  return left.length > 0 && (/too many authentication/i.test(why) || hungUp.test(why));
 }
 
 interface Handshake {
@@ -145,7 +146,7 @@ function explained(endpoint: SshEndpoint, { keys, remarks }: Login, cause: unkno
   const offered = `offered: ${[...new Set(keys.map(({ source }) => source))].join(", ")}`;
   return new SshError(
     "log in",
-    `${describeEndpoint(endpoint)}: the server refused every key (${[offered, ...remarks].join("; ")}). Try 'ssh -p ${port} ${user}@${host} true'. If that works, add its key with ssh-add; otherwise add the public key to ~${user}/.ssh/authorized_keys there`,
+    `${describeEndpoint(endpoint)}: the server refused every key (${[offered, ...remarks].join("; ")}). Try 'ssh -p ${port} ${user}@${host} true'. If that works by a plain key, add that key with ssh-add. If it fails, or works only by a certificate, a FIDO key or a password, which Covey cannot use, add a plain public key to ~${user}/.ssh/authorized_keys there`,
     { cause },
   );
 }
@@ -157,6 +158,12 @@ function unreachable(endpoint: SshEndpoint, cause: unknown): SshError {
     return new SshError(
       "connect",
       `${describeEndpoint(endpoint)}: ${why}. Its sshd_config must allow algorithms that Covey has, such as curve25519-sha256, aes256-gcm@openssh.com, hmac-sha2-256-etm@openssh.com and ssh-ed25519`,
+      { cause },
+    );
+  if (hungUp.test(why))
+    return new SshError(
+      "connect",
+      `${describeEndpoint(endpoint)}: ${why}. The server hung up. After failed logins, OpenSSH 9.8 and newer refuse this machine's address for 15 s to 10 minutes (PerSourcePenalties), also for ssh: correct the login, wait, and try again. Otherwise sshd is starting, has too many logins at once (MaxStartups), or does not run behind port ${endpoint.port}`,
       { cause },
     );
   const limit = why.includes("ECONNREFUSED")
