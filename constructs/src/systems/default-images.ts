@@ -86,11 +86,17 @@ const table = {
   },
   rabbitmq: {
     usedBy: "RabbitMQ",
-    image: "rabbitmq:4.3.5-management",
+    image: "rabbitmq:4.3.7-management",
     platforms: both,
     tested: "RabbitMQ 4.2",
-    reviewed: "2026-12-31",
+    reviewed: "2027-01-02",
     former: [
+      {
+        image: "rabbitmq:4.3.5-management",
+        platforms: both,
+        upgrade:
+          "The data needs no conversion. The new version has security fixes for STOMP and streams, and limits a transaction to 10,000 messages (channel_tx_message_max).",
+      },
       {
         image: "rabbitmq:4.2.9-management",
         platforms: both,
@@ -115,10 +121,18 @@ const table = {
   },
   zookeeper: {
     usedBy: "ZooKeeper",
-    image: "zookeeper:3.9.5-jre-17",
+    image: "zookeeper:3.9.6-jre-17",
     platforms: both,
     tested: "ZooKeeper 3.8.0 on Java 17",
-    reviewed: "2026-12-31",
+    reviewed: "2027-01-02",
+    former: [
+      {
+        image: "zookeeper:3.9.5-jre-17",
+        platforms: both,
+        upgrade:
+          "The data needs no conversion. ZooKeeper 3.9.5 has two ways around its ACLs (CVE-2026-79993 and CVE-2026-59739).",
+      },
+    ],
   },
   // Programs in HCL get the next two defaults too, so the provider's schemas repeat them.
   haproxy: {

@@ -11,7 +11,7 @@ describe("RabbitMQ", () => {
   it("has three members of the official image, each with a volume", () => {
     const resource = busWith({});
     expect(resource("service", "bus")).toMatchObject({
-      image: "rabbitmq:4.3.5-management",
+      image: "rabbitmq:4.3.7-management",
       instances: 3,
       shared_ports: [5672, 4369],
     });

@@ -42,7 +42,7 @@ export interface RabbitMQProps extends MemberProps, FirstNameProps {
   readonly port?: number;
   /** The port on which members ask each other for their other ports. @default 4369 */
   readonly epmdPort?: number;
-  /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.3.5-management" */
+  /** RabbitMQ 4.2 or later, in the layout of the official image. @default "rabbitmq:4.3.7-management" */
   readonly image?: string | Image;
   /** The memory of each member. @default 1 GiB */
   readonly memory?: Size;

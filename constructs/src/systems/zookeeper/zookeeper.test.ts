@@ -18,7 +18,7 @@ function declared(props: ZooKeeperProps | ((stack: TerraformStack) => ZooKeeperP
 describe("ZooKeeper", () => {
   it("has three members of the official image, and clients get the name of each", () => {
     const { zk, service, volume } = declared();
-    expect(service).toMatchObject({ image: "zookeeper:3.9.5-jre-17", instances: 3 });
+    expect(service).toMatchObject({ image: "zookeeper:3.9.6-jre-17", instances: 3 });
     expect(volume).toMatchObject({ members: 3 });
     expect(zk.connectString).toBe(
       "zk--0.service.consul:2181,zk--1.service.consul:2181,zk--2.service.consul:2181",

@@ -44,7 +44,7 @@ export interface ZooKeeperProps extends MemberProps {
   readonly size?: Size;
   /** The processors of each member. @default 1 */
   readonly cpus?: number;
-  /** ZooKeeper 3.8 or later in the official image's layout. @default "zookeeper:3.9.5-jre-17" */
+  /** ZooKeeper 3.8 or later in the official image's layout. @default "zookeeper:3.9.6-jre-17" */
   readonly image?: string | Image;
   /** Half of it is Java's heap, which holds all data. At least 384 MiB. @default 1 GiB */
   readonly memory?: Size;
