@@ -5,14 +5,13 @@
 import { statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
-import { defaultImageTable } from "../constructs/src/systems/default-images";
 import { build } from "./build";
 import { attempt } from "./command";
 import { providerVersion, repository } from "./paths";
-import { checkImageReviews } from "./release/image-reviews";
 import { allPlatforms } from "./release/platform";
 import { packForNpm } from "./release/npm-package";
 import { release } from "./release/release";
+import { checkReviews, reviews } from "./release/reviews";
 import { runScript } from "./script";
 
 const semanticVersion = /^\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$/u;
@@ -24,7 +23,7 @@ async function main(): Promise<void> {
   const { version } = values;
   if (!semanticVersion.test(version))
     throw new Error(`--version '${version}' is no version such as 1.2.3 or 1.2.3-rc1, without a v`);
-  checkImageReviews(Object.values(defaultImageTable), await dayOfCommit());
+  checkReviews(reviews, await dayOfCommit());
   const fingerprint = process.env["GPG_FINGERPRINT"];
   await build({ force: true });
   const directory = join(repository, "dist/release");

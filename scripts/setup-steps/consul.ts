@@ -1,3 +1,4 @@
+import { moveIntoPlace } from "../../agent/src/files/index";
 import { cachedConsul, consulHere } from "../../provider/src/connection/install/consul-places";
 import { reasonOf } from "../../provider/src/connection/install-error";
 import { LocalConnection } from "../../provider/src/connection/local";
@@ -15,7 +16,10 @@ export async function ensureConsul(): Promise<string> {
   const supply = consulSupply((name) => process.env[name]);
   try {
     const target = await cachedConsul(here, platform);
-    return (await supply.fetch(platform, target, { info: say })).path;
+    const { path } = await supply.fetch(platform, { prefix: target }, { info: say });
+    // Under the plain name every test finds it, also with the provider of an earlier release.
+    await moveIntoPlace(path, target);
+    return target;
   } catch (cause) {
     throw new Error(
       `no Consul on PATH, and none could be fetched (${reasonOf(cause)}): put a consul program (1.8 or newer) on PATH`,

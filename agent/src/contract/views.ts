@@ -123,6 +123,8 @@ export interface AgentView {
   readonly tasks: number;
   /** Digest of the configuration file, which shows whether the file has changed since. */
   readonly configHash: string;
+  /** The version of the managed Consul. undefined: it is external or has not started, or the agent is too old to say. */
+  readonly consulVersion?: string | undefined;
   /** The calendar time on the node. undefined: the agent is too old to say. */
   readonly wallMs?: number | undefined;
 }

@@ -34,6 +34,8 @@ export interface NodeOptions {
   readonly garbage?: GarbageTerms;
   /** Returns the same object until the certificate changes. */
   readonly certificateEnds?: () => CertificateEnds;
+  /** Returns undefined until the node has started a Consul of its own. */
+  readonly consulVersion?: () => string | undefined;
   readonly configHash: string;
   readonly pid: number;
   /**

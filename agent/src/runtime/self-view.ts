@@ -16,6 +16,7 @@ interface SelfOptions {
   readonly datacenter: string;
   readonly record: MemberRecord;
   readonly configHash: string;
+  readonly consulVersion?: () => string | undefined;
   readonly pid: number;
 }
 
@@ -105,6 +106,7 @@ export class SelfView implements Omit<AgentControl, "leave" | "recover" | "recov
       unhealthy: worker.unhealthy ?? attachment.trouble,
       tasks: worker.records().filter(({ status }) => !isTerminal(status.state)).length,
       configHash,
+      consulVersion: this.options.consulVersion?.(),
     };
   }
 

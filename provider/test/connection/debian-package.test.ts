@@ -30,7 +30,8 @@ const [arch, architecture] = process.arch === "x64" ? ["arm64", "arm64"] : ["x64
 describeWith("apt", probe, "Debian's Consul", () => {
   const archive = new DebianArchive();
   const cache = mkdtempSync(join(tmpdir(), "covey-debian-"));
-  const target = join(cache, "covey/bin/consul-other");
+  const prefix = join(cache, "covey/bin/consul-other");
+  const target = `${prefix}-1.8.7`;
 
   beforeAll(() => archive.start(architecture));
   beforeEach(() => {
@@ -47,7 +48,7 @@ describeWith("apt", probe, "Debian's Consul", () => {
       debianPackage({ mirrors: () => Promise.resolve(mirrors), keyring, silentSeconds: 1 }),
     ]);
     const operation = { info: () => undefined, ...(signal && { signal }) };
-    return supply.fetch({ os: "linux", arch }, target, operation);
+    return supply.fetch({ os: "linux", arch }, { prefix }, operation);
   };
 
   test("comes from the archive if the mirrors no longer have the suite", async () => {
@@ -77,6 +78,7 @@ describeWith("apt", probe, "Debian's Consul", () => {
     const mirrors = await debianArchive(mirror).mirrors();
     expect(mirrors).toEqual([mirror, expect.stringContaining("//archive.")]);
     expect((await fetch([mirror])).news).toContain(`downloaded from ${archive.at("debian")} (`);
+    rmSync(target);
     const refused = fetch([mirror.replace("/debian", "/gone")]);
     await expect(refused).rejects.toThrow(/\/gone: .*Release/);
     await expect(refused).rejects.not.toThrow(/secret/);

@@ -26,6 +26,16 @@ import { writeFakeBundle } from "./fake-agent";
 
 jest.setTimeout(180_000);
 
+const sourceOf = (version: string): Source => ({
+  name: "a test's Consul",
+  version,
+  fetch: ({ folder }) => {
+    const fetched = join(folder, "consul");
+    writeFileSync(fetched, `#!/bin/sh\necho Consul v${version}\n`);
+    return Promise.resolve({ program: fetched, from: "nowhere" });
+  },
+});
+
 describeWith(
   "sshd and docker",
   () => sshdProbe() ?? dockerProbe(),
@@ -126,15 +136,7 @@ describeWith(
         .split(":")
         .filter((folder) => !existsSync(join(folder, "consul")))
         .join(":");
-      const source: Source = {
-        name: "a test's Consul",
-        fetch: ({ folder }) => {
-          const fetched = join(folder, "consul");
-          writeFileSync(fetched, "#!/bin/sh\necho Consul v1.22.7\n");
-          return Promise.resolve({ program: fetched, from: "nowhere" });
-        },
-      };
-      const over = driver({ consulSupply: new ConsulSupply([source]) });
+      const over = driver({ consulSupply: new ConsulSupply([sourceOf("1.22.7")]) });
       try {
         const node = await over.apply(config());
         expect(node.error).toBe("");
@@ -153,6 +155,24 @@ describeWith(
       } finally {
         process.env["PATH"] = path;
         process.env["XDG_CACHE_HOME"] = cache;
+      }
+    });
+
+    test("is the running cluster's version for a node that joins, whatever this machine has", async () => {
+      const over = driver({
+        bundle: writeFakeBundle(join(directory, "old.js"), { consulVersion: "1.8.7" }),
+        consulSupply: new ConsulSupply([sourceOf("1.22.7"), sourceOf("1.8.7")]),
+      });
+      const voter = await over.apply(config());
+      const data_dir = join(directory, "n2");
+      const joined = await over.apply(config({ name: "n2", address: "127.77.9.2", data_dir }));
+      try {
+        expect([voter.error, joined.error]).toEqual(["", ""]);
+        const path = binaryIn(readFileSync(join(data_dir, "agent.json"), "utf8"));
+        expect(await run(path, ["version"])).toMatch(/^Consul v1\.8\.7/);
+      } finally {
+        await over.destroy(joined);
+        await over.destroy(voter);
       }
     });
 

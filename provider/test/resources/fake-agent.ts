@@ -9,6 +9,7 @@ export interface FakeBehaviour {
   /** Exits with this code right after its start. */
   readonly endsWith?: number;
   readonly attached?: boolean;
+  readonly consulVersion?: string;
   readonly missingVoters?: readonly string[];
   /** Number of tasks, which end 4 s after a drain began. */
   readonly tasks?: number;
@@ -61,7 +62,7 @@ const ofNode = (method, url) => {
 const answers = {
   "GET /v1/agent": () => ({
     node: config.node, version: "0", pid: process.pid, joined: true,
-    attached: behaviour.attached ?? true, tasks, configHash: "",
+    attached: behaviour.attached ?? true, tasks, configHash: "", consulVersion: behaviour.consulVersion,
   }),
   "GET /v1/status": () => ({
     node: config.node, term: 1,

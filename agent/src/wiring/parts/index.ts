@@ -24,7 +24,7 @@ export interface Parts {
   readonly all: Required<NodePart>;
   /** The core and the built-in frameworks get these members from single parts. */
   readonly world: Pick<NodeWorld, "containers" | "volumes">;
-  readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul">;
+  readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul" | "consulVersion">;
   readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
 }
 
@@ -70,7 +70,11 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       compatPart(context, taskAccess.output),
     ]),
     world: { containers, volumes: backups.around(volumes.tasks) },
-    options: { certificateEnds: renewal.ends, recoverConsul: consul.recover },
+    options: {
+      certificateEnds: renewal.ends,
+      recoverConsul: consul.recover,
+      consulVersion: () => consul.managed?.version,
+    },
     adapters: {
       images,
       backups,

@@ -32,8 +32,8 @@ export async function consulHere(
 }
 
 /**
- * Path in this machine's cache of a Consul for the platform. The one for this machine itself has
- * the plain name.
+ * Path in this machine's cache of the user's own Consul for the platform. The one for this machine
+ * itself has the plain name. Downloads have their version after it.
  */
 export async function cachedConsul(here: Connection, platform: Platform): Promise<string> {
   const path = inCache(await here.cacheDirectory());

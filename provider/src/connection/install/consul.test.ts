@@ -40,7 +40,8 @@ function find(
   {
     platform = x64,
     fetch = noSource,
-  }: { platform?: typeof x64; fetch?: ConsulSearch["fetch"] } = {},
+    running,
+  }: { platform?: typeof x64; fetch?: ConsulSearch["fetch"]; running?: string } = {},
 ): ReturnType<typeof findConsul> {
   return findConsul({
     connection: machine(far, there, platform),
@@ -49,6 +50,7 @@ function find(
     configured,
     hashOf: () => Promise.resolve(hash),
     fetch,
+    runningVersion: () => Promise.resolve(running),
   });
 }
 
@@ -89,16 +91,39 @@ test("where there is none here any more, the one that was brought is kept", asyn
   expect(await find({ [brought]: good }, {})).toEqual({ path: brought, brought: undefined });
 });
 
-test("another one that was brought is replaced by a newer one from here, not by an older", async () => {
-  const other = `${directory}/consul-${"b".repeat(64)}`;
-  const here = { "/usr/bin/consul": good };
-  expect((await find({ [other]: "Consul v1.8.7" }, here)).path).toBe(brought);
-  expect(await find({ [other]: "Consul v1.22.7" }, here)).toEqual({ path: other });
+test.each(["1.8.7", "1.22.7"])(
+  "a node keeps the %s that was brought, whatever else there is",
+  async (version) => {
+    const other = `${directory}/consul-${"b".repeat(64)}`;
+    const own = { "/usr/bin/consul": good };
+    expect(await find({ ...own, [other]: `Consul v${version}` }, own)).toEqual({ path: other });
+  },
+);
+
+describe("a node that joins a running cluster", () => {
+  const here = { "/usr/bin/consul": good, "/opt/consul": "Consul v1.8.7" };
+
+  test.each([
+    ["1.18.0", "/usr/bin/consul"],
+    ["2.0.4", "/root/.cache/covey/bin/consul-2.0.4"],
+    ["1.8.7", "/root/.cache/covey/bin/consul-1.8.7"],
+  ])("with Consul %s gets %s", async (running, path) => {
+    const fetch: ConsulSearch["fetch"] = (_, { prefix, like = "" }) =>
+      Promise.resolve({ path: `${prefix}-${like}`, news: undefined });
+    expect((await find({}, here, undefined, { fetch, running })).brought?.path).toBe(path);
+  });
+
+  test("is refused rather than given a distant version, until consul_binary names one", async () => {
+    await expect(find({}, here, undefined, { running: "1.8.7" })).rejects.toThrow(
+      /cluster runs Consul 1\.8\.7.*set consul_binary of this node to the path of a Consul 1\.8\.7/,
+    );
+    expect((await find({}, here, "/opt/consul", { running: "1.8.7" })).path).toBe(brought);
+  });
 });
 
 test("where neither machine has one it is fetched for the node's kind, and brought", async () => {
   const asked: unknown[] = [];
-  const fetch: ConsulSearch["fetch"] = (platform, path) => {
+  const fetch: ConsulSearch["fetch"] = (platform, { prefix: path }) => {
     asked.push(platform);
     return Promise.resolve({ path, news: "fetched" });
   };

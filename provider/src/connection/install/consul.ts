@@ -6,8 +6,8 @@ import { consulPath, isConsulPath } from "./node-paths";
 import type { NodePaths } from "./node-paths";
 import { consulProgram, runsThere } from "./program";
 import type { Program } from "./program";
-import { NotFetched } from "../supply/consul-supply";
-import type { Supplied } from "../supply/consul-supply";
+import { NotFetched, worksWith } from "../supply/consul-supply";
+import type { Supplied, Wanted } from "../supply/consul-supply";
 import { hashicorpReleases } from "../supply/hashicorp-release";
 
 /** The Consul that a node's agent manages. */
@@ -16,7 +16,7 @@ export interface FoundConsul {
   readonly path: string;
   /** The program to copy to that path; undefined: it is there already. */
   readonly brought: Program | undefined;
-  /** Tells the user that Consul was just downloaded. */
+  /** Tells the user that Consul was just downloaded, or is not the usual one. */
   readonly news?: string | undefined;
 }
 
@@ -28,35 +28,41 @@ export interface ConsulSearch {
   /** SHA-256 in hex of a program on the provider's machine. */
   readonly hashOf: (path: string) => Promise<string>;
   /**
-   * Downloads a Consul for the platform to a path on the provider's machine. Rejects with
-   * NotFetched if no source has one.
+   * Downloads a Consul for the platform to the provider's machine, unless it is in the cache. Rejects
+   * with NotFetched if no source has one.
    */
-  readonly fetch: (platform: Platform, target: string) => Promise<Supplied>;
+  readonly fetch: (platform: Platform, wanted: Wanted) => Promise<Supplied>;
+  /** The version that the cluster's other nodes run. undefined: none of them says. */
+  readonly runningVersion: () => Promise<string | undefined>;
   /** The machine the provider runs on. */
   readonly here?: Connection;
 }
 
 /**
- * Finds a Consul for the node: the machine's own, else the provider's, else a downloaded one. An
- * earlier copy on the machine stays if the
- * alternative is older or missing: an older Consul may not read the existing data. Copies nothing
- * yet.
+ * Finds a Consul for the node. It keeps what an earlier apply brought, because another program would
+ * restart Consul and may not read its data. Otherwise it takes the machine's own, or brings one that
+ * works with the cluster's. Copies nothing yet.
  * @throws InstallError if there is none
  */
 export async function findConsul(search: ConsulSearch): Promise<FoundConsul> {
   const { connection, configured, here = new LocalConnection() } = search;
+  const before = configured === undefined ? await broughtBefore(search) : undefined;
+  if (before !== undefined) return { path: before, brought: undefined };
   for (const path of await placesOf(connection, configured))
     if (await runsThere(connection, path, consulProgram)) return { path, brought: undefined };
   if (configured !== undefined) return findConfigured(search, here, configured);
   const platform = await connection.platform();
-  const [path, before] = await Promise.all([consulHere(here, platform), broughtBefore(search)]);
-  if (path !== undefined) {
-    const found = await bring(search, path, platform);
-    if (before === undefined || before === found.path) return found;
-    if (!(await isOlder([here, path], [connection, before]))) return found;
+  const [own, like] = await Promise.all([consulHere(here, platform), search.runningVersion()]);
+  if (own !== undefined && (like === undefined || (await fits(here, own, like))))
+    return bring(search, own, platform);
+  try {
+    const prefix = await cachedConsul(here, platform);
+    const { path, news } = await search.fetch(platform, { prefix, like });
+    return { ...(await bring(search, path, platform)), news };
+  } catch (error) {
+    if (!(error instanceof NotFetched)) throw error;
+    throw like === undefined ? nowhere(connection, here, error) : notLike(like, connection, error);
   }
-  if (before !== undefined) return { path: before, brought: undefined };
-  return fetchConsul(search, here, platform);
 }
 
 async function findConfigured(
@@ -92,35 +98,17 @@ async function broughtBefore({ connection, paths }: ConsulSearch): Promise<strin
   return undefined;
 }
 
-type Place = readonly [Connection, string];
-
-/**
- * Compares versions. A program that does not tell its version, for example one for another
- * platform, counts as older.
- */
-async function isOlder(...places: readonly [Place, Place]): Promise<boolean> {
-  const versions = places.map(async ([machine, path]) => {
-    const { stdout } = await machine.run(path, [consulProgram.asked]);
-    return /^Consul v(\S+)/m.exec(stdout)?.[1] ?? "";
-  });
-  const [one = "", other = ""] = await Promise.all(versions);
-  return one.localeCompare(other, "en", { numeric: true }) < 0;
+/** A program for another platform cannot tell its version here, and is taken on trust. */
+async function fits(here: Connection, path: string, running: string): Promise<boolean> {
+  const { stdout } = await here.run(path, [consulProgram.asked]);
+  return worksWith(/^Consul v(\S+)/m.exec(stdout)?.[1] ?? running, running);
 }
 
-async function fetchConsul(
-  search: ConsulSearch,
-  here: Connection,
-  platform: Platform,
-): Promise<FoundConsul> {
-  const { connection } = search;
-  try {
-    const { path, news } = await search.fetch(platform, await cachedConsul(here, platform));
-    // The cache of this very machine: the next deploy finds Consul there.
-    if (connection.description === here.description) return { path, brought: undefined, news };
-    return { ...(await bring(search, path, platform)), news };
-  } catch (error) {
-    throw error instanceof NotFetched ? nowhere(connection, here, error) : error;
-  }
+function notLike(running: string, { description }: Connection, cause: NotFetched): InstallError {
+  const message =
+    `the cluster runs Consul ${running}, and Covey cannot get that version for ${description} (${reasonOf(cause)}). A distant version may not work with the other nodes. ` +
+    `Deploy again once the download works, or set consul_binary of this node to the path of a Consul ${running}, such as a copy of the one that another node runs`;
+  return new InstallError("find Consul", message, "consul_binary", { cause });
 }
 
 function nowhere(connection: Connection, here: Connection, cause: NotFetched): InstallError {

@@ -15,7 +15,7 @@ import { hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { ZipFile } from "yazl";
-import { ConsulSupply } from "./consul-supply";
+import { ConsulSupply, worksWith } from "./consul-supply";
 import { consulRelease, hashicorpRelease } from "./hashicorp-release";
 import type { Release } from "./hashicorp-release";
 import type { Source } from "./source";
@@ -25,16 +25,20 @@ const arm64 = { os: "linux", arch: "arm64" };
 
 const root = mkdtempSync(join(tmpdir(), "covey-supply-"));
 const cache = join(root, "covey");
-const target = join(cache, "bin/consul");
+const wanted = { prefix: join(cache, "bin/consul") };
+const target = `${wanted.prefix}-1.99.0`;
 const told: string[] = [];
 const operation = { info: (line: string) => void told.push(line) };
 
 /** Files of HashiCorp's form below `/consul`, by path; each question for one is counted. */
 const files = new Map<string, Buffer>();
 const asked: string[] = [];
+/** How many of the next answers break off. */
+let cuts = 0;
 const server = createServer(({ url = "" }, answer) => {
   asked.push(url);
   const file = files.get(url);
+  if (cuts-- > 0) return void answer.writeHead(200).write("half", () => answer.destroy());
   answer.writeHead(file ? 200 : 404).end(file);
 });
 let mirror = "";
@@ -57,7 +61,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   rmSync(cache, { recursive: true, force: true });
-  asked.length = told.length = 0;
+  asked.length = told.length = cuts = 0;
 });
 afterAll(async () => {
   rmSync(root, { recursive: true, force: true });
@@ -65,13 +69,23 @@ afterAll(async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
+const second: Source = {
+  name: "Debian's Consul",
+  version: "1.8.7",
+  fetch({ folder }) {
+    const program = join(folder, "program");
+    writeFileSync(program, "");
+    return Promise.resolve({ program, from: "a mirror" });
+  },
+};
+
 /** The files that a fetch has left beside the program. */
 const remains = (): string[] => readdirSync(cache).filter((name) => name !== "bin");
 
 test("ten nodes that ask at once get one download, and one of them tells of it", async () => {
   const supply = new ConsulSupply([hashicorpRelease(mirror, release)]);
   const all = await Promise.all(
-    Array.from({ length: 10 }, () => supply.fetch(x64, target, operation)),
+    Array.from({ length: 10 }, () => supply.fetch(x64, wanted, operation)),
   );
   expect(asked).toEqual(["/consul/1.99.0/consul_1.99.0_linux_amd64.zip"]);
   expect(all.map(({ path }) => path)).toEqual(Array(10).fill(target));
@@ -85,48 +99,89 @@ test("ten nodes that ask at once get one download, and one of them tells of it",
 
 test("a later node gets the same, and another where somebody emptied the cache", async () => {
   const supply = new ConsulSupply([hashicorpRelease(mirror, release)]);
-  await supply.fetch(x64, target, operation);
-  expect(await supply.fetch(x64, target, operation)).toEqual({ path: target });
+  await supply.fetch(x64, wanted, operation);
+  expect(await supply.fetch(x64, wanted, operation)).toEqual({ path: target });
   expect(asked).toHaveLength(1);
   rmSync(target);
-  await Promise.all([1, 2, 3].map(() => supply.fetch(x64, target, operation)));
+  await Promise.all([1, 2, 3].map(() => supply.fetch(x64, wanted, operation)));
   expect(existsSync(target)).toBe(true);
   expect(asked).toHaveLength(2);
 });
 
 test("nodes of two kinds get one each", async () => {
   const supply = new ConsulSupply([hashicorpRelease(`${mirror}/`, release)]);
-  const other = `${target}-linux-arm64`;
-  await Promise.all([supply.fetch(x64, target, operation), supply.fetch(arm64, other, operation)]);
+  const other = { prefix: `${wanted.prefix}-linux-arm64` };
+  await Promise.all([supply.fetch(x64, wanted, operation), supply.fetch(arm64, other, operation)]);
   expect(readFileSync(target, "utf8")).toContain("for amd64");
-  expect(readFileSync(other, "utf8")).toContain("for arm64");
+  expect(readFileSync(`${other.prefix}-1.99.0`, "utf8")).toContain("for arm64");
 });
 
 test("a mirror's file is used only where it is what HashiCorp published", async () => {
   const name = `/consul/${consulRelease.version}/consul_${consulRelease.version}_linux_amd64.zip`;
   files.set(name, files.get("/consul/1.99.0/consul_1.99.0_linux_amd64.zip") ?? Buffer.alloc(0));
   const supply = new ConsulSupply([hashicorpRelease(mirror)]);
-  await expect(supply.fetch(x64, target, operation)).rejects.toThrow(
+  await expect(supply.fetch(x64, wanted, operation)).rejects.toThrow(
     /_linux_amd64\.zip was rejected, because it is not the file that HashiCorp published: its SHA-256 is [0-9a-f]{64}, not fe25cecd/,
   );
-  expect(existsSync(target)).toBe(false);
+  expect(existsSync(`${wanted.prefix}-${consulRelease.version}`)).toBe(false);
   expect(remains()).toEqual([]);
 });
 
 test("where one source fails the next is asked, and who deploys is told why", async () => {
-  const second: Source = {
-    name: "Debian's Consul",
-    fetch({ folder }) {
-      const program = join(folder, "program");
-      writeFileSync(program, "");
-      return Promise.resolve({ program, from: "a mirror" });
-    },
-  };
   const supply = new ConsulSupply([hashicorpRelease(`${mirror}/none`, release), second]);
-  const { news } = await supply.fetch(x64, target, operation);
+  const { news } = await supply.fetch(x64, wanted, operation);
   expect(news).toMatch(
     /^Debian's Consul was downloaded from a mirror and verified\..* Other sources failed before: HashiCorp's Consul 1\.99\.0: http:.*: it answered 404\.$/,
   );
+});
+
+describe("over several deploys", () => {
+  const deploy = (from: string, like?: string, pin = release) =>
+    new ConsulSupply([hashicorpRelease(from, pin), second]).fetch(
+      x64,
+      { ...wanted, like },
+      operation,
+    );
+  const fallback = `${wanted.prefix}-1.8.7`;
+
+  test("one network fault does not lead to the next source", async () => {
+    cuts = 1;
+    expect((await deploy(mirror)).path).toBe(target);
+  });
+
+  test("the fallback is reported each time, and a new cluster gets the pin once it can", async () => {
+    await deploy(`${mirror}/none`);
+    expect(await deploy(`${mirror}/none`)).toEqual({
+      path: fallback,
+      news: expect.stringMatching(/is taken from .* failed before: .*404/) as string,
+    });
+    expect((await deploy(mirror)).path).toBe(target);
+    expect(await deploy(`${mirror}/none`)).toEqual({ path: target });
+  });
+
+  test("a new pin is downloaded although an older one is in the cache", async () => {
+    await deploy(mirror);
+    const zip = files.get("/consul/1.99.0/consul_1.99.0_linux_amd64.zip");
+    files.set("/consul/2.0.0/consul_2.0.0_linux_amd64.zip", zip!);
+    const { path } = await deploy(mirror, undefined, { ...release, version: "2.0.0" });
+    expect(path).toBe(`${wanted.prefix}-2.0.0`);
+  });
+
+  test("a running cluster gets a version that works with its own, or nothing", async () => {
+    expect((await deploy(mirror, "1.8.7")).path).toBe(fallback);
+    await expect(deploy(`${mirror}/none`, "1.99.3")).rejects.toThrow(/404$/);
+    await expect(deploy(mirror, "1.16.2")).rejects.toThrow("no source has that version");
+    expect((await deploy(mirror, "1.99.3")).path).toBe(target);
+  });
+});
+
+test.each([
+  ["1.22.7", "2.0.4", true],
+  ["1.20.1+ent", "1.22.7", true],
+  ["1.19.2", "1.22.7", false],
+  ["1.8.7", "2.8.0", false],
+])("Consul %s works with %s: %s", (one, other, works) => {
+  expect(worksWith(one, other)).toBe(works);
 });
 
 test("a failure names all that was tried, and stands for all nodes of the deploy", async () => {
@@ -136,8 +191,8 @@ test("a failure names all that was tried, and stands for all nodes of the deploy
     name: "NotFetched",
     message: expect.stringMatching(/none\/.*404; .*nothing\/.*404$/) as string,
   };
-  await expect(supply.fetch(x64, target, operation)).rejects.toMatchObject(failed);
-  await expect(supply.fetch(x64, target, operation)).rejects.toMatchObject(failed);
+  await expect(supply.fetch(x64, wanted, operation)).rejects.toMatchObject(failed);
+  await expect(supply.fetch(x64, wanted, operation)).rejects.toMatchObject(failed);
   expect(asked).toHaveLength(2);
 });
 
@@ -147,12 +202,13 @@ test.each([
   [{ os: "darwin", arch: "arm64" }, undefined, "there is no release for darwin/arm64"],
 ])("for %j at %s nothing is asked", async (platform, from, message) => {
   const supply = new ConsulSupply([hashicorpRelease(from, release)]);
-  await expect(supply.fetch(platform, target, operation)).rejects.toThrow(message);
+  await expect(supply.fetch(platform, wanted, operation)).rejects.toThrow(message);
 });
 
 describe("a fetch that does not come to its end", () => {
   const slow = (begun: (folder: string) => void): Source => ({
     name: "a slow source",
+    version: "1.99.0",
     fetch: ({ folder, signal }) =>
       new Promise((_, reject) => {
         writeFileSync(join(folder, "consul.zip"), "half");
@@ -173,7 +229,7 @@ describe("a fetch that does not come to its end", () => {
     ];
     const supply = new ConsulSupply(sources);
     const interrupted = { ...operation, signal: interrupt.signal };
-    await expect(supply.fetch(x64, target, interrupted)).rejects.toThrow(/^interrupted$/);
+    await expect(supply.fetch(x64, wanted, interrupted)).rejects.toThrow(/^interrupted$/);
     expect(asked).toEqual([]);
     expect(remains()).toEqual([]);
     expect(existsSync(target)).toBe(false);
@@ -184,7 +240,7 @@ describe("a fetch that does not come to its end", () => {
     const killed = `fetching-${hostname()}-4194305-abc`;
     const others = `fetching-elsewhere-4194305-abc`;
     for (const name of [killed, others]) mkdirSync(join(cache, name), { recursive: true });
-    await new ConsulSupply([hashicorpRelease(mirror, release)]).fetch(x64, target, operation);
+    await new ConsulSupply([hashicorpRelease(mirror, release)]).fetch(x64, wanted, operation);
     expect(remains()).toEqual([others]);
   });
 });

@@ -49,6 +49,8 @@ function checked(mirror: string): string {
 export function debianPackage({ mirrors, keyring, silentSeconds }: DebianArchive): Source {
   return {
     name: "Debian's Consul",
+    // Debian 11 and Ubuntu 22.04 have it, and their later releases have none.
+    version: "1.8.7",
     async fetch(request) {
       for (const tool of ["apt-get", "dpkg-deb"])
         if ((await runProgram(tool, ["--version"], askedMs)).code !== 0)

@@ -13,6 +13,9 @@ export interface PinnedNode {
 
 const version = "24.24.0";
 
+/** The day of the last search for security notices. `npm run release` refuses an old one. */
+export const nodeReviewed = "2027-01-02";
+
 /** The Node.js of nodes and of a release; docs/internals/releases.md explains the choice. */
 export const pinnedNodes = {
   linux_amd64: {

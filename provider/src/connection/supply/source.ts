@@ -4,6 +4,8 @@ import type { Platform } from "../connection";
 export interface Source {
   /** For messages. */
   readonly name: string;
+  /** The version of Consul that it has. */
+  readonly version: string;
   /** Rejects with the reason, in words for the user. */
   fetch(request: Request): Promise<Fetched>;
 }

@@ -114,3 +114,19 @@ export async function askAgent(
     client.close();
   }
 }
+
+const askOthersMs = 5000;
+
+/** undefined: no other voter answers, as in a new cluster, or its agent is too old to say. */
+export async function consulVersionOfOthers(access: NodeAccess): Promise<string | undefined> {
+  const others = othersOf(access);
+  if (others.length === 0) return undefined;
+  const client = clusterClient(access, others);
+  try {
+    return (await client.agent({ signal: AbortSignal.timeout(askOthersMs) })).consulVersion;
+  } catch {
+    return undefined;
+  } finally {
+    client.close();
+  }
+}

@@ -242,7 +242,7 @@ async function installOptions(
     runtime: await runtimeOn(connection, context.providerData, plan.runtime, operation),
     consulBinary,
     programHash,
-    fetchConsul: (platform, target) => consulSupply.fetch(platform, target, operation),
+    fetchConsul: (platform, wanted) => consulSupply.fetch(platform, wanted, operation),
     isOverSsh: plan.ssh !== null,
     comesWithContainer: plan.docker !== null,
     now: now(),

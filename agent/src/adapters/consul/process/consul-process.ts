@@ -80,6 +80,8 @@ const frugalClient = { GOMAXPROCS: "1", GOGC: "50", GODEBUG: "madvdontneed=1" };
 export class ConsulProcess {
   /** How Consul's private files differ from what Covey expects. undefined: no difference is known. */
   mismatch: string | undefined;
+  /** Such as `1.22.7`. undefined: it has not been started yet. */
+  version: string | undefined;
   private compareAtMs = 0;
   private readonly disk: ProcessDisk;
   private readonly manage: ConsulCall;
@@ -209,6 +211,7 @@ export class ConsulProcess {
   private async takeOverOrLaunch(): Promise<void> {
     const { log, server } = this.options;
     const version = await versionForData(this.options);
+    this.version = version.text;
     this.config = renderConfig(this.options, version);
     this.digest = this.disk.prepare(this.config, this.options.tls);
 

@@ -42,6 +42,10 @@ export class ManagedConsul {
     return this.consul.mismatch;
   }
 
+  get version(): string | undefined {
+    return this.consul.version;
+  }
+
   /** May be repeated after a failure. Throws Error if Consul or the name server cannot start. */
   async start(): Promise<void> {
     if (this.consul.pid === undefined) await this.consul.start();

@@ -30,6 +30,7 @@ import type {
 import { defaultPorts, firewall } from "@covey/agent/contract";
 import { isObject } from "../../keys/key-text";
 import type { AgentBundle } from "../../provider-data";
+import { accessOf, consulVersionOfOthers } from "../node-access";
 import { agentConfig, certificateRequest } from "./agent-config";
 import type { NodeFacts } from "./agent-config";
 import { refuseMissingAddress } from "./missing-address";
@@ -83,9 +84,10 @@ export async function prepareNode(options: InstallOptions): Promise<Prepared> {
     formerAuthorities: key.formerAuthorities,
   });
   const { consulBinary: configured, programHash: hashOf, fetchConsul: fetch } = options;
+  const runningVersion = () => consulVersionOfOthers(accessOf(facts));
   const consul =
     key.consul.mode === "managed"
-      ? await findConsul({ connection, paths, configured, hashOf, fetch })
+      ? await findConsul({ connection, paths, configured, hashOf, fetch, runningVersion })
       : undefined;
   const [addresses, networks] = await Promise.all([
     connection.addresses(),
