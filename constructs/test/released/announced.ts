@@ -3,6 +3,9 @@ import type { ReleasedVersion } from "../../../scripts/released";
 /** Each service of a system names it for the plan. */
 const system = /^covey_service\.[\w-]+\.system\b/;
 
+/** ZooKeeper's default image. An existing ensemble keeps its own, and only the resize job moves. */
+const zookeeperImage = /^covey_\w+\.\w+_\w+-zk(-resize)?_\w+\.(image|former_images)$/;
+
 /**
  * The attributes, as `TYPE.ID.ATTRIBUTE`, in which today's constructs differ from a release on
  * purpose. The changelog says for each whether it restarts containers.
@@ -14,6 +17,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
   ],
   "0.2.0": [
     system,
+    zookeeperImage,
     /^covey_node\.shop_node-4_.*\.depends_on$/,
     // The default images of RabbitMQ and PostgreSQL. Existing systems keep theirs.
     /^covey_service\.shop_service-(bus(-coordinator)?|db)_\w+\.(image|former_images)$/,
@@ -42,6 +46,9 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
   ],
   "0.3.0": [
     system,
+    zookeeperImage,
+    // RabbitMQ's default image, which an existing RabbitMQ keeps.
+    /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
     /^covey_service\.lake_service-ceph-client_\w+\.labels\.storage\.needs$/,
     /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
