@@ -51,6 +51,12 @@ describeWith("consul", consulProbe, "three managed servers", () => {
     expect(peers.sort()).toEqual([`${net}.1:8300`, `${net}.2:8300`, `${net}.3:8300`]);
   });
 
+  test("tell their version, by which a new node gets its Consul", async () => {
+    const { text } = await ask(0, "/v1/agent/self", servers.token);
+    const { Version } = (JSON.parse(text) as { Config: { Version: string } }).Config;
+    expect(processes[0]?.version).toBe(Version);
+  });
+
   test("answer DNS to anybody as soon as an entry is healthy, on every server", async () => {
     await catalog.register({
       id: "covey-task-dns",
