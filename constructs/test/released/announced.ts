@@ -6,6 +6,9 @@ const system = /^covey_service\.[\w-]+\.system\b/;
 /** ZooKeeper's default image. An existing ensemble keeps its own, and only the resize job moves. */
 const zookeeperImage = /^covey_\w+\.\w+_\w+-zk(-resize)?_\w+\.(image|former_images)$/;
 
+/** RabbitMQ's default image, which an existing RabbitMQ keeps. */
+const rabbitmqImage = /^covey_service\.shop_service-bus(-coordinator)?_\w+\.(image|former_images)$/;
+
 /**
  * The attributes, as `TYPE.ID.ATTRIBUTE`, in which today's constructs differ from a release on
  * purpose. The changelog says for each whether it restarts containers.
@@ -47,8 +50,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
   "0.3.0": [
     system,
     zookeeperImage,
-    // RabbitMQ's default image, which an existing RabbitMQ keeps.
-    /^covey_service\.shop_service-bus(-coordinator)?_\w+\.image$/,
+    rabbitmqImage,
     /^covey_service\.lake_service-ceph-client_\w+\.labels\.storage\.needs$/,
     /^covey_service\.\w+_service-(bus(-coordinator)?|db)_\w+\.former_images$/,
     // Hadoop's default image, which an existing HDFS keeps, and hadoop-env.sh.
@@ -62,7 +64,7 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // The program of PostgreSQL's members.
     /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],
-  "0.4.0": [],
+  "0.4.0": [zookeeperImage, rabbitmqImage],
 };
 
 const reads = (prop: string, ...types: string[]): string[] =>
