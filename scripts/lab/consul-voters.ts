@@ -13,8 +13,18 @@ export async function consulVoters(server: LabHost): Promise<number> {
   const { acl } = JSON.parse(stdout) as { acl: { tokens: Readonly<Record<string, string>> } };
   const [token = ""] = Object.values(acl.tokens);
   const url = `http://${server.address}:8500/v1/operator/autopilot/health`;
-  const signal = AbortSignal.timeout(3000);
-  const answer = await fetch(url, { headers: { "x-consul-token": token }, signal });
-  const { Servers } = (await answer.json()) as RaftServers;
+  // From the host itself, because a firewall closes the port to this machine.
+  const answer = await server.exec([
+    "curl",
+    "-sS",
+    "--noproxy",
+    "*",
+    "-m",
+    "3",
+    "-H",
+    `x-consul-token: ${token}`,
+    url,
+  ]);
+  const { Servers } = JSON.parse(answer.stdout) as RaftServers;
   return Servers.filter(({ Voter, Healthy }) => Voter && Healthy).length;
 }

@@ -38,6 +38,6 @@ export { withVariables } from "./shell/quoting";
 export { isSameMachine } from "./ssh/ssh-target";
 export type { SshTarget } from "./ssh/ssh-target";
 export { consulSupply, ConsulSupply } from "./supply/consul-supply";
-export { removeRemains } from "./install/uninstall";
+export { removeRemains, stopNode } from "./install/uninstall";
 export { KeyedMutex } from "./keyed-mutex";
 export { Semaphore } from "./semaphore";

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LocalConnection, makeAuthority } from "../../src/connection";
 import { clusterName, Driver, joinKey } from "./driver";
@@ -36,24 +36,50 @@ test("a node with an address of its own gets a Docker network, and it goes with 
   expect(await networks()).toEqual([]);
 });
 
+/** The key of a cluster in which n1 is one of three voters. */
+const among = (n1: string): string => joinKey({ n1, n2: "127.77.7.24", n3: "127.77.7.25" });
+
 test("a node moved to another address is installed there, and gone here", async () => {
   const over = driver();
   const home = join(directory, "n1");
-  const node = await create(over, nodeConfig("n1", joinKey({ n1: "127.77.7.19" }), home));
+  const node = await create(over, nodeConfig("n1", among("127.77.7.19"), home));
+  writeFileSync(join(home, "store"), "");
 
-  const moved = await over.apply(nodeConfig("n1", joinKey({ n1: "127.77.7.20" }), home), node);
+  const moved = await over.apply(nodeConfig("n1", among("127.77.7.20"), home), node);
 
   expect(moved.error).toBe("");
   expect(moved.state?.["api"]).toBe("https://127.77.7.20:7440");
   expect((await over.read(moved)).state?.["status"]).toBe("alive");
+  expect(existsSync(join(home, "store"))).toBe(false);
+});
+
+test("the only voter takes a new address with its data in place", async () => {
+  const over = driver({ holders: ["n1"] });
+  const home = join(directory, "n1");
+  const config = nodeConfig("n1", joinKey({ n1: "127.77.7.26" }), home);
+  const node = await create(over, config);
+  writeFileSync(join(home, "store"), "");
+  const { diagnostics } = await over.plan({ ...config, data_dir: `${home}-new` }, node);
+  expect(JSON.stringify(diagnostics)).toMatch(/has data.*No other node could take/);
+
+  const wanted = { ...config, cluster: joinKey({ n1: "127.77.7.27" }) };
+  expect((await over.plan(wanted, node)).diagnostics).toMatchObject([
+    { severity: "warning", summary: "The new address of node 'n1' restarts its tasks" },
+  ]);
+  const moved = await over.apply(wanted, node);
+
+  expect([moved.error, moved.state?.["api"]]).toEqual(["", "https://127.77.7.27:7440"]);
+  expect(await over.isSettled(wanted, await over.read(moved))).toBe(true);
+  expect(existsSync(join(home, "store"))).toBe(true);
+  expect(readFileSync(join(home, "agent.log"), "utf8")).toContain("drains n1");
 });
 
 test("a healthy node with data is not reinstalled, and its destroy names the data's folder", async () => {
   const over = driver({ holders: ["n1"] });
   const home = join(directory, "n1");
-  const config = nodeConfig("n1", joinKey({ n1: "127.77.7.61" }), home);
+  const config = nodeConfig("n1", among("127.77.7.61"), home);
   const node = await create(over, config);
-  const moved = { ...config, cluster: joinKey({ n1: "127.77.7.62" }) };
+  const moved = { ...config, cluster: among("127.77.7.62") };
   const said = async (changed: typeof config) =>
     JSON.stringify((await over.plan(changed, node)).diagnostics);
 

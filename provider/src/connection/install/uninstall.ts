@@ -32,6 +32,16 @@ const stopGraceMs = 10_000;
  * the next removal finishes an interrupted one.
  */
 export async function removeRemains(connection: Connection, remains: Remains): Promise<void> {
+  const { name, paths } = remains;
+  await stopNode(connection, remains);
+  for (const table of remains.tables ?? []) await removeFirewall(connection, table);
+  await remains.removeTunnel?.();
+  await connection.remove(paths.directory);
+  await removeEmptyParents(connection, paths.directory, name.cluster);
+}
+
+/** Ends the node's programs, and removes its containers and networks. Its directory stays. */
+export async function stopNode(connection: Connection, remains: Remains): Promise<void> {
   const { name, paths, dockerSocket } = remains;
   await new Keeper(connection, paths, name).remove(stopGraceMs);
   await stopManagedConsul(connection, paths.consul);
@@ -48,10 +58,6 @@ export async function removeRemains(connection: Connection, remains: Remains): P
     Object.entries(nodeLabels(name)).every(([key, value]) => network.labels[key] === value);
   const own = (await engine.networks()).filter(isOwn);
   for (const network of own) await engine.removeNetwork(network.name);
-  for (const table of remains.tables ?? []) await removeFirewall(connection, table);
-  await remains.removeTunnel?.();
-  await connection.remove(paths.directory);
-  await removeEmptyParents(connection, paths.directory, name.cluster);
 }
 
 /**

@@ -23,6 +23,7 @@ import type { Context } from "./engine-of";
 import { explained, operationOf } from "./explained";
 import { openingCommands } from "./host-firewall";
 import { refuseMissingAddress } from "./install/missing-address";
+import { leaveFormerAddress } from "./new-address";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { isOnSameMachine, targetOf } from "./target";
 
@@ -100,6 +101,7 @@ export async function prepareMachine(
   plan: NodeModel,
   isNew: boolean,
 ): Promise<void> {
+  if (!isNew) await leaveFormerAddress(context, connection, plan);
   const getsEncryption = hasEncryption(plan) && !(await hasEncryptedAgent(connection, plan));
   const look = async (installs: boolean): Promise<Survey> => {
     const survey = await judged(context, connection, { ...plan, isNew });

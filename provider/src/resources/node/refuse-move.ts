@@ -4,6 +4,7 @@ import { originOf } from "../keys/access-key";
 import { accessKeyOf, decodeJoinKey } from "../keys/join-key";
 import { allKnown } from "../known";
 import type { Context } from "./engine-of";
+import { takesAddressInPlace } from "./new-address";
 import { isInstalledAt } from "./new-ssh-address";
 import { accessInState, clusterClient, othersOf } from "./node-access";
 import { volumesOn } from "./remove/kept-volumes";
@@ -26,9 +27,9 @@ export interface ClusterNow {
 }
 
 /** Whether the existing installation is in another place, so that it must be removed first. */
-export function isMoved(plan: Place, state: Place): boolean {
+export function isMoved(plan: Place, state: NodeModel): boolean {
   return (
-    plan.address !== state.address ||
+    (plan.address !== state.address && !takesAddressInPlace(state)) ||
     plan.data_dir !== state.data_dir ||
     plan.docker_socket !== state.docker_socket ||
     !isOnSameMachine(plan, state)
@@ -36,7 +37,7 @@ export function isMoved(plan: Place, state: Place): boolean {
 }
 
 /** Whether only SSH's host or port differs, which may still lead to the same machine. */
-export function hasOnlyNewSshAddress(plan: Place, state: Place): boolean {
+export function hasOnlyNewSshAddress(plan: Place, state: NodeModel): boolean {
   if (plan.ssh === null || state.ssh === null) return false;
   return isMoved(plan, state) && !isMoved({ ...plan, ssh: state.ssh }, state);
 }
@@ -60,6 +61,11 @@ export async function refuseHarmfulMove(
 ): Promise<void> {
   const move = moveOf(plan, state);
   const access = accessInState(state);
+  if (!move && isReaddressed(plan, state))
+    context.diagnostics.warn(
+      `The new address of node '${state.name}' restarts its tasks`,
+      "The node keeps its data. Requests fail until the tasks run again.",
+    );
   if (!move || !access) return;
   const client = clusterClient(access, [...othersOf(access), access.api]);
   const call = { signal: AbortSignal.timeout(context.providerData.nodeTiming.readMs) };
@@ -72,6 +78,11 @@ export async function refuseHarmfulMove(
   if (!harm) return;
   const mayStay = move.renamed === move.node && hasOnlyNewSshAddress(move.place, state);
   if (!mayStay || !(await isInstalledAt(context, move.place, state))) throw harm;
+}
+
+function isReaddressed({ address, cluster }: NodePlan, state: NodeModel): boolean {
+  if (isUnknown(address) || isUnknown(cluster)) return false;
+  return address !== state.address && !isOfOtherCluster(cluster, state);
 }
 
 /** undefined: the node stays, its place is not known yet, or its whole cluster is replaced. */
@@ -98,9 +109,13 @@ export function harmOf(move: Move, { members, volumes }: ClusterNow): PluginErro
     );
   const held = volumesOn(node, volumes);
   if (held.length === 0 || !alive.some(({ name }) => name === node)) return undefined;
+  const way =
+    alive.length > 1
+      ? `Undo the change, or run 'covey drain ${node} --move-volumes' first. ${numberedHosts}`
+      : "No other node could take that data, so undo the change. To move to another server, first grow to three (docs/operations/servers.md).";
   return new PluginError(
     `Node '${node}' would be reinstalled, but has data`,
-    `${changeOf(move)}, so the node would be removed and installed anew. It is healthy and holds the data of ${held.join(", ")}. Undo the change, or run 'covey drain ${node} --move-volumes' first. ${numberedHosts}`,
+    `${changeOf(move)}, so the node would be removed and installed anew. It is healthy and holds the data of ${held.join(", ")}. ${way}`,
   );
 }
 
