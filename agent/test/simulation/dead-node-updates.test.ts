@@ -13,7 +13,6 @@ jest.setTimeout(300_000);
 
 let cluster: VolumeCluster;
 let world: ClusterWorld;
-let system: ReplicatedSystem;
 let dead: string;
 
 /** Longer than a version may wait for a place. */
@@ -35,7 +34,6 @@ const kinds = {
     scale: { min: 3, max: 5, downAfterMs: 0 },
     memMiB: 600,
   }),
-  "members that are asked": replicated(3),
 } satisfies Record<string, ServiceSpec>;
 
 const view = (): ServiceView => world.services().services()[0]!;
@@ -49,8 +47,8 @@ const versionsOn = (nodes: readonly string[]) =>
 async function afterDeath(seed: number, spec: ServiceSpec): Promise<void> {
   cluster = await new VolumeCluster(`dead node ${seed}`, 3).start();
   ({ world } = cluster);
-  // Its members agree to stop whatever the others do, unless a test makes them refuse.
-  if (spec.mayStop) system = new ReplicatedSystem(world, 0);
+  // Its members would agree to stop whatever the others do.
+  if (spec.mayStop) new ReplicatedSystem(world, 0);
   if (spec.volumes) await cluster.declare("data", { members: spec.instances });
   await world.put(spec);
   await cluster.settled();
@@ -72,7 +70,7 @@ async function updated(): Promise<number> {
   return fewest;
 }
 
-async function returnsTo(version: string, instances: number): Promise<void> {
+async function expectReturnTo(version: string, instances: number): Promise<void> {
   world.powerOn(dead);
   await cluster.until("the returned node", () => {
     expect(versionsOn(world.names)).toEqual(Array(instances).fill(version));
@@ -104,7 +102,7 @@ describe.each(Object.entries(kinds))("with a dead server, %s", (_, spec) => {
     await cluster.pass(patienceMs);
     expect(versionsOn(living())).toEqual(Array(ran).fill(version));
     expect(view().fallback).toBeUndefined();
-    await returnsTo(version, (ran * 3) / 2);
+    await expectReturnTo(version, (ran * 3) / 2);
   });
 
   it.each([
@@ -176,43 +174,51 @@ describe.each(["a load balancer", "a service that fills the nodes"] as const)("%
   });
 });
 
-describe("members that cannot do without another one", () => {
-  const unasked = mounting("db", ["data"], { instances: 3 });
-
-  async function held(spec: ServiceSpec): Promise<string> {
-    const before = versionsOn(living());
-    await world.put({ ...spec, image: "next:2" });
+describe.each([
+  ["members", mounting("db", ["data"], { instances: 3 })],
+  ["members that are asked before they stop", replicated(3)],
+])("%s", (_, spec) => {
+  async function held(change: Partial<ServiceSpec> = {}): Promise<string> {
+    const before = containersOn(living()).map(({ id }) => id);
+    await world.put({ ...spec, image: "next:2", ...change });
     const { version } = view();
     await cluster.until("the hold", () => view().shortage?.state === "held");
     await cluster.pass(360_000);
-    expect([view().version, versionsOn(living())]).toEqual([version, before]);
+    const after = containersOn(living()).map(({ id }) => id);
+    expect([view().version, after]).toEqual([version, before]);
     return version;
   }
 
-  it("keep running, and are updated when the server returns", async () => {
-    await afterDeath(1, unasked);
-    await returnsTo(await held(unasked), 3);
-  });
+  async function followAdvice(): Promise<void> {
+    const said = serviceProblems(view()).map(({ message }) => message);
+    const [, task = ""] = /'covey kill (\S+)'/.exec(said.join()) ?? [];
+    await world.services().killInstance("db", task);
+  }
 
-  it("keep running if they refuse to stop", async () => {
-    await afterDeath(2, replicated(3));
-    for (const member of [0, 1, 2]) system.refusals.set(member, "the quorum needs it");
-    const version = await held(replicated(3));
-    system.refusals.clear();
-    await returnsTo(version, 3);
+  it.each(seeds(10))("keep running until the server returns, seed %i", async (seed) => {
+    await afterDeath(seed, spec);
+    await expectReturnTo(await held(), 3);
   });
 
   it("are updated at once by the commands that the problem names", async () => {
-    await afterDeath(2, unasked);
-    const version = await held(unasked);
+    await afterDeath(2, spec);
+    const version = await held();
     for (const done of [1, 2]) {
-      const said = serviceProblems(view()).map(({ message }) => message);
-      const [, task = ""] = /'covey kill (\S+)'/.exec(said.join()) ?? [];
-      await world.services().killInstance("db", task);
+      await followAdvice();
       await cluster.until("the new member", () => view().updated === done);
     }
     await updated();
-    await returnsTo(version, 3);
+    await expectReturnTo(version, 3);
+  });
+
+  it("go back to their version if the new one does not fit after those commands", async () => {
+    await afterDeath(2, spec);
+    const before = versionsOn(living());
+    await held({ memMiB: 2000 });
+    await followAdvice();
+    await cluster.until("the rollback", () => view().rolledBack !== undefined);
+    await updated();
+    expect(versionsOn(living())).toEqual(before);
   });
 });
 
@@ -230,5 +236,5 @@ it("a service whose only volume is on the dead server gets its update when that 
   await world.put({ ...spec, image: "next:2" });
   const { version } = view();
   await cluster.pass(patienceMs);
-  await returnsTo(version, 1);
+  await expectReturnTo(version, 1);
 });

@@ -124,7 +124,7 @@ describe("a certificate", () => {
     await bench.crash(bench.view().version, 12, 1000);
     await bench.pass(25_000);
     expect(served()).toEqual(["order-1", "order-1"]);
-    expect(problems()).toMatchObject([{ message: expect.stringContaining("'covey renew web'") }]);
+    expect(problems()[0]?.message).toContain("'covey renew web'");
     await renew();
     await bench.pass(25_000);
     expect([served(), problems()]).toEqual([["order-3", "order-3"], []]);

@@ -49,8 +49,6 @@ export interface LeavingPlan {
 interface Members {
   /** By number: the members that the service wants. */
   readonly staying: readonly (Instance | undefined)[];
-  /** The numbers of the members whose node is lost. */
-  readonly absent: ReadonlySet<number>;
   readonly isSteady: (one: Instance | undefined) => boolean;
   readonly handsOver: Instance | undefined;
   /** The service's present version has `mayStop` or `beforeStop`. */
@@ -62,28 +60,16 @@ export function mustBeAsked({ instance }: Leaving, handsOver: Instance | undefin
   return isReady(instance) || instance === handsOver;
 }
 
-/** Only the program can tell whether it works with two members down, so it must be asked. */
-export function goesOnWithoutAbsent({ spec }: Instance): boolean {
-  return spec.mayStop !== undefined;
-}
-
 /**
  * A member is due while all others are steady. The order depends on numbers alone, so a new master
  * goes on with the member that the last one has asked.
  */
 export function dueOf(wanted: readonly Leaving[], members: Members): Due[] {
-  const { staying, absent, isSteady, handsOver, asks } = members;
-  const othersAreSteady = (one: Leaving): boolean => {
-    const goesOn = one.why === "update" && goesOnWithoutAbsent(one.instance);
-    return staying.every(
-      (other, number) =>
-        other === one.instance || isSteady(other) || (goesOn && absent.has(number)),
-    );
-  };
+  const { staying, isSteady, handsOver, asks } = members;
   const why = urgency.find((reason) => wanted.some((one) => one.why === reason));
   const begun = wanted.find(({ instance }) => instance === handsOver);
   return (begun ? [begun] : wanted.filter((one) => one.why === why))
-    .filter(othersAreSteady)
+    .filter(({ instance }) => staying.every((one) => one === instance || isSteady(one)))
     .sort((a, b) => (b.instance.spec.member ?? 0) - (a.instance.spec.member ?? 0))
     .map((one) => {
       const readyMs = Math.max(...staying.map((other) => other?.readySinceMs ?? -Infinity));

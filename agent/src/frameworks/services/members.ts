@@ -17,8 +17,8 @@ export interface MembersPlan {
   /** By number: the instances to launch now. */
   readonly launch: ReadonlyMap<number, VolumeNeed>;
   readonly kills: readonly PlannedKill[];
-  /** The numbers of the members that cannot run, because their node is lost. */
-  readonly absent: ReadonlySet<number>;
+  /** How many members cannot run, because their node is lost. */
+  readonly absent: number;
   /** undefined: the service has neither `mayStop`, `beforeStop` nor `last`. */
   readonly leaving?: LeavingPlan;
   /** Why an instance does not get its volumes. */
@@ -73,8 +73,7 @@ export function planMembers(
   const alive = all.filter(({ instance }) => counts.isAlive(instance));
   if (asks || spec.last !== undefined || seen.some((one) => isAsked(one.spec))) {
     const wanted = alive.filter((one) => mustBeAsked(one, handsOver));
-    const others = { staying, absent: plan.absent, isSteady, handsOver, asks };
-    const due = counts.dying > 0 ? [] : dueOf(wanted, others);
+    const due = counts.dying > 0 ? [] : dueOf(wanted, { staying, isSteady, handsOver, asks });
     const kills = alive.filter((one) => !wanted.includes(one));
     return { ...plan, kills, leaving: { wanted, due } };
   }
@@ -100,13 +99,13 @@ function absentOf(
   { unplaced }: ServiceState,
   { staying, needs }: Pick<Members, "staying" | "needs">,
   { nodes, hadAll }: Surroundings,
-): Set<number> {
+): number {
   const isAbsent = ({ homes }: VolumeNeed, number: number): boolean => {
     const one = staying[number];
     if (one) return isLostSight(one);
     return homes.length > 0 ? homes.some(nodes.facts.isLost) : hadAll && unplaced;
   };
-  return new Set(needs.flatMap((need, number) => (isAbsent(need, number) ? number : [])));
+  return needs.filter(isAbsent).length;
 }
 
 /** The instances that must stop, sooner or later. */

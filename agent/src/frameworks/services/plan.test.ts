@@ -94,7 +94,7 @@ class Run {
     const { counts, version, draining, nowMs } = this;
     // The pause for new instances has tests of its own, and the naive plan leaves it out.
     const spec = { name: "web", instances, update: { pauseMs: 0 } };
-    return { spec, version, counts, draining, nowMs };
+    return { spec, version, counts, draining, nowMs, missing: 0 };
   }
 }
 

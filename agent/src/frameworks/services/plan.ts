@@ -22,7 +22,7 @@ export interface PlanInput {
   /** So many instances of the new version are tried out beside the old ones. undefined: no limit. */
   readonly canary?: number | undefined;
   /** How many instances have no place through no fault of this version (see `Shortage`). */
-  readonly missing?: number | undefined;
+  readonly missing: number;
 }
 
 /** How many instances to launch and to kill. */
@@ -50,7 +50,7 @@ export interface PlannedKill {
  * end of a good one.
  */
 export function planService(input: PlanInput): Plan {
-  const { spec, wish, counts, nowMs, canary, missing = 0 } = input;
+  const { spec, wish, counts, nowMs, canary, missing } = input;
   const wanted = wish ?? spec.instances;
   if (spec.exclusive) return planExclusive(wanted, counts);
   if (canary !== undefined) return planCanary(wanted, canary, counts);

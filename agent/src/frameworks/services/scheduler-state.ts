@@ -206,9 +206,8 @@ export class SchedulerState {
     const counts = this.counts(name);
     if (everywhere || service.step || isWhole(service, counts)) return undefined;
     if (exclusive && [...counts.instances.values()].some(isLostSight)) return "held";
-    const absent = this.membersPlan(service, nowMs)?.absent.size;
-    if (absent !== undefined)
-      return shortageOfMembers(service, counts, { absent, stops: this.stops.get(name), nowMs });
+    const absent = this.membersPlan(service, nowMs)?.absent;
+    if (absent !== undefined) return shortageOfMembers(service, counts, absent);
     return this.isShortAnyway(service)
       ? shortageOfInstances(counts, this.keptRooms.of(name, nowMs))
       : undefined;
@@ -386,7 +385,7 @@ export class SchedulerState {
     const isAsking = (this.stops.get(spec.name)?.due.length ?? 0) > 0;
     const hasLeast = service.scaler !== undefined && isWhole(service, counts);
     // In a shortage the time counts only while an instance starts.
-    const isShort = (this.shortageOf(service, nowMs) ?? "starting") !== "starting";
+    const isShort = ![undefined, "starting"].includes(this.shortageOf(service, nowMs));
     const waits = isAsking || hasLeast || isShort || ready >= (this.canaryOf(service) ?? Infinity);
     if (!progress || ready > progress.ready || progress.waits || waits)
       service.progress = { ready, waits, atMs: nowMs };

@@ -5,9 +5,8 @@
  */
 import type { ServiceView } from "../../contract/index";
 import type { KeptRoom } from "../../model/sharing/room-want";
-import { isLostSight, isReady } from "../kit/known-task";
+import { isReady } from "../kit/known-task";
 import type { InstanceCounts } from "./instance-counts";
-import { goesOnWithoutAbsent, refusalView, type Stops } from "./leaving";
 import type { ServiceState } from "./service-state";
 
 type ShortageView = NonNullable<ServiceView["shortage"]>;
@@ -29,31 +28,23 @@ export function shortageOfInstances(
   return alive > 0 && alive === currentReady && vacancies.length === 0 ? "updated" : undefined;
 }
 
-interface Members {
-  /** How many members cannot run, because their node is lost. */
-  readonly absent: number;
-  readonly stops: Stops | undefined;
-  readonly nowMs: number;
-}
-
-/** undefined: no member is absent, or one of the others has no place either. */
+/**
+ * No ready member stops while another one is absent, so the update is held. undefined: no member is
+ * absent, or one of the others has no place either.
+ */
 export function shortageOfMembers(
-  { spec, version }: ServiceState,
+  { spec }: ServiceState,
   counts: InstanceCounts,
-  { absent, stops, nowMs }: Members,
+  absent: number,
 ): Shortage | undefined {
   const present = spec.instances - absent;
   if (absent === 0) return undefined;
   if (present === 0) return "held";
   if (counts.dying > 0) return "stopping";
   if (counts.alive < present) return undefined;
-  const all = [...counts.instances.values()].filter((one) => !isLostSight(one));
+  const all = [...counts.instances.values()].filter((one) => counts.isAlive(one));
   if (!all.every(isReady)) return "starting";
-  const old = all.filter((one) => one.version !== version);
-  // Surplus members stop only when all that stay are ready.
-  if (old.length === 0) return all.length === present ? "updated" : "held";
-  const refuses = stops?.refused && refusalView(stops.refused, nowMs).isLasting;
-  return old.some(goesOnWithoutAbsent) && !refuses ? "starting" : "held";
+  return counts.alive === present && counts.currentReady === present ? "updated" : "held";
 }
 
 export function shortageView(shortage: Shortage, lostNodes: readonly string[]): ShortageView {
