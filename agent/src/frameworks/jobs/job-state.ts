@@ -79,6 +79,8 @@ export type StepEnd = (
 export interface StoredStep {
   /** '': a deploy has asked for another run. */
   readonly version: string;
+  /** As in `Step`. */
+  readonly revision?: string | undefined;
   readonly run: string;
   /** undefined: it has not ended. */
   end?: StepEnd;

@@ -71,6 +71,7 @@ const rounds = shapeOf<Rounds>({
 
 const step = shapeOf<JobRecord["steps"][string]>({
   version: text,
+  revision: optional(text),
   run: text,
   end: optional(
     shapeOf<Pick<StepEnd, keyof StepEnd>>({

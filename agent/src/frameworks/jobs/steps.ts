@@ -10,27 +10,33 @@ import { beginWanted } from "./begin";
 import { definitionOf, type JobState, specOf, type StoredStep } from "./job-state";
 import type { JobsState } from "./state";
 
-/** If the job has not changed, updates within this time after its run count as one release. */
+/** If the job has not changed, updates to one revision within this time after its run count as one release. */
 const releaseMs = 3_600_000;
 
 /** Gives the step a run unless it has one, and tells how that run is. */
 export function takeStep(
   state: JobsState,
   job: JobState | undefined,
-  { name, of, version }: Step,
+  asked: Step,
   at: Instant,
 ): StepState {
+  const { name, of, version, revision } = asked;
   if (!job?.spec) return { state: "failed", run: undefined, message: `there is no job '${name}'` };
   // Only the record knows whether the step has run.
   if (job.damaged) return { state: "running" };
   const { record, spec } = job;
   let step = record.steps[of];
   if (step?.version !== version) {
-    const shared = sharedRun(job, spec, step, at);
+    const shared = sharedRun(job, spec, asked, at);
     // The step would be skipped, and then never end. It begins when it is asked for again.
     if (!shared && noRoomFor(job) !== undefined) return { state: "running" };
     const wanted = { spec, cause: "update", nominalMs: at.wallMs } as const;
-    step = { run: shared?.run ?? beginWanted(state, job, wanted, at).id, ...shared, version };
+    step = {
+      run: shared?.run ?? beginWanted(state, job, wanted, at).id,
+      ...shared,
+      version,
+      revision,
+    };
     record.steps[of] = step;
     state.changed(job);
   }
@@ -52,14 +58,14 @@ export function renewStep(state: JobsState, job: JobState | undefined, step: Ste
 }
 
 /**
- * The job's latest run, if it also serves a new version of a service whose last step was `own`.
+ * The job's latest run, if it also serves this step.
  * A failure never does: a service that comes after it tries again.
  */
 function sharedRun(
   job: JobState,
   spec: JobSpec,
-  own: StoredStep | undefined,
-  { wallMs }: Instant,
+  asked: Step,
+  at: Instant,
 ): Omit<StoredStep, "version"> | undefined {
   const definition = definitionOf(spec);
   const open = job.record.open.findLast(({ cause }) => cause === "update");
@@ -69,9 +75,22 @@ function sharedRun(
   }
   const [latest] = Object.values(job.record.steps).sort((a, b) => endedMs(b) - endedMs(a));
   if (latest?.end?.state !== "succeeded" || latest.end.definition !== definition) return undefined;
-  if (latest.run === own?.run) return undefined;
-  const isJobNew = own?.end?.definition !== definition;
-  return isJobNew || wallMs - endedMs(latest) < releaseMs ? latest : undefined;
+  const own = job.record.steps[asked.of];
+  // A job that is new to the service is the sign of a release, however long ago it ran.
+  return own?.end?.definition !== definition || isSameRelease(latest, own, asked, at)
+    ? latest
+    : undefined;
+}
+
+/** For a job that has not changed since the service's `own` last run. */
+function isSameRelease(
+  latest: StoredStep,
+  own: StoredStep,
+  { revision }: Step,
+  at: Instant,
+): boolean {
+  if (latest.run === own.run || latest.revision !== revision) return false;
+  return own.end?.state === "failed" || at.wallMs - endedMs(latest) < releaseMs;
 }
 
 function endedMs({ end }: StoredStep): number {

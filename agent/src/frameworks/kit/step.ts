@@ -6,6 +6,8 @@ export interface Step {
   readonly of: string;
   /** Each version needs a run that has succeeded. Several workloads may share one. */
   readonly version: string;
+  /** The workload's `revision`. Another one may mean other code under the same tag. */
+  readonly revision?: string | undefined;
 }
 
 export type StepState =

@@ -173,6 +173,15 @@ describe("one job before the updates of two services", () => {
     expect(await runCount()).toBe(runs);
   });
 
+  it("runs again for another revision, whose tag may name other code", async () => {
+    await deploy(shop({ revision: "a" }));
+    await endJob();
+    await deploy(worker({ revision: "b" }));
+    await endJob();
+    await deploy(shop({ revision: "b" }));
+    expect(await runCount()).toBe(3);
+  });
+
   it("does not take the other's earlier success for a run that has failed", async () => {
     await deploy(worker({ image: "shop:2" }));
     await endJob("TASK_FAILED");

@@ -594,8 +594,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 }
 
-function stepOf({ name, beforeUpdate = "" }: ServiceSpec, version: string): Step {
-  return { name: beforeUpdate, of: `service/${name}`, version };
+function stepOf({ name, beforeUpdate = "", revision }: ServiceSpec, version: string): Step {
+  return { name: beforeUpdate, of: `service/${name}`, version, revision };
 }
 
 function unknownService(name: string): ControlError {

@@ -263,12 +263,17 @@ async function tooLate(
       : `${updated} of ${nodes} nodes have a healthy instance`;
   const stand = step ? `job '${step.job}' has not ended` : healthy;
   const seen = view.problem === undefined && lastSeen ? `. Last seen: ${lastSeen}` : "";
-  const rollback =
-    view.fallback === undefined || step ? "" : ", and is rolled back if it makes no progress";
-  const look = `covey why ${step?.job ?? spec.name}`;
-  const next = `The update goes on in the cluster${rollback}: '${look}' shows how far it is. Deploy again to wait for its result. If it needs more time, raise 'timeouts' of '${spec.name}'${step ? " or 'timeout' of the job" : ""}.`;
+  const next = `The update goes on in the cluster, and 'covey why ${step?.job ?? spec.name}' shows how far it is. Deploy again to wait for its result. To wait longer, raise the service's 'timeouts', as in resource.putTimeouts({ create: "30m", update: "30m" }).${ownLimit(view)}`;
   const reason = `${stand} after ${describeDuration(deadline.ms)} without progress${seen}`;
   return failed(client, view, reason, next);
+}
+
+/** The limit that the cluster has besides the deploy's. */
+function ownLimit({ step, fallback }: ServiceView): string {
+  if (step) return " The wait grows by the job's 'timeout' once the job runs.";
+  return fallback === undefined
+    ? ""
+    : " The cluster rolls back an update that makes no progress: give a slow start more time with 'graceMs' of the health check.";
 }
 
 async function failed(
