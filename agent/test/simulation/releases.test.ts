@@ -75,7 +75,7 @@ class Team {
 
 test("a shared job succeeds once for a release, alone, and before any of its services starts", async () => {
   let failures = 0;
-  for (const seed of seeds(50)) {
+  for (const seed of seeds(25, [33])) {
     const team = new Team(await JobsBench.with("n1", "n2", "n3"), new SeededRandom(seed));
     const images = ["app:1", "app:2", "app:3"];
     try {

@@ -172,7 +172,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (this.host.recovering()) return { state: "running" };
     // The job may be that of a failed release, and must not keep the good version down.
     const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
-    if (isGood && this.scheduler.atWork(spec.name).length === 0) return { state: "succeeded" };
+    const isBack = this.versions.rolledBack(spec.name, version) !== undefined;
+    if (isGood && (isBack || this.scheduler.atWork(spec.name).length === 0))
+      return { state: "succeeded" };
     return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
   }
 
