@@ -82,6 +82,20 @@ test("a node that the master does not accept fails at its deadline, with that re
   expect(error).toContain("after 2 s the agent runs, but no master is elected");
 });
 
+test("an update that the master has not accepted is not done, also after a killed deploy", async () => {
+  const config = nodeConfig("n1", joinKey({ n1: "127.77.7.12" }), join(directory, "n1"), {
+    timeouts: { create: "20s", update: "8s" },
+  });
+  const before = await create(driver(), config);
+  const over = driver({ attached: false });
+
+  const failed = await over.apply(config, before);
+
+  expect(failed.error).toContain("the agent runs, but no master is elected");
+  for (const state of [failed, before])
+    expect(await over.isSettled(config, await over.read(state))).toBe(false);
+});
+
 describe("an obstacle is named, and nothing is created", () => {
   async function refusal(config: Model): Promise<string> {
     const { state, error } = await create(driver(), config);

@@ -1,3 +1,4 @@
+import type { AgentView } from "@covey/agent/contract";
 import { InstallError, Keeper, networkName, nodePaths, runtimeHashOf } from "../../../connection";
 import type { Connection } from "../../../connection";
 import { ContainerConnection, findMachine, hasRemains, statusOf } from "../../../connection/docker";
@@ -65,17 +66,23 @@ async function look(
   ]);
   const isRunning = isKept || agentPid !== undefined;
   if (config === "" && !isRunning && (await isGone(connection, state))) return undefined;
-  const [answers, runtime_hash] = await Promise.all([
-    isRunning && mark === undefined && answersAs(state.id, config, readMs),
+  const [agent, runtime_hash] = await Promise.all([
+    isRunning && mark === undefined ? agentOf(state.id, config, readMs) : undefined,
     runtimeHash(connection, runtime),
   ]);
-  return {
-    ...state,
-    status: answers ? "alive" : "down",
-    agent_hash: agentHash,
-    runtime_hash,
-    config_hash: await shownHash(context, config, answers),
-  };
+  const config_hash = await shownHash(context, config, agent !== undefined);
+  const found = { ...state, agent_hash: agentHash, runtime_hash, config_hash };
+  const isAlive = agent !== undefined && (agent.attached || !isUnfinished(state, found));
+  return { ...found, status: isAlive ? "alive" : "down" };
+}
+
+/**
+ * Whether a deploy may have changed the node without seeing it join the cluster. One that has failed
+ * has stored `down`, and one that was killed has left the former hashes in the state.
+ */
+function isUnfinished(state: NodeModel, found: NodeModel): boolean {
+  const hashes = ["agent_hash", "config_hash"] as const;
+  return state.status === "down" || hashes.some((one) => state[one] && state[one] !== found[one]);
 }
 
 /** Without its hash, the next deploy updates the node, and that completes a rotation. */
@@ -103,13 +110,17 @@ async function runtimeHash(connection: Connection, path: string | undefined): Pr
 }
 
 /**
- * Whether the right agent answers. A supervised agent may just be restarting, so this asks until
+ * The answer of the right agent. A supervised agent may just be restarting, so this asks until
  * the deadline.
  */
-async function answersAs(id: string | null, config: string, deadlineMs: number): Promise<boolean> {
+async function agentOf(
+  id: string | null,
+  config: string,
+  deadlineMs: number,
+): Promise<AgentView | undefined> {
   const access = parseAccess(config);
-  if (!access || `${access.cluster}/${access.node}` !== id) return false;
-  return (await askAgent(access, deadlineMs)) !== undefined;
+  if (!access || `${access.cluster}/${access.node}` !== id) return undefined;
+  return askAgent(access, deadlineMs);
 }
 
 /**
