@@ -125,7 +125,8 @@ export interface ServiceProps extends WorkloadProps {
   readonly revision?: string;
   /**
    * A job that runs once for each new version, before its first instance starts, as for a database's
-   * migration. If it fails, the old version stays.
+   * migration. Services with the same job share one run for a release. If it fails, the old version
+   * stays, and the next deploy runs it again.
    * @default none
    */
   readonly beforeUpdate?: Job | string;

@@ -264,7 +264,7 @@ export const serviceFields = {
     optional: true,
     since: "0.2.0",
     pattern: servicePattern,
-    says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.",
+    says: "The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. Services that name the same job share one run for a release. If it fails, the old version stays, and the next deploy runs it again. Scaling and replacements do not run it.",
   }),
   near: text({
     inPlace: true,

@@ -42,7 +42,7 @@ const systemAttribute = single(
 
 export const serviceSchema = {
   description:
-    "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+    "A long-running service: instances of an image, kept running somewhere on the cluster and found as `NAME.service.consul`. An apply waits until all instances run and are healthy, and fails naming the reason. `timeouts` of create and update limit the time without progress. Import with its name; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
   validators: [asksItsOwnPorts, everywhereAlone, scaleAlone, secretsAndFilesFit],
   attributes: {
     id: string({ computed: true, description: "`CLUSTER/NAME`." }),
@@ -75,7 +75,7 @@ export const serviceSchema = {
     effect: string({
       computed: true,
       description:
-        "What the planned change does to running instances: `nothing restarts`, `instances are replaced one by one` or `each instance ends first, then starts`, with the attributes that cause it.",
+        "What the planned change does to running instances: `nothing restarts`, `instances are replaced one by one` or `each instance ends first, then starts`, with the attributes that cause it; or `an unfinished update goes on`.",
     }),
   },
 } as const;
