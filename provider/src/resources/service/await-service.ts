@@ -10,6 +10,7 @@ import type { Deadline } from "../waiting";
 import { persist } from "../cluster-client";
 import { leftBehind } from "./left-behind";
 import { Patience } from "./patience";
+import { heldError, missingInstances } from "./shortage";
 
 const pollMs = 250;
 /** Most changes are complete within the first polls, and the user waits for them. */
@@ -62,8 +63,7 @@ export async function awaitService(
     const forMs = await since.at(stage);
     if (stage === "running" && isSteady(view, forMs, put)) return view;
     if (stage === "promotion" || (stage === "certificate" && forMs >= certificateMs)) return view;
-    const hopeless = whyHopeless(view, stage, forMs);
-    if (hopeless !== undefined) throw await failed(client, view, hopeless);
+    await throwIfHopeless(client, view, stage, forMs);
     await patience.note(view);
     const { deadline } = patience;
     await pause(pauseAfter(polls), deadline);
@@ -90,21 +90,42 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
       `The new version runs in ${canary.ready} of its instances, beside the old one. 'covey promote ${name}' lets the others follow, and 'covey rollback ${name}' rolls it back.`,
     ];
   if (!certificate || (certificate.delivered && certificate.problem === undefined))
-    return undefined;
+    return missingInstances(view);
   return [
     `'${name}' waits for its certificate`,
     `The reason: ${certificate.problem ?? "the authority has not answered yet"}.\n\nThe cluster keeps trying, without another apply: 'covey why ${name}' shows how far it is.`,
   ];
 }
 
-type Stage = ServiceView["phase"] | "job-missing" | "job-failed" | "promotion" | "certificate";
+type Stage =
+  ServiceView["phase"] | "job-missing" | "job-failed" | "promotion" | "certificate" | "held";
+
+/** Instances that have no place in any version do not count. */
+const stageOfShortage = { updating: "deploying", updated: "running", held: "held" } as const;
 
 /** The phase, or what the service waits for besides its instances. */
-function stageOf({ phase, step, canary, certificate }: ServiceView): Stage {
+function stageOf(view: ServiceView): Stage {
+  const { step, canary, certificate } = view;
+  const phase = phaseOf(view);
   if (step?.state === "failed") return step.run === undefined ? "job-missing" : "job-failed";
   if (canary?.state === "waits") return "promotion";
   const isOrdered = certificate && !certificate.delivered && certificate.problem === undefined;
   return phase === "running" && isOrdered ? "certificate" : phase;
+}
+
+function phaseOf({ phase, shortage }: ServiceView): Stage {
+  return phase === "unplaceable" && shortage ? stageOfShortage[shortage.state] : phase;
+}
+
+async function throwIfHopeless(
+  client: CoveyClient,
+  view: ServiceView,
+  stage: Stage,
+  forMs: number,
+): Promise<void> {
+  if (stage === "held" && forMs >= unplaceableMs) throw heldError(view);
+  const hopeless = whyHopeless(view, stage, forMs);
+  if (hopeless !== undefined) throw await failed(client, view, hopeless);
 }
 
 /**

@@ -1,0 +1,38 @@
+/** What a deploy says when instances have no place and their version is not the cause, as with a dead server. */
+import { leastOf, type ServiceView } from "@covey/agent/contract";
+import { PluginError } from "../../plugin";
+import { sentence } from "../problems";
+
+/** The warning for a service whose instances run as far as they have a place. */
+export function missingInstances(view: ServiceView): [summary: string, detail: string] | undefined {
+  const { spec, shortage, updated, nodes, problem } = view;
+  if (shortage?.state !== "updated") return undefined;
+  const lost = lostSentence(view);
+  if (nodes !== undefined)
+    return [
+      `Service '${spec.name}' is deployed only on the nodes that are available`,
+      `${lost}A node gets this version when it returns.`,
+    ];
+  return [
+    `Service '${spec.name}' runs ${updated} of its ${leastOf(spec)} instances`,
+    `${lost}The other instances start in this version as soon as they have a place.${problem === undefined ? "" : `\n\n${sentence(problem)}`}`,
+  ];
+}
+
+/** The deploy must not go on, because other resources may depend on the change. */
+export function heldError(view: ServiceView): PluginError {
+  const { spec, problem } = view;
+  const why = problem === undefined ? "" : `${sentence(problem)}\n\n`;
+  return new PluginError(
+    `Service '${spec.name}' waits for a node that is lost`,
+    `${lostSentence(view)}${why}The cluster keeps the new version, and 'covey why ${spec.name}' shows how far it is. Deploy again when it has finished. To deploy other changes before that, undo this one in the program.`,
+  );
+}
+
+function lostSentence({ shortage }: ServiceView): string {
+  const names = (shortage?.lostNodes ?? []).map((node) => `'${node}'`);
+  if (names.length === 0) return "";
+  return names.length === 1
+    ? `Node ${names.join()} is lost. `
+    : `Nodes ${names.join(", ")} are lost. `;
+}
