@@ -7,11 +7,12 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { hostname, userInfo } from "node:os";
 import { join } from "node:path";
 import { text as textOf } from "node:stream/consumers";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
+import { run } from "../../../scripts/command";
 import { coveyCli } from "../../../scripts/covey";
+import { projectEnvironment } from "../../../scripts/project-environment";
 import { OneNode } from "../one-node";
 import { expectDone, TerraformProject } from "../terraform-project";
 
@@ -124,18 +125,17 @@ describeWith("docker", dockerProbe, "an empty state", () => {
     expect((await guest.plan()).code).toBe(2);
   });
 
-  it("comes back in a remote backend, and only a lock of this machine is broken", async () => {
+  it("comes back in a remote backend, after the printed command has removed an unknown holder's lock", async () => {
     write(["kept", "added"], { terraform: await backend.settings() });
     expectDone(await project.terraform("init", "-force-copy"));
     const { resources, ...rest } = JSON.parse(backend.state) as { resources: { type: string }[] };
     const others = resources.filter(({ type }) => type === "terraform_data");
     backend.state = JSON.stringify({ ...rest, resources: others });
     const advice = await refusal(project);
-    const lockOf = (Who: string): string =>
-      JSON.stringify({ ID: "left-behind", Who, Created: "2020-01-01T00:00:00Z" });
-    backend.lock = lockOf("ann@elsewhere");
-    expect(await follow(project, advice)).toContain("force-unlock -force left-behind'");
-    backend.lock = lockOf(`${userInfo().username}@${hostname()}`);
+    backend.lock = JSON.stringify({ ID: "left-behind" });
+    const [, unlock = ""] =
+      /'(\S+ -chdir=.* left-behind)'/.exec(await follow(project, advice)) ?? [];
+    await run("sh", ["-c", unlock], { env: projectEnvironment() });
     expect(await follow(project, await covey(project, "status"))).toContain("the plan is empty");
   });
 
@@ -148,7 +148,7 @@ describeWith("docker", dockerProbe, "an empty state", () => {
 describeWith("docker", dockerProbe, "the empty state of a first deploy", () => {
   const node = new OneNode("first-deploy", "10.214.66.11");
   const project = new TerraformProject();
-  const voters = { n1: node.address, n2: "10.214.66.12", n3: "10.214.66.13" };
+  const voters = { n1: node.address, n2: "10.214.66.21", n3: "10.214.66.31" };
   const n2 = node.node({ name: "n2", data_dir: join(node.folder, "n2") });
   const cluster = "${covey_cluster.c.access_key}";
   afterAll(async () => {

@@ -2,7 +2,7 @@ import { isStale, lockIn, mayHold } from "./stale-lock";
 
 const error = `Error: Error acquiring the state lock
 
-Error message: HTTP remote state already locked: ID=other
+Error message: ConditionalCheckFailedException
 Lock Info:
   ID:        3e1b-77
   Path:      
@@ -21,6 +21,11 @@ test("the lock of another machine is read, and is never taken for stale", () => 
   expect(lockIn(error)).toEqual(lock);
   expect(isStale(lock)).toBe(false);
   expect(lockIn("Error: no backend")).toBeUndefined();
+});
+
+test("the description of the refused attempt is not taken for the holder's", () => {
+  const lock = lockIn(error.replace(/Cond\w+/, "HTTP remote state already locked: ID=held"));
+  expect(lock).toMatchObject({ id: "held", who: undefined });
 });
 
 test.each([

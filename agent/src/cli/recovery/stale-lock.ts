@@ -4,8 +4,8 @@ import { hostname, userInfo } from "node:os";
 
 export interface Lock {
   readonly id: string;
-  /** `USER@HOST`. */
-  readonly who: string;
+  /** `USER@HOST`. undefined: the backend does not tell. */
+  readonly who: string | undefined;
   readonly createdMs: number;
 }
 
@@ -15,6 +15,9 @@ export function lockIn(error: string): Lock | undefined {
     new RegExp(`Lock Info:[^]*?\\s${name}: +(.+)`).exec(error)?.[1];
   const [id, who, created = ""] = [field("ID"), field("Who"), field("Created")];
   if (id === undefined || who === undefined) return undefined;
+  // The backend `http` names the holder's id in its message, and describes the refused attempt.
+  const held = /already locked: ID=(\S+)/.exec(error)?.[1] ?? id;
+  if (held !== id) return { id: held, who: undefined, createdMs: NaN };
   return { id, who, createdMs: Date.parse(created.replace(/^(\S+) (\S+) \+0000.*/, "$1T$2Z")) };
 }
 

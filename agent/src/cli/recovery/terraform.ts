@@ -133,7 +133,7 @@ export class Terraform {
       );
     if (!isStale(lock))
       throw new Error(
-        `${lock.who} has locked the state. Wait until that Terraform has ended, and repeat this command. If it was killed, first run '${basename(this.#program)} -chdir=${JSON.stringify(this.project.root)} force-unlock -force ${lock.id}'`,
+        `${lock.who ?? "another Terraform"} has locked the state. Wait until that Terraform has ended, and repeat this command. If it was killed, first run '${basename(this.#program)} -chdir=${JSON.stringify(this.project.root)} force-unlock -force ${lock.id}'`,
       );
     this.#run(["force-unlock", "-force", lock.id]);
     return this.#run(words, recovery);
