@@ -54,6 +54,7 @@ export { containerParts, saysNothing } from "../model/definition/field";
 export type { Field, Fields, InputOf, Pattern } from "../model/definition/field";
 export { balancerStatus, plannedWaitMs } from "../model/rollout";
 export { certificateSecrets, endsAtOnce, serviceInputFields } from "../model/service";
+export type { OwnedKind, Owner, OwnersView } from "./owner";
 export { leadsTo, serviceBehind } from "../model/leads-to";
 export { servicesOfStorage, storageLabels } from "../model/volume/storage";
 export { askedFields, checkFields } from "../model/task/health";

@@ -19,6 +19,7 @@ export { shutdownSchema } from "./maintenance";
 export { secretsStepSchema } from "./new-secrets";
 export { drainSchema, recoverSchema, transferSchema, votersSchema } from "./node";
 export { notifySchema } from "./notify";
+export { ownerSchema } from "./owner";
 export { principalSchema } from "./principal";
 export { rollbackSchema, serviceSchema } from "./service";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";

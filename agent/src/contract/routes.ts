@@ -17,6 +17,7 @@ import type { Objection, ShutdownView } from "./maintenance";
 import type { SecretsView } from "./new-secrets";
 import type { NotifyView } from "./notify";
 import type { OffersView } from "./offers";
+import type { OwnersView } from "./owner";
 import { get, post, put, remove } from "./route";
 import type { ServiceVersionView, ServiceView } from "./service";
 import type { StandingProblem } from "./standing-problem";
@@ -300,4 +301,11 @@ export const api = {
     named: true,
   }).answers<Principal>(),
   deletePrincipal: remove("/v1/principals/:name").answers(),
+
+  /** Which stack has created which thing, by `KIND/NAME`. */
+  owners: get("/v1/owners").answers<OwnersView>(),
+  /** A deploy enters its stack before it creates the thing. Needs the right to change things of this kind. */
+  putOwner: put("/v1/owners/:kind/:name", { body: "ownerSchema" }).answers(),
+  /** The thing then belongs to every stack that has it in its state. */
+  deleteOwner: remove("/v1/owners/:kind/:name").answers(),
 };

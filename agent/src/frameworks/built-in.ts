@@ -17,6 +17,7 @@ import { eitherOwner } from "./kit/job-owner";
 import { factsOf } from "./kit/node-facts";
 import { maintenanceFramework } from "./maintenance/commands";
 import { MaintenanceFramework } from "./maintenance/maintenance";
+import { OwnersFramework, ownersFramework } from "./owners/owners";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
 import { VolumesFramework, volumesFramework } from "./volumes/volumes";
@@ -30,6 +31,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   imagesFramework,
   backupsFramework,
   maintenanceFramework,
+  ownersFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -99,6 +101,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [imagesFramework.name, images],
       [backupsFramework.name, backups],
       [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
+      [ownersFramework.name, new OwnersFramework(hostOf(ownersFramework.name))],
     ]);
   };
 }

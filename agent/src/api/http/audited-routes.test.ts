@@ -22,6 +22,8 @@ const withoutEntry: ByRoute<string> = {
   uploadBackup: "a file has no effect before the restore",
   putPiece: "a layer has no effect before putImage",
   continueImport: "beginImport has the entry",
+  putOwner: "the create that follows has the entry",
+  deleteOwner: "the removal before it has the entry",
   reportAudit: "it writes entries",
   reportExec: "it writes an entry",
 };
@@ -87,6 +89,11 @@ test("each command that needs more than the right to read describes its entry", 
     "planRestore",
     "prepareChange",
     "putPiece",
+    "setImageOwner",
+    "setJobOwner",
+    "setServiceOwner",
+    "setSettingOwner",
+    "setVolumeOwner",
     "upload",
   ]);
 });
