@@ -3,6 +3,7 @@
  * they use.
  */
 import { realpathSync } from "node:fs";
+import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 // First, because the modules loaded after it must not print into the handshake.
 import { attributes, isUnknown, type Resource, serveProvider, withProviderData } from "./plugin";
@@ -35,8 +36,10 @@ import {
   useOwnKey,
   recovering,
   RecoveryFiles,
+  Owners,
   PlanRecord,
   SshRoutes,
+  stackAt,
   StoredState,
   throughEngine,
   VoterTurns,
@@ -55,6 +58,9 @@ const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecover
 const statePlace = findState(process.cwd(), setting);
 const storedState = new StoredState(statePlace, setting("TERRAFORM_BINARY_NAME"));
 const lostState = new LostState(statePlace, storedState);
+const addressOf: StoredState["addressOf"] = (type, id) => storedState.addressOf(type, id);
+const isRecovering = recovery !== null || setting(recoveringVariable) !== undefined;
+const owners = new Owners(stackAt(statePlace, hostname()), addressOf, isRecovering);
 const routes = new SshRoutes({
   connections: machines.connections,
   env: process.env,
@@ -107,17 +113,17 @@ export const provider = withProviderData<ProviderData>().provider({
     notifyResource,
     frameworkResource,
   ].map((resource) => {
-    const served = recovery ? recovering(resource, recovery) : guarded(resource);
+    // An owner's name explains a taken name better than the guess of a lost state, so it comes first.
+    const owned = owners.watching(guarded(resource));
+    const served = recovery ? recovering(owned, recovery) : owned;
     return resource === nodeResource ? routes.watching(served) : served;
   }),
 });
 
 /** A recovery plans only to see the program, and its state is incomplete. */
 function guarded(resource: Resource<ProviderData>): Resource<ProviderData> {
-  if (setting(recoveringVariable) !== undefined) return resource;
-  return lostState.watching(
-    withPlanChecks(resource, (type, id) => storedState.addressOf(type, id)),
-  );
+  if (isRecovering) return resource;
+  return lostState.watching(withPlanChecks(resource, addressOf));
 }
 
 function dataOf(accessKey: string | undefined): ProviderData {

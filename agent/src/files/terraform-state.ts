@@ -18,6 +18,8 @@ export interface StatePlace {
   /** undefined: the project is plain Terraform. */
   readonly stack: string | undefined;
   readonly workspace: string;
+  /** The settings of a remote backend, with their secrets. */
+  readonly backend?: object | undefined;
 }
 
 /** @param root the folder in which Terraform runs */
@@ -28,7 +30,8 @@ export function findState(root: string, setting: (name: string) => string | unde
   const project = projectAbove(root);
   const isStack = project !== undefined && basename(dirname(root)) === "stacks";
   const name = { stack: isStack ? basename(root) : undefined, workspace: chosen.trim() };
-  if (type !== "local") return { ...name, folder: project ?? root, file: undefined };
+  if (type !== "local")
+    return { ...name, folder: project ?? root, file: undefined, backend: config };
   const file = resolve(root, localPath(name.workspace, config));
   return { ...name, folder: dirname(file), file };
 }

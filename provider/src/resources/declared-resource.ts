@@ -10,7 +10,6 @@ import {
   findToImport,
   followCluster,
   type Place,
-  refuseTakingOver,
   takeBack,
 } from "./declared";
 import { orLastSeen } from "./last-seen";
@@ -53,7 +52,6 @@ export function declaredOperations<View, Model extends Place>(
   return {
     async create(context, plan) {
       const deadline = deadlineIn(declareWithinMs, context.signal);
-      await refuseTakingOver(kind, accessOf(plan.cluster), plan.name, deadline);
       return put(
         kind,
         withId(plan),

@@ -7,7 +7,6 @@ import {
   callsUntil,
   clusterAttributeOf,
   isSameCluster,
-  persist,
   withCluster,
 } from "./cluster-client";
 import type { AccessKey } from "./keys/access-key";
@@ -48,26 +47,6 @@ export function plannedId({
   cluster,
 }: Record<keyof Place, string | Unknown>): string | Unknown {
   return isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
-}
-
-/** @throws PluginError if the cluster has something of this name that is not in the state */
-export async function refuseTakingOver<View>(
-  { noun, undo, find }: Declared<View>,
-  access: AccessKey,
-  name: string,
-  deadline: Deadline,
-): Promise<void> {
-  const found = await withCluster(access, (client) =>
-    told(`${noun} '${name}' could not be created`, () =>
-      persist(deadline, () => find(client, name)),
-    ),
-  );
-  if (found === undefined) return;
-  throw new PluginError(
-    `${noun} '${name}' exists already`,
-    `${noun} '${name}' already exists in cluster '${access.cluster}' but is not in this Terraform state. Import it with 'COVEY_ACCESS_KEY=... terraform import ADDRESS ${name}', where ADDRESS is this resource's address; or remove it with ${undo(name)}. If the state was lost, or 'covey restore' brought it back, run 'covey recover-state'.`,
-    ["name"],
-  );
 }
 
 export interface Place {
@@ -124,7 +103,6 @@ export async function takeBack<View>(
 /**
  * Before an update: if the cluster was recreated, removes what the old one has, as far as it can be
  * reached.
- * @throws PluginError if the cluster has something of this name that is not in the state
  */
 export async function followCluster<View>(
   declared: Declared<View>,
@@ -135,11 +113,9 @@ export async function followCluster<View>(
     deadline,
   }: { readonly plan: Place; readonly state: Place; readonly deadline: Deadline },
 ): Promise<void> {
-  const access = accessOf(plan.cluster);
-  if (isSameCluster(state.cluster, plan.cluster)) return;
+  if (declared.staysInOldCluster || isSameCluster(state.cluster, plan.cluster)) return;
   const timing = { ...withdrawTiming, silenceMs: 3000 };
-  if (!declared.staysInOldCluster) await takeBack(declared, context, state, { deadline, timing });
-  await refuseTakingOver(declared, access, plan.name, deadline);
+  await takeBack(declared, context, state, { deadline, timing });
 }
 
 /** An unreachable task cannot be waited for: it is killed when its node comes back. */

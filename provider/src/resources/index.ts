@@ -24,6 +24,8 @@ export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";
 export { SshRoutes } from "./ssh-routes";
 export { StoredState } from "./recovery/stored-state";
+export { Owners } from "./owners/owners";
+export { stackAt } from "./owners/stack";
 export { withPlanChecks } from "./plan/checks";
 export { PlanRecord } from "./plan/record";
 export { reachAgentsBy } from "./way-to-agents";

@@ -10,6 +10,7 @@ import {
   clusterResource,
   defaultNodeTiming,
   frameworkResource,
+  imageResource,
   jobResource,
   loadBalancerResource,
   nodeResource,
@@ -19,11 +20,13 @@ import {
   volumeResource,
   backupResource,
   Contacts,
+  Owners,
   PlanRecord,
   VoterTurns,
   withPlanChecks,
 } from "../../src/resources";
 import type { ProviderData } from "../../src/resources";
+import type { Stack } from "../../src/resources/owners/stack";
 import type { AddressOf } from "../../src/resources/replacements/refusals";
 
 export type Model = Readonly<Record<string, unknown>>;
@@ -93,6 +96,15 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
   };
 }
 
+/** What the provider finds out about the stack that it runs for. */
+export interface Setting {
+  readonly addressOf?: AddressOf;
+  readonly stack?: Stack;
+  readonly isRecovery?: boolean;
+}
+
+const someStack = { id: "test", stack: "test", recoverCommand: "'covey recover-state'" };
+
 /**
  * One resource type in the framework's in-process Terraform, which checks Terraform's rules at each
  * step.
@@ -107,9 +119,10 @@ export class Driver {
     over: Partial<ProviderData> = {},
     /** Gets each line of Terraform's log. */
     told: (line: string) => void = () => undefined,
-    addressOf: AddressOf = () => Promise.resolve(undefined),
+    { addressOf = () => Promise.resolve(undefined), stack = someStack, isRecovery }: Setting = {},
   ) {
     this.data = providerData(over);
+    const owners = new Owners(stack, addressOf, isRecovery);
     this.#terraform = new InProcessTerraform(
       withProviderData<ProviderData>().provider({
         name: "covey",
@@ -120,6 +133,7 @@ export class Driver {
         resources: [
           clusterResource,
           frameworkResource,
+          imageResource,
           jobResource,
           loadBalancerResource,
           nodeResource,
@@ -128,7 +142,7 @@ export class Driver {
           serviceResource,
           volumeResource,
           backupResource,
-        ].map((resource) => withPlanChecks(resource, addressOf)),
+        ].map((resource) => owners.watching(withPlanChecks(resource, addressOf))),
       }),
       { log: logTo(told) },
     );
@@ -205,7 +219,7 @@ export class Driver {
 
 /** A provider for one whole plan, which pairs what it destroys with what it creates. */
 export function watching(addressOf: AddressOf): Driver {
-  return new Driver("", {}, undefined, addressOf);
+  return new Driver("", {}, undefined, { addressOf });
 }
 
 function logTo(told: (line: string) => void): PluginLog {

@@ -11,6 +11,7 @@ import { FakeJobs } from "./fake-jobs";
 import { FakePrincipals } from "./fake-principals";
 import { FakeNotify } from "./fake-notify";
 import { FakeRoles } from "./fake-roles";
+import type { FakeThings } from "./fake-things";
 import { shownProvision } from "./shown-provision";
 import type { Provision } from "./shown-provision";
 
@@ -48,6 +49,8 @@ export class FakeCluster {
   problems: Json[] = [];
   /** Requests that match, as `METHOD PATH`, get their answer after this time. */
   slow: { readonly requests: RegExp; readonly ms: number } | undefined;
+  /** undefined: it keeps no owners, volumes or images. */
+  things: FakeThings | undefined;
   /** If set, requests are noted here and get no answer. */
   unanswered: string[] | undefined;
   readonly #server: Server;
@@ -82,7 +85,8 @@ export class FakeCluster {
   }
 
   async #answer(asked: IncomingMessage, answer: ServerResponse): Promise<void> {
-    if (this.unanswered) return void this.unanswered.push(`${asked.method} ${asked.url}`);
+    if (this.unanswered && !this.#lacks(asked))
+      return void this.unanswered.push(`${asked.method} ${asked.url}`);
     let body = "";
     for await (const chunk of asked) body += String(chunk);
     if (this.slow?.requests.test(`${asked.method} ${asked.url}`)) await sleep(this.slow.ms);
@@ -94,6 +98,7 @@ export class FakeCluster {
   #judge(asked: IncomingMessage, body: string): [number, unknown] {
     if (asked.headers.authorization !== `Bearer ${token}`)
       return [401, { code: "unauthorized", detail: "the token is wrong" }];
+    if (this.#lacks(asked)) return [404, { code: "not-found", detail: "no such path" }];
     const dryRun = /^\/v1\/services\/([^/]+)\/dry-run$/.exec(asked.url ?? "")?.[1];
     if (dryRun !== undefined) return this.#dryRun(dryRun, body);
     if (this.nodes && asked.url === "/v1/nodes") return [200, this.nodes];
@@ -101,9 +106,14 @@ export class FakeCluster {
     return problem ? [Number(problem["status"]), problem] : this.#route(asked, body);
   }
 
+  #lacks({ url = "" }: IncomingMessage): boolean {
+    return !this.things && url.startsWith("/v1/owners");
+  }
+
   #route(asked: IncomingMessage, body: string): [number, unknown] {
     const question = [asked.method, asked.url ?? "", body] as const;
     return (
+      this.things?.answer(...question) ??
       this.#fakeRoles.answer(...question) ??
       this.#fakeNotify.answer(...question) ??
       this.fakeJobs.answer(...question) ??

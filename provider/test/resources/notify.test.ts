@@ -26,7 +26,7 @@ test.each([
   expect(await terraform.apply(config, await terraform.import("notify"))).toMatchObject({
     state: made.state,
   });
-  await terraform.apply({ cluster, receivers: [{ url: `${url}2`, format: "ntfy" }] });
+  await terraform.apply({ cluster, receivers: [{ url: `${url}2`, format: "ntfy" }] }, made);
   expect(await terraform.isSettled(config, await terraform.read(made))).toBe(false);
   await terraform.destroy(made);
   expect((await terraform.read(made)).state).toBeUndefined();

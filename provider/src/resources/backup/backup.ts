@@ -8,7 +8,7 @@ import {
 import type { RepositoryView } from "@covey/agent/contract";
 import { type Model, withProviderData } from "../../plugin";
 import { plannedId } from "../declared";
-import { declaredOperations } from "../declared-resource";
+import { declaredOperations, type DeclaredResource } from "../declared-resource";
 import { attributesOf, withMore } from "../defined/attributes";
 import { inputOf, modelOf } from "../defined/convert";
 import { snakeCase } from "../defined/names";
@@ -60,7 +60,7 @@ function refreshed({ spec, digests }: RepositoryView, state: Named): Named {
   };
 }
 
-const operations = declaredOperations<RepositoryView, Named>({
+export const backup: DeclaredResource<RepositoryView, Named> = {
   noun: "Setting",
   undo: () => "DELETE /v1/backup/repository of the cluster's API",
   find: async (client) => (await client.backup()).repository,
@@ -74,14 +74,14 @@ const operations = declaredOperations<RepositoryView, Named>({
     password: "",
     join_key: "",
   }),
-});
+};
+const operations = declaredOperations(backup);
 
 /** The resource `covey_backup`. A write is done when the cluster has stored it and has begun a backup. */
 export const backupResource = withProviderData<ProviderData>().resource({
   type: "covey_backup",
   schema,
-  // It holds no data, so it takes over whatever an interrupted deploy has stored.
-  create: (context, plan) => operations.update(context, named(plan), named(plan)).then(unnamed),
+  create: (context, plan) => operations.create(context, named(plan)).then(unnamed),
   read: (context, state) =>
     operations.read(context, named(state)).then((found) => found && unnamed(found)),
   update: (context, plan, state) =>

@@ -14,7 +14,7 @@ import { frameworkSchema, principalFields } from "./schema";
 import type { FrameworkModel, FrameworkPlan } from "./schema";
 import { seal, unseal } from "./sealed-token";
 
-const framework: DeclaredResource<Principal, FrameworkModel> = {
+export const framework: DeclaredResource<Principal, FrameworkModel> = {
   noun: "Framework",
   undo: (name) => `'covey principals remove ${name}'`,
   find: async (client, name) => (await client.principals()).find((one) => one.name === name),

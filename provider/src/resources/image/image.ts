@@ -1,18 +1,11 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ImageView } from "@covey/agent/contract";
+import type { CoveyClient } from "../../client";
 import { isUnknown, timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf, isSameCluster, withCluster } from "../cluster-client";
-import {
-  type Declared,
-  declaredId,
-  findToImport,
-  followCluster,
-  plannedId,
-  refuseTakingOver,
-  takeBack,
-} from "../declared";
+import { type Declared, declaredId, findToImport, plannedId, takeBack } from "../declared";
 import { allKnown } from "../known";
 import { orLastSeen } from "../last-seen";
 import { progressOf } from "../progress";
@@ -23,12 +16,11 @@ import { type ImageModel, type ImagePlan, imageSchema } from "./schema";
 
 type Write = WriteContext<typeof imageSchema, ProviderData>;
 
-const image: Declared<ImageView> = {
+export const image: Declared<ImageView> = {
   noun: "Image",
-  undo: (name) => `DELETE /v1/images/${name} of the cluster's API, or give this image another name`,
+  undo: (name) => `DELETE /v1/images/${name} of the cluster's API`,
   find: (client, name) => client.findImage(name),
   remove: (client, name) => client.deleteImage(name),
-  staysInOldCluster: true,
 };
 
 /** The resource `covey_image`. Its code for hashing and building is loaded at the first use. */
@@ -38,27 +30,16 @@ export const imageResource = withProviderData<ProviderData>().resource({
 
   async create(context, plan) {
     const deadline = deadlineIn(timeoutMs(imageTimeouts, plan.timeouts, "create"), context.signal);
-    const access = accessOf(plan.cluster);
-    // An interrupted create may have stored this very image.
-    const find: typeof image.find = (client, name) =>
-      image
-        .find(client, name)
-        .then((found) => (found?.source === plan.source_hash ? undefined : found));
-    await refuseTakingOver({ ...image, find }, access, plan.name, deadline);
     return build(context, plan, { deadline, isFresh: false });
   },
 
   read: (context, state) =>
-    orLastSeen(context, `Image '${state.name}'`, state, async () => {
-      const found = await withCluster(accessOf(state.cluster), (one) =>
-        image.find(one, state.name),
-      );
-      return found && refreshed(found, state);
-    }),
+    orLastSeen(context, `Image '${state.name}'`, state, () =>
+      withCluster(accessOf(state.cluster), (client) => readImage(client, state)),
+    ),
 
   async update(context, plan, state) {
     const deadline = deadlineIn(timeoutMs(imageTimeouts, plan.timeouts, "update"), context.signal);
-    await followCluster(image, context, { plan, state, deadline });
     if (plan.reference === state.reference) return plan;
     return build(context, plan, { deadline, isFresh: plan.revision !== state.revision });
   },
@@ -76,6 +57,19 @@ export const imageResource = withProviderData<ProviderData>().resource({
 
   modifyPlan: (context, request) => planImage(context, request),
 });
+
+/**
+ * The name may stand for a version that this stack has not built: stacks that were deployed before
+ * 0.5.0 can share a name. Then the state keeps its own version, or else the plan builds it again.
+ */
+async function readImage(client: CoveyClient, state: ImageModel): Promise<ImageModel | undefined> {
+  const named = await image.find(client, state.name);
+  const { reference, source_hash: source } = state;
+  if (!named || !reference || named.reference === reference)
+    return named && refreshed(named, state);
+  const own = (await client.images()).find((one) => one.reference === reference);
+  return own ? refreshed({ ...own, source: source ?? "" }, state) : { ...state, source_hash: "" };
+}
 
 /** Without its hash, the next plan builds the image again. */
 function refreshed(found: ImageView, state: ImageModel): ImageModel {

@@ -20,7 +20,7 @@ import {
 import { jobSchema } from "./schema";
 import type { JobModel, JobPlan } from "./schema";
 
-const job: DeclaredResource<JobView, JobModel> = {
+export const job: DeclaredResource<JobView, JobModel> = {
   noun: "Job",
   undo: (name) => `DELETE /v1/jobs/${name} of the cluster's API`,
   find: (client, name) => client.findJob(name),

@@ -2,7 +2,7 @@ import { formatTime, type ServiceView } from "@covey/agent/contract";
 import { isUnknown, PluginError, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, OperationContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf, persist, withCluster } from "../cluster-client";
-import { declaredId, findToImport, followCluster, refuseTakingOver, takeBack } from "../declared";
+import { declaredId, findToImport, followCluster, takeBack } from "../declared";
 import { allKnown } from "../known";
 import { told } from "../problems";
 import type { ProviderData } from "../provider-data";
@@ -41,7 +41,6 @@ export const loadBalancerResource = withProviderData<ProviderData>().resource({
   async create(context, plan) {
     const deadline = deadlineOf(context, plan, "create");
     const access = accessOf(plan.cluster);
-    await refuseTakingOver(service, access, plan.name, deadline);
     const doubt = (): void =>
       context.saveState({ ...plan, id: declaredId(access, plan.name), version: "", healthy: 0 });
     return settle(context, plan, { access, deadline, doubt });

@@ -24,7 +24,7 @@ const name = "notify";
 
 const schema = {
   description:
-    "Whom the cluster tells about its standing problems, and where it sends a heartbeat. A cluster has one; creating it replaces what the cluster had. Let it depend on all nodes, so that a destroy raises no alert. Import it with the ID `notify`; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
+    "Whom the cluster tells about its standing problems, and where it sends a heartbeat. A cluster has one, so only one stack can declare it. Let it depend on all nodes, so that a destroy raises no alert. Import it with the ID `notify`; the cluster then comes from the provider's `access_key` or COVEY_ACCESS_KEY.",
   attributes: {
     id: attributes.string({ computed: true, description: "`CLUSTER/notify`." }),
     cluster: attributes.string({
@@ -38,7 +38,7 @@ const schema = {
 
 type NotifyModel = Model<typeof schema>;
 
-const setting: Declared<NotifyView> = {
+export const notify: Declared<NotifyView> = {
   noun: "Setting",
   undo: () => "DELETE /v1/notify",
   async find(client) {
@@ -63,12 +63,12 @@ export const notifyResource = withProviderData<ProviderData>().resource({
   update: put,
   read: (context, state) =>
     orLastSeen(context, `Setting '${name}'`, state, async () => {
-      const found = await withCluster(accessOf(state.cluster), (one) => setting.find(one, name));
+      const found = await withCluster(accessOf(state.cluster), (one) => notify.find(one, name));
       return found && modelOf(found, state);
     }),
-  delete: (context, { cluster }) => takeBack(setting, context, { name, cluster }),
+  delete: (context, { cluster }) => takeBack(notify, context, { name, cluster }),
   async import({ providerData }) {
-    const there = await findToImport(setting, providerData, name);
+    const there = await findToImport(notify, providerData, name);
     return (
       there && modelOf(there.found, { cluster: there.cluster, receivers: [], heartbeat: null })
     );

@@ -11,7 +11,8 @@ import { ofStoragesInUse, usedElsewhere } from "../replacements/storage-in-use";
 import { ofDestroyedData, ofKeptSystem } from "../replacements/systems";
 import { ofSuccessors } from "../replacements/warnings";
 import { ofClosedPorts } from "../service/interruptions";
-import { ofTakeOvers } from "../volume/renames";
+import { ofDatabase } from "../volume/plan";
+import { ofEmptyVolumes, ofTakeOvers } from "../volume/renames";
 import type { Finding } from "./finding";
 import type { Declared, PlanRecord } from "./record";
 
@@ -20,7 +21,14 @@ type Check<Latest> = (latest: Latest, plan: PlanRecord) => readonly Finding[];
 
 /** These run after each resource, whether the plan destroys or declares it. */
 const ofAny: readonly Check<Planned>[] = [ofTakeOvers, ofStoragesInUse, ofDestroyedData];
-const ofDeclared: readonly Check<Declared>[] = [ofClosedPorts, ofJobCycle, ofKeptSystem, ...ofAny];
+const ofDeclared: readonly Check<Declared>[] = [
+  ofDatabase,
+  ofEmptyVolumes,
+  ofClosedPorts,
+  ofJobCycle,
+  ofKeptSystem,
+  ...ofAny,
+];
 
 /** @param addressOf finds a resource's address in the state, which Terraform does not tell */
 export function withPlanChecks(
@@ -40,9 +48,14 @@ export function withPlanChecks(
         const next = plannedOf(type, model);
         const prior = request.prior && plannedOf(type, request.prior);
         // Terraform plans a replacement twice: with the prior state, and then without.
-        if (prior && next.name !== undefined && next.name !== prior.name)
+        if (prior && next.name !== undefined && next.name !== prior.name) {
+          report(
+            context as Context,
+            prior,
+            ofEmptyVolumes({ ...next, prior }, (context as Context).providerData.plan),
+          );
           await destroys(context as Context, { ...prior, isRenamed: true }, addressOf);
-        else await declares(context as Context, { ...next, prior }, addressOf);
+        } else await declares(context as Context, { ...next, prior }, addressOf);
         return model;
       },
     },

@@ -133,7 +133,7 @@ export class LostState {
       });
   }
 
-  /** For a stack that deploys to the cluster of another. Stacks may share an image. */
+  /** For a stack that deploys to the cluster of another. An image that a killed deploy has left needs no recovery. */
   async #ofWork(
     context: Context,
     definition: Definition,

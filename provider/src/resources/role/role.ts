@@ -8,7 +8,7 @@ import type { ProviderData } from "../provider-data";
 import { quotaFields, roleSchema } from "./schema";
 import type { RoleModel, RolePlan } from "./schema";
 
-const role: DeclaredResource<RoleView, RoleModel> = {
+export const role: DeclaredResource<RoleView, RoleModel> = {
   noun: "Role",
   undo: (name) => `'covey roles unset ${name}'`,
   // A role without settings exists only because a framework is in it.

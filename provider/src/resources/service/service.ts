@@ -1,10 +1,8 @@
 import { isUnknown, UNKNOWN, withProviderData } from "../../plugin";
 import type { DeferrableContext, PlanRequest, WriteContext } from "../../plugin";
 import { accessOf } from "../cluster-client";
-import { declaredId, findToImport, followCluster, refuseTakingOver } from "../declared";
+import { declaredId, findToImport, followCluster } from "../declared";
 import type { ProviderData } from "../provider-data";
-import { warnOfDatabase } from "../volume/plan";
-import { warnOfEmptyVolume } from "../volume/renames";
 import { warnOfOtherProcessors } from "./default-images";
 import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
@@ -31,7 +29,6 @@ export const serviceResource = withProviderData<ProviderData>().resource({
   async create(context, plan) {
     const deadline = deadlineOf(context, plan, "create");
     const access = accessOf(plan.cluster);
-    await refuseTakingOver(service, access, plan.name, deadline);
     const doubt = (): void =>
       context.saveState({ ...plan, id: declaredId(access, plan.name), version: "", healthy: 0 });
     return settle(context, plan, { access, deadline, doubt });
@@ -69,8 +66,6 @@ async function planService(
   const planned = withKeptImage(context, proposed, prior);
   const { name, cluster } = planned;
   const id = isUnknown(name) || isUnknown(cluster) ? UNKNOWN : declaredId(accessOf(cluster), name);
-  warnOfDatabase(context, planned);
-  warnOfEmptyVolume(context, planned, prior);
   warnOfIgnoredParameters(context, planned, prior);
   await warnOfEarlierData(context, planned, prior);
   await warnOfOtherProcessors(context, planned);

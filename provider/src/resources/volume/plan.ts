@@ -11,7 +11,6 @@ import { askBriefly } from "../plan/ask-briefly";
 import { type Finding, warning } from "../plan/finding";
 import type { Declared, PlanRecord } from "../plan/record";
 import type { ProviderData } from "../provider-data";
-import { plannedOf } from "../replacements/planned";
 import type { ServicePlan } from "../service/schema";
 import { checkFirstFiles } from "./fill";
 import { takenBy } from "./renames";
@@ -159,14 +158,8 @@ function warnOfImage({ diagnostics }: Context, volume: VolumeModel, prior?: Volu
 const database =
   /postgres|postgis|spilo|patroni|timescale|mysql|mariadb|percona|mongo|redis|valkey|cassandra|couchdb|cockroach|clickhouse|influxdb|neo4j|mssql|elasticsearch|opensearch/i;
 
-export function warnOfDatabase({ diagnostics, providerData }: Context, plan: ServicePlan): void {
-  const service = { ...plannedOf("covey_service", plan), prior: undefined };
-  for (const one of ofDatabase(service, providerData.plan))
-    diagnostics.warn(one.summary, one.detail);
-}
-
 /** Warns if a database's volume has no backup, or lets two tasks write. */
-function ofDatabase(service: Declared, record: PlanRecord): Finding[] {
+export function ofDatabase(service: Declared, record: PlanRecord): Finding[] {
   if (service.type !== "covey_service") return [];
   const { name, image, volumes } = service.model as ServicePlan;
   if (isUnknown(name) || isUnknown(image) || !allKnown(volumes) || !database.test(image)) return [];

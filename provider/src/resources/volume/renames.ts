@@ -1,10 +1,9 @@
 /** Checks of a plan in which one volume takes the place of another. */
-import { type DeferrableContext, isUnknown } from "../../plugin";
+import { isUnknown } from "../../plugin";
 import { allKnown } from "../known";
 import { type Finding, refusal, warning } from "../plan/finding";
 import type { ClusterPlan, Declared, PlanRecord } from "../plan/record";
-import type { ProviderData } from "../provider-data";
-import { type Planned, plannedOf } from "../replacements/planned";
+import type { Planned } from "../replacements/planned";
 import type { ServiceModel, ServicePlan } from "../service/schema";
 import type { VolumeModel, VolumePlan } from "./schema";
 
@@ -67,19 +66,6 @@ export function ofEmptyVolumes(service: Declared, record: PlanRecord): Finding[]
       `Service '${prior?.name}' has had volume '${former}' there, and '${volume}' has no data yet. To keep the data, give '${volume}' renamedFrom: "${former}" (in HCL: renamed_from).`,
     );
   });
-}
-
-export function warnOfEmptyVolume(
-  { diagnostics, providerData }: DeferrableContext<ProviderData>,
-  plan: ServicePlan,
-  prior: ServiceModel | undefined,
-): void {
-  const service = {
-    ...plannedOf("covey_service", plan),
-    prior: prior && plannedOf("covey_service", prior),
-  };
-  for (const one of ofEmptyVolumes(service, providerData.plan))
-    diagnostics.warn(one.summary, one.detail);
 }
 
 function startsEmpty(volume: Declared | undefined): boolean {

@@ -18,7 +18,7 @@ const closeWithinMs = 30_000;
 const closeOnStorageWithinMs = 120_000;
 
 // No `inDoubt`: Terraform would replace a volume whose create failed, and so delete data.
-const volume: DeclaredResource<VolumeView, VolumeModel> = {
+export const volume: DeclaredResource<VolumeView, VolumeModel> = {
   noun: "Volume",
   undo: (name) => `DELETE /v1/volumes/${name} of the cluster's API`,
   find: (client, name) =>

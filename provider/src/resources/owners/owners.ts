@@ -1,0 +1,195 @@
+/**
+ * Keeps a stack from changing, adopting or destroying what another stack has created.
+ *
+ * Before a create, the stack enters itself in the cluster as the owner. So after a killed deploy it
+ * knows its own things, although its state lacks them. The resource's private state keeps the owner's
+ * id, because the stack's own id changes when its state moves, and an import keeps the former owner.
+ */
+import type { CallOptions, Owner, OwnersView } from "@covey/agent/contract";
+import { ApiError, type CoveyClient } from "../../client";
+import { isUnknown } from "../../plugin";
+import type { DeferrableContext, Resource, ResourceContext } from "../../plugin";
+import { isSameCluster, persist, withCluster } from "../cluster-client";
+import { declaredId, declareWithinMs } from "../declared";
+import { askBriefly } from "../plan/ask-briefly";
+import { isPassing, told } from "../problems";
+import type { ProviderData } from "../provider-data";
+import type { AddressOf } from "../replacements/refusals";
+import { deadlineIn } from "../waiting";
+import { belongsToAnother, existsAlready, leftAlone } from "./refusals";
+import type { Stack } from "./stack";
+import { type Thing, thingOf, type ThingType, thingTypes } from "./thing";
+
+type Context = ResourceContext<ProviderData>;
+type Definition = Resource<ProviderData>["definition"];
+type Model = Readonly<Record<string, unknown>>;
+
+const ownerKey = "owner";
+
+export class Owners {
+  /** @param isRecovery `covey recover-state` runs Terraform, so a reading is an import */
+  constructor(
+    private readonly stack: Stack,
+    private readonly addressOf: AddressOf,
+    private readonly isRecovery = false,
+  ) {}
+
+  watching(resource: Resource<ProviderData>): Resource<ProviderData> {
+    const { definition } = resource;
+    const type = thingTypes[definition.type];
+    if (!type) return resource;
+    const changed = { ...this.#readings(definition, type), ...this.#writes(definition, type) };
+    return { definition: { ...definition, ...changed } };
+  }
+
+  #readings(definition: Definition, type: ThingType): Partial<Definition> {
+    return {
+      read: async (given, state) => {
+        const [context, thing] = [given as Context, thingOf(type, state)];
+        const [found, other] = await Promise.all([
+          definition.read(given, state),
+          this.#otherOwner(context, thing),
+        ]);
+        if (!found || !other) return found;
+        if (this.isRecovery) context.private.set(ownerKey, other.id);
+        else context.diagnostics.warn(...leftAlone(thing, other, this.stack));
+        return this.isRecovery ? found : undefined;
+      },
+      import: async (given, id) => {
+        const context = given as Context;
+        const found = await definition.import?.(given, id);
+        if (found)
+          context.private.set(ownerKey, (await ownerOf(context, thingOf(type, found)))?.id);
+        return found;
+      },
+      modifyPlan: async (context, request) => {
+        const { prior, planned } = request;
+        const isKnown = !isUnknown(planned["name"]) && !isUnknown(planned["cluster"]);
+        if (!prior && isKnown && !this.isRecovery)
+          await this.#refuseInPlan(context as DeferrableContext<ProviderData>, type, planned);
+        return (await definition.modifyPlan?.(context, request)) ?? planned;
+      },
+    };
+  }
+
+  #writes(definition: Definition, type: ThingType): Partial<Definition> {
+    return {
+      create: async (context, plan) => {
+        await this.#claim(context as Context, thingOf(type, plan), plan);
+        return definition.create(context, plan);
+      },
+      update: async (given, plan, state) => {
+        const [context, thing] = [given as Context, thingOf(type, plan)];
+        if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
+          // The plan may be older than the other stack's create, or may have had no refresh.
+          const other = await this.#otherOwner(context, thing);
+          if (other) throw belongsToAnother(thing, other, this.stack);
+        } else await this.#claim(context, thing, plan);
+        return (await definition.update?.(given, plan, state)) ?? plan;
+      },
+      delete: async (given, state) => {
+        const [context, thing] = [given as Context, thingOf(type, state)];
+        const owner = await ownerOf(context, thing);
+        if (owner && !this.#isOwn(context, owner))
+          return context.diagnostics.warn(...leftAlone(thing, owner, this.stack));
+        await definition.delete(given, state);
+        if (!owner) return;
+        // A record that stays does no harm, because the next create replaces it.
+        await withCluster(thing.access, (client) =>
+          client.deleteOwner(thing.kind, thing.name),
+        ).catch(() => undefined);
+      },
+    };
+  }
+
+  /**
+   * Makes this stack the owner of a name that is free, or that an interrupted deploy has used.
+   * @throws PluginError if the cluster has something else of this name
+   */
+  async #claim(context: Context, thing: Thing, plan: Model): Promise<void> {
+    const { kind, name, declared, createMs } = thing;
+    const { created } = context.providerData.plan.in(thing.cluster);
+    const isSecond = created.has(thing.key);
+    created.add(thing.key);
+    const ms = createMs?.(plan["timeouts"] as never) ?? declareWithinMs;
+    const deadline = deadlineIn(ms, context.signal);
+    const ask = <T>(request: (client: CoveyClient) => Promise<T>): Promise<T> =>
+      withCluster(thing.access, (client) =>
+        told(`${declared.noun} '${name}' could not be created`, () =>
+          persist(deadline, () => request(client)),
+        ),
+      );
+    const { id, stack } = this.stack;
+    if ((await ask((client) => declared.find(client, name))) === undefined)
+      await ask((client) => client.putOwner(kind, name, { id, stack }).catch(ignoreRefusal));
+    else {
+      const owner = (await ask((client) => client.owners().catch(ignoreRefusal)))?.[thing.key];
+      if (owner && owner.id !== id) throw belongsToAnother(thing, owner, this.stack);
+      // Two resources of one stack may have the same name.
+      if (!owner || isSecond || (await this.#isInState(thing)))
+        throw existsAlready(thing, this.stack);
+    }
+    context.private.set(ownerKey, id);
+  }
+
+  /** The apply would refuse too, but only after it has changed other things. */
+  async #refuseInPlan(context: DeferrableContext<ProviderData>, type: ThingType, planned: Model) {
+    const thing = thingOf(type, planned);
+    const owner = await askBriefly(context, thing.cluster, async (client, call) => {
+      const found = (await ownersIn(context, thing, client, call))[thing.key];
+      if (!found || this.#isOwn(context, found)) return undefined;
+      return (await thing.declared.find(client, thing.name)) === undefined ? undefined : found;
+    });
+    // Terraform plans a replacement like a creation, without the private state.
+    if (owner && !(await this.#isInState(thing))) throw belongsToAnother(thing, owner, this.stack);
+  }
+
+  async #isInState({ kind, name, access }: Thing): Promise<boolean> {
+    const types = Object.keys(thingTypes).filter((type) => thingTypes[type]?.kind === kind);
+    const addresses = types.map((type) => this.addressOf(type, declaredId(access, name)));
+    return (await Promise.all(addresses)).some((one) => one !== undefined);
+  }
+
+  async #otherOwner(context: Context, thing: Thing): Promise<Owner | undefined> {
+    const owner = await ownerOf(context, thing);
+    return owner && !this.#isOwn(context, owner) ? owner : undefined;
+  }
+
+  #isOwn(context: Context, { id }: Owner): boolean {
+    return id === this.stack.id || id === context.private.get(ownerKey);
+  }
+}
+
+/** undefined: it has none, or the cluster does not answer, which the operation itself reports. */
+function ownerOf(context: Context, thing: Thing): Promise<Owner | undefined> {
+  return withCluster(thing.access, (client) => ownersIn(context, thing, client)).then(
+    (owners) => owners[thing.key],
+    () => undefined,
+  );
+}
+
+/** One answer serves all resources of a cluster. */
+function ownersIn(
+  { providerData }: Context,
+  { cluster }: Thing,
+  client: CoveyClient,
+  call?: CallOptions,
+): Promise<OwnersView> {
+  const plan = providerData.plan.in(cluster);
+  return (plan.owners ??= client
+    .owners(call)
+    .catch(ignoreRefusal)
+    .then(
+      (owners) => owners ?? {},
+      (error: unknown) => {
+        plan.owners = undefined;
+        throw error;
+      },
+    ));
+}
+
+/** A cluster with an agent before 0.5.0 keeps no owners, and a principal may lack the right to them. */
+function ignoreRefusal(error: unknown): undefined {
+  if (error instanceof ApiError && !isPassing(error)) return undefined;
+  throw error;
+}

@@ -1,0 +1,62 @@
+import type { OwnedKind } from "@covey/agent/contract";
+import { timeoutMs } from "../../plugin";
+import { backup } from "../backup/backup";
+import { accessOf } from "../cluster-client";
+import type { Declared } from "../declared";
+import { framework } from "../framework/framework";
+import { image } from "../image/image";
+import { job } from "../job/job";
+import type { AccessKey } from "../keys/access-key";
+import { notify } from "../notify/notify";
+import { role } from "../role/role";
+import { service } from "../service/operations";
+import { imageTimeouts, serviceTimeouts } from "../timeouts";
+import { volume } from "../volume/volume";
+
+export interface ThingType {
+  readonly kind: OwnedKind;
+  readonly declared: Declared<unknown>;
+  /** A cluster has one, so the resource has no name. */
+  readonly isSingle?: true;
+  /** The limit of a create by the attribute `timeouts`. Absent: it has none. */
+  readonly createMs?: (given: never) => number;
+}
+
+const serviceType: ThingType = {
+  kind: "service",
+  declared: service,
+  createMs: (given) => timeoutMs(serviceTimeouts, given, "create"),
+};
+
+/** The resources that are things in a cluster, by Terraform's type. */
+export const thingTypes: Readonly<Record<string, ThingType>> = {
+  covey_service: serviceType,
+  covey_load_balancer: serviceType,
+  covey_image: {
+    kind: "image",
+    declared: image,
+    createMs: (given) => timeoutMs(imageTimeouts, given, "create"),
+  },
+  covey_job: { kind: "job", declared: job },
+  covey_volume: { kind: "volume", declared: volume },
+  covey_role: { kind: "role", declared: role },
+  covey_framework: { kind: "framework", declared: framework },
+  covey_notify: { kind: "notify", declared: notify, isSingle: true },
+  covey_backup: { kind: "backup", declared: backup, isSingle: true },
+};
+
+/** One thing in one cluster. */
+export interface Thing extends ThingType {
+  readonly name: string;
+  /** The attribute `cluster`. */
+  readonly cluster: string;
+  readonly access: AccessKey;
+  /** Its key among the cluster's owners. */
+  readonly key: string;
+}
+
+/** @param model has a known name and cluster */
+export function thingOf(type: ThingType, model: Readonly<Record<string, unknown>>): Thing {
+  const { name = type.kind, cluster } = model as { name?: string; cluster: string };
+  return { ...type, name, cluster, access: accessOf(cluster), key: `${type.kind}/${name}` };
+}
