@@ -75,11 +75,21 @@ export const subjects: readonly Subject[] = [
   {
     sources: [
       ...agent("frameworks/services/ master/kernel/pool/"),
-      ...provider("resources/replacements/ resources/service/ resources/image/ resources/volume/"),
+      ...provider(
+        "resources/plan/ resources/replacements/ resources/service/ resources/image/ resources/volume/",
+      ),
       ...below("constructs", "moves.ts local-state.ts"),
       "test/e2e/edits/",
     ],
     tests: "edits",
+  },
+  {
+    sources: [
+      ...agent("frameworks/services/ frameworks/jobs/ frameworks/images/ cli/recovery/"),
+      ...provider("resources/"),
+      "test/e2e/bad-days/",
+    ],
+    tests: "bad-days",
   },
   {
     sources: agent("node/worker/ node/reconcile/ adapters/docker/"),
@@ -93,6 +103,10 @@ export const subjects: readonly Subject[] = [
     tests: "own-images",
   },
   { sources: provider("resources/image/"), tests: "image-files" },
+  {
+    sources: [...agent("frameworks/owners/"), ...provider("resources/owners/")],
+    tests: "two-stacks",
+  },
   {
     sources: agent("cli/power/ frameworks/maintenance/"),
     tests: "reboot-shop reboot-ssh ceph-small",
