@@ -119,7 +119,12 @@ async function warnOfRoom(
   await warnWhereNoPlace(context, next, prior && asService(prior));
   if (prior?.name !== planned.name) return;
   if (prior.haproxy_config !== haproxyConfig(planned) || prior.image !== planned.image)
-    await warnWhereNoSuccessor(context, next, `load balancer '${planned.name}'`);
+    await warnWhereNoSuccessor(
+      context,
+      next,
+      `load balancer '${planned.name}'`,
+      prior.healthy ?? 0,
+    );
 }
 
 const expiryWarningMs = 14 * 86_400_000;
