@@ -197,7 +197,7 @@ export const subjects: readonly Subject[] = [
     sources: provider("connection/ resources/node/ resources/cluster/"),
     tests: `boot-entry login-shells machine remote-engine shared-programs docker-node docker-tls-node
       lost-machine ssh-node ssh-systemd docker-nodes docker-interrupted through-engine named-node
-      late-values interrupted all-voters upgrade-shop`,
+      late-values interrupted all-voters upgrade-shop dead-server`,
   },
   {
     sources: provider("resources/load-balancer/"),

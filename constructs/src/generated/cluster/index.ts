@@ -33,7 +33,7 @@ export interface ClusterConfig extends cdktf.TerraformMetaArguments {
   */
   readonly secretsVersion?: number;
   /**
-  * The nodes that elect the master, as a map of names to IPv4 addresses or DNS names: 1, 3, 5 or 7 of them. Each has a `covey_node` of the same name. Voters change in place, one at a time, if a majority of them stays; otherwise the cluster is replaced.
+  * The nodes that elect the master, as a map of names to IPv4 addresses or DNS names: 1, 3, 5 or 7 of them. Each has a `covey_node` of the same name. Voters change in place, one at a time, if a majority of them stays; otherwise the plan is refused.
   */
   readonly voters: { [key: string]: string };
 }
