@@ -50,7 +50,13 @@ export async function findConsul(search: ConsulSearch): Promise<FoundConsul> {
   if (before !== undefined) return { path: before, brought: undefined };
   for (const path of await placesOf(connection, configured))
     if (await runsThere(connection, path, consulProgram)) return { path, brought: undefined };
-  if (configured !== undefined) return findConfigured(search, here, configured);
+  return configured === undefined
+    ? findFitting(search, here)
+    : findConfigured(search, here, configured);
+}
+
+async function findFitting(search: ConsulSearch, here: Connection): Promise<FoundConsul> {
+  const { connection } = search;
   const platform = await connection.platform();
   const [own, like] = await Promise.all([consulHere(here, platform), search.runningVersion()]);
   if (own !== undefined && (like === undefined || (await fits(here, own, like))))
