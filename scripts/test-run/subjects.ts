@@ -122,7 +122,7 @@ export const subjects: readonly Subject[] = [
     sources: agent(
       "node/links/ model/link- adapters/consul/catalog/instances.ts wiring/parts/links.ts",
     ),
-    tests: "links",
+    tests: "links forwarded-addresses",
   },
   {
     sources: agent(
@@ -210,7 +210,7 @@ export const subjects: readonly Subject[] = [
       ),
       ...provider("resources/node/firewall.ts connection/install/firewall.ts"),
     ],
-    tests: "firewall host-firewalls",
+    tests: "firewall host-firewalls forwarded-addresses",
   },
   {
     sources: [
