@@ -39,3 +39,13 @@ function sideOf(diff: string, without: "+" | "-"): string {
     .map((line) => `${line.slice(1)}\n`)
     .join("");
 }
+
+/**
+ * The part of a page below a heading of the second level.
+ * @throws Error if no heading ends with this title
+ */
+export function sectionOf(page: string, title: string): string {
+  const found = page.split(/^## /m).find((part) => linesOf(part)[0]?.endsWith(title));
+  if (found === undefined) throw new Error(`the page has no section '${title}'`);
+  return found;
+}

@@ -10,7 +10,7 @@ import { dockerSocket } from "../../scripts/paths";
  * @param scratch a folder for their archive
  */
 export async function standInForImages(
-  lab: Lab,
+  lab: Pick<Lab, "hosts">,
   images: Readonly<Record<string, string>>,
   scratch: string,
 ): Promise<void> {

@@ -8,6 +8,7 @@ import { ensurePostgresImage } from "../../scripts/images/postgres-image";
 import { ensureResticImage } from "../../scripts/images/restic-image";
 import { AcmeServer, ensureCaddy } from "../../scripts/lab/acme-server";
 import { Lab } from "../../scripts/lab/lab";
+import type { LabHost } from "../../scripts/lab/lab-host";
 import { binDir, dockerSocket, repository } from "../../scripts/paths";
 import { findProgram } from "../../scripts/programs";
 import { packForNpm } from "../../scripts/release/npm-package";
@@ -17,12 +18,23 @@ import { stepsOf, type PageStep } from "./page-steps";
 import { standInForImages } from "./stand-in-images";
 
 const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
-const domain = "shop.example.test";
+export const domain = "shop.example.test";
 const docker = ["-H", `unix://${dockerSocket}`];
 const base = { official: "debian:12-slim", local: "covey-system-base:1" };
 const typedLine = join(__dirname, "typed-line.sh");
 const quiet = (): void => undefined;
 export const engine = runsCdktn(process.versions.node) ? "cdktn" : "cdktf";
+
+type Substitutions = Readonly<Record<string, string>>;
+
+interface Setting {
+  readonly cloud: boolean;
+  /** The host with the certificate authority and the backups. `h4` is a further one. Default: `h1`. */
+  readonly outside?: "h1" | "h4";
+  /** The server to which the domains lead. Default: `h2`. */
+  readonly entry?: string;
+  readonly furtherDomains?: readonly string[];
+}
 
 /** A new user who follows docs/start/tutorial.md on three hosts of a lab. */
 export class TutorialReader {
@@ -34,7 +46,10 @@ export class TutorialReader {
     }),
   });
   readonly lab: Lab;
-  #steps: readonly PageStep[] = [];
+  /** All that differs from the page. */
+  #substitutions: Substitutions = {};
+  /** The local image for each official one. */
+  #images: Readonly<Record<string, string>> = {};
   #isBaseOurs = false;
   #lastSaid = "";
 
@@ -54,29 +69,42 @@ export class TutorialReader {
     );
   }
 
+  get servers(): readonly LabHost[] {
+    return this.lab.hosts.slice(0, 3);
+  }
+
+  get project(): string {
+    return join(this.user.folder, "shop");
+  }
+
   /** Provides all that the page asks for at its top. */
-  async setUp({ cloud }: { readonly cloud: boolean }): Promise<void> {
+  async setUp({
+    cloud,
+    outside = "h1",
+    entry = "h2",
+    furtherDomains = [],
+  }: Setting): Promise<void> {
     const { lab, user } = this;
     if (findProgram("psql") === undefined) await installPackages(["postgresql-client"]);
     await ensureCaddy();
-    const images = {
+    this.#images = {
       "haproxy:3.0": await ensureHaproxyImage(quiet),
       "ghcr.io/zalando/spilo-18:4.1-p2": await ensurePostgresImage(quiet),
       "restic/restic:0.18.1": await ensureResticImage(quiet),
     };
-    await lab.up({ hosts: 3, diskMib: 10_240, cloud });
-    const [packed] = await Promise.all([packForNpm(user.folder), this.#provideImages(images)]);
-    const authority = new AcmeServer(lab.host("h1"));
+    await lab.up({ hosts: outside === "h4" ? 4 : 3, diskMib: 10_240, cloud });
+    const [packed] = await Promise.all([packForNpm(user.folder), this.#provideImages()]);
+    const authority = new AcmeServer(lab.host(outside));
     const root = await authority.start();
-    await this.#introduce(root);
-    this.#steps = stepsWith({
+    await this.#introduce(root, lab.host(entry), [domain, ...furtherDomains]);
+    this.#substitutions = {
       "../covey-VERSION.tgz": packed,
-      "root@203.0.113.1 root@203.0.113.2 root@203.0.113.3": lab.hosts
+      "root@203.0.113.1 root@203.0.113.2 root@203.0.113.3": this.servers
         .map((host) => `root@${host.publicAddress}`)
         .join(" "),
       "shop.example.org": domain,
       'email: "ops@example.org"': `email: "ops@example.test", directory: "${authority.directory}", directoryCa: ${JSON.stringify(root)}`,
-      "s3:s3.example.org/backups/shop": `sftp:root@${lab.host("h1").publicAddress}:/tmp/backups`,
+      "s3:s3.example.org/backups/shop": `sftp:root@${lab.host(outside).publicAddress}:/tmp/backups`,
       AWS_ACCESS_KEY_ID: "SSH_KNOWN_HOSTS",
       AWS_SECRET_ACCESS_KEY: "SSH_KEY",
       YOUR_KEY_ID: '"$(cat ~/.ssh/known_hosts)"',
@@ -84,7 +112,9 @@ export class TutorialReader {
       "npx cdktf deploy": `npx ${engine} deploy --auto-approve`,
       "npx cdktf destroy": `npx ${engine} destroy --auto-approve`,
       '"cdktf"': `"${engine}"`,
-    });
+    };
+    // If one were missing, the test would ask the real authority or the machines of the example.
+    expect(missingIn(page, this.#substitutions)).toEqual([]);
   }
 
   async leave(): Promise<void> {
@@ -95,15 +125,35 @@ export class TutorialReader {
 
   /** Takes all steps but the last, which removes the cluster. */
   async build(): Promise<void> {
-    const steps = this.#steps.slice(0, -1);
-    while (steps.length > 0) await this.#takeNext(steps);
+    await this.take(this.stepsIn(page).slice(0, -1));
     await this.type("npx tsc --noEmit");
+  }
+
+  /**
+   * The steps of a text of the manual, as they apply to this lab.
+   * @param own what else differs: a part of the text, and what replaces it
+   */
+  stepsIn(text: string, own: Substitutions = {}): PageStep[] {
+    expect(missingIn(text, own)).toEqual([]);
+    return stepsOf(substituted(text, { ...this.#substitutions, ...own }));
+  }
+
+  async take(steps: readonly PageStep[]): Promise<void> {
+    const left = [...steps];
+    while (left.length > 0) await this.#takeNext(left);
+  }
+
+  /** Boots a server with an empty disk and a new host key, as after a rebuild by its provider. */
+  async reinstall(name: string): Promise<void> {
+    await this.lab.erase(name);
+    await this.lab.boot(name);
+    await standInForImages({ hosts: [this.lab.host(name)] }, this.#images, this.user.home);
   }
 
   /** Returns the containers that still run afterwards. */
   async remove(): Promise<string> {
-    await this.#takeNext(this.#steps.slice(-1));
-    return (await Promise.all(this.lab.hosts.map((host) => host.shell("docker ps -q")))).join("");
+    await this.take(this.stepsIn(page).slice(-1));
+    return (await Promise.all(this.servers.map((host) => host.shell("docker ps -q")))).join("");
   }
 
   /** Resolves to the output of a line in the user's shell. @throws Error if it fails */
@@ -143,7 +193,7 @@ export class TutorialReader {
   }
 
   #change(step: Exclude<PageStep, { kind: "run" }>): void {
-    const file = join(this.user.folder, "shop", step.file);
+    const file = join(this.project, step.file);
     if (step.kind === "write") {
       writeFileSync(file, step.text);
       return;
@@ -161,19 +211,19 @@ export class TutorialReader {
   }
 
   /** No registry can be reached, so local images get the names of the official ones. */
-  async #provideImages(images: Readonly<Record<string, string>>): Promise<void> {
+  async #provideImages(): Promise<void> {
     this.#isBaseOurs = (await attempt("docker", [...docker, "inspect", base.official])).code !== 0;
     if (this.#isBaseOurs) await run("docker", [...docker, "tag", base.local, base.official]);
-    await standInForImages(this.lab, images, this.user.home);
+    await standInForImages({ hosts: this.servers }, this.#images, this.user.home);
   }
 
-  /** The user has logged in to the hosts before, and the domain leads to them. */
-  async #introduce(root: string): Promise<void> {
+  /** The user has logged in to the hosts before, and the domains lead to them. */
+  async #introduce(root: string, entry: LabHost, domains: readonly string[]): Promise<void> {
     const { lab, user } = this;
     const { hosts, keyFile } = lab.state;
     const at = (name: string): string => join(user.home, name);
     const [key, known] = [at(".ssh/id_ed25519"), at(".ssh/known_hosts")];
-    const address = lab.host("h2").publicAddress;
+    const address = entry.publicAddress;
     mkdirSync(at(".ssh"));
     copyFileSync(keyFile, key);
     writeFileSync(
@@ -182,16 +232,19 @@ export class TutorialReader {
     );
     writeFileSync(at(".ssh/config"), `IdentityFile ${key}\nUserKnownHostsFile ${known}\n`);
     writeFileSync(at("root.crt"), root);
-    writeFileSync(at(".curlrc"), `cacert ${at("root.crt")}\nresolve ${domain}:443:${address}\n`);
-    for (const host of lab.hosts) await host.shell(`echo '${address} ${domain}' >> /etc/hosts`);
+    const resolved = domains.map((one) => `resolve ${one}:443:${address}\n`);
+    writeFileSync(at(".curlrc"), `cacert ${at("root.crt")}\n${resolved.join("")}`);
+    for (const host of lab.hosts)
+      await host.shell(`echo '${address} ${domains.join(" ")}' >> /etc/hosts`);
   }
 }
 
-/** @param substitutions all that differs from the page: a text of the page, and what replaces it */
-function stepsWith(substitutions: Readonly<Record<string, string>>): PageStep[] {
-  // If one were missing, the test would ask the real authority or the machines of the example.
-  expect(Object.keys(substitutions).filter((text) => !page.includes(text))).toEqual([]);
-  return stepsOf(
-    Object.entries(substitutions).reduce((text, [from, to]) => text.split(from).join(to), page),
-  );
+function missingIn(text: string, substitutions: Substitutions): string[] {
+  return Object.keys(substitutions).filter((part) => !text.includes(part));
+}
+
+/** Reads the text once, because the lab's addresses may look like those of the page. */
+function substituted(text: string, substitutions: Substitutions): string {
+  const parts = Object.keys(substitutions).map((part) => part.replace(/\W/g, "\\$&"));
+  return text.replace(new RegExp(parts.join("|"), "g"), (part) => substitutions[part] ?? part);
 }
