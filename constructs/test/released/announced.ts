@@ -64,7 +64,12 @@ export const announced: Readonly<Record<ReleasedVersion, readonly RegExp[]>> = {
     // The program of PostgreSQL's members.
     /^covey_service\.\w+_service-(own-)?db_\w+\.files$/,
   ],
-  "0.4.0": [zookeeperImage, rabbitmqImage],
+  "0.4.0": [
+    zookeeperImage,
+    rabbitmqImage,
+    // The program that keeps a declared database. No member of PostgreSQL has it.
+    /^covey_service\.\w+_service-db-database-shop_\w+\.files$/,
+  ],
 };
 
 const reads = (prop: string, ...types: string[]): string[] =>

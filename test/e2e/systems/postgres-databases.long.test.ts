@@ -56,6 +56,7 @@ describe.each([
     const outputs = await Promise.all(names.map((name) => declare(name, { extensions })));
     for (const [index, name] of names.entries()) {
       expect(outputs[index]).toContain(`the database '${name}' is ready`);
+      expect(outputs[index]).not.toContain("Enter ");
       await asOwner(name, "create table rows (id int); insert into rows values (1)");
       const who = "select current_user, current_setting('is_superuser'), similarity('a', 'a')";
       expect(await asOwner(name, who)).toBe(`${name}|off|1`);

@@ -15,9 +15,24 @@ fi
 
 statement_failed=3
 
-while :; do
-  # psql asks twice for the owner's password, and sends only its hash.
-  printf '%s\n%s\n' "$password" "$password" | run_on_primary /program/declare.sql --output /dev/null
-  [ $? -ne $statement_failed ] || exit 1
-  sleep 2
-done
+declare_until_refused() {
+  while :; do
+    # psql asks twice for the owner's password, and sends only its hash.
+    printf '%s\n%s\n' "$password" "$password" | run_on_primary /program/declare.sql --output /dev/null
+    [ $? -ne $statement_failed ] || return
+    sleep 2
+  done
+}
+
+# In a log, psql's questions would look as if it waited for somebody.
+without_prompts() {
+  while IFS= read -r line; do
+    case $line in
+      "Enter new password"* | "Enter it again"*) ;;
+      *) printf '%s\n' "$line" ;;
+    esac
+  done
+}
+
+{ declare_until_refused 2>&1 >&3 | without_prompts >&2; } 3>&1
+exit 1
