@@ -157,6 +157,10 @@ export const subjects: readonly Subject[] = [
   { sources: agent("adapters/log/ adapters/docker/ node/worker/"), tests: "node-reports" },
   { sources: ["docs/start/tutorial.md", ...agent("cli/init/")], tests: "tutorial cloud" },
   {
+    sources: [...agent("cli/init/"), ...system("postgres/database"), "test/e2e/real-apps/"],
+    tests: "real-apps",
+  },
+  {
     sources: [
       ...agent("client/ websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),
       ...provider("client/"),
