@@ -63,3 +63,16 @@ it("an update whose members must wait fails with the way out, and the next deplo
   cluster.views = [short("updated", 2)];
   expect((await terraform.apply(next, held)).error).toBe("");
 });
+
+it("the plan seeks a successor only for the instances of a load balancer that run", async () => {
+  const terraform = new Driver("covey_load_balancer");
+  cluster.views = [short("updated", 2)];
+  const made = await terraform.apply({ ...front(), instances: 3 });
+  const said = async (placed: number): Promise<string[]> => {
+    cluster.dryRun = { wanted: 3, placed, summary: "", refusals: [] };
+    const plan = await terraform.plan({ ...front(), instances: 3, image: "next:2" }, made);
+    return plan.diagnostics.map(({ detail }) => detail);
+  };
+  expect(await said(2)).toEqual([]);
+  expect(await said(1)).toEqual([expect.stringContaining("To avoid that, free as much room")]);
+});
