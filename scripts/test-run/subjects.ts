@@ -70,7 +70,8 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [...agent("frameworks/services/ frameworks/kit/"), ...provider("resources/service/")],
-    tests: "service-lifecycle bad-versions moved-tag outside-services ports-and-limits",
+    tests:
+      "service-lifecycle bad-versions deploy-again moved-tag outside-services ports-and-limits",
   },
   {
     sources: [
