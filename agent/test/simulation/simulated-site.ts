@@ -31,10 +31,10 @@ export function siteOf(cluster: VolumeCluster, orders: string[]): Site {
       objections: () => ask(() => maintenance().objections()),
       shutdown: () => ask(() => maintenance().shutdown()),
       putShutdown: ({ nodes, reason }, call) =>
-        ask(async () => void (await maintenance().putShutdown(nodes, reason)), call),
+        ask(() => maintenance().putShutdown(nodes, reason), call).then(() => undefined),
       cancelShutdown: (call) => ask(() => maintenance().cancelShutdown(), call),
       drain: (node, deadlineMs, call) =>
-        ask(async () => void (await master().drain(node, deadlineMs, "restart")), call),
+        ask(() => master().drain(node, deadlineMs, "restart"), call).then(() => undefined),
       undrain: (node, call) => ask(() => master().undrain(node), call),
       transfer: (to, call) => ask(() => master().transfer(to), call),
     },

@@ -20,7 +20,10 @@ jest.setTimeout(600_000);
 
 const stateOf = ({ dir }: TerraformProject): string => join(dir, "terraform.tfstate");
 
-async function covey({ dir, environment }: TerraformProject, ...words: string[]): Promise<string> {
+async function outputOf(
+  { dir, environment }: TerraformProject,
+  ...words: string[]
+): Promise<string> {
   const cli = coveyCli({ cwd: dir, env: environment, deadlineMs: 400_000 });
   const { stdout, stderr } = await cli.tries(...words);
   return stdout + stderr;
@@ -30,7 +33,7 @@ async function covey({ dir, environment }: TerraformProject, ...words: string[])
 function follow(project: TerraformProject, advice: string): Promise<string> {
   const commands = [...advice.matchAll(/'covey (recover-state[^']*)'/g)];
   expect(commands.length === 1 ? "one command" : advice).toBe("one command");
-  return covey(project, ...(commands[0]?.[1] ?? "").split(" "));
+  return outputOf(project, ...(commands[0]?.[1] ?? "").split(" "));
 }
 
 async function refusal(project: TerraformProject): Promise<string> {
@@ -97,7 +100,7 @@ describeWith("docker", dockerProbe, "an empty state", () => {
     write(["kept", "added"]);
     interrupt(project);
     for (const command of ["status", "doctor"])
-      expect(await covey(project, command)).toContain("run 'covey recover-state'");
+      expect(await outputOf(project, command)).toContain("run 'covey recover-state'");
     const verdict = await follow(project, await refusal(project));
     expect(verdict.match(/^ {2}\w+ \S+$/gm) ?? verdict).toEqual([
       "  create covey_role.added",
@@ -108,7 +111,7 @@ describeWith("docker", dockerProbe, "an empty state", () => {
 
   it("comes back if it is cut off", async () => {
     interrupt(project, 1000);
-    expect(await follow(project, await covey(project, "status"))).toContain("the plan is empty");
+    expect(await follow(project, await outputOf(project, "status"))).toContain("the plan is empty");
   });
 
   it("comes back for a stack that deploys to the cluster of another", async () => {
@@ -119,7 +122,7 @@ describeWith("docker", dockerProbe, "an empty state", () => {
     expectDone(await guest.init());
     expectDone(await guest.apply());
     interrupt(guest);
-    expect(await covey(guest, "status")).toContain("run 'covey recover-state'");
+    expect(await outputOf(guest, "status")).toContain("run 'covey recover-state'");
     expect(await follow(guest, await refusal(guest))).toContain("the plan is empty");
     expectDone(await guest.destroy());
     expect((await guest.plan()).code).toBe(2);
@@ -136,7 +139,7 @@ describeWith("docker", dockerProbe, "an empty state", () => {
     const [, unlock = ""] =
       /'(\S+ -chdir=.* left-behind)'/.exec(await follow(project, advice)) ?? [];
     await run("sh", ["-c", unlock], { env: projectEnvironment() });
-    expect(await follow(project, await covey(project, "status"))).toContain("the plan is empty");
+    expect(await follow(project, await outputOf(project, "status"))).toContain("the plan is empty");
   });
 
   it("is no obstacle after a destroy", async () => {

@@ -85,10 +85,13 @@ async function examine(
     checkLogins(reach?.route),
     reach ? checkCluster(reach, node) : [{ check: "api", status: "skipped", message } as const],
   ]);
-  const isDirect = ofCluster[0]?.status === "ok" && reach?.route?.through === undefined;
-  // The holder of a principal's key installs no nodes, and may have no login.
-  const needsNone = isDirect && reach?.token === principalKeyOf(terminal)?.token;
+  const needsNone = reach && ofCluster[0]?.status === "ok" && needsNoLogin(reach, terminal);
   return [...ofNamed, ...(needsNone ? logins.map(asUnneeded) : logins), ...ofCluster];
+}
+
+/** The holder of a principal's key installs no nodes, so a login is only a way to the API. */
+function needsNoLogin({ route, token }: Reach, terminal: Terminal): boolean {
+  return route?.through === undefined && token === principalKeyOf(terminal)?.token;
 }
 
 function asUnneeded(login: Finding): Finding {
