@@ -52,10 +52,14 @@ function imagesOf(services: Services, id: string): string[] {
   return followed === undefined ? [image, ...former] : imagesOf(services, followed);
 }
 
-/** A plan logs in to new machines. The programs' addresses may belong to somebody's real ones. */
+/**
+ * A plan logs in to new machines. The programs' addresses may belong to somebody's real ones.
+ * Loopback addresses stay, because nodes with encryption must each have a machine of their own.
+ */
 function withoutMachines(key: string, value: unknown): unknown {
-  const isServer = ["ssh", "jump"].includes(key) && "host" in (value as object);
-  return isServer ? { ...(value as object), host: "127.0.0.1", port: 1 } : value;
+  const { host } = (["ssh", "jump"].includes(key) ? value : {}) as { readonly host?: string };
+  if (host === undefined) return value;
+  return { ...(value as object), host: host.startsWith("127.") ? host : "127.0.0.1", port: 1 };
 }
 
 describe.each([
@@ -91,10 +95,11 @@ describe.each([
 
   it("keeps the images of its data: add a changed default to formerImages in default-images.ts", () => {
     const services = (all: object): Services => (all as { covey_service: Services }).covey_service;
-    const today = services(resource);
-    const moved = Object.entries(services(released.resource))
-      .filter(([id, { image, volumes }]) => volumes && !imagesOf(today, id).includes(image))
-      .map(([id, { image }]) => `${id} leaves ${image}`);
+    const [before, today] = [services(released.resource), services(resource)];
+    const moved = Object.entries(before).flatMap(([id, { volumes }]) => {
+      const [image = ""] = imagesOf(before, id);
+      return volumes && !imagesOf(today, id).includes(image) ? `${id} leaves ${image}` : [];
+    });
     expect(moved).toEqual([]);
   });
 
