@@ -72,6 +72,8 @@ test("the only voter takes a new address with its data in place", async () => {
   expect(await over.isSettled(wanted, await over.read(moved))).toBe(true);
   expect(existsSync(join(home, "store"))).toBe(true);
   expect(readFileSync(join(home, "agent.log"), "utf8")).toContain("drains n1");
+  // A node with a volume cannot be removed after the test.
+  writeFileSync(join(home, "moved"), "");
 });
 
 test("a healthy node with data is not reinstalled, and its destroy names the data's folder", async () => {

@@ -58,7 +58,10 @@ describeWith("sshd and docker", needs, "a node over SSH", () => {
     await nodes.reported("starting the agent");
     await newer.interrupt();
     expect((await update).error).toMatch(/interrupted/i);
-    expect((await nodes.driver().read(first)).state?.["status"]).toBe("alive");
+    // With the former hash in its state, a node that has not joined counts as down even if it runs.
+    const state = { ...first.state, agent_hash: await newer.data.bundle.hash() };
+    const read = await newer.read({ ...first, prior: { state } } as typeof first);
+    expect(read.state?.["status"]).toBe("alive");
     expect(nodes.pid()).not.toBe(before);
   });
 
