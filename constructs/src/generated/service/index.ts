@@ -17,7 +17,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly beforeStop?: ServiceBeforeStop;
   /**
-  * The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. If it fails, the old version stays. Scaling and replacements do not run it.
+  * The name of a job that runs once for each new version, before its first instance starts, as for a database's migration. Services that name the same job share one run for a release. If it fails, the old version stays, and the next deploy runs it again. Scaling and replacements do not run it.
   */
   readonly beforeUpdate?: string;
   /**
