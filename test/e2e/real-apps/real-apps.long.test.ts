@@ -64,7 +64,7 @@ async function add(name: string): Promise<void> {
 
 /** Each of these servers shows the present release of both applications, with all their data. */
 async function expectPages(servers = reader.servers): Promise<void> {
-  for (const { publicAddress = "" } of servers)
+  for (const { publicAddress } of servers)
     for (const [index, site] of sites.entries()) {
       const { version, names } = await site.read(publicAddress);
       expect({ version, names: names.sort() }).toEqual({
@@ -187,7 +187,7 @@ it("the first server dies, and a rebuilt one replaces it", async () => {
     stepsIn("operations/servers.md", "Replace a dead server", {
       'Host.ssh("root@203.0.113.1")': hostOf(first),
       'Host.ssh("root@203.0.113.4")': hostOf(first),
-      "203.0.113.4": first.publicAddress ?? "",
+      "203.0.113.4": first.publicAddress,
     }),
   );
   await untilNoProblem();
