@@ -166,7 +166,7 @@ export const nodeSchema = {
     status: string({
       computed: true,
       description:
-        '`"alive"`; `"down"`: the next apply starts the node again; `"lost"`: its machine is away, and applies leave it out; `"refused"`: its last login has failed.',
+        '`"alive"`; `"down"`: the next apply starts the node again; `"lost"`: its machine is unavailable, and applies leave it out; `"refused"`: its last login has failed.',
     }),
     agent_hash: string({ computed: true, description: "SHA-256 of the agent's program." }),
     runtime_hash: string({
