@@ -267,7 +267,13 @@ module.exports = {
     "lock-file.ts": { may: ["provider-files.ts"], node: true },
     "terraform-settings.ts": { may: ["provider-files.ts"], node: true },
     "bring-provider.ts": {
-      may: ["engine.ts", "provider-files.ts", "lock-file.ts", "terraform-settings.ts"],
+      may: [
+        "engine.ts",
+        "provider-files.ts",
+        "lock-file.ts",
+        "terraform-settings.ts",
+        "local-state.ts",
+      ],
       node: true,
     },
     "certified-host.ts": { may: [], node: true },
