@@ -100,7 +100,8 @@ module.exports = {
     ignores: [unitTests, "agent/src/model/leads-to.ts"],
     selectors: [
       "CallExpression[callee.property.name=/^(split|lastIndexOf|indexOf)$/][arguments.0.value='--']",
-      "Literal[regex.pattern=/^\\(?--\\(?[.[]|[*+?)]--/]",
+      // The markers of PEM and the options of commands have two dashes too.
+      "Literal[regex.pattern=/^\\(?--\\(?[.[]|[*+?)]--(?![-a-z])/]",
     ],
     examples: ['name.split("--")', 'name.indexOf("--")', 'name.replace(/--.*/, "")', "/^(.*)--/"],
   },
