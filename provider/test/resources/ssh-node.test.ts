@@ -60,7 +60,7 @@ describeWith("sshd and docker", needs, "a node over SSH", () => {
     expect((await update).error).toMatch(/interrupted/i);
     // With the former hash in its state, a node that has not joined counts as down even if it runs.
     const state = { ...first.state, agent_hash: await newer.data.bundle.hash() };
-    const read = await newer.read({ ...first, prior: { state } } as typeof first);
+    const read = await newer.read({ ...first, prior: { state } });
     expect(read.state?.["status"]).toBe("alive");
     expect(nodes.pid()).not.toBe(before);
   });

@@ -8,6 +8,7 @@ import type { Step, StepState } from "../kit/step";
 import { noRoomFor } from "./admission";
 import { beginWanted } from "./begin";
 import { definitionOf, type JobState, specOf, type StoredStep } from "./job-state";
+import type { Run } from "./run";
 import type { JobsState } from "./state";
 
 /** If the job has not changed, updates to one revision within this time after its run count as one release. */
@@ -69,10 +70,7 @@ function sharedRun(
 ): Omit<StoredStep, "version"> | undefined {
   const definition = definitionOf(spec);
   const open = job.record.open.findLast(({ cause }) => cause === "update");
-  if (open) {
-    const serves = open.stop === undefined && definitionOf(open.spec ?? spec) === definition;
-    return serves ? { run: open.id } : undefined;
-  }
+  if (open) return runsAs(job, open, definition) ? { run: open.id } : undefined;
   const [latest] = Object.values(job.record.steps).sort((a, b) => endedMs(b) - endedMs(a));
   if (latest?.end?.state !== "succeeded" || latest.end.definition !== definition) return undefined;
   const own = job.record.steps[asked.of];
@@ -80,6 +78,12 @@ function sharedRun(
   return own?.end?.definition !== definition || isSameRelease(latest, own, asked, at)
     ? latest
     : undefined;
+}
+
+/** Whether an open run goes by this definition, and nobody has stopped it. */
+function runsAs(job: JobState, run: Run, definition: string): boolean {
+  const spec = specOf(job, run);
+  return run.stop === undefined && spec !== undefined && definitionOf(spec) === definition;
 }
 
 /** For a job that has not changed since the service's `own` last run. */

@@ -535,16 +535,18 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       spec: certificates?.shown(view.spec) ?? view.spec,
       ...(rolledBack && { rolledBack }),
       ...(fallback && { fallback }),
-      ...(stored &&
-        view.phase !== "running" &&
-        !kernel.recovering && { unfinished: !this.isOver(stored) }),
+      ...(!kernel.recovering && this.unfinishedOf(stored, view)),
       ...(certificate && { certificate }),
       ...this.retirement.viewOf(name),
     };
   }
 
-  private isOver(spec: ServiceSpec): boolean {
-    return this.scheduler.wasReached(spec.name) || this.versions.isOver(spec);
+  private unfinishedOf(
+    stored: ServiceSpec | undefined,
+    { phase }: ServiceView,
+  ): Pick<ServiceView, "unfinished"> {
+    if (!stored || phase === "running") return {};
+    return { unfinished: !this.scheduler.wasReached(stored.name) && !this.versions.isOver(stored) };
   }
 
   /** An old copy may lack a service, so it must not answer that there is none. */

@@ -90,8 +90,10 @@ export class Owners {
       delete: async (given, state) => {
         const [context, thing] = [given as Context, thingOf(type, state)];
         const owner = await ownerOf(context, thing);
-        if (owner && !this.#isOwn(context, owner))
-          return context.diagnostics.warn(...leftAlone(thing, owner, this.stack));
+        if (owner && !this.#isOwn(context, owner)) {
+          context.diagnostics.warn(...leftAlone(thing, owner, this.stack));
+          return;
+        }
         await definition.delete(given, state);
         if (!owner) return;
         // A record that stays does no harm, because the next create replaces it.

@@ -56,14 +56,22 @@ export async function warnOfEarlierData(
   if (prior || !allKnown(known) || !known.former?.length) return;
   if (known.former.includes(known.image)) return;
   for (const volume of new Set(known.volumes?.map((mount) => mount.volume))) {
-    const planned = context.providerData.plan.in(cluster).find("covey_volume", volume);
-    if (planned && (await hasWriter(context, cluster, planned))) continue;
-    if ((planned && getsData(planned)) || (await hasData(context, cluster, volume)))
+    if (await hasDataOfUnknownImage(context, cluster, volume))
       context.diagnostics.warn(
         `Service '${known.name}' starts ${known.image} on existing data`,
         `The data of volume '${volume}' may come from an earlier default: ${known.former.join(" or ")}. Give its system the image that wrote the data; ${manual}.`,
       );
   }
+}
+
+async function hasDataOfUnknownImage(
+  context: Context,
+  cluster: Key,
+  volume: string,
+): Promise<boolean> {
+  const planned = context.providerData.plan.in(cluster).find("covey_volume", volume);
+  if (planned && (await hasWriter(context, cluster, planned))) return false;
+  return (planned !== undefined && getsData(planned)) || hasData(context, cluster, volume);
 }
 
 function getsData({ model }: Declared): boolean {
