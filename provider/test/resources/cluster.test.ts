@@ -9,7 +9,11 @@ import { Driver } from "./driver";
 import type { Outcome } from "./driver";
 import { FakeVoters } from "./fake-voters";
 
-const terraform = new Driver("covey_cluster");
+let terraform: Driver;
+// A provider remembers its plan, and Terraform starts a new one for each run.
+beforeEach(() => {
+  terraform = new Driver("covey_cluster");
+});
 const config = { name: "prod", voters: { n1: "10.0.0.1", n2: "10.0.0.2", n3: "10.0.0.3" } };
 
 describe("a cluster that is made", () => {
