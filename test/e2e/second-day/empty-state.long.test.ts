@@ -152,7 +152,8 @@ describeWith("docker", dockerProbe, "the empty state of a first deploy", () => {
   const node = new OneNode("first-deploy", "10.214.66.11");
   const project = new TerraformProject();
   const voters = { n1: node.address, n2: "10.214.67.11", n3: "10.214.68.11" };
-  const n2 = node.node({ name: "n2", data_dir: join(node.folder, "n2") });
+  const further = (name: string) => node.node({ name, data_dir: join(node.folder, name) });
+  const nodes = Object.keys(voters).map((name) => `covey_node.${name}`);
   const cluster = "${covey_cluster.c.access_key}";
   afterAll(async () => {
     await project.destroy();
@@ -162,14 +163,14 @@ describeWith("docker", dockerProbe, "the empty state of a first deploy", () => {
   it("comes back while one of three voters is installed, and the next deploy finishes", async () => {
     project.write({
       covey_cluster: { c: node.cluster({ voters }) },
-      covey_node: { n1: node.node(), n2 },
-      covey_role: { web: { cluster, name: "web", depends_on: ["covey_node.n1", "covey_node.n2"] } },
+      covey_node: { n1: node.node(), n2: further("n2"), n3: further("n3") },
+      covey_role: { web: { cluster, name: "web", depends_on: nodes } },
     });
     expectDone(await project.init());
     expectDone(await project.apply("-target=covey_node.n1"));
     fs.truncateSync(stateOf(project));
     fs.rmSync(`${stateOf(project)}.backup`, { force: true });
-    expect(await follow(project, await refusal(project))).toContain("2 of the program's 4");
+    expect(await follow(project, await refusal(project))).toContain("2 of the program's 5");
     expectDone(await project.apply());
     expectDone(await project.plan());
   });
