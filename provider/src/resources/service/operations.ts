@@ -12,6 +12,7 @@ import type { Operation } from "../timeouts";
 import { deadlineIn } from "../waiting";
 import type { Deadline } from "../waiting";
 import { awaitService, leftToDo } from "./await-service";
+import { awaitOldInstances } from "./old-instances";
 import { awaitsPredecessor, makeRoomFor } from "./retire";
 import type { ServiceModel } from "./schema";
 import { serviceInput } from "./service-input";
@@ -74,6 +75,8 @@ export function settleService(
     const view = await told(`Service '${name}' was put, but not seen running`, () =>
       awaitService(client, put, deadline, { tell, makeRoom }),
     );
+    // The old instances stay beside a canary.
+    if (!view.canary) await awaitOldInstances(client, put, context.signal);
     noteDeployed(context, view);
     const warning = leftToDo(view);
     if (warning) diagnostics.warn(...warning);
