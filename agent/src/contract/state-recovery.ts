@@ -30,7 +30,7 @@ export interface StateName {
   readonly workspace: string;
 }
 
-/** What a recovery file says beside the key. */
+/** The facts that a recovery file holds beside the key. */
 export interface RecoveryNote {
   /** The state that has the cluster. Files from before 0.5.0 name none. */
   readonly state?: StateName | undefined;

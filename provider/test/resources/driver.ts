@@ -96,7 +96,7 @@ export function providerData(over: Partial<ProviderData> = {}): ProviderData {
   };
 }
 
-/** What the provider finds out about the stack that it runs for. */
+/** The provider's facts about the stack that it runs for. */
 export interface Setting {
   readonly addressOf?: AddressOf;
   readonly stack?: Stack;

@@ -1,4 +1,4 @@
-/** What only the real Terraform shows of owners: the stack's id, and the private state. */
+/** Tests the parts of owners that need the real Terraform: the stack's id, and the private state. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** What a deploy makes of the work that an interrupted or killed one has left. */
+/** A deploy finishes and judges the work that an interrupted or killed one has left. */
 import { waitFor } from "../../../scripts/wait";
 import { accessKey, Driver, type Model, type Outcome } from "./driver";
 import { FakeCluster } from "./fake-cluster";

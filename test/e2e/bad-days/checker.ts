@@ -9,7 +9,7 @@ interface Answer {
   readonly text: string | undefined;
 }
 
-/** What runs at one moment. */
+/** The instances, load balancers and database as they run at one moment. */
 export interface Sight {
   /** The declared servers that are switched on. */
   readonly living: readonly string[];
@@ -99,7 +99,7 @@ export function differencesOf(shop: Shop, sight: Sight): string[] {
   ];
 }
 
-/** What a successful deploy promises at once. Old containers may still be stopping, but not serving. */
+/** The broken promises of a successful deploy. Old containers may still be stopping, but not serving. */
 function untruths(shop: Shop, sight: Sight, isOneEnough: boolean): string[] {
   const parts = servicesOf(shop).map(({ service, text, count }) => ({
     service,

@@ -1,4 +1,4 @@
-/** What an interrupted Terraform has left of a local state. */
+/** The files that an interrupted Terraform leaves of a local state. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

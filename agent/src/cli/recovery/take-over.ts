@@ -25,7 +25,7 @@ export function takeOver(
   const wanted = all.filter((one) => isWanted(one) && isNew(one));
   // A program that gets restored things back often changes others too, such as its load balancer.
   const addsWork = wanted.length > 0 && !wanted.some((one) => isCluster(one) || isNode(one));
-  // What the program no longer has stays in the state, because the targets leave it out.
+  // Resources that the program has dropped stay in the state, because no target names them.
   if (!addsWork) refuseAltered(all.filter(({ action }) => action !== "delete"));
   if (wanted.length === 0) return [];
   if (wanted.some((one) => isCluster(one) && one.values["ca_certificate"] === undefined))

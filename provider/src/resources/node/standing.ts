@@ -5,7 +5,7 @@ import type { NodeAccess } from "./node-access";
 export type Standing = "alive" | "dead" | "forgotten";
 
 /**
- * What the master says of a node, asked through the other voters.
+ * Asks the master for a node's standing, through the other voters.
  * @returns undefined: no master can be asked
  */
 export async function standingOf(

@@ -1,4 +1,4 @@
-/** What a stack is told about a thing that is not its own. */
+/** The errors and warnings for a stack that meets a thing which it does not own. */
 import type { Owner } from "@covey/agent/contract";
 import { PluginError } from "../../plugin";
 import type { Stack } from "./stack";

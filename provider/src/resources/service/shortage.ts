@@ -1,4 +1,4 @@
-/** What a deploy says when instances have no place and their version is not the cause, as with a dead server. */
+/** A deploy's messages for instances that lack a place through no fault of their version, as with a dead server. */
 import { leastOf, type ServiceView } from "@covey/agent/contract";
 import { PluginError } from "../../plugin";
 import { sentence } from "../problems";
