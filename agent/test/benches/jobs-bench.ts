@@ -50,13 +50,16 @@ export class JobsBench extends MasterBench {
     await this.settled(this.jobs.putJob(spec), 1000);
   }
 
-  /** The present master stops without a word, and another node follows. */
-  async changeMaster(awayMs = 0): Promise<void> {
+  /**
+   * The present master stops without a word, and another node follows.
+   * @param early runs before the agents have reported to the new master
+   */
+  async changeMaster(awayMs = 0, early?: () => Promise<unknown>): Promise<void> {
     this.acting.stop("killed");
     await this.clock.advanceSettled(awayMs);
     this.term++;
     this.acting = this.master(this.term % 2 === 0 ? "n2" : "n1");
-    await this.begin();
+    await this.begin(early);
   }
 
   nodesOf(task: string): string[] {
@@ -88,8 +91,9 @@ export class JobsBench extends MasterBench {
     return runs.map(({ id, state }) => `${id} ${state}`);
   }
 
-  private async begin(): Promise<void> {
+  private async begin(early?: () => Promise<unknown>): Promise<void> {
     this.acting.start(this.term);
+    if (early) await early();
     this.attachAll(this.term % 2 === 0 ? "n2" : "n1");
     await this.pass(200);
   }

@@ -60,6 +60,8 @@ export class GoodVersions {
   private readonly under = new Set<string>();
   /** Services that were judged meanwhile. */
   private readonly missed = new Set<string>();
+  /** Good versions that could not be stored at once. One that was replaced is not judged again. */
+  private readonly waiting = new Map<string, ServiceVerdict>();
   private isLoaded = false;
   private retries = false;
 
@@ -138,10 +140,14 @@ export class GoodVersions {
     this.abandoned.set(spec.name, mark);
   }
 
-  take({ spec, version, verdict, build }: ServiceVerdict): void {
+  take(judged: ServiceVerdict): void {
+    const { spec, version, verdict, build } = judged;
     const { name } = spec;
+    const mustWait = !this.isLoaded || this.under.has(name);
+    if (verdict.kind === "good" && mustWait) this.waiting.set(name, judged);
+    else if (verdict.kind === "good") this.waiting.delete(name);
     if (!this.isLoaded) return;
-    if (this.under.has(name)) this.missed.add(name);
+    if (mustWait) this.missed.add(name);
     else if (verdict.kind === "good")
       void (build ? this.pin({ version, spec }, build) : this.keep({ version, spec }));
     else if (verdict.kind === "promoted")
@@ -152,6 +158,7 @@ export class GoodVersions {
 
   /** The service is no longer wanted. */
   forget(name: string): void {
+    this.waiting.delete(name);
     const known = [this.good, this.back, this.promoted, this.abandoned].map((one) =>
       one.delete(name),
     );
@@ -179,6 +186,7 @@ export class GoodVersions {
         for (const [name, mark] of abandoned) this.abandoned.set(name, mark);
       }
       this.isLoaded = true;
+      for (const name of [...this.waiting.keys()]) this.takeWaiting(name);
       this.owner.judgeAgain();
     } catch (error) {
       if (error instanceof ControlError && error.fault === "deposed") return;
@@ -265,8 +273,17 @@ export class GoodVersions {
 
   private leave(name: string): void {
     this.under.delete(name);
-    if (this.missed.delete(name) && !this.retries)
-      this.host.clock.after(0, () => this.owner.judgeAgain(name));
+    if (!this.missed.delete(name)) return;
+    this.host.clock.after(0, () => {
+      this.takeWaiting(name);
+      if (!this.retries) this.owner.judgeAgain(name);
+    });
+  }
+
+  private takeWaiting(name: string): void {
+    const judged = this.waiting.get(name);
+    this.waiting.delete(name);
+    if (judged && judged.version !== this.good.get(name)?.version) this.take(judged);
   }
 
   /** One timer for all services: each retry judges them all, so a timer for each would multiply. */

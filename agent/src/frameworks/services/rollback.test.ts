@@ -56,6 +56,27 @@ describe("a new version that does not become healthy", () => {
     expect(bench.view()).toMatchObject({ version: good, phase: "running", updated: 4 });
   });
 
+  it.each([
+    ["before the agents have reported", true],
+    ["as soon as the agents have reported", false],
+  ])("goes back one release, not two, if a new master gets it %s", async (_, isEarly) => {
+    const { version: good } = await bench.deploy({ image: "web:2" });
+    await bench.pass(13_000);
+    const deploy = () => bench.deploy({ image: "web:3" });
+    await bench.cluster.changeMaster(0, isEarly ? deploy : undefined);
+    if (!isEarly) await deploy();
+    await bench.crash(bench.view().version);
+    expect(bench.view()).toMatchObject({ version: good, phase: "running", updated: 4 });
+  });
+
+  it("does not go back to an unfinished release that a new master found", async () => {
+    const good = bench.view().version;
+    await bench.deploy({ image: "web:2" });
+    await bench.cluster.changeMaster(0, () => bench.deploy({ image: "web:3" }));
+    await bench.crash(bench.view().version);
+    expect(bench.view().version).toBe(good);
+  });
+
   it("costs no old instance if it ends soon after its start, though it has no check", async () => {
     const good = bench.view().version;
     const { version } = await bench.deploy({ image: "web:2" });

@@ -391,6 +391,11 @@ export class SchedulerState {
       service.progress = { ready, waits, atMs: nowMs };
   }
 
+  /** The agent has come further with the instance's image or volume, which is progress too. */
+  noteStartGoesOn({ service: name, version }: Instance): void {
+    if (this.services.get(name)?.version === version) this.change(name, { progress: undefined });
+  }
+
   /** Notes how many instances the service seeks an offer for. Those that yield wait for spare capacity. */
   seek(name: string, at: Instant): void {
     const service = this.services.get(name);

@@ -2,6 +2,7 @@ import type { NodeFacts } from "../kit/node-facts";
 import type { DryRunView, ServiceView, Supply, WhyView } from "../../contract/index";
 import type { Refusal, SchedulerCall, SchedulerEvent } from "../../model/sharing/scheduler";
 import { balancerStatus } from "../../model/rollout";
+import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
 import type { ImageBuild, TaskSpec, TaskState, TaskStatus } from "../../model/task/task";
 import { isTerminal } from "../../model/task/task";
@@ -86,6 +87,8 @@ export class ServicesScheduler {
   private readonly crashLoops = new Map<string, CrashLoop>();
   /** All tasks are known. Those that were reported earlier ran all along. */
   private isRecovered = false;
+  /** By service: the version that a deploy replaced before all tasks were known. */
+  private readonly replacedEarly = new Map<string, ServiceState>();
 
   constructor(
     random: Random,
@@ -122,9 +125,11 @@ export class ServicesScheduler {
   }
 
   /** The first offer says the same, but none comes while all services are whole. */
-  noteRecovered(): void {
-    if (!this.isRecovered) this.state.touchAll();
+  noteRecovered(at: Instant): void {
+    if (this.isRecovered) return;
     this.isRecovered = true;
+    this.state.touchAll();
+    this.judgeReplacedEarly(at);
   }
 
   /** Call it before `desired`. */
@@ -427,7 +432,7 @@ export class ServicesScheduler {
     const { state } = this;
     switch (event.kind) {
       case "offers":
-        this.isRecovered = true;
+        this.noteRecovered(at);
         return useOffers(state, event.offers, this.rebalancer, at);
       case "update":
         return this.takeStatus(event.status, event.spec, at);
@@ -466,7 +471,10 @@ export class ServicesScheduler {
       state.add(one);
       this.keepRunning(one.service, ({ isAdopted }) => isAdopted === true, at);
     }
+    const { awaits } = one;
     noteReport(one, status, spec);
+    if (awaits !== undefined && awaits !== one.awaits && one.state === "TASK_STAGING")
+      state.noteStartGoesOn(one);
     state.noteBuild(one);
     for (const call of amend(state, one.service, [one], spec)) calls.push(call);
     return calls;
@@ -518,8 +526,25 @@ export class ServicesScheduler {
   private judgeReplaced(service: ServiceState, at: Instant): void {
     const { spec, ended } = service;
     const counts = this.state.counts(spec.name);
+    if (!this.isRecovered && !this.replacedEarly.has(spec.name))
+      this.replacedEarly.set(spec.name, service);
     if (!this.mayJudge(service) || ended > 0 || counts.currentReady === 0) return;
     if (this.state.isComplete(service, at.nowMs)) this.pronounce(service, { kind: "good" }, at);
+  }
+
+  /** Its successor has had no offer yet, so the instances still show whether it was whole. */
+  private judgeReplacedEarly(at: Instant): void {
+    for (const [name, service] of this.replacedEarly) {
+      if (!this.state.services.has(name) || !this.mayJudge(service) || service.ended > 0) continue;
+      const seen = [...this.state.counts(name).instances.values()].filter(
+        (one) => !isLostSight(one),
+      );
+      const isWhole =
+        seen.length >= Math.max(1, leastOf(service.spec)) &&
+        seen.every((one) => one.version === service.version && one.wasReady);
+      if (isWhole) this.pronounce(service, { kind: "good" }, at);
+    }
+    this.replacedEarly.clear();
   }
 
   private pronounce(service: ServiceState, verdict: ServiceVerdict["verdict"], at: Instant): void {

@@ -266,7 +266,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   tick(at: Instant): SchedulerCall[] {
-    if (!this.host.recovering()) this.scheduler.noteRecovered();
+    if (!this.host.recovering()) this.scheduler.noteRecovered(at);
     if (this.rebalanceMs <= at.nowMs) this.rebalanceMs = this.scheduler.rebalance(at) ?? Infinity;
     return this.passOn(this.scheduler.tick(at));
   }
