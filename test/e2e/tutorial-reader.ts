@@ -19,6 +19,7 @@ import { standInForImages } from "./stand-in-images";
 
 const page = readFileSync(join(repository, "docs/start/tutorial.md"), "utf8");
 export const domain = "shop.example.test";
+export const secondDomain = "outlet.example.test";
 const docker = ["-H", `unix://${dockerSocket}`];
 const base = { official: "debian:12-slim", local: "covey-system-base:1" };
 const typedLine = join(__dirname, "typed-line.sh");
@@ -33,7 +34,6 @@ interface Setting {
   readonly outside?: "h1" | "h4";
   /** The server to which the domains lead. Default: `h2`. */
   readonly entry?: string;
-  readonly furtherDomains?: readonly string[];
 }
 
 /** A new user who follows docs/start/tutorial.md on three hosts of a lab. */
@@ -78,12 +78,7 @@ export class TutorialReader {
   }
 
   /** Provides all that the page asks for at its top. */
-  async setUp({
-    cloud,
-    outside = "h1",
-    entry = "h2",
-    furtherDomains = [],
-  }: Setting): Promise<void> {
+  async setUp({ cloud, outside = "h1", entry = "h2" }: Setting): Promise<void> {
     const { lab, user } = this;
     if (findProgram("psql") === undefined) await installPackages(["postgresql-client"]);
     await ensureCaddy();
@@ -96,13 +91,14 @@ export class TutorialReader {
     const [packed] = await Promise.all([packForNpm(user.folder), this.#provideImages()]);
     const authority = new AcmeServer(lab.host(outside));
     const root = await authority.start();
-    await this.#introduce(root, lab.host(entry), [domain, ...furtherDomains]);
+    await this.#introduce(root, lab.host(entry), [domain, secondDomain]);
     this.#substitutions = {
       "../covey-VERSION.tgz": packed,
       "root@203.0.113.1 root@203.0.113.2 root@203.0.113.3": this.servers
         .map((host) => `root@${host.publicAddress}`)
         .join(" "),
       "shop.example.org": domain,
+      "outlet.example.org": secondDomain,
       'email: "ops@example.org"': `email: "ops@example.test", directory: "${authority.directory}", directoryCa: ${JSON.stringify(root)}`,
       "s3:s3.example.org/backups/shop": `sftp:root@${lab.host(outside).publicAddress}:/tmp/backups`,
       AWS_ACCESS_KEY_ID: "SSH_KNOWN_HOSTS",

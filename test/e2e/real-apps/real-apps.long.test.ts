@@ -5,9 +5,9 @@ import type { LabHost } from "../../../scripts/lab/lab-host";
 import { repository } from "../../../scripts/paths";
 import { waitFor, waitToPass } from "../../../scripts/wait";
 import { sectionOf, type PageStep } from "../page-steps";
-import { domain, engine, TutorialReader } from "../tutorial-reader";
+import { engine, TutorialReader } from "../tutorial-reader";
 import { checkOut, ensurePackages } from "./releases";
-import { adminPassword, flagsDomain, unleashOf, wagtailOf, type Site } from "./sites";
+import { adminPassword, unleashOf, wagtailOf, type Site } from "./sites";
 
 jest.setTimeout(1_800_000);
 
@@ -15,7 +15,7 @@ const settles = { deadlineMs: 300_000, everyMs: 2000 };
 /** In each pair, the second release has migrations that the first lacks. */
 const apps = [
   { app: "wagtail", folder: "app", versions: ["7.0.10", "7.4.5"], siteOf: wagtailOf },
-  { app: "unleash", folder: "flags", versions: ["6.6.0", "6.10.1"], siteOf: unleashOf },
+  { app: "unleash", folder: "outlet", versions: ["6.6.0", "6.10.1"], siteOf: unleashOf },
 ] as const;
 
 let reader: TutorialReader;
@@ -29,7 +29,7 @@ beforeAll(async () => {
   sites = apps.map(({ siteOf }) => siteOf(reader));
   for (const { app, versions } of apps)
     for (const version of versions) await ensurePackages({ app, version });
-  await reader.setUp({ cloud: true, outside: "h4", entry: "h1", furtherDomains: [flagsDomain] });
+  await reader.setUp({ cloud: true, outside: "h4", entry: "h1" });
 });
 
 afterAll(() => reader.leave());
@@ -42,7 +42,7 @@ function stepsIn(page: string, title: string, own?: Record<string, string>): Pag
 /** Leaves out the files of the tutorial's own app, and the requests to it. */
 function tutorial(title: string, own?: Record<string, string>): PageStep[] {
   return stepsIn("start/tutorial.md", title, own).filter((step) =>
-    step.kind === "run" ? !/^curl|covey logs/.test(step.command) : step.file === "main.ts",
+    step.kind === "run" ? !/^curl|^cp |covey logs/.test(step.command) : step.file === "main.ts",
   );
 }
 
@@ -84,47 +84,7 @@ async function migrations(): Promise<number[]> {
     const query = `psql -At -d ${database} -c 'select count(*) from ${table}'`;
     return Number(await reader.type(`npx covey exec db ${query} 2>/dev/null`));
   };
-  return [await count("shop", "django_migrations"), await count("flags", "migrations")];
-}
-
-/** The second app is written like the tutorial's, and has its own domain on the same load balancer. */
-function secondApp(): PageStep[] {
-  const edit = (from: string, to: string): PageStep => ({
-    kind: "edit",
-    file: "main.ts",
-    from,
-    to,
-  });
-  const before = "// Other services find it as web.service.consul.";
-  return [
-    edit(
-      before,
-      `const flagsDatabase = db.addDatabase("flags");
-const unleash = {
-  image: Image.build("./flags"),
-  memory: Size.mebibytes(256),
-  memoryLimit: Size.gibibytes(1),
-  cpus: 0.25,
-  links: { db: flagsDatabase },
-  secretEnv: {
-    DATABASE_URL: flagsDatabase.urlAt("db"),
-    UNLEASH_DEFAULT_ADMIN_USERNAME: "admin",
-    UNLEASH_DEFAULT_ADMIN_PASSWORD: "${adminPassword}",
-  },
-};
-const flags = cluster.addService("flags", {
-  ...unleash,
-  beforeUpdate: cluster.addJob("migrate-flags", { ...unleash, command: ["node", "migrate.cjs"] }),
-  instances: 1,
-  port: 4242,
-  health: Health.http("/health", { graceMs: 120_000 }),
-});
-
-${before}`,
-    ),
-    edit("service: web }", `service: web, rules: [{ host: "${flagsDomain}", service: flags }] }`),
-    edit(`domains: ["${domain}"`, `domains: ["${domain}", "${flagsDomain}"`),
-  ];
+  return [await count("shop", "django_migrations"), await count("outlet", "migrations")];
 }
 
 it("one server runs both applications, after their own migrations", async () => {
@@ -140,8 +100,15 @@ it("one server runs both applications, after their own migrations", async () => 
     "instances: 3": "instances: 1",
     "members: 3": "members: 1",
   });
-  await reader.take([init!, ...editsOf([...rest, ...withDatabase]), ...secondApp()]);
+  await reader.take([init!, ...editsOf(rest), ...withDatabase]);
   await reader.take(tutorial("Back up the database", { "members: 3": "members: 1" }));
+  await reader.take(
+    tutorial("Add a second app", {
+      '"python3", "migrate.py"': '"node", "migrate.cjs"',
+      'urlAt("db")': `urlAt("db"), UNLEASH_DEFAULT_ADMIN_USERNAME: "admin", UNLEASH_DEFAULT_ADMIN_PASSWORD: "${adminPassword}"`,
+      "port: 8000": "port: 4242",
+    }),
+  );
 
   const createAdmin =
     "python3 manage.py createsuperuser --no-input --username admin --email a@b.test";

@@ -1,7 +1,6 @@
 /** Uses both applications over HTTPS, as their editors and visitors do. */
-import { domain, type TutorialReader } from "../tutorial-reader";
+import { domain, secondDomain, type TutorialReader } from "../tutorial-reader";
 
-export const flagsDomain = "flags.example.test";
 export const adminPassword = "a-password-of-this-test";
 
 /** An application in which an editor adds things by name. */
@@ -69,7 +68,7 @@ export function wagtailOf(reader: TutorialReader): Site {
 
 /** Its things are feature flags. */
 export function unleashOf(reader: TutorialReader): Site {
-  const curl = curlFor(reader, flagsDomain);
+  const curl = curlFor(reader, secondDomain);
   const flags = "/api/admin/projects/default/features";
 
   async function post(path: string, body: object): Promise<void> {
