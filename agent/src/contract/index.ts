@@ -102,7 +102,7 @@ export type { ImageInput, ImageProgress, ImageView } from "./image";
 export { imageLimits, sizeText } from "../model/image/blob";
 export type { LayerUpload } from "../model/image/blob";
 export { platformPattern, runsOn } from "../model/image/platform";
-export { shortName } from "../model/image/reference";
+export { ownImage, shortName } from "../model/image/reference";
 export { version } from "./version";
 export { decodePrincipalKey, digestKeyIn } from "./principal-key";
 export { newestPart, olderAgents } from "./since";

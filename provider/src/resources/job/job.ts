@@ -5,6 +5,7 @@ import { timeoutMs, UNKNOWN, withProviderData } from "../../plugin";
 import { accessOf, isSameCluster, withCluster } from "../cluster-client";
 import { plannedId, takeBack } from "../declared";
 import { declaredOperations, type DeclaredResource } from "../declared-resource";
+import { warnOfDefaultMemory } from "../default-memory";
 import type { ProviderData } from "../provider-data";
 import { jobTimeouts } from "../timeouts";
 import { deadlineIn } from "../waiting";
@@ -67,7 +68,10 @@ export const jobResource = withProviderData<ProviderData>().resource({
     return takeBack(job, context, state, { deadline: deadlineIn(ms, context.signal) });
   },
 
-  modifyPlan: ({ diagnostics }, { planned, prior }) => {
+  modifyPlan: (context, request) => {
+    const { diagnostics } = context;
+    const { planned, prior } = request;
+    warnOfDefaultMemory(context, "Job", request);
     if (!isSameSchedule(planned, prior)) {
       warnOfReadings(diagnostics, planned);
       warnIfOver(diagnostics, planned);
