@@ -208,3 +208,44 @@ describe("an image that two stacks have shared since 0.4.0", () => {
     expect((await production().apply(config, read)).error).toContain(config["folder"]);
   });
 });
+
+describe("renamed_from that names another stack's volume", () => {
+  const volume = (name: string, more: Model = {}): Model => ({
+    name,
+    cluster: key,
+    size_mib: 64,
+    ...more,
+  });
+  const heir = (): Model => volume("uploads-staging", { renamed_from: "uploads" });
+  const production = (): Driver => stackOf("covey_volume", "production");
+  const staging = (more: Setting = {}): Driver =>
+    stackOf("covey_volume", "staging", "staging", more);
+
+  it.each([
+    ["a new volume", false],
+    ["an existing volume", true],
+  ])("is refused for %s, until that stack has given it up", async (_, exists) => {
+    const own = succeeded(await production().apply(volume("uploads")));
+    const prior = exists ? succeeded(await staging().apply(volume("uploads-staging"))) : undefined;
+    const { diagnostics } = await staging().plan(heir(), prior);
+    expect(diagnostics.map(({ detail }) => detail).join()).toMatch(
+      /to stack 'production'.*first deploy that stack without 'uploads'/,
+    );
+    expect((await production().destroy(own)).error).toBe("");
+    succeeded(await staging().apply(heir(), prior));
+  });
+
+  it("is refused in the apply, if the other stack has come after the plan", async () => {
+    // Only the plan finds the volume in the state, as if it had not existed then.
+    const answers = ["covey_volume.uploads"];
+    const blind = staging({ addressOf: () => Promise.resolve(answers.shift()) });
+    succeeded(await production().apply(volume("uploads")));
+    expect((await blind.apply(heir())).error).toContain("to stack 'production'");
+    succeeded(await staging().apply(volume("uploads-staging")));
+  });
+
+  it("is accepted within one stack", async () => {
+    succeeded(await production().apply(volume("uploads")));
+    succeeded(await production().apply(heir()));
+  });
+});

@@ -16,9 +16,9 @@ import { isPassing, told } from "../problems";
 import type { ProviderData } from "../provider-data";
 import type { AddressOf } from "../replacements/refusals";
 import { deadlineIn } from "../waiting";
-import { belongsToAnother, existsAlready, leftAlone } from "./refusals";
+import { belongsToAnother, existsAlready, leftAlone, takesFromAnother } from "./refusals";
 import type { Stack } from "./stack";
-import { type Thing, thingOf, type ThingType, thingTypes } from "./thing";
+import { takenOver, type Thing, thingOf, type ThingType, thingTypes } from "./thing";
 
 type Context = ResourceContext<ProviderData>;
 type Definition = Resource<ProviderData>["definition"];
@@ -63,10 +63,10 @@ export class Owners {
         return found;
       },
       modifyPlan: async (context, request) => {
-        const { prior, planned } = request;
+        const { planned } = request;
         const isKnown = !isUnknown(planned["name"]) && !isUnknown(planned["cluster"]);
-        if (!prior && isKnown && !this.isRecovery)
-          await this.#refuseInPlan(context as DeferrableContext<ProviderData>, type, planned);
+        if (isKnown && !this.isRecovery)
+          await this.#refuseInPlan(context as DeferrableContext<ProviderData>, type, request);
         return (await definition.modifyPlan?.(context, request)) ?? planned;
       },
     };
@@ -75,11 +75,13 @@ export class Owners {
   #writes(definition: Definition, type: ThingType): Partial<Definition> {
     return {
       create: async (context, plan) => {
+        await this.#refuseTakeOver(context as Context, takenOver(type, plan, undefined));
         await this.#claim(context as Context, thingOf(type, plan), plan);
         return definition.create(context, plan);
       },
       update: async (given, plan, state) => {
         const [context, thing] = [given as Context, thingOf(type, plan)];
+        await this.#refuseTakeOver(context, takenOver(type, plan, state));
         if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
           const other = await this.#otherOwner(context, thing);
@@ -114,13 +116,7 @@ export class Owners {
     const isSecond = created.has(thing.key);
     created.add(thing.key);
     const ms = createMs?.(plan["timeouts"] as never) ?? declareWithinMs;
-    const deadline = deadlineIn(ms, context.signal);
-    const ask = <T>(request: (client: CoveyClient) => Promise<T>): Promise<T> =>
-      withCluster(thing.access, (client) =>
-        told(`${declared.noun} '${name}' could not be created`, () =>
-          persist(deadline, () => request(client)),
-        ),
-      );
+    const ask = askPatiently(context, thing, ms, "created");
     const { id, stack } = this.stack;
     if ((await ask((client) => declared.find(client, name))) === undefined)
       await ask((client) => client.putOwner(kind, name, { id, stack }).catch(ignoreRefusal));
@@ -135,15 +131,41 @@ export class Owners {
   }
 
   /** The apply would refuse too, but only after it has changed other things. */
-  async #refuseInPlan(context: DeferrableContext<ProviderData>, type: ThingType, planned: Model) {
-    const thing = thingOf(type, planned);
-    const owner = await askBriefly(context, thing.cluster, async (client, call) => {
-      const found = (await ownersIn(context, thing, client, call))[thing.key];
-      if (!found || this.#isOwn(context, found)) return undefined;
-      return (await thing.declared.find(client, thing.name)) === undefined ? undefined : found;
-    });
+  async #refuseInPlan(
+    context: DeferrableContext<ProviderData>,
+    type: ThingType,
+    { prior, planned }: { readonly prior: Model | undefined; readonly planned: Model },
+  ): Promise<void> {
+    const foreignOwnerOf = (thing: Thing) =>
+      askBriefly(context, thing.cluster, (client, call) =>
+        this.#foreignOwner(context, thing, client, call),
+      );
+    const [thing, source] = [thingOf(type, planned), takenOver(type, planned, prior)];
+    const owner = prior ? undefined : await foreignOwnerOf(thing);
+    if (owner) throw belongsToAnother(thing, owner, this.stack);
+    const ofSource = source && (await foreignOwnerOf(source));
+    if (ofSource) throw takesFromAnother(source, ofSource, this.stack);
+  }
+
+  async #refuseTakeOver(context: Context, source: Thing | undefined): Promise<void> {
+    if (!source) return;
+    const ask = askPatiently(context, source, declareWithinMs, "taken over");
+    const owner = await ask((client) => this.#foreignOwner(context, source, client));
+    if (owner) throw takesFromAnother(source, owner, this.stack);
+  }
+
+  /** The other stack that still declares the thing. */
+  async #foreignOwner(
+    context: Context,
+    thing: Thing,
+    client: CoveyClient,
+    call?: CallOptions,
+  ): Promise<Owner | undefined> {
+    const owner = (await ownersIn(context, thing, client, call))[thing.key];
+    if (!owner || this.#isOwn(context, owner)) return undefined;
+    if ((await thing.declared.find(client, thing.name)) === undefined) return undefined;
     // Terraform plans a replacement like a creation, without the private state.
-    if (owner && !(await this.#isInState(thing))) throw belongsToAnother(thing, owner, this.stack);
+    return (await this.#isInState(thing)) ? undefined : owner;
   }
 
   async #isInState({ kind, name, access }: Thing): Promise<boolean> {
@@ -160,6 +182,25 @@ export class Owners {
   #isOwn(context: Context, { id }: Owner): boolean {
     return id === this.stack.id || id === context.private.get(ownerKey);
   }
+}
+
+/**
+ * Returns a function that repeats a request until it is answered. All its requests share the time.
+ * @param done completes "it could not be ..."
+ */
+function askPatiently(
+  { signal }: Context,
+  { access, declared, name }: Thing,
+  withinMs: number,
+  done: string,
+) {
+  const deadline = deadlineIn(withinMs, signal);
+  return <T>(request: (client: CoveyClient) => Promise<T>): Promise<T> =>
+    withCluster(access, (client) =>
+      told(`${declared.noun} '${name}' could not be ${done}`, () =>
+        persist(deadline, () => request(client)),
+      ),
+    );
 }
 
 /** undefined: it has none, or the cluster does not answer, which the operation itself reports. */

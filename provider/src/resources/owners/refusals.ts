@@ -26,6 +26,15 @@ export function belongsToAnother(thing: Thing, owner: Owner, own: Stack): Plugin
   );
 }
 
+export function takesFromAnother(source: Thing, owner: Owner, own: Stack): PluginError {
+  const { declared, name, takesOver = "name" } = source;
+  return new PluginError(
+    `${declared.noun} '${name}' belongs to another stack`,
+    `${ownership(source, owner, own)}, and renamedFrom would take its data from that stack. Remove renamedFrom (in HCL: ${takesOver}). To move the data on purpose, first deploy that stack without '${name}'.`,
+    [takesOver],
+  );
+}
+
 /** For a thing in the state that was removed, after which another stack has used its name. */
 export function leftAlone(thing: Thing, owner: Owner, own: Stack): [string, string] {
   return [

@@ -18,6 +18,8 @@ export interface ThingType {
   readonly declared: Declared<unknown>;
   /** A cluster has one, so the resource has no name. */
   readonly isSingle?: true;
+  /** The attribute that names another thing of its kind, whose place and data it takes. */
+  readonly takesOver?: string;
   /** The limit of a create by the attribute `timeouts`. Absent: it has none. */
   readonly createMs?: (given: never) => number;
 }
@@ -38,7 +40,7 @@ export const thingTypes: Readonly<Record<string, ThingType>> = {
     createMs: (given) => timeoutMs(imageTimeouts, given, "create"),
   },
   covey_job: { kind: "job", declared: job },
-  covey_volume: { kind: "volume", declared: volume },
+  covey_volume: { kind: "volume", declared: volume, takesOver: "renamed_from" },
   covey_role: { kind: "role", declared: role },
   covey_framework: { kind: "framework", declared: framework },
   covey_notify: { kind: "notify", declared: notify, isSingle: true },
@@ -59,4 +61,16 @@ export interface Thing extends ThingType {
 export function thingOf(type: ThingType, model: Readonly<Record<string, unknown>>): Thing {
   const { name = type.kind, cluster } = model as { name?: string; cluster: string };
   return { ...type, name, cluster, access: accessOf(cluster), key: `${type.kind}/${name}` };
+}
+
+/** The thing whose place this one takes by the change from `prior`. undefined: there is none. */
+export function takenOver(
+  type: ThingType,
+  model: Readonly<Record<string, unknown>>,
+  prior: Readonly<Record<string, unknown>> | undefined,
+): Thing | undefined {
+  if (type.takesOver === undefined) return undefined;
+  const name = model[type.takesOver];
+  const isNew = typeof name === "string" && name !== prior?.[type.takesOver];
+  return isNew ? thingOf(type, { ...model, name }) : undefined;
 }
