@@ -213,3 +213,45 @@ test("a service that lacks an instance for a dead node is not unfinished, under 
   await bench.pass(600_000);
   expect(viewOf("shop")).toMatchObject({ phase: "unplaceable", unfinished: false });
 });
+
+describe.each([true, false])(
+  "a reverted release whose job fails, with rollback %s,",
+  (rollback) => {
+    const release = (image: string) => shop({ image, rollback });
+    let first: string;
+    beforeEach(async () => {
+      for (const image of ["shop:1", "shop:2"]) {
+        await deploy(release(image));
+        await endJob();
+        await bench.pass(30_000);
+        if (image === "shop:1") first = viewOf("shop")!.version;
+      }
+      await deploy(release("shop:1"));
+      await endJob("TASK_FAILED", "the database is newer");
+    });
+
+    it("is not shown as bad where it ran well", async () => {
+      const history = await bench.settled(servicesOf(bench.control).serviceHistory("shop"));
+      expect(history.at(-1)).toMatchObject({ version: first, state: "replaced" });
+    });
+
+    it("comes back without the job by a rollback, also under the next master", async () => {
+      await bench.settled(servicesOf(bench.control).rollbackService("shop", first));
+      await bench.changeMaster();
+      await deploy(release("shop:1"));
+      await bench.pass(30_000);
+      expect(viewOf("shop")).toMatchObject({ version: first, phase: "running", updated: 2 });
+      expect(await bench.runs("migrate")).toHaveLength(3);
+    });
+
+    it("runs its job again when a later deploy brings it back", async () => {
+      await bench.settled(servicesOf(bench.control).rollbackService("shop", first));
+      await bench.pass(30_000);
+      await deploy(release("shop:3"));
+      await endJob();
+      await bench.pass(30_000);
+      await deploy(release("shop:1"));
+      expect(tasksOf("migrate")).toHaveLength(1);
+    });
+  },
+);

@@ -118,6 +118,19 @@ export class GoodVersions {
     return this.promoted.get(name) === version || this.good.get(name)?.version === version;
   }
 
+  /** Whether the version has passed its job and its canary, or a person has rolled back to it. */
+  skipsTrials(name: string, version: string): boolean {
+    return this.promoted.get(name) === version;
+  }
+
+  /** A promoted version that a later deploy brings back runs its job again. Throws ControlError. */
+  async endPromotion(next: ServiceSpec): Promise<void> {
+    const promoted = this.promoted.get(next.name);
+    if (promoted === undefined || promoted === specVersion(next)) return;
+    await this.host.records.write(new Map([[`promoted/${next.name}`, undefined]]));
+    this.promoted.delete(next.name);
+  }
+
   /** Lets the version replace all instances. Throws ControlError if that cannot be stored. */
   async promote(name: string, version: string): Promise<void> {
     await this.host.records.write(new Map([[`promoted/${name}`, version]]));

@@ -52,7 +52,9 @@ export class History {
   /** Newest first. `isGood`: the version is the last that is known to work. */
   async views(name: string, isGood: (version: string) => boolean): Promise<ServiceVersionView[]> {
     const entries = await this.entries(name);
-    const bad = new Set(entries.map((one) => one?.tookBack));
+    // A version may have run well, and have failed only when it came back.
+    const wasRolledBack = (version: string, index: number): boolean =>
+      entries.slice(0, index).findLast((one) => one?.version !== version)?.tookBack === version;
     return entries.flatMap((one, index): ServiceVersionView | [] => {
       if (!one) return [];
       const { spec: _spec, tookBack: _tookBack, replaced: _replaced, ...entry } = one;
@@ -64,7 +66,7 @@ export class History {
         state:
           index === 0
             ? "current"
-            : bad.has(entry.version)
+            : wasRolledBack(entry.version, index)
               ? "bad"
               : isGood(entry.version)
                 ? "good"

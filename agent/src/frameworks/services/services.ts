@@ -170,7 +170,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private takeStep(spec: ServiceSpec, version: string, at: Instant): StepState {
     // Instances of this version may still be reported.
     if (this.host.recovering()) return { state: "running" };
-    // The job may be that of a failed release, and must not keep the good version down.
+    // The job may be that of a failed release, or may refuse a database that is newer than it.
+    if (this.versions.skipsTrials(spec.name, version)) return { state: "succeeded" };
     const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
     const isBack = this.versions.rolledBack(spec.name, version) !== undefined;
     if (isGood && (isBack || this.scheduler.atWork(spec.name).length === 0))
@@ -326,6 +327,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const kept = this.scheduler.keepVersion(stored, wanted);
     // A service that is destroyed and created gets new instances, as `terraform apply -replace` asks.
     const spec = wasRetired ? this.restarted(kept) : kept;
+    await this.versions.endPromotion(spec);
     await this.tryAgain(spec);
     return stored && stored === this.host.desired().services[spec.name] && sameSpec(stored, spec)
       ? inTurn(this.host, () => this.view(spec.name))
@@ -367,7 +369,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (!stored || isUnread(this.host.desired(), name)) return;
     const after = await this.equipped(stored);
     // A renewal must not wait for a person, nor promote a canary that does.
-    if (!this.view(name).canary) await this.skipCanary(after);
+    if (after.update?.canary !== undefined && !this.view(name).canary)
+      await this.versions.promote(name, specVersion(after));
     // Another definition was stored meanwhile, and it has its secrets.
     if (this.host.desired().services[name] !== stored) return;
     if (!sameSpec(stored, after))
@@ -381,11 +384,6 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   private equip(spec: ServiceSpec): Promise<ServiceSpec> {
     return this.world.certificates?.equip(spec) ?? Promise.resolve(spec);
-  }
-
-  private async skipCanary(spec: ServiceSpec): Promise<void> {
-    if (spec.update?.canary !== undefined)
-      await this.versions.promote(spec.name, specVersion(spec));
   }
 
   /** Works like an update to a new version with the same content, so it takes the tag anew. */
@@ -438,7 +436,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const { instances, scale, yields } = before;
     const isCounted = isScaled && !(scale && spec.volumes);
     const after = await this.equipped(isCounted ? { ...spec, instances, scale, yields } : spec);
-    await this.skipCanary(after);
+    if ((after.update?.canary ?? after.beforeUpdate) !== undefined)
+      await this.versions.promote(name, specVersion(after));
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
   }

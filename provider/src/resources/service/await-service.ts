@@ -11,6 +11,7 @@ import { persist } from "../cluster-client";
 import { leftBehind } from "./left-behind";
 import { Patience } from "./patience";
 import { heldError, missingInstances } from "./shortage";
+import { wayBack } from "./way-back";
 
 const pollMs = 250;
 /** Most changes are complete within the first polls, and the user waits for them. */
@@ -250,10 +251,11 @@ async function returned(
 
 async function rolledBack(
   client: CoveyClient,
-  { spec }: ServiceView,
+  put: ServiceView,
   good: ServiceView,
   back: RolledBack,
 ): Promise<PluginError> {
+  const { spec } = put;
   const { name } = spec;
   const why = good.problem === undefined ? "" : ` ${sentence(good.problem)}`;
   const [summary, state] = isDown(good)
@@ -267,7 +269,7 @@ async function rolledBack(
       ];
   return new PluginError(
     summary,
-    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the cause and deploy again.`,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the cause and deploy again.${await wayBack(client, put)}`,
   );
 }
 
@@ -307,7 +309,7 @@ async function failed(
   const oldServes = (view.fallback ?? view.step) !== undefined && !isDown(view);
   return new PluginError(
     `Service '${view.spec.name}' ${oldServes ? "was not updated" : "does not run"}`,
-    `${sentence(reason)}${problem}${await details(client, view.spec)}\n\n${next}`,
+    `${sentence(reason)}${problem}${await details(client, view.spec)}\n\n${next}${await wayBack(client, view)}`,
   );
 }
 
