@@ -18,6 +18,7 @@ function clientSaying(log: string, more: object = {}): CoveyClient {
   };
   const client = {
     why: () => Promise.resolve({ refusals: [], failures: [ended("web.1", 1), ended("web.2", 2)] }),
+    serviceHistory: () => Promise.resolve([]),
     logs: (taskId: string) =>
       Promise.resolve(Readable.from([Buffer.from(taskId === "web.2" ? log : "of another")])),
     ...more,

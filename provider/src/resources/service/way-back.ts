@@ -10,11 +10,9 @@ export async function wayBack(
   { spec: { name, beforeUpdate: job }, version }: ServiceView,
 ): Promise<string> {
   if (job === undefined) return "";
-  const [runs, history] = await Promise.all([
-    client.runs(job).catch(() => []),
-    client.serviceHistory(name).catch(() => []),
-  ]);
+  const runs = await client.runs(job).catch(() => []);
   if (runs.find(({ cause }) => cause === "update")?.state !== "failed") return "";
+  const history = await client.serviceHistory(name).catch(() => []);
   const successor = history.findIndex((one) => one.version !== version);
   const earlier = successor === -1 ? [] : history.slice(successor);
   return earlier.some((one) => one.version === version && one.state !== "bad")
