@@ -240,6 +240,13 @@ describe("a lost state", () => {
     expect((await line.run("status")).error).toContain("no agent is named");
   });
 
+  test("is not suspected because Terraform writes it between two readings", async () => {
+    const readings = [line.state("demo")];
+    line.files = { [`${project}/cdktf.json`]: "{}", [`${state}.backup`]: work };
+    Object.defineProperty(line.files, state, { enumerable: true, get: () => readings.pop() ?? "" });
+    expect(await line.run("status")).toMatchObject({ code: 0, error: "" });
+  });
+
   test("is not suspected after a move to a remote backend", async () => {
     const left = { [state]: "", [`${state}.backup`]: work, [recovery]: noteOf("default") };
     line.files = { ...remote, ...left };

@@ -29,7 +29,7 @@ export function lostStates(place: Place, look: Look, found?: readonly ClusterPla
     look.names(one).some((name) => projectFile.test(name) || recoveryFile.test(name)),
   );
   if (folder === undefined) return [];
-  const damaged = damagedStates(folder, look);
+  const damaged = damagedStates(folder, look, found ?? []);
   const lacking = found ? lackingClusters({ folder, env: place.env }, look, found) : [];
   const isTold = ({ stack }: Loss): boolean =>
     damaged.some((one) => one.stack === (stack ?? one.stack));
@@ -42,12 +42,14 @@ export function lostStates(place: Place, look: Look, found?: readonly ClusterPla
 }
 
 /** Local states that had resources of Covey. A destroy leaves a whole state. */
-function damagedStates(folder: string, look: Look): Loss[] {
+function damagedStates(folder: string, look: Look, found: readonly ClusterPlace[]): Loss[] {
   const stacks = new Map<string, string | undefined>();
   for (const name of look.names(folder)) {
     const [, state, stack] = stateOrBackup.exec(name) ?? [];
     if (state !== undefined) stacks.set(join(folder, state), stack);
   }
+  // A running Terraform empties the file for a moment each time that it writes it.
+  for (const { source } of found) stacks.delete(source);
   return [...stacks].flatMap(([file, stack]) => {
     // A move to a remote backend leaves an empty file behind.
     const sign = isRemote(rootOf(folder, stack), look) ? undefined : damageOf(file, look);
