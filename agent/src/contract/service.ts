@@ -280,6 +280,8 @@ export interface ServiceView {
         /** The run that failed. undefined: there is no such job. */
         readonly run?: string | undefined;
         readonly message?: string | undefined;
+        /** The run was on these nodes, which are lost. It stays open until they return or are forgotten. */
+        readonly lostOn?: readonly string[] | undefined;
       }
     | undefined;
   /** With `everywhere`: the number of nodes that should have an instance now. */

@@ -122,6 +122,11 @@ export function stateOf(run: Run): RunState {
   return live.some(({ state }) => state === "TASK_UNREACHABLE") ? "unknown" : "waiting";
 }
 
+/** The nodes on which its containers run, or may run. */
+export function nodesOf(run: Run): string[] {
+  return [...new Set(run.parts.flatMap((part) => liveAttempt(part)?.node ?? []))];
+}
+
 /** How a run ends whose parts have all ended. */
 export function endOf(run: Run): { readonly state: RunState; readonly message: string } {
   const end = endOfParts(run);

@@ -8,7 +8,7 @@ import type { Step, StepState } from "../kit/step";
 import { noRoomFor } from "./admission";
 import { beginWanted } from "./begin";
 import { definitionOf, type JobState, specOf, type StoredStep } from "./job-state";
-import type { Run } from "./run";
+import { isAway, nodesOf, type Run } from "./run";
 import type { JobsState } from "./state";
 
 /** If the job has not changed, updates to one revision within this time after its run count as one release. */
@@ -42,10 +42,14 @@ export function takeStep(
     state.changed(job);
   }
   const { end, run } = step;
-  if (!end) return { state: "running" };
+  if (!end) return openStep(record.open.find(({ id }) => id === run));
   return end.state === "failed"
     ? { state: "failed", message: end.message, run }
     : { state: end.state };
+}
+
+function openStep(run: Run | undefined): StepState {
+  return run && isAway(run) ? { state: "running", lostOn: nodesOf(run) } : { state: "running" };
 }
 
 /** The step gets another run if its run has failed, or if the job has changed since. */

@@ -12,7 +12,7 @@ import type { JobState } from "./job-state";
 import { undeliveredOf, undeliveredSentence } from "./outbox";
 import type { JobTrouble } from "./problems";
 import { awaited } from "./rounds";
-import { isAway, liveAttempt, type Run, stateOf, viewRun } from "./run";
+import { isAway, nodesOf, type Run, stateOf, viewRun } from "./run";
 import { noIdleRoom, volumeWaitOf } from "./start-limit";
 import type { JobsState } from "./state";
 
@@ -195,10 +195,6 @@ function idleSentence(state: JobsState, job: JobState, at: Instant): string {
 function awaySentence(run: Run): string {
   const nodes = nodesOf(run).join(", ");
   return `nobody knows whether run ${run.id} still runs on ${nodes}, which is lost: it goes on when the node is back, or when you declare it gone (covey forget ${nodes})`;
-}
-
-function nodesOf(run: Run): string[] {
-  return [...new Set(run.parts.flatMap((part) => liveAttempt(part)?.node ?? []))];
 }
 
 /** Stands for a definition that no version of this agent has read. */

@@ -11,7 +11,8 @@ export interface Step {
 }
 
 export type StepState =
-  | { readonly state: "running" }
+  /** `lostOn`: the run was on these nodes, which are lost, so nobody knows how it is. */
+  | { readonly state: "running"; readonly lostOn?: readonly string[] }
   | { readonly state: "succeeded" }
   /** `run` undefined: there is no such job. */
   | { readonly state: "failed"; readonly run: string | undefined; readonly message: string };

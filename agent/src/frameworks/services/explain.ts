@@ -172,6 +172,8 @@ function phaseOf(input: ViewInput): ServicePhase {
  */
 function lacksPlace({ service, counts }: ViewInput): boolean {
   const hasMembers = service.spec.volumes !== undefined;
+  // Before the job has succeeded, only the former version can lack a place.
+  if (service.step) return false;
   return lacksRoom(service) && (hasMembers || counts.good === counts.goodReady);
 }
 
@@ -248,6 +250,8 @@ function stepSentence(
 ): string {
   if (marathon)
     return `the new version starts when its dependencies have all their instances ready: ${marathon.after?.join(", ") ?? ""}`;
+  if (step.state === "running" && step.lostOn)
+    return `job '${beforeUpdate}' ran on ${step.lostOn.join(", ")}, which is lost, so nobody knows whether it has ended. The update goes on when the server is back. If it is gone for good, run ${step.lostOn.map((node) => `'covey forget ${node}'`).join(" and ")}, and deploy again`;
   if (step.state === "running")
     return `job '${beforeUpdate}' runs first: the new version starts when it has succeeded`;
   if (step.run === undefined)

@@ -121,7 +121,8 @@ function launchMoved(
   at: Instant,
 ): void {
   const rooms = pass.rooms.filter(({ node }) => node === target);
-  if (rooms.length === 0 || state.launchable(service, at) === 0) return;
+  if (rooms.length === 0 || state.awaitsStep(service) || state.launchable(service, at) === 0)
+    return;
   const placing = new Placing(state.placingTerms(service, rooms, at));
   rebalancer.noteOffer(launcherOf(state, service, pass, at)(placing) === undefined);
 }
@@ -158,7 +159,7 @@ function launcherOf(
 /** Launches instances until one has no place. The reasons are kept for `explainService`. */
 function launchService(
   state: SchedulerState,
-  service: ServiceState,
+  present: ServiceState,
   {
     pass,
     rooms = pass.rooms,
@@ -167,6 +168,7 @@ function launchService(
   }: { pass: OfferPass; rooms?: readonly OfferedRoom[]; wanted: number; isHeld: boolean },
   at: Instant,
 ): void {
+  const service = state.toLaunch(present, at) ?? present;
   const { name } = service.spec;
   state.agenda.touch(name);
   const launch = launcherOf(state, service, pass, at);

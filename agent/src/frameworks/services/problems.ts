@@ -29,7 +29,8 @@ export function problemsOfServices(
 export function serviceProblems(service: ServiceView): RaisedProblem[] {
   const { spec, phase, problem = phase, brief, step, rolledBack, certificate } = service;
   const found: Problem[] = [];
-  const cause = causeByPhase[phase] ?? (step?.state === "failed" ? "blocked" : undefined);
+  const isBlocked = step?.state === "failed" || step?.lostOn !== undefined;
+  const cause = causeByPhase[phase] ?? (isBlocked ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem, brief });
   if (service.stopRefused?.isLasting) {
     const message = stopSentence(service.stopRefused);

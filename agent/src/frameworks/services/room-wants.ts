@@ -17,10 +17,11 @@ export function extrasOf(state: SchedulerState): Extras[] {
 }
 
 /** The room that the service needs from the pool: for its declared instances, or else for those above `min`. */
-export function wantsOf(state: SchedulerState, service: ServiceState, at: Instant): RoomWant[] {
+export function wantsOf(state: SchedulerState, present: ServiceState, at: Instant): RoomWant[] {
+  const service = state.toLaunch(present, at) ?? present;
   const { spec, unplaced } = service;
-  const declared = state.declaredLaunchable(service, at);
-  const count = declared > 0 ? declared : state.launchable(service, at);
+  const declared = state.declaredLaunchable(present, at);
+  const count = declared > 0 ? declared : state.launchable(present, at);
   const aboveMin = spec.yields ? "yielding" : "extra";
   const tier = declared > 0 ? "declared" : aboveMin;
   if (count === 0 || (tier !== "yielding" && !unplaced)) return [];

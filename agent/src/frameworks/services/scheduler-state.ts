@@ -8,6 +8,7 @@ import { Agenda } from "../kit/agenda";
 import { Sweep } from "../../model/sharing/sweep";
 import { noBackoff } from "../kit/backoff";
 import { type EverywherePlan, planEverywhere } from "./everywhere";
+import { inFormerVersion, missingOf } from "./former-version";
 import type { Instance } from "./instance";
 import { serviceOf } from "./instance";
 import { isLostSight } from "../kit/known-task";
@@ -47,12 +48,15 @@ export interface VersionsKnown {
   isPromoted(service: string, version: string): boolean;
   /** Whether the last good version wanted at least as many instances. */
   hadAll(spec: ServiceSpec): boolean;
+  /** The good definition that this one replaces. undefined: there is none, or it is not read yet. */
+  formerOf(spec: ServiceSpec): ServiceSpec | undefined;
 }
 
 export const noVersions: VersionsKnown = {
   isGood: () => false,
   isPromoted: () => true,
   hadAll: () => false,
+  formerOf: () => undefined,
 };
 
 /** Begins the job that must run before this version of a service, and tells how it is. */
@@ -288,13 +292,24 @@ export class SchedulerState {
   }
 
   /** How many instances must be launched now; 0 during the back-off after failures. */
-  launchable(service: ServiceState, at: Instant): number {
-    const isHeldBack =
-      service.backoff.untilMs > at.nowMs || this.isFrozen(service) || this.awaitsStep(service);
-    if (isHeldBack) return 0;
+  launchable(present: ServiceState, at: Instant): number {
+    if (present.backoff.untilMs > at.nowMs || this.isFrozen(present)) return 0;
+    const service = this.toLaunch(present, at);
+    if (!service) return 0;
     const members = this.membersPlan(service, at.nowMs);
     if (members) return members.launch.size;
-    return this.everywherePlan(service, at.nowMs)?.launchOn.size ?? this.plan(service, at).launch;
+    const targets = this.everywherePlan(service, at.nowMs)?.launchOn;
+    if (targets) return targets.size;
+    return service === present
+      ? this.plan(service, at).launch
+      : missingOf(service.spec, this.counts(service.spec.name));
+  }
+
+  /** The service in the version that may start now. undefined: none may. */
+  toLaunch(service: ServiceState, at: Instant): ServiceState | undefined {
+    if (!this.awaitsStep(service)) return service;
+    const former = this.versions.formerOf(service.spec);
+    return former && inFormerVersion(service, former, at);
   }
 
   /** How many of those are declared: all, or those that bring a service that scales to its `min`. */

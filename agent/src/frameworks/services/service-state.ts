@@ -21,6 +21,8 @@ export interface Failure {
   readonly message: string;
   /** Wall clock. */
   readonly atMs: number;
+  /** When the master heard of it, monotonic. */
+  readonly heardMs: number;
 }
 
 /** How many ended instances are remembered for `why`. */
@@ -132,7 +134,7 @@ export function recordFailure(
 ): ServiceState {
   const { taskId, version } = instance;
   const { node, reason, message, atMs } = status;
-  const failure = { taskId, version, node, reason, message, atMs };
+  const failure = { taskId, version, node, reason, message, atMs, heardMs: nowMs };
   const failures = [failure, ...before.failures].slice(0, failuresKept);
   if (version !== before.version) return { ...before, failures };
   const backoff = afterFailure(before.backoff, instance, nowMs);

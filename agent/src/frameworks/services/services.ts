@@ -25,6 +25,7 @@ import { Vouchers } from "./broken-nodes";
 import { CanaryWatch } from "./canary-watch";
 import { CrashRecords } from "./crash-records";
 import { earlierImages, useOf } from "./earlier-images";
+import { FormerVersions } from "./former-version";
 import { GoodVersions } from "./good-versions";
 import { HostVariable } from "./host-variable";
 import { type Change, History } from "./history";
@@ -89,6 +90,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private readonly scheduler: ServicesScheduler;
   private readonly versions: GoodVersions;
   private readonly history: History;
+  private readonly formers: FormerVersions;
   private readonly specs: SpecWriter;
   private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
@@ -112,6 +114,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       {
         isGood: (spec) => this.versions.isGood(spec),
         hadAll: (spec) => this.versions.hadAll(spec),
+        formerOf: (spec) => (this.mayHaveFormer(spec) ? this.formers.of(spec) : undefined),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
       {
@@ -123,6 +126,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       },
     );
     this.history = new History(host);
+    this.formers = new FormerVersions(host.clock, (spec) => this.readFormer(spec));
     this.specs = new SpecWriter(host);
     this.hostVariable = new HostVariable(host, this.history, this.specs);
     this.versions = new GoodVersions(host, {
@@ -177,6 +181,19 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (isGood && (isBack || this.scheduler.atWork(spec.name).length === 0))
       return { state: "succeeded" };
     return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
+  }
+
+  private mayHaveFormer(spec: ServiceSpec): boolean {
+    if (spec.beforeUpdate === undefined || this.host.recovering()) return false;
+    return this.versions.fallback({ ...spec, rollback: true }, specVersion(spec)) !== undefined;
+  }
+
+  /** The history has the latest number of instances, which may be 0 for a migration without them. */
+  private async readFormer(spec: ServiceSpec): Promise<ServiceSpec | undefined> {
+    const all = await this.versionsOf(spec.name);
+    const last = all.find(({ version, state }) => version !== specVersion(spec) && state !== "bad");
+    const former = last?.state === "good" ? await this.specOf(spec.name, last.version) : undefined;
+    return former && this.equipped(former);
   }
 
   private vouchers(ask: AskSelfTest): Vouchers {

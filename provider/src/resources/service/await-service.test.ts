@@ -160,6 +160,25 @@ describe("a new version that does not start", () => {
   });
 });
 
+test("a wait fails with the way out a minute after the job's node was lost", async () => {
+  const problem = "job 'migrate' ran on n2, which is lost. Run 'covey forget n2'";
+  const step = { job: "migrate", state: "running", lostOn: ["n2"] } as const;
+  const waits = { ...view, phase: "deploying", fallback: "v0", step, problem } as const;
+  let nowMs = 0;
+  const clock = jest.spyOn(performance, "now").mockImplementation(() => nowMs);
+  const findService = () => {
+    nowMs += 30_000;
+    return Promise.resolve(waits);
+  };
+  const deadline = deadlineIn(600_000, new AbortController().signal);
+  await expect(
+    awaitService(clientSaying("", { findService }), waits, deadline).finally(() => {
+      clock.mockRestore();
+    }),
+  ).rejects.toMatchObject({ detail: expect.stringContaining("'covey forget n2'") as string });
+  expect(nowMs).toBe(60_000);
+});
+
 test("a wait tells what the service waits for, and so does the error at its deadline", async () => {
   const summary = "0 of 1 instances are ready; on n1: pulling image web:1: 3 of 7 layers";
   const starting = { ...view, phase: "deploying", problem: undefined, updated: 0 } as const;

@@ -10,7 +10,7 @@ import type { Deadline } from "../waiting";
 import { persist } from "../cluster-client";
 import { leftBehind } from "./left-behind";
 import { Patience } from "./patience";
-import { heldError, missingInstances } from "./shortage";
+import { heldError, lostJobError, missingInstances } from "./shortage";
 import { wayBack } from "./way-back";
 
 const pollMs = 250;
@@ -24,6 +24,8 @@ const failuresMax = 3;
  * nodes may still be joining.
  */
 const unplaceableMs = 15_000;
+/** A node that only reboots, or has lost its network for a moment, may return within this time. */
+const lostJobMs = 60_000;
 /** Other instances may be ending, so retired services are stopped only after this time. */
 const makeRoomMs = 6000;
 /**
@@ -99,7 +101,13 @@ export function leftToDo(view: ServiceView): [summary: string, detail: string] |
 }
 
 type Stage =
-  ServiceView["phase"] | "job-missing" | "job-failed" | "promotion" | "certificate" | "held";
+  | ServiceView["phase"]
+  | "job-missing"
+  | "job-failed"
+  | "job-lost"
+  | "promotion"
+  | "certificate"
+  | "held";
 
 /** Instances that have no place in any version do not count. */
 const stageOfShortage = { updating: "deploying", updated: "running", held: "held" } as const;
@@ -109,6 +117,7 @@ function stageOf(view: ServiceView): Stage {
   const { step, canary, certificate } = view;
   const phase = phaseOf(view);
   if (step?.state === "failed") return step.run === undefined ? "job-missing" : "job-failed";
+  if (step?.lostOn) return "job-lost";
   if (canary?.state === "waits") return "promotion";
   const isOrdered = certificate && !certificate.delivered && certificate.problem === undefined;
   return phase === "running" && isOrdered ? "certificate" : phase;
@@ -125,6 +134,7 @@ async function throwIfHopeless(
   forMs: number,
 ): Promise<void> {
   if (stage === "held" && forMs >= unplaceableMs) throw heldError(view);
+  if (stage === "job-lost" && forMs >= lostJobMs) throw lostJobError(view);
   const hopeless = whyHopeless(view, stage, forMs);
   if (hopeless !== undefined) throw await failed(client, view, hopeless);
 }

@@ -29,6 +29,13 @@ export function heldError(view: ServiceView): PluginError {
   );
 }
 
+export function lostJobError({
+  spec,
+  problem = "its job ran on a node that is lost",
+}: ServiceView): PluginError {
+  return new PluginError(`Service '${spec.name}' waits for a node that is lost`, sentence(problem));
+}
+
 function lostSentence({ shortage }: ServiceView): string {
   const names = (shortage?.lostNodes ?? []).map((node) => `'${node}'`);
   if (names.length === 0) return "";
