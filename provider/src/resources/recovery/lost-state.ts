@@ -162,6 +162,6 @@ export class LostState {
 
   /** Terraform does not wrap an indented line, so it can be copied. */
   #remedy(): string {
-    return `This command brings the state back, and changes nothing in the cluster:\n  ${this.#command}`;
+    return `To bring the state back, without any change in the cluster,\n  run ${this.#command}`;
   }
 }
