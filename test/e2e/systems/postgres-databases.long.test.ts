@@ -35,6 +35,7 @@ describe.each([
   const parameters = {
     log_statement: "all",
     log_min_duration_statement: "0",
+    tcp_keepalives_count: "4",
   };
   const member = () => definitionOf({ image, members: 1, parameters });
   const declare = (name: string, props: DatabaseProps = {}) =>
@@ -73,6 +74,13 @@ describe.each([
       await expect(asOwner("user", statement)).rejects.toThrow("permission denied");
     const ofPatroni = "select has_database_privilege(one, 'postgres', 'connect') from unnest";
     expect(await db.sql(0, `${ofPatroni}('{replicator,rewinder}'::name[]) one`)).toBe("t\nt");
+  });
+
+  it("look for dead clients, and keep the times that the user has chosen", async () => {
+    await asOwner("Shop", 'alter database "Shop" set tcp_keepalives_interval = 7');
+    await declare("Shop");
+    const times = "select setting from pg_settings where name ~ '^tcp_keepalives' order by name";
+    expect((await asOwner("Shop", times)).split("\n")).toEqual(["4", "30", "7"]);
   });
 
   it("have their data when they are declared again, whatever their owner has set", async () => {

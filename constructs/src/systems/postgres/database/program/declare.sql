@@ -51,6 +51,18 @@ from pg_database where datname in ('postgres', 'template1') \gexec
 select format('create database %I template template0', :'name')
 where not exists (select from pg_database where datname = :'name') \gexec
 
+-- A client on a dead server would keep its locks for the kernel's two hours. With these, it loses them
+-- after 90 s. A value from `parameters`, or one that a person has set, stays.
+select format('alter database %I set %I = %s', :'name', setting, value)
+from (values ('tcp_keepalives_idle', 30), ('tcp_keepalives_interval', 10), ('tcp_keepalives_count', 6))
+  wanted (setting, value)
+where setting not in (select lower(name) from pg_file_settings where name is not null)
+  and setting not in (
+    select split_part(unnest(setconfig), '=', 1)
+    from pg_db_role_setting join pg_database on pg_database.oid = setdatabase
+    where datname = :'name' and setrole = 0
+  ) \gexec
+
 select pg_get_userbyid(datdba) <> :'name' or has_database_privilege('public', oid, 'connect') as is_new
 from pg_database where datname = :'name' \gset
 
