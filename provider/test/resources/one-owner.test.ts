@@ -114,6 +114,7 @@ describe.each(Object.entries(definitions))("%s", (type, define) => {
     const before = await inCluster();
     const changed = succeeded(await staging().apply(config(2), imported));
     expect(await inCluster()).not.toEqual(before);
+    expect((await production().apply(config())).error).toContain("to stack 'staging'");
     await staging().destroy(changed);
     expect(await inCluster()).toBeUndefined();
   });

@@ -3,7 +3,8 @@
  *
  * Before a create, the stack enters itself in the cluster as the owner. So after a killed deploy it
  * knows its own things, although its state lacks them. The resource's private state keeps the owner's
- * id, because the stack's own id changes when its state moves, and an import keeps the former owner.
+ * id, because the stack's own id changes when its state moves, and an import keeps the former owner
+ * until the first change.
  */
 import type { CallOptions, Owner, OwnersView } from "@covey/agent/contract";
 import { ApiError, type CoveyClient } from "../../client";
@@ -84,8 +85,10 @@ export class Owners {
         await this.#refuseTakeOver(context, takenOver(type, plan, state));
         if (isSameCluster(thingOf(type, state).cluster, thing.cluster)) {
           // The plan may be older than the other stack's create, or may have had no refresh.
-          const other = await this.#otherOwner(context, thing);
-          if (other) throw belongsToAnother(thing, other, this.stack);
+          const owner = await ownerOf(context, thing);
+          if (owner && !this.#isOwn(context, owner))
+            throw belongsToAnother(thing, owner, this.stack);
+          if (owner && owner.stack !== this.stack.stack) await this.#inherit(context, thing);
         } else await this.#claim(context, thing, plan);
         return (await definition.update?.(given, plan, state)) ?? plan;
       },
@@ -128,6 +131,16 @@ export class Owners {
         throw existsAlready(thing, this.stack);
     }
     context.private.set(ownerKey, id);
+  }
+
+  /** An import has only read the thing. The first change takes it from its former stack. */
+  async #inherit(context: Context, thing: Thing): Promise<void> {
+    const { id, stack } = this.stack;
+    const ask = askPatiently(context, thing, declareWithinMs, "taken over");
+    const isStored = await ask((client) =>
+      client.putOwner(thing.kind, thing.name, { id, stack }).then(() => true, ignoreRefusal),
+    );
+    if (isStored) context.private.set(ownerKey, id);
   }
 
   /** The apply would refuse too, but only after it has changed other things. */

@@ -5,12 +5,12 @@ import type { Stack } from "./stack";
 import type { Thing } from "./thing";
 
 /** For a thing that no other stack is known to own: a person or an older provider may have made it. */
-export function existsAlready(thing: Thing, { recoverCommand }: Stack): PluginError {
+export function existsAlready(thing: Thing, own: Stack): PluginError {
   const { name, declared, access } = thing;
   const title = `${declared.noun} '${name}'`;
   return refusal(
     thing,
-    `${title} already exists in cluster '${access.cluster}' but is not in this Terraform state. If another stack has deployed it, ${wayAround(thing)}. If this stack has, and the state was lost or 'covey restore' brought it back, run ${recoverCommand}. Otherwise import it with ${importOf(thing)}; or remove it with ${declared.undo(name)}.`,
+    `${title} already exists in cluster '${access.cluster}' but is not in this Terraform state. If another stack has deployed it, ${wayAround(thing)}. If this stack has, and the state was lost or 'covey restore' brought it back, run ${own.recoverCommand}. Otherwise import it with ${importOf(thing, own)}; or remove it with ${declared.undo(name)}.`,
   );
 }
 
@@ -19,7 +19,7 @@ export function belongsToAnother(thing: Thing, owner: Owner, own: Stack): Plugin
   const ifSame =
     owner.stack === own.stack
       ? `If that is this stack, and its state was lost or has moved, run ${own.recoverCommand}.`
-      : `To move it to this stack instead, import it with ${importOf(thing)}, and take it out of the other state with 'terraform state rm'.`;
+      : `To move it to this stack instead, import it with ${importOf(thing, own)}. Then take it out of the other stack's state and program, as docs/guides/stacks.md describes.`;
   return refusal(
     thing,
     `${ownership(thing, owner, own)}, and a stack changes only what it owns. To deploy this stack, ${wayAround(thing)}. ${ifSame}`,
@@ -59,6 +59,6 @@ function wayAround({ kind, name, isSingle }: Thing): string {
   return `give this ${kind} another name${how}`;
 }
 
-function importOf({ name }: Thing): string {
-  return `'COVEY_ACCESS_KEY=... terraform import ADDRESS ${name}', where ADDRESS is this resource's address`;
+function importOf({ name }: Thing, { terraform = "terraform" }: Stack): string {
+  return `'COVEY_ACCESS_KEY=... ${terraform} import ADDRESS ${name}', where ADDRESS is this resource's address`;
 }

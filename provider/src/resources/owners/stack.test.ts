@@ -30,3 +30,8 @@ it("names a project of plain Terraform by its folder and its workspace", () => {
   const place = { ...local, folder, stack: undefined, workspace: "staging" };
   expect(stackAt(place, "laptop").stack).toBe("shop/staging");
 });
+
+it("names the folder in which Terraform finds a stack of CDKTF", () => {
+  expect(stackAt(local, "laptop").terraform).toBe("terraform -chdir=cdktf.out/stacks/web");
+  expect(stackAt({ ...local, stack: undefined }, "laptop").terraform).toBeUndefined();
+});

@@ -7,6 +7,8 @@ import type { StatePlace } from "@covey/agent/files";
 export interface Stack extends Owner {
   /** The command that adds to its state what the cluster has, in quotes. */
   readonly recoverCommand: string;
+  /** How a command of Terraform begins in the folder of a CDKTF project. Absent: it is plain Terraform. */
+  readonly terraform?: string;
 }
 
 /** Settings of backends that may change from one deploy to the next, or that are secret. */
@@ -24,5 +26,6 @@ export function stackAt(place: StatePlace, hostname: string): Stack {
     id: createHash("sha256").update(JSON.stringify(where)).digest("hex").slice(0, 32),
     stack: (workspace === "default" ? name : `${name}/${workspace}`).slice(0, 255) || "/",
     recoverCommand: recoverStateCommand(stack),
+    ...(stack !== undefined && { terraform: `terraform -chdir=cdktf.out/stacks/${stack}` }),
   };
 }
