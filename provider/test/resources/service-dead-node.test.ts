@@ -17,6 +17,7 @@ const short = (state: "updating" | "updated" | "held", updated: number) =>
   ({
     phase: "unplaceable",
     problem: "no node takes its next instance",
+    running: 2,
     healthy: 2,
     updated,
     shortage: { state, lostNodes: ["n3"] },
@@ -62,6 +63,17 @@ it("an update whose members must wait fails with the way out, and the next deplo
   expect(await terraform.isSettled(next, await terraform.read(held))).toBe(false);
   cluster.views = [short("updated", 2)];
   expect((await terraform.apply(next, held)).error).toBe("");
+});
+
+it("a service whose only instance is on the lost node is stored, and blocks nothing", async () => {
+  const terraform = new Driver("covey_service");
+  const made = await terraform.apply({ ...service, instances: 1 });
+  cluster.views = [{ ...short("held", 0), running: 0, healthy: 0, unfinished: true }];
+  const next = { ...service, instances: 1, image: "next:2" };
+  const stored = await terraform.apply(next, made);
+  expect(stored.error).toBe("");
+  expect(JSON.stringify(stored.warnings)).toMatch(/does not run, because.*Node 'n3' is lost/);
+  expect(await terraform.isSettled(next, await terraform.read(stored))).toBe(true);
 });
 
 it("the plan seeks a successor only for the instances of a load balancer that run", async () => {

@@ -10,7 +10,7 @@ import type { Deadline } from "../waiting";
 import { persist } from "../cluster-client";
 import { leftBehind } from "./left-behind";
 import { Patience } from "./patience";
-import { heldError, lostJobError, missingInstances } from "./shortage";
+import { heldError, isWhollyAbsent, lostJobError, missingInstances } from "./shortage";
 import { wayBack } from "./way-back";
 
 const pollMs = 250;
@@ -64,8 +64,8 @@ export async function awaitService(
   for (let polls = 0; ; polls++) {
     const stage = stageOf(view);
     const forMs = await since.at(stage);
-    if (stage === "running" && isSteady(view, forMs, put)) return view;
-    if (stage === "promotion" || (stage === "certificate" && forMs >= certificateMs)) return view;
+    if (stage === "running" ? isSteady(view, forMs, put) : isLeftToOthers(view, stage, forMs))
+      return view;
     await throwIfHopeless(client, view, stage, forMs);
     await patience.note(view);
     const { deadline } = patience;
@@ -125,6 +125,12 @@ function stageOf(view: ServiceView): Stage {
 
 function phaseOf({ phase, shortage }: ServiceView): Stage {
   return phase === "unplaceable" && shortage ? stageOfShortage[shortage.state] : phase;
+}
+
+/** Whether the rest is up to a person, an authority or a lost node, which a warning then says. */
+function isLeftToOthers(view: ServiceView, stage: Stage, forMs: number): boolean {
+  if (stage === "held") return forMs >= unplaceableMs && isWhollyAbsent(view);
+  return stage === "promotion" || (stage === "certificate" && forMs >= certificateMs);
 }
 
 async function throwIfHopeless(

@@ -3,11 +3,21 @@ import { leastOf, type ServiceView } from "@covey/agent/contract";
 import { PluginError } from "../../plugin";
 import { sentence } from "../problems";
 
+/** No instance runs in any version, so nothing can meet an old one, and the deploy may go on. */
+export function isWhollyAbsent({ shortage, running }: ServiceView): boolean {
+  return shortage?.state === "held" && running === 0;
+}
+
 /** The warning for a service whose instances run as far as they have a place. */
 export function missingInstances(view: ServiceView): [summary: string, detail: string] | undefined {
   const { spec, shortage, updated, nodes, problem } = view;
-  if (shortage?.state !== "updated") return undefined;
   const lost = lostSentence(view);
+  if (isWhollyAbsent(view))
+    return [
+      `Service '${spec.name}' does not run, because its node is lost`,
+      `${lost}The cluster keeps this version, and starts it when the node is back or the service has another place.${problem === undefined ? "" : `\n\n${sentence(problem)}`}`,
+    ];
+  if (shortage?.state !== "updated") return undefined;
   if (nodes !== undefined)
     return [
       `Service '${spec.name}' is deployed only on the nodes that are available`,
