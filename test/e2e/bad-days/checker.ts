@@ -117,7 +117,8 @@ function untruths(shop: Shop, sight: Sight, isOneEnough: boolean): string[] {
     return [`${texts.length} of ${count} instances of ${service} answer`];
   });
   const { schema } = shop.release;
-  const isMigrated = sight.schema === schema;
+  // A reverted release runs on the newer schema.
+  const isMigrated = (sight.schema ?? 0) >= schema;
   return isMigrated
     ? wrong
     : [...wrong, `the schema is ${sight.schema ?? "unknown"}, not ${schema}`];

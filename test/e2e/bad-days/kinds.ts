@@ -12,6 +12,8 @@ export interface World {
   rebuild(host: string, keyOf?: string): Promise<void>;
   /** The user logs in to a server that they have just rented, and accepts its key. */
   meet(host: string): Promise<void>;
+  /** Resolves to the host as soon as a migration runs. */
+  awaitMigration(): Promise<string>;
   fillDisk(host: string): Promise<void>;
   freeDisk(host: string): Promise<void>;
   sql(statement: string): Promise<void>;
@@ -40,6 +42,8 @@ export interface Wish {
   /** @default "production" */
   readonly stage?: Stage;
   readonly interruption?: Interruption;
+  /** It happens while the first deploy runs. */
+  readonly meanwhile?: (world: World) => Promise<void>;
   readonly corrections?: readonly Correction[];
   readonly isFlawless?: boolean;
 }
@@ -178,6 +182,33 @@ const staysAway: Story = (moment) => {
   };
 };
 
+const diesInMigration: Story = ({ release }) => {
+  let host = "";
+  const meanwhile = async (world: World) => {
+    host = await world.awaitMigration();
+    await world.kill(host);
+  };
+  return {
+    detail: "the server that runs it",
+    losesInstances: true,
+    wishes: [{ change: release({ migrationSeconds: 20 }), meanwhile }],
+    pass: (world) => world.boot(host),
+  };
+};
+
+/** The former release's migration refuses the newer database. Then the team goes forward again. */
+const reverted: Story = ({ shop, edit, random }) => {
+  const newer = withRelease(shop, { code: random.hex(4), schema: shop.release.schema + 1 });
+  return {
+    detail: `to schema ${shop.release.schema}`,
+    wishes: [
+      { change: () => newer, isFlawless: true },
+      { change: () => shop },
+      { change: () => edit(newer), isFlawless: true },
+    ],
+  };
+};
+
 interface Successor {
   readonly address: "same" | "other";
   readonly key: "same" | "other";
@@ -254,8 +285,8 @@ const secondStack =
   };
 
 const kinds: Readonly<Record<string, { readonly times: number; readonly story: Story }>> = {
-  interrupt: { times: 5, story: interrupted("Ctrl-C") },
-  kill: { times: 5, story: interrupted("SIGKILL") },
+  interrupt: { times: 4, story: interrupted("Ctrl-C") },
+  kill: { times: 4, story: interrupted("SIGKILL") },
   "interrupt before failure": { times: 2, story: interruptedBeforeFailure },
   "bad migration": {
     times: 2,
@@ -274,6 +305,8 @@ const kinds: Readonly<Record<string, { readonly times: number; readonly story: S
     }),
   },
   "never healthy": { times: 3, story: neverHealthy },
+  revert: { times: 1, story: reverted },
+  "server dies in migration": { times: 1, story: diesInMigration },
   "server stays away": { times: 3, story: staysAway },
   "empty server": {
     times: 2,

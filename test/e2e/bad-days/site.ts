@@ -4,6 +4,7 @@ import { haproxyImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
 import { Customers } from "../edits/customers";
 import { LabCluster } from "../lab-cluster";
+import { containersOf } from "../lab-containers";
 import { complaintOf } from "./advice";
 import { differencesOf, type Sight } from "./checker";
 import type { World } from "./kinds";
@@ -114,6 +115,13 @@ export class Site implements World {
 
   meet(host: string): Promise<void> {
     return this.#production.meet(this.lab.host(host).address);
+  }
+
+  awaitMigration(): Promise<string> {
+    return waitFor("a migration", { ...patience, everyMs: 250 }, async () => {
+      const [running] = await containersOf(this.lab, "migrate.");
+      return running?.host.name;
+    });
   }
 
   async fillDisk(host: string): Promise<void> {

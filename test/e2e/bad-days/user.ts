@@ -57,7 +57,10 @@ export class User {
     this.shop = wish.change(this.shop);
     const project = await site.write(stage, this.shop);
     const deploys: Deploy[] = [];
-    let outcome = await (interruption ? this.#interrupt(project, interruption) : project.deploy());
+    let [outcome] = await Promise.all([
+      interruption ? this.#interrupt(project, interruption) : project.deploy(),
+      wish.meanwhile?.(site),
+    ]);
     for (;;) {
       const { shop } = this;
       const atSuccess = outcome?.code === 0 ? await site.witness.look(shop) : undefined;

@@ -6,7 +6,11 @@ set -e
 [ -n "$DATABASE_URL" ] || exit 0
 
 until sql -f /app/tables.sql; do sleep 1; done
-if [ "$(await_schema)" -lt "$SCHEMA" ]; then
+found=$(await_schema)
+if [ "$found" -gt "$SCHEMA" ]; then
+  echo "the database has schema $found, which this release does not know" >&2
+  exit 1
+elif [ "$found" -lt "$SCHEMA" ]; then
   echo "migrating to schema $SCHEMA"
   sleep "$MIGRATION_SECONDS"
   case $FLAW in
