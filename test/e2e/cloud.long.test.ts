@@ -4,7 +4,7 @@ import { load, newPage, openBrowser, visit } from "../../scripts/console/browser
 import { receivedInTunnel } from "../../scripts/lab/tunnel-bytes";
 import { waitFor, waitToPass } from "../../scripts/wait";
 import { button, expectShown, watchForFaults } from "./console-browser";
-import { engine, TutorialReader } from "./tutorial-reader";
+import { domain, engine, TutorialReader } from "./tutorial-reader";
 
 jest.setTimeout(1_800_000);
 
@@ -144,6 +144,35 @@ it("the recovery file brings back a lost state", async () => {
   await reader.type("mv terraform.shop.tfstate.recovery ~/kept && rm terraform.shop.tfstate*");
   await reader.type("npx covey recover-state ~/kept");
   expect(await reader.type(`npx ${engine} diff`)).toContain("No changes.");
+});
+
+it("with a host dead, the others serve a renewed certificate", async () => {
+  const serials = (...hosts: string[]): Promise<string[]> =>
+    Promise.all(
+      hosts.map((name) => {
+        const target = `-connect ${reader.lab.host(name).publicAddress}:443 -servername ${domain}`;
+        return reader.type(
+          `openssl s_client ${target} </dev/null 2>&1 | openssl x509 -noout -serial`,
+        );
+      }),
+    );
+  const [before] = await serials("h1");
+  await reader.lab.host("h3").kill();
+  await waitFor({ what: "the order", ...settles }, () => reader.type("npx covey renew front"));
+  await waitToPass("one new certificate on both hosts", settles, async () => {
+    const [first, second] = await serials("h1", "h2");
+    expect([first === before, second]).toEqual([false, first]);
+    expect(
+      (await reader.covey.json("services")).find(({ spec }) => spec.name === "front"),
+    ).toMatchObject({
+      phase: "running",
+      certificate: { delivered: true },
+    });
+  });
+  await reader.lab.boot("h3");
+  await waitFor({ what: "no problem", ...settles }, () => reader.type("npx covey status --check"));
+  const all = new Set(await serials("h1", "h2", "h3"));
+  expect([all.size, all.has(before!)]).toEqual([1, false]);
 });
 
 it("with the first host dead, a running forward and new commands work", async () => {
