@@ -247,6 +247,6 @@ describe("renamed_from that names another stack's volume", () => {
 
   it("is accepted within one stack", async () => {
     succeeded(await production().apply(volume("uploads")));
-    succeeded(await production().apply(heir()));
+    expect((await production().apply(heir())).error).toBe("");
   });
 });

@@ -168,7 +168,7 @@ function launchService(
   }: { pass: OfferPass; rooms?: readonly OfferedRoom[]; wanted: number; isHeld: boolean },
   at: Instant,
 ): void {
-  const service = state.toLaunch(present, at) ?? present;
+  const service = state.toLaunch(present, at);
   const { name } = service.spec;
   state.agenda.touch(name);
   const launch = launcherOf(state, service, pass, at);

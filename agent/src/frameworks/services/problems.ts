@@ -27,10 +27,9 @@ export function problemsOfServices(
 
 /** The standing problems of a service. A deploy that is under way is none, unless instances stay unready. */
 export function serviceProblems(service: ServiceView): RaisedProblem[] {
-  const { spec, phase, problem = phase, brief, step, rolledBack, certificate } = service;
+  const { spec, phase, problem = phase, brief, rolledBack, certificate } = service;
   const found: Problem[] = [];
-  const isBlocked = step?.state === "failed" || step?.lostOn !== undefined;
-  const cause = causeByPhase[phase] ?? (isBlocked ? "blocked" : undefined);
+  const cause = causeByPhase[phase] ?? (isBlocked(service) ? "blocked" : undefined);
   if (cause !== undefined) found.push({ cause, severity: "error", message: problem, brief });
   if (service.stopRefused?.isLasting) {
     const message = stopSentence(service.stopRefused);
@@ -50,6 +49,11 @@ export function serviceProblems(service: ServiceView): RaisedProblem[] {
   );
   if (certificate) found.push(...certificateProblems(spec.name, certificate));
   return found.map((one) => ({ kind: "service", name: spec.name, ...one }));
+}
+
+/** Whether the update waits for a job that will not succeed by itself. */
+function isBlocked({ step }: ServiceView): boolean {
+  return step?.state === "failed" || step?.lostOn !== undefined;
 }
 
 /** The problem `failing` says the same. */

@@ -18,7 +18,7 @@ export function extrasOf(state: SchedulerState): Extras[] {
 
 /** The room that the service needs from the pool: for its declared instances, or else for those above `min`. */
 export function wantsOf(state: SchedulerState, present: ServiceState, at: Instant): RoomWant[] {
-  const service = state.toLaunch(present, at) ?? present;
+  const service = state.toLaunch(present, at);
   const { spec, unplaced } = service;
   const declared = state.declaredLaunchable(present, at);
   const count = declared > 0 ? declared : state.launchable(present, at);

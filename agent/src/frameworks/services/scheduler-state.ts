@@ -1,7 +1,7 @@
 import type { Random } from "../../ports/random";
 import { leastOf } from "../../model/scale";
 import type { ServiceSpec } from "../../model/service";
-import type { TaskSpec } from "../../model/task/task";
+import type { TaskSpec, TaskStatus } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { StepState } from "../kit/step";
 import { Agenda } from "../kit/agenda";
@@ -295,7 +295,7 @@ export class SchedulerState {
   launchable(present: ServiceState, at: Instant): number {
     if (present.backoff.untilMs > at.nowMs || this.isFrozen(present)) return 0;
     const service = this.toLaunch(present, at);
-    if (!service) return 0;
+    if (service === present && this.awaitsStep(present)) return 0;
     const members = this.membersPlan(service, at.nowMs);
     if (members) return members.launch.size;
     const targets = this.everywherePlan(service, at.nowMs)?.launchOn;
@@ -305,11 +305,11 @@ export class SchedulerState {
       : missingOf(service.spec, this.counts(service.spec.name));
   }
 
-  /** The service in the version that may start now. undefined: none may. */
-  toLaunch(service: ServiceState, at: Instant): ServiceState | undefined {
+  /** The service as its next instance is launched: in the former version, if that may stand in. */
+  toLaunch(service: ServiceState, at: Instant): ServiceState {
     if (!this.awaitsStep(service)) return service;
     const former = this.versions.formerOf(service.spec);
-    return former && inFormerVersion(service, former, at);
+    return (former && inFormerVersion(service, former, at)) ?? service;
   }
 
   /** How many of those are declared: all, or those that bring a service that scales to its `min`. */
@@ -406,8 +406,9 @@ export class SchedulerState {
       service.progress = { ready, waits, atMs: nowMs };
   }
 
-  /** The agent has come further with the instance's image or volume, which is progress too. */
-  noteStartGoesOn({ service: name, version }: Instance): void {
+  /** It is progress too if the agent has come further with the instance's image or volume. */
+  noteStaging({ service: name, version, awaits }: Instance, { state, message }: TaskStatus): void {
+    if (state !== "TASK_STAGING" || awaits === undefined || awaits === message) return;
     if (this.services.get(name)?.version === version) this.change(name, { progress: undefined });
   }
 

@@ -126,10 +126,8 @@ export class ServicesScheduler {
 
   /** The first offer says the same, but none comes while all services are whole. */
   noteRecovered(at: Instant): void {
-    if (this.isRecovered) return;
-    this.isRecovered = true;
-    this.state.touchAll();
-    this.judgeReplacedEarly(at);
+    if (!this.isRecovered) this.state.touchAll();
+    this.endRecovery(at);
   }
 
   /** Call it before `desired`. */
@@ -432,7 +430,7 @@ export class ServicesScheduler {
     const { state } = this;
     switch (event.kind) {
       case "offers":
-        this.noteRecovered(at);
+        this.endRecovery(at);
         return useOffers(state, event.offers, this.rebalancer, at);
       case "update":
         return this.takeStatus(event.status, event.spec, at);
@@ -471,10 +469,8 @@ export class ServicesScheduler {
       state.add(one);
       this.keepRunning(one.service, ({ isAdopted }) => isAdopted === true, at);
     }
-    const { awaits } = one;
+    state.noteStaging(one, status);
     noteReport(one, status, spec);
-    if (awaits !== undefined && awaits !== one.awaits && one.state === "TASK_STAGING")
-      state.noteStartGoesOn(one);
     state.noteBuild(one);
     for (const call of amend(state, one.service, [one], spec)) calls.push(call);
     return calls;
@@ -532,8 +528,9 @@ export class ServicesScheduler {
     if (this.state.isComplete(service, at.nowMs)) this.pronounce(service, { kind: "good" }, at);
   }
 
-  /** Its successor has had no offer yet, so the instances still show whether it was whole. */
-  private judgeReplacedEarly(at: Instant): void {
+  /** No offer was used yet, so the instances still show whether a replaced version was whole. */
+  private endRecovery(at: Instant): void {
+    this.isRecovered = true;
     for (const [name, service] of this.replacedEarly) {
       if (!this.state.services.has(name) || !this.mayJudge(service) || service.ended > 0) continue;
       const seen = [...this.state.counts(name).instances.values()].filter(

@@ -449,10 +449,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         to === undefined ? "conflict" : "not-found",
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
-    const isScaled = !spec.exclusive && !spec.everywhere && !before.everywhere;
-    const { instances, scale, yields } = before;
-    const isCounted = isScaled && !(scale && spec.volumes);
-    const after = await this.equipped(isCounted ? { ...spec, instances, scale, yields } : spec);
+    const after = await this.equipped(withCountOf(before, spec));
     if ((after.update?.canary ?? after.beforeUpdate) !== undefined)
       await this.versions.promote(name, specVersion(after));
     const tookBack = specVersion(before);
@@ -612,6 +609,15 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       nowMs: host.clock.nowMs(),
     };
   }
+}
+
+/** An earlier definition with the present number of instances, if it can have that number. */
+function withCountOf(present: ServiceSpec, earlier: ServiceSpec): ServiceSpec {
+  const { instances, scale, yields, everywhere } = present;
+  const isScaled = !earlier.exclusive && !earlier.everywhere && !everywhere;
+  return isScaled && !(scale && earlier.volumes)
+    ? { ...earlier, instances, scale, yields }
+    : earlier;
 }
 
 function stepOf({ name, beforeUpdate = "", revision }: ServiceSpec, version: string): Step {
