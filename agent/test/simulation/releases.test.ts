@@ -17,6 +17,8 @@ class Team {
   readonly migrated: string[] = [];
   failures = 0;
   private readonly rollback: boolean;
+  /** The images of the releases that have succeeded. */
+  private readonly released: string[] = [];
 
   constructor(
     private readonly bench: JobsBench,
@@ -30,6 +32,7 @@ class Team {
     await this.bench.put({ name: "migrate", image, overlap: this.random.pick(["skip", "allow"]) });
     for (let deploys = 1; !(await this.deploy(image, deploys < 4)); deploys++)
       if (deploys === 4) throw new Error(`a deploy of ${image} without a mishap has not succeeded`);
+    this.released.push(image);
   }
 
   private async deploy(image: string, hasMishaps: boolean): Promise<boolean> {
@@ -57,6 +60,9 @@ class Team {
       await bench.pass(random.integer(20, 700));
       const [run, ...others] = this.running().filter(({ id }) => id.startsWith("migrate."));
       expect(others).toEqual([]);
+      // A rollback goes back one release, and no further.
+      for (const { spec } of servicesOf(bench.control).services())
+        expect(this.released.slice(0, -1)).not.toContain(spec.image);
       for (const { id, image } of this.running())
         if (id !== run?.id) expect(this.migrated).toContain(image);
       if (!run || random.chance(0.6)) continue;
