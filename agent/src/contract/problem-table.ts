@@ -244,8 +244,9 @@ const rows = {
     },
     blocked: {
       meaning:
-        "The `beforeUpdate` job has failed or does not exist, so the new version does not start.",
-      remedy: "Correct the job and deploy again, or run `covey retry JOB RUN`.",
+        "The `beforeUpdate` job has failed, does not exist or ran on a lost node, so the new version does not start.",
+      remedy:
+        "Correct the job and deploy again, or run `covey retry JOB RUN`. Forget a lost node first.",
       page: "guides/rolling-updates",
       alert: { ofLostNode: "never" },
     },
