@@ -60,9 +60,7 @@ class Team {
       await bench.pass(random.integer(20, 700));
       const [run, ...others] = this.running().filter(({ id }) => id.startsWith("migrate."));
       expect(others).toEqual([]);
-      // A rollback goes back one release, and no further.
-      for (const { spec } of servicesOf(bench.control).services())
-        expect(this.released.slice(0, -1)).not.toContain(spec.image);
+      this.expectNoOlderRelease();
       for (const { id, image } of this.running())
         if (id !== run?.id) expect(this.migrated).toContain(image);
       if (!run || random.chance(0.6)) continue;
@@ -71,6 +69,12 @@ class Team {
       else this.migrated.push(run.image);
       await bench.end(run.id, fails ? "TASK_FAILED" : "TASK_FINISHED");
     }
+  }
+
+  /** A rollback goes back one release, and no further. */
+  private expectNoOlderRelease(): void {
+    for (const { spec } of servicesOf(this.bench.control).services())
+      expect(this.released.slice(0, -1)).not.toContain(spec.image);
   }
 
   private running(): { readonly id: string; readonly image: string }[] {
