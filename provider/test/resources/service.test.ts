@@ -258,7 +258,12 @@ describe("where the cluster has no place for it", () => {
 
   test("unknown values are left out, and nothing is asked if they matter", async () => {
     cluster.dryRun = full;
-    const image = await terraform.plan({ ...config, image: UNKNOWN, env: { A: UNKNOWN } });
+    const image = await terraform.plan({
+      ...config,
+      image: UNKNOWN,
+      memory_mib: 64,
+      env: { A: UNKNOWN },
+    });
     expect(image.diagnostics).toHaveLength(1);
     expect((await terraform.plan({ ...config, instances: UNKNOWN })).diagnostics).toEqual([]);
     expect(cluster.dryRuns).toHaveLength(1);
