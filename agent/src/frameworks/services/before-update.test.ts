@@ -255,3 +255,17 @@ describe.each([true, false])(
     });
   },
 );
+
+test("a promotion while the job runs skips the canary, but not the job", async () => {
+  const update = { canary: 1, promote: "manual" } as const;
+  await deploy(shop({ update }));
+  await endJob();
+  const before = tasksOf("shop");
+  await deploy(shop({ update, image: "shop:2" }));
+  await bench.settled(servicesOf(bench.control).promoteService("shop"));
+  await bench.pass(30_000);
+  expect(tasksOf("shop")).toEqual(before);
+  await endJob();
+  await bench.pass(30_000);
+  expect(viewOf("shop")).toMatchObject({ phase: "running", updated: 2 });
+});

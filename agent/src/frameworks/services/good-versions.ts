@@ -118,17 +118,24 @@ export class GoodVersions {
     return this.promoted.get(name) === version || this.good.get(name)?.version === version;
   }
 
-  /** Whether the version has passed its job and its canary, or a person has rolled back to it. */
-  skipsTrials(name: string, version: string): boolean {
-    return this.promoted.get(name) === version;
+  /** Whether a person has rolled back to this version, so that no job comes before it. */
+  skipsJob(name: string, version: string): boolean {
+    return this.promoted.get(pastJob(name)) === version;
   }
 
-  /** A promoted version that a later deploy brings back runs its job again. Throws ControlError. */
-  async endPromotion(next: ServiceSpec): Promise<void> {
-    const promoted = this.promoted.get(next.name);
-    if (promoted === undefined || promoted === specVersion(next)) return;
-    await this.host.records.write(new Map([[`promoted/${next.name}`, undefined]]));
-    this.promoted.delete(next.name);
+  /** Lets the version start without its job. Throws ControlError if that cannot be stored. */
+  async skipJob(name: string, version: string): Promise<void> {
+    await this.host.records.write(new Map([[`promoted/${pastJob(name)}`, version]]));
+    this.promoted.set(pastJob(name), version);
+    this.owner.judgeAgain(name);
+  }
+
+  /** If a later deploy brings that version back, its job runs again. Throws ControlError. */
+  async endSkip(next: ServiceSpec): Promise<void> {
+    const key = pastJob(next.name);
+    if (!this.promoted.has(key) || this.skipsJob(next.name, specVersion(next))) return;
+    await this.host.records.write(new Map([[`promoted/${key}`, undefined]]));
+    this.promoted.delete(key);
   }
 
   /** Lets the version replace all instances. Throws ControlError if that cannot be stored. */
@@ -176,9 +183,10 @@ export class GoodVersions {
       one.delete(name),
     );
     const isUnread = this.records.unread.has(name) || this.rollbacks.unread.has(name);
-    if (!known.includes(true) && !isUnread) return;
+    const skipped = this.promoted.delete(pastJob(name)) ? [`promoted/${pastJob(name)}`] : [];
+    if (!known.includes(true) && !isUnread && skipped.length === 0) return;
     const keys = ["good", "back", "promoted", "abandoned"].map((kind) => `${kind}/${name}`);
-    void this.write(name, new Map(keys.map((key) => [key, undefined])));
+    void this.write(name, new Map([...keys, ...skipped].map((key) => [key, undefined])));
   }
 
   /** Reads the records at the start of a term, and again when one was repaired. */
@@ -241,11 +249,13 @@ export class GoodVersions {
     const changes = new Map([
       [`back/${name}`, JSON.stringify(back)],
       [`promoted/${name}`, undefined],
+      [`promoted/${pastJob(name)}`, undefined],
     ]);
     // First the reason: whoever sees the old version back must find it.
     if (!(await this.write(name, changes))) return;
     this.back.set(name, back);
     this.promoted.delete(name);
+    this.promoted.delete(pastJob(name));
     const present = this.host.desired().services[name];
     if (!present || specVersion(present) !== from) return;
     const good = { ...readStored(serviceFields, spec), version: to };
@@ -321,4 +331,12 @@ function markOf(spec: ServiceSpec): string {
     [specVersion(spec), specVersion(asWritten(spec)), instances, marathon?.changedMs].join();
   marks.set(spec, mark);
   return mark;
+}
+
+/**
+ * The name among the promoted versions for a promotion past the job. It differs from that for the
+ * canary, which must not skip a migration. Older agents read it as a service that does not exist.
+ */
+function pastJob(name: string): string {
+  return `${name}/job`;
 }

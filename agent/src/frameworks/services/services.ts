@@ -175,7 +175,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     // Instances of this version may still be reported.
     if (this.host.recovering()) return { state: "running" };
     // The job may be that of a failed release, or may refuse a database that is newer than it.
-    if (this.versions.skipsTrials(spec.name, version)) return { state: "succeeded" };
+    if (this.versions.skipsJob(spec.name, version)) return { state: "succeeded" };
     const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
     const isBack = this.versions.rolledBack(spec.name, version) !== undefined;
     if (isGood && (isBack || this.scheduler.atWork(spec.name).length === 0))
@@ -344,7 +344,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const kept = this.scheduler.keepVersion(stored, wanted);
     // A service that is destroyed and created gets new instances, as `terraform apply -replace` asks.
     const spec = wasRetired ? this.restarted(kept) : kept;
-    await this.versions.endPromotion(spec);
+    await this.versions.endSkip(spec);
     await this.tryAgain(spec);
     return stored && stored === this.host.desired().services[spec.name] && sameSpec(stored, spec)
       ? inTurn(this.host, () => this.view(spec.name))
@@ -386,8 +386,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (!stored || isUnread(this.host.desired(), name)) return;
     const after = await this.equipped(stored);
     // A renewal must not wait for a person, nor promote a canary that does.
-    if (after.update?.canary !== undefined && !this.view(name).canary)
-      await this.versions.promote(name, specVersion(after));
+    if (!this.view(name).canary) await this.skipCanary(after);
     // Another definition was stored meanwhile, and it has its secrets.
     if (this.host.desired().services[name] !== stored) return;
     if (!sameSpec(stored, after))
@@ -401,6 +400,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   private equip(spec: ServiceSpec): Promise<ServiceSpec> {
     return this.world.certificates?.equip(spec) ?? Promise.resolve(spec);
+  }
+
+  private async skipCanary(spec: ServiceSpec): Promise<void> {
+    if (spec.update?.canary !== undefined)
+      await this.versions.promote(spec.name, specVersion(spec));
   }
 
   /** Works like an update to a new version with the same content, so it takes the tag anew. */
@@ -450,8 +454,8 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
         `service '${name}' has no ${to === undefined ? "earlier version" : `version '${to}'`} to go back to: 'covey history ${name}' lists them`,
       );
     const after = await this.equipped(withCountOf(before, spec));
-    if ((after.update?.canary ?? after.beforeUpdate) !== undefined)
-      await this.versions.promote(name, specVersion(after));
+    await this.skipCanary(after);
+    if (after.beforeUpdate !== undefined) await this.versions.skipJob(name, specVersion(after));
     const tookBack = specVersion(before);
     return this.commit({ before, after, by, note: `back from version ${tookBack}`, tookBack });
   }
