@@ -22,7 +22,7 @@ const generatedFolders = ["resources", "reference/constructs"];
  * Absolute paths of pages that are missing, outdated, or describe something that no longer exists.
  */
 async function staleFiles(): Promise<ReadonlyMap<string, string | undefined>> {
-  const { format } = await import("prettier");
+  const { format, resolveConfig } = await import("prettier");
   const pages = new Map([
     ...registryPages(provider.definition, join(repository, "examples")),
     ...constructsPages(join(repository, "constructs/src")),
@@ -32,7 +32,7 @@ async function staleFiles(): Promise<ReadonlyMap<string, string | undefined>> {
   const stale = new Map<string, string | undefined>();
   for (const [path, markdown] of pages) {
     const file = join(docs, path);
-    const text = await format(markdown, { parser: "markdown", printWidth: 100 });
+    const text = await format(markdown, { ...(await resolveConfig(file)), parser: "markdown" });
     if (!existsSync(file) || readFileSync(file, "utf8") !== text) stale.set(file, text);
   }
   for (const folder of generatedFolders)

@@ -1,12 +1,12 @@
-/** The rules that keep the manual short, indexed and searchable. */
+/** The rules that keep the manual readable, indexed and searchable. */
 import { dirname, join } from "node:path/posix";
 import { linksIn, withoutCode, type Repository } from "./references";
 
 type Pages = Repository["pages"];
 
 export interface ManualRules {
-  /** The most words in the hand-written pages of each folder of `docs`. */
-  readonly budgets: Readonly<Record<string, number>>;
+  /** A hand-written page with more words has more than one subject, and should be split. */
+  readonly maxWordsPerPage: number;
   /** People search for these lower-case terms. Each must be in a heading. */
   readonly terms: readonly string[];
   /** Private phrases, each with what to write instead. */
@@ -19,14 +19,7 @@ const upgradePage = "docs/operations/upgrade.md";
 const decisions = "docs/decisions/";
 
 export const manualRules: ManualRules = {
-  budgets: {
-    start: 9000,
-    guides: 22_000,
-    operations: 24_000,
-    systems: 14_000,
-    reference: 16_500,
-    internals: 12_000,
-  },
+  maxWordsPerPage: 5000,
   terms: [
     "autoscaling",
     "rolling update",
@@ -54,10 +47,10 @@ export function manualProblems(pages: Pages, version: string, rules: ManualRules
   const manual = new Map(docs.filter(([path]) => !isDecision(path)));
   const oldVersion = oldVersionPattern(pages.get("CHANGELOG.md") ?? "", version);
   return [
-    ...overBudget(manual, rules),
     ...notIndexed(new Map(docs)),
     ...missingTerms(manual, rules),
     ...[...manual].flatMap(([page, text]) => [
+      ...(isGenerated(text) ? [] : tooManyWords(page, text, rules)),
       ...bannedPhrases(page, text, rules),
       ...(rules.mayNameOldVersions.includes(page) ? [] : oldVersions(page, text, oldVersion)),
     ]),
@@ -68,17 +61,16 @@ function isDecision(path: string): boolean {
   return path.startsWith(decisions) && path !== `${decisions}README.md`;
 }
 
-function overBudget(pages: Pages, { budgets }: ManualRules): string[] {
-  return Object.entries(budgets).flatMap(([name, budget]) => {
-    const words = [...pages]
-      .filter(([path]) => path.startsWith(`docs/${name}/`))
-      .filter(([, text]) => !text.startsWith("<!-- Generated"))
-      .flatMap(([, text]) => text.split(/\s+/))
-      .filter((word) => /[^|:-]/.test(word)).length;
-    return words > budget
-      ? [`docs/${name}: ${words} words exceed the budget of ${budget} in scripts/docs/manual.ts`]
-      : [];
-  });
+/** A generator says so in the first line of its page, or in the page's front matter. */
+function isGenerated(text: string): boolean {
+  return /^(?:<!--|---\n#) Generated/.test(text);
+}
+
+function tooManyWords(page: string, text: string, { maxWordsPerPage }: ManualRules): string[] {
+  const words = text.split(/\s+/).filter((word) => /[^|:-]/.test(word)).length;
+  return words > maxWordsPerPage
+    ? [`${page}: ${words} words exceed the limit of ${maxWordsPerPage}: split the page by subject`]
+    : [];
 }
 
 function notIndexed(pages: Pages): string[] {

@@ -1,4 +1,4 @@
-/** Prettier aligns the columns afterwards. */
+/** Prettier lays out the table afterwards. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return "";
   const line = (cells: readonly string[]) =>
