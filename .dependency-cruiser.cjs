@@ -9,9 +9,9 @@ const isSource = (name) => /\.tsx?$/.test(name);
 const packageFolders = {
   "@covey/agent/client": "agent/(src|dist)/client/",
   "@covey/agent/contract": "agent/(src|dist)/contract/",
-  "@covey/agent/files": "agent/(src|dist)/files/",
-  "@covey/agent/x509": "agent/(src|dist)/x509/",
-  "@covey/agent/archive": "agent/(src|dist)/archive/",
+  "@covey/agent/files": "agent/(src|dist)/lib/files/",
+  "@covey/agent/x509": "agent/(src|dist)/lib/x509/",
+  "@covey/agent/archive": "agent/(src|dist)/lib/archive/",
 };
 
 /** Rules of one row: what is neither this folder, nor in `may`, nor in `npm`, nor (where `node`) a builtin, is forbidden. */

@@ -14,7 +14,8 @@ const common = {
   setupFiles: ["<rootDir>/scripts/test-run/without-token-stacks.ts"],
   setupFilesAfterEnv: ["<rootDir>/scripts/test-run/equal-buffers.ts"],
   moduleNameMapper: {
-    "^@covey/agent/(archive|client|contract|files|x509)$": "<rootDir>/agent/src/$1/index.ts",
+    "^@covey/agent/(client|contract)$": "<rootDir>/agent/src/$1/index.ts",
+    "^@covey/agent/(archive|files|x509)$": "<rootDir>/agent/src/lib/$1/index.ts",
     "^@covey/provider/(plugin|plugin/testing)$": "<rootDir>/provider/src/$1/index.ts",
     "^@covey/constructs$": "<rootDir>/constructs/src/index.ts",
     // TypeScript wants this ending in an import().

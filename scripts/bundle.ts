@@ -1,5 +1,5 @@
 import { chmodSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
 import { builtinsOnce } from "./builtins-once";
 import { withConsole } from "./console/build";
@@ -187,9 +187,9 @@ const common: BuildOptions = {
   minifySyntax: true,
   legalComments: "none",
   alias: Object.fromEntries(
-    ["archive", "client", "contract", "files", "x509"].map((door) => [
-      `@covey/agent/${door}`,
-      join(repository, `agent/src/${door}/index.ts`),
+    ["client", "contract", "lib/archive", "lib/files", "lib/x509"].map((folder) => [
+      `@covey/agent/${basename(folder)}`,
+      join(repository, `agent/src/${folder}/index.ts`),
     ]),
   ),
   loader: { ".proto": "text" },

@@ -1,5 +1,5 @@
 import { errorMessage } from "./model/error-message";
-import type { RenewalOrder } from "./x509/index";
+import type { RenewalOrder } from "./lib/x509/index";
 
 /**
  * The `covey` program. `covey agent` is the agent itself, and all other commands talk to one. Each
@@ -23,7 +23,7 @@ async function main(argv: readonly string[]): Promise<void> {
   } else if (command === "sign-renewal") {
     // Only an agent starts this (adapters/tls/signer.ts).
     const { json } = await import("node:stream/consumers");
-    const { renewNodeCertificate } = await import("./x509/index.js");
+    const { renewNodeCertificate } = await import("./lib/x509/index.js");
     process.stdout.write(await renewNodeCertificate((await json(process.stdin)) as RenewalOrder));
   } else {
     const { runCommandLine } = await import("./wiring/command-line.js");

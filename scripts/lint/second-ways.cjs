@@ -25,9 +25,9 @@ module.exports = {
   },
   "durable-write": {
     message:
-      "Use replaceFile or moveIntoPlace of agent/src/files, which sync the file and its folder.",
+      "Use replaceFile or moveIntoPlace of agent/src/lib/files, which sync the file and its folder.",
     files: programs,
-    ignores: [unitTests, "agent/src/files/**"],
+    ignores: [unitTests, "agent/src/lib/files/**"],
     selectors: [
       "ImportDeclaration[source.value=/^(node:)?fs/] > ImportSpecifier[imported.name=/^(rename|fsync|fdatasync)(Sync)?$/]",
       "CallExpression[callee.object.name=/^(fs|promises)$/][callee.property.name=/^(rename|fsync|fdatasync)(Sync)?$/]",

@@ -1,4 +1,4 @@
-import { moveIntoPlace } from "../../agent/src/files/index";
+import { moveIntoPlace } from "../../agent/src/lib/files/index";
 import { cachedConsul, consulHere } from "../../provider/src/connection/install/consul-places";
 import { reasonOf } from "../../provider/src/connection/install-error";
 import { LocalConnection } from "../../provider/src/connection/local";

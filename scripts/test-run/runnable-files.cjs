@@ -16,7 +16,7 @@ const needs = [
     what: "Linux (addresses in 127.0.0.0/8, /proc and GNU's tools)",
     isThere: () => process.platform === "linux",
     paths: [
-      ...below("agent", "adapters/ api/ cli/ compat/mesos compat/routes/ files/"),
+      ...below("agent", "adapters/ api/ cli/ compat/mesos compat/routes/ lib/files/"),
       ...below("agent", "frameworks/built-in"),
       ...below("constructs", "members/member-set systems/hadoop/installation"),
       ...below("provider", "client/ connection/ resources/contacts resources/node/"),

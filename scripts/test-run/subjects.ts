@@ -44,7 +44,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent(
-      "node/renewal/ adapters/tls/ x509/ wiring/parts/renewal.ts adapters/consul/process/",
+      "node/renewal/ adapters/tls/ lib/x509/ wiring/parts/renewal.ts adapters/consul/process/",
     ),
     tests: "three-years",
   },
@@ -163,19 +163,24 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: [
-      ...agent("client/ websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),
+      ...agent("client/ lib/websocket/ cli/forward/ api/http/forward- api/http/task-sockets.ts"),
       ...provider("client/"),
       "scripts/lab/cloud/",
     ],
     tests: "cloud",
   },
   {
-    sources: [...agent("frameworks/jobs/ calendar/ node/job-logs/"), ...provider("resources/job/")],
+    sources: [
+      ...agent("frameworks/jobs/ lib/calendar/ node/job-logs/"),
+      ...provider("resources/job/"),
+    ],
     tests: "jobs-simulation jobs-kills job-output chronos",
   },
   {
     sources: [
-      ...agent("frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/ archive/"),
+      ...agent(
+        "frameworks/volumes/ node/volume-keeper/ adapters/volumes/ cli/volumes/ lib/archive/",
+      ),
       ...provider("resources/volume/"),
     ],
     tests:

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { parseTime } from "../calendar/time";
+import { parseTime } from "../lib/calendar/time";
 import type { ActivityView } from "./console";
 
 /** An entry of the audit log. */

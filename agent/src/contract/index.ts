@@ -145,11 +145,11 @@ export type {
   RunView,
 } from "./job";
 export { jobInputFields } from "../model/job";
-export { localTime, readLocalTime } from "../calendar/local-time";
-export { next, nextTimes, progressOf, scheduleProblem } from "../calendar/schedule";
-export { compactTime, formatTime, parseTime } from "../calendar/time";
-export { otherReadings, scheduleInWords } from "../calendar/words";
-export type { Schedule, ScheduleProblem } from "../calendar/schedule";
+export { localTime, readLocalTime } from "../lib/calendar/local-time";
+export { next, nextTimes, progressOf, scheduleProblem } from "../lib/calendar/schedule";
+export { compactTime, formatTime, parseTime } from "../lib/calendar/time";
+export { otherReadings, scheduleInWords } from "../lib/calendar/words";
+export type { Schedule, ScheduleProblem } from "../lib/calendar/schedule";
 export { execControlSchema, execMessageBytesMax, execSchema, execStreams } from "./exec";
 export type { ExecControl, ExecEnd, ExecInput, TerminalSize } from "./exec";
 export { logsSchema, runOutputSchema, statsSchema } from "./task";

@@ -1,6 +1,6 @@
 import type { VolumeMount } from "../model/volume/mount";
 import type { VolumeInput } from "../model/volume/volume";
-import { scheduleProblem } from "../calendar/schedule";
+import { scheduleProblem } from "../lib/calendar/schedule";
 import { isFilter } from "./everywhere";
 import { type RuleProblem, within } from "./rule";
 

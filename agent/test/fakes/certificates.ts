@@ -1,4 +1,4 @@
-import { issueNodeCertificate, makeAuthority, type KeyPair } from "../../src/x509/index";
+import { issueNodeCertificate, makeAuthority, type KeyPair } from "../../src/lib/x509/index";
 
 /**
  * A cluster's CA and its certificates, made exactly as the provider makes them for a real cluster.

@@ -1,5 +1,5 @@
 import type { Messages } from "../../src/api/grpc/message-declaration";
-import type { Descriptor } from "../../src/protobuf/method";
+import type { Descriptor } from "../../src/lib/protobuf/method";
 
 interface WireField {
   readonly type: string;

@@ -25,8 +25,8 @@ function mockCostly(path: string, ...names: string[]): object {
   return { ...real, ...Object.fromEntries(names.map((name) => [name, costly(name)])) };
 }
 
-jest.mock("../../src/calendar/schedule", () =>
-  mockCostly("../../src/calendar/schedule", "next", "nextTimes"),
+jest.mock("../../src/lib/calendar/schedule", () =>
+  mockCostly("../../src/lib/calendar/schedule", "next", "nextTimes"),
 );
 jest.mock("../../src/model/definition/read", () =>
   mockCostly("../../src/model/definition/read", "readStored"),

@@ -8,10 +8,10 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { ArchiveSources } from "../../src/adapters/volumes/archive-sources";
 import { unpack } from "../../src/adapters/volumes/unpack";
-import { folderSource } from "../../src/archive/folder";
-import { pack, type Source, type TimedEntry } from "../../src/archive/format";
-import { compressed, guarded } from "../../src/archive/import-source";
-import { tarItems } from "../../src/archive/tar";
+import { folderSource } from "../../src/lib/archive/folder";
+import { pack, type Source, type TimedEntry } from "../../src/lib/archive/format";
+import { compressed, guarded } from "../../src/lib/archive/import-source";
+import { tarItems } from "../../src/lib/archive/tar";
 import { SeededRandom } from "../fakes/seeded-random";
 import { AwkwardFiles, described } from "./awkward-files";
 

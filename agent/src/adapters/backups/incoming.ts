@@ -1,7 +1,7 @@
 import { createHash, type Hash } from "node:crypto";
 import { appendFile, mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { moveIntoPlace } from "../../files/index";
+import { moveIntoPlace } from "../../lib/files/index";
 import { backupLimits } from "../../model/backup/backup";
 import { sizeText } from "../../model/image/blob";
 import { Semaphore } from "../../model/semaphore";

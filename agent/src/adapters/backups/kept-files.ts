@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../files/index";
+import { replaceFile } from "../../lib/files/index";
 import { backupIdPattern, backupLimits } from "../../model/backup/backup";
 import { type BlobPart, sizeText } from "../../model/image/blob";
 import { Semaphore } from "../../model/semaphore";

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { appendFile, mkdir, open, readdir, rm, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { moveIntoPlace, syncFolder } from "../../files/index";
+import { moveIntoPlace, syncFolder } from "../../lib/files/index";
 import type { BlobPart } from "../../model/image/blob";
 import { digestPattern } from "../../model/image/reference";
 import type { BlobDraft, BlobShelf, ShelvedBlob } from "../../ports/images";

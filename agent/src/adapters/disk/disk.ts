@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { chmodSync, createReadStream, mkdirSync, readFileSync } from "node:fs";
 import { statfs } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile, replaceFileSync } from "../../files/index";
+import { replaceFile, replaceFileSync } from "../../lib/files/index";
 import { usedPercent } from "../../model/node/disk-use";
 import type { Disk } from "../../ports/disk";
 import { jsonInPieces } from "../../model/json-pieces";

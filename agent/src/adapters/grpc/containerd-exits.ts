@@ -1,7 +1,7 @@
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
 import type { ClientReadableStream, MethodDefinition } from "@grpc/grpc-js";
 import type { FollowExits } from "../../ports/containers";
-import { methodOf } from "../../protobuf/method";
+import { methodOf } from "../../lib/protobuf/method";
 
 /**
  * Sockets of the containerd that Docker starts for itself, and of the machine's own containerd,

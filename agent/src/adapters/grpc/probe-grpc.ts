@@ -1,7 +1,7 @@
 import { Client, credentials, status } from "@grpc/grpc-js";
 import type { MethodDefinition, ServiceError } from "@grpc/grpc-js";
 import { nothingListens, type ProbeFault, tooLate } from "../../ports/prober";
-import { methodOf } from "../../protobuf/method";
+import { methodOf } from "../../lib/protobuf/method";
 
 interface Answer {
   readonly status: string;

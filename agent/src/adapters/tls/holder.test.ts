@@ -5,7 +5,7 @@ import { trustedBy } from "../../cli/agent-file";
 import type { AgentConfig } from "../../contract/index";
 import { dayMs } from "../../model/node/tls";
 import type { TlsTexts } from "../../ports/tls";
-import { issueNodeCertificate, makeAuthority } from "../../x509/index";
+import { issueNodeCertificate, makeAuthority } from "../../lib/x509/index";
 import { TlsHolder } from "./holder";
 
 const ours = makeAuthority("ours", new Date(0));

@@ -4,7 +4,7 @@ import { Semaphore } from "../../model/semaphore";
 import type { Clock } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import { RenewalRefusal, type RenewalRequest, type SignRenewal } from "../../ports/renewal";
-import type { KeyPair, RenewalOrder } from "../../x509/index";
+import type { KeyPair, RenewalOrder } from "../../lib/x509/index";
 
 const signWithinMs = 30_000;
 const maxWaiting = 8;

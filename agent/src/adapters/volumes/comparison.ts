@@ -1,4 +1,4 @@
-import { type Entry, type Listing, shown } from "../../archive/entry";
+import { type Entry, type Listing, shown } from "../../lib/archive/entry";
 
 const nouns: readonly (readonly [keyof Entry, string])[] = [
   ["kind", "kind"],

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { type BigIntStats, constants } from "node:fs";
 import { lstat, open, readdir, readlink } from "node:fs/promises";
-import { attributesOf, type Entry, type Found, type Listing } from "../../archive/entry";
+import { attributesOf, type Entry, type Found, type Listing } from "../../lib/archive/entry";
 
 const blockBytes = 1024 * 1024;
 const zeros = Buffer.alloc(blockBytes);

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { mkdir, readdir, readFile, rmdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Duplex, Readable } from "node:stream";
-import { moveIntoPlace, replaceFile, syncFolder } from "../../files/index";
+import { moveIntoPlace, replaceFile, syncFolder } from "../../lib/files/index";
 import { readStored } from "../../model/definition/read";
 import { Semaphore } from "../../model/semaphore";
 import {

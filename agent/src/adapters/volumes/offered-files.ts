@@ -2,9 +2,14 @@ import { realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Writable } from "node:stream";
 import { finished } from "node:stream/promises";
-import { folderSource } from "../../archive/folder";
-import type { Source } from "../../archive/format";
-import { compressed, guarded, isWithin, type MountingContainer } from "../../archive/import-source";
+import { folderSource } from "../../lib/archive/folder";
+import type { Source } from "../../lib/archive/format";
+import {
+  compressed,
+  guarded,
+  isWithin,
+  type MountingContainer,
+} from "../../lib/archive/import-source";
 import type { ImportSource } from "../../model/volume/import";
 
 /** Enough for the other node to make a large image file. */

@@ -3,7 +3,7 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import type { Duplex } from "node:stream";
 import { finished } from "node:stream/promises";
-import type { Entry, Listing } from "../../archive/entry";
+import type { Entry, Listing } from "../../lib/archive/entry";
 import type { DataSource } from "../../model/volume/order";
 import { firstDifference } from "./comparison";
 import { readLines, writeLines } from "./json-lines";

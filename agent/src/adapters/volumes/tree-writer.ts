@@ -11,9 +11,9 @@ import {
   unlink,
 } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { shown } from "../../archive/entry";
-import { allOf, bytesOf, latin1Of } from "../../archive/folder";
-import { blockBytes, filesAtOnce, type TimedEntry } from "../../archive/format";
+import { shown } from "../../lib/archive/entry";
+import { allOf, bytesOf, latin1Of } from "../../lib/archive/folder";
+import { blockBytes, filesAtOnce, type TimedEntry } from "../../lib/archive/format";
 import { run } from "./program";
 
 type Block = Readonly<{ offset: number; data: Buffer }>;

@@ -3,10 +3,16 @@ import { readdir } from "node:fs/promises";
 import { normalize } from "node:path";
 import { addAbortSignal, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { ByteReader } from "../../archive/byte-reader";
-import type { Listing } from "../../archive/entry";
-import { folderSource } from "../../archive/folder";
-import { listItems, readData, readEntries, readHead, type TimedEntry } from "../../archive/format";
+import { ByteReader } from "../../lib/archive/byte-reader";
+import type { Listing } from "../../lib/archive/entry";
+import { folderSource } from "../../lib/archive/folder";
+import {
+  listItems,
+  readData,
+  readEntries,
+  readHead,
+  type TimedEntry,
+} from "../../lib/archive/format";
 import { firstDifference } from "./comparison";
 import { mebibyte, needRoom } from "./room";
 import { flush } from "./rsync";

@@ -1,7 +1,7 @@
 /** The protocol by which nodes keep copies of each other's output. */
 import { status } from "@grpc/grpc-js";
 import type { CopyPiece, CopyState } from "../../ports/output-copies";
-import { type Descriptor, methodOf } from "../../protobuf/method";
+import { type Descriptor, methodOf } from "../../lib/protobuf/method";
 import { message } from "./message-declaration";
 import type { PeerCall, PeerService } from "./peer-service";
 import { WireMessage } from "./wire";

@@ -1,4 +1,4 @@
-import type { Descriptor } from "../../protobuf/method";
+import type { Descriptor } from "../../lib/protobuf/method";
 import { message, type Messages } from "./message-declaration";
 import { taskMessages } from "./task-codec";
 

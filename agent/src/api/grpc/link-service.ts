@@ -9,7 +9,7 @@ import {
   encodeAgentMessage,
   encodeMasterMessage,
 } from "./message-codec";
-import { methodOf } from "../../protobuf/method";
+import { methodOf } from "../../lib/protobuf/method";
 import { WireError, WireMessage } from "./wire";
 
 /**

@@ -1,4 +1,4 @@
-import type { Descriptor } from "../../protobuf/method";
+import type { Descriptor } from "../../lib/protobuf/method";
 
 export type Messages = NonNullable<Descriptor["nested"]>;
 

@@ -7,7 +7,7 @@ import type { TaskRecord } from "../../model/task/task";
 import { doerOf, type Deed } from "../../ports/control/watch";
 import type { Forwarding } from "../../ports/forwarding";
 import type { Log } from "../../ports/log";
-import { TcpTunnel } from "../../websocket/tcp-tunnel";
+import { TcpTunnel } from "../../lib/websocket/tcp-tunnel";
 import { audited, type KeepReport } from "../access/audited";
 import { parseMessage, type Caller } from "./exec-session";
 import { portOf, primaryOf } from "./forward-target";

@@ -11,7 +11,7 @@ import { signer } from "../../adapters/tls/signer";
 import { dayMs } from "../../model/node/tls";
 import type { SignRenewal } from "../../ports/renewal";
 import type { TlsTexts } from "../../ports/tls";
-import { issueNodeCertificate, makeAuthority, renewNodeCertificate } from "../../x509/index";
+import { issueNodeCertificate, makeAuthority, renewNodeCertificate } from "../../lib/x509/index";
 import { type Api, createApi } from "./api";
 import { askForRenewal } from "./renewal-route";
 

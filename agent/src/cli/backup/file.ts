@@ -15,7 +15,7 @@ import {
 } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { replaceFile } from "../../files/index";
+import { replaceFile } from "../../lib/files/index";
 import { backupLimits, backupParts } from "../../model/backup/backup";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";

@@ -4,7 +4,7 @@ import type { Reach } from "../../client/web-socket";
 import type { ForwardView } from "../../contract/forward";
 import { errorMessage } from "../../model/error-message";
 import { Semaphore } from "../../model/semaphore";
-import { reset } from "../../websocket/tcp-tunnel";
+import { reset } from "../../lib/websocket/tcp-tunnel";
 import { addConnectionOptions, lastingReach, type ConnectionOptions } from "../connection";
 import type { Terminal } from "../terminal";
 import { UsageError } from "../usage-error";

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
-import { reset } from "../../websocket/tcp-tunnel";
+import { reset } from "../../lib/websocket/tcp-tunnel";
 
 /** A port on both loopback addresses, because `localhost` may mean either. */
 export class LoopbackPort {

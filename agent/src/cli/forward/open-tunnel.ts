@@ -1,7 +1,7 @@
 import { openWebSocket, type Reach } from "../../client/web-socket";
 import type { ForwardAnswer, ForwardInput, ForwardView } from "../../contract/forward";
 import { ApiError, UnreachableError } from "../../contract/index";
-import { TcpTunnel } from "../../websocket/tcp-tunnel";
+import { TcpTunnel } from "../../lib/websocket/tcp-tunnel";
 
 /** Agents before 0.4.0 refuse every other WebSocket with this rule. */
 const ruleOfOlderAgents = "must be /v1/tasks/ID/exec";

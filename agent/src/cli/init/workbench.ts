@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { networkInterfaces } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { isatty } from "node:tty";
-import { moveIntoPlaceSync } from "../../files/index";
+import { moveIntoPlaceSync } from "../../lib/files/index";
 import { runSsh, type SshOptions, type SshResult } from "./addresses/run-ssh";
 
 /** The parts of the machine that `covey init` needs beyond a terminal. */

@@ -9,7 +9,7 @@ import {
   replaceFileSync,
   type StatePlace,
   textOf,
-} from "../../files/index";
+} from "../../lib/files/index";
 import { parseObject } from "../look";
 import type { Terminal } from "../terminal";
 import type { Project } from "./project";

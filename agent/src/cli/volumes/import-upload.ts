@@ -1,7 +1,7 @@
 import { addAbortSignal } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Source } from "../../archive/format";
-import { compressed } from "../../archive/import-source";
+import type { Source } from "../../lib/archive/format";
+import { compressed } from "../../lib/archive/import-source";
 import {
   type ApiClient,
   ApiError,

@@ -1,6 +1,6 @@
 /** `covey volumes import`. Unlike a restore, it ends with the command. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Source } from "../../archive/format";
+import type { Source } from "../../lib/archive/format";
 import type { ApiClient, VolumeView } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
 import type { ImportSource } from "../../model/volume/import";

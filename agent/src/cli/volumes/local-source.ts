@@ -4,10 +4,10 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { realpath } from "node:fs/promises";
 import { text } from "node:stream/consumers";
-import { folderSource } from "../../archive/folder";
-import type { Source } from "../../archive/format";
-import { guarded, type MountingContainer, noDockerVolume } from "../../archive/import-source";
-import { tarItems } from "../../archive/tar";
+import { folderSource } from "../../lib/archive/folder";
+import type { Source } from "../../lib/archive/format";
+import { guarded, type MountingContainer, noDockerVolume } from "../../lib/archive/import-source";
+import { tarItems } from "../../lib/archive/tar";
 import type { ImportSource } from "../../model/volume/import";
 
 const emptyTar = Buffer.alloc(1024);

@@ -3,8 +3,8 @@ import { isShell } from "../chronos/shell";
 import { ownEnvironment } from "../chronos/to-job";
 import type { JobSpec } from "../../model/job";
 import { noDigest } from "../../model/task/provision";
-import { equalCron } from "../../calendar/equal-cron";
-import { next } from "../../calendar/schedule";
+import { equalCron } from "../../lib/calendar/equal-cron";
+import { next } from "../../lib/calendar/schedule";
 import {
   call,
   duration,

@@ -1,5 +1,5 @@
 /** Prints parts of a user's program, for the importers and the console. */
-import type { Schedule } from "../../calendar/schedule";
+import type { Schedule } from "../../lib/calendar/schedule";
 import type { Constraint, ServiceSpec } from "../../model/service";
 import { call, type Expression, type Fields, filled } from "./expression";
 import { code } from "./layout";

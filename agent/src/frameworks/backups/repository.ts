@@ -1,5 +1,5 @@
 /** The cluster's backups in a repository are runs of a job, with the scripts of the volumes. */
-import { nextTimes } from "../../calendar/schedule";
+import { nextTimes } from "../../lib/calendar/schedule";
 import type { ParsedClusterBackup, RepositoryView } from "../../contract/backup";
 import { digestedText, jobSchema, type JobView, toJobSpec } from "../../contract/index";
 import {

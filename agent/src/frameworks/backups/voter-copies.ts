@@ -1,4 +1,4 @@
-import { compactTime } from "../../calendar/time";
+import { compactTime } from "../../lib/calendar/time";
 import type { KeptBackupView, NewBackupView } from "../../contract/backup";
 import { type BackupCause, backupLimits, putItem } from "../../model/backup/backup";
 import { type Backup, blobsOf } from "../../model/backup/contents";

@@ -1,7 +1,7 @@
 import type { RunCause, RunRequest } from "../../contract/index";
 import { type JobSpec, jobLimits } from "../../model/job";
-import { next } from "../../calendar/schedule";
-import { compactTime } from "../../calendar/time";
+import { next } from "../../lib/calendar/schedule";
+import { compactTime } from "../../lib/calendar/time";
 import type { Instant } from "../../ports/framework";
 import { explainConstraint } from "../kit/constraints";
 import { Spread } from "../kit/spread";

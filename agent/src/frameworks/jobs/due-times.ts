@@ -1,5 +1,5 @@
 import { type JobSpec, jobLimits } from "../../model/job";
-import { next, type Schedule } from "../../calendar/schedule";
+import { next, type Schedule } from "../../lib/calendar/schedule";
 
 /** With `missed: "none"`, a time that is older counts as missed. */
 const freshMs = 60_000;

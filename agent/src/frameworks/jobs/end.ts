@@ -1,6 +1,6 @@
 import type { JobNotice } from "../../contract/index";
 import type { Instant } from "../../ports/framework";
-import { formatTime } from "../../calendar/time";
+import { formatTime } from "../../lib/calendar/time";
 import { definitionOf, type JobState, specOf, type StepEnd } from "./job-state";
 import { endOf, isOpen, type Run } from "./run";
 import type { JobsState } from "./state";

@@ -1,4 +1,4 @@
-import { next, type Schedule } from "../../calendar/schedule";
+import { next, type Schedule } from "../../lib/calendar/schedule";
 
 /**
  * The times of its schedule that a job ran for, as ranges of the calendar, in the order of the

@@ -7,7 +7,7 @@ import type { TaskSpec } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Steps } from "../../ports/slices";
 import type { Step, StepState } from "../kit/step";
-import { nextTimes } from "../../calendar/schedule";
+import { nextTimes } from "../../lib/calendar/schedule";
 import type { StoredItems } from "../kit/stored-items";
 import type { Volumes } from "../kit/volume-places";
 import { noRoomFor } from "./admission";

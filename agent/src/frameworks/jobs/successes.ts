@@ -4,7 +4,7 @@
  * has stored that it heard. Thus a change of master neither loses nor repeats a round.
  */
 import { jobLimits } from "../../model/job";
-import { parseTime } from "../../calendar/time";
+import { parseTime } from "../../lib/calendar/time";
 import type { JobState, Success } from "./job-state";
 import type { Round, Run } from "./run";
 import type { JobsState } from "./state";

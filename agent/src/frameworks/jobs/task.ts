@@ -3,7 +3,7 @@ import { provisionOf } from "../../model/task/provision";
 import type { TaskPort, TaskSpec } from "../../model/task/task";
 import { templateOf } from "../../model/task/task";
 import { taskLabels } from "../../model/task/task-labels";
-import { formatTime } from "../../calendar/time";
+import { formatTime } from "../../lib/calendar/time";
 import { placedLabels } from "../kit/known-task";
 import type { Candidate } from "../kit/placement";
 import type { Part, Run } from "./run";

@@ -1,7 +1,7 @@
 /** The file by which the agent tells the name server the links and aliases of its containers. */
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { replaceFile } from "../../../files/index";
+import { replaceFile } from "../../../lib/files/index";
 import { errorMessage } from "../../../model/error-message";
 import type { ContainerNames } from "../../../model/node/container-names";
 import { sharedRuns } from "../../../model/shared-runs";

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readFileSync, rmSync, statSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import { errorMessage } from "../../../model/error-message";
 import { type Clock, type Timer, untilRoundMs } from "../../../ports/clock";
 import type { Log } from "../../../ports/log";

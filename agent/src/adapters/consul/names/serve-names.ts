@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import { isPublicAddress } from "../../../model/private-address";
 import type { OsProcess } from "../process/os-process";
 import { findByConfig, findProcess, isRunning, terminate } from "../process/os-process";

@@ -1,6 +1,6 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { moveIntoPlaceSync } from "../../../files/index";
+import { moveIntoPlaceSync } from "../../../lib/files/index";
 import type { Log } from "../../../ports/log";
 import { createConsulCall } from "../http";
 import type { ProcessSettings } from "./process-config";

@@ -1,5 +1,5 @@
 import { readFileSync, rmSync } from "node:fs";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import { findProcess } from "./os-process";
 import { processFiles } from "./process-config";
 

@@ -1,5 +1,5 @@
 import { mkdirSync, readFileSync } from "node:fs";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import type { ProcessSettings } from "./process-config";
 import { processFiles, uuidFrom } from "./process-config";
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { chmodSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import { panicIn } from "./damaged-log";
 import { forgetHealthOfEarlierRuns } from "./machine-run";
 import { keepNodeId } from "./node-id";

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import { majorityOf } from "../../../model/mesh/electorate";
 import type { ConsulCall } from "../http";
 import { createConsulCall, parseAnswer } from "../http";

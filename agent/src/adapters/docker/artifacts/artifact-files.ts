@@ -6,7 +6,7 @@ import { join, relative, sep } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
-import { moveIntoPlace } from "../../../files/index";
+import { moveIntoPlace } from "../../../lib/files/index";
 import { Semaphore } from "../../../model/semaphore";
 import { type Artifact, artifactId, artifactName } from "../../../model/task/provision";
 import type { TaskSpec } from "../../../model/task/task";

@@ -1,6 +1,6 @@
 import { chmod, chown, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { moveIntoPlace } from "../../../files/index";
+import { moveIntoPlace } from "../../../lib/files/index";
 
 export interface Entry {
   readonly name: string;

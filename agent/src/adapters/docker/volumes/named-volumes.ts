@@ -1,5 +1,5 @@
 import type { TaskSpec } from "../../../model/task/task";
-import { type MountingContainer, noDockerVolume } from "../../../archive/import-source";
+import { type MountingContainer, noDockerVolume } from "../../../lib/archive/import-source";
 import { ContainerError } from "../../../ports/containers";
 import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineCalls } from "../engine/engine-calls";

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Terminal } from "../../../cli/terminal";
-import { replaceFileSync } from "../../../files/index";
+import { replaceFileSync } from "../../../lib/files/index";
 import type { Imported } from "../program";
 import { pathFrom } from "./context";
 import { diskFiles } from "./load/disk-files";

@@ -1,8 +1,8 @@
 import { on } from "node:events";
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
-import { execMessageBytesMax } from "../contract/exec";
-import { forwardSignals } from "../contract/forward";
+import { execMessageBytesMax } from "../../contract/exec";
+import { forwardSignals } from "../../contract/forward";
 import { keepAlive } from "./keep-alive";
 import { send } from "./send";
 

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, KeyObject, webcrypto } from "node:crypto";
 import type * as X509 from "@peculiar/x509";
-import { dayMs, nodeCertificateDays } from "../model/node/tls";
+import { dayMs, nodeCertificateDays } from "../../model/node/tls";
 
 /**
  * The cluster's certificate authority and its nodes' certificates (X.509 v3, RFC 5280; P-256, ECDSA

@@ -2,7 +2,7 @@
  * Checks `next` against a plain walk, minute by minute, around the changes of offset of all zones.
  * The walk asks Intl what the clocks show, and knows patterns only as sets of numbers.
  */
-import { isFull, someOf } from "../../test/share";
+import { isFull, someOf } from "../../../test/share";
 import { next } from "./schedule";
 
 const minuteMs = 60_000;

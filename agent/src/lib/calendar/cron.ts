@@ -1,5 +1,5 @@
 import { CronDate, CronPattern } from "croner";
-import { nearest } from "../model/nearest";
+import { nearest } from "../../model/nearest";
 import { type CronField, explainField } from "./cron-advice";
 import type { Zone } from "./zone";
 import { changeWithin, firstMoment } from "./zone";

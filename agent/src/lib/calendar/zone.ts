@@ -1,4 +1,4 @@
-import { nearest } from "../model/nearest";
+import { nearest } from "../../model/nearest";
 
 const dayMs = 86_400_000;
 

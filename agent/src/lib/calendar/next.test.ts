@@ -1,6 +1,6 @@
 /** Properties of the next time of every schedule, in every zone, after any moment. */
 import fc from "fast-check";
-import { someOf } from "../../test/share";
+import { someOf } from "../../../test/share";
 import type { Schedule } from "./schedule";
 import { next, nextTimes, scheduleProblem } from "./schedule";
 

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { someOf } from "../../test/share";
+import { someOf } from "../../../test/share";
 import { equalCron } from "./equal-cron";
 import { nextTimes } from "./schedule";
 
