@@ -15,7 +15,7 @@ import {
 } from "../cli/connection";
 import { processTerminal } from "../cli/terminal";
 import { digestedText, serviceSchema, toServiceSpec, type ServiceView } from "../contract/index";
-import { sameSpec } from "../frameworks/services/version";
+import { sameSpec } from "../frameworks/services/versions/version";
 import type { ServiceSpec } from "../model/service";
 import type { Log } from "../ports/log";
 

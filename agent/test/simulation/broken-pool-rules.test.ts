@@ -1,5 +1,5 @@
 /** Each test puts one fault into the master, and expects the pool's simulation to notice it. */
-import { KeptRooms } from "../../src/frameworks/services/kept-rooms";
+import { KeptRooms } from "../../src/frameworks/services/placement/kept-rooms";
 import { Scaler } from "../../src/frameworks/services/scale/scaler";
 import { ServicesScheduler } from "../../src/frameworks/services/scheduler";
 import { Allocator } from "../../src/master/allocation/index";

@@ -1,6 +1,6 @@
 /** Updates while one of three servers is dead, so that some instances have no place. */
 import type { ServiceView } from "../../src/contract/index";
-import { serviceProblems } from "../../src/frameworks/services/problems";
+import { serviceProblems } from "../../src/frameworks/services/views/problems";
 import type { ServiceSpec } from "../../src/model/service";
 import { taskLabels } from "../../src/model/task/task-labels";
 import { others, webOf } from "./cluster-stories";

@@ -1,4 +1,4 @@
-import { serviceProblems } from "../../src/frameworks/services/problems";
+import { serviceProblems } from "../../src/frameworks/services/views/problems";
 import type { ServiceSpec } from "../../src/model/service";
 import { serviceSpec } from "../samples/specs";
 import type { ClusterWorld } from "./cluster-world";

@@ -37,8 +37,8 @@ jest.mock("../../src/frameworks/jobs/job-state", () =>
 jest.mock("../../src/frameworks/jobs/task", () =>
   mockCostly("../../src/frameworks/jobs/task", "taskOf"),
 );
-jest.mock("../../src/frameworks/services/task", () =>
-  mockCostly("../../src/frameworks/services/task", "taskBuilder"),
+jest.mock("../../src/frameworks/services/placement/task", () =>
+  mockCostly("../../src/frameworks/services/placement/task", "taskBuilder"),
 );
 jest.mock("../../src/frameworks/kit/room-want", () =>
   mockCostly("../../src/frameworks/kit/room-want", "resourcesOf"),

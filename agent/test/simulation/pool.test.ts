@@ -1,5 +1,5 @@
 /** Stories of services that scale, and of tasks that yield. Four nodes have room for sixteen instances. */
-import { serviceProblems } from "../../src/frameworks/services/problems";
+import { serviceProblems } from "../../src/frameworks/services/views/problems";
 import type { ServiceSpec } from "../../src/model/service";
 import { serviceSpec } from "../samples/specs";
 import { db, downAfterMs, PoolCluster, scaled, sources } from "./pool-cluster";

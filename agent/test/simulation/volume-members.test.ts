@@ -1,6 +1,6 @@
 /** Members whose host returns late, with an empty disk, or with a disk that is not mounted. */
 import type { VolumeInput } from "../../src/contract/index";
-import { serviceProblems } from "../../src/frameworks/services/problems";
+import { serviceProblems } from "../../src/frameworks/services/views/problems";
 import { volumeProblems } from "../../src/frameworks/volumes/problems";
 import { someOf } from "../share";
 import { mounting, VolumeCluster } from "./volume-cluster";

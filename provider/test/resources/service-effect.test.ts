@@ -1,4 +1,7 @@
-import { inheritVersion, specVersion } from "../../../agent/src/frameworks/services/version";
+import {
+  inheritVersion,
+  specVersion,
+} from "../../../agent/src/frameworks/services/versions/version";
 import { serviceSchema, toServiceSpec } from "@covey/agent/contract";
 import type { ServiceSpec } from "../../../agent/src/model/service";
 import { UNKNOWN } from "../../src/plugin";

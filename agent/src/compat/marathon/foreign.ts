@@ -3,7 +3,7 @@
  * definitions reaches it, so it keeps its secrets and all else that an app cannot express.
  */
 import { isDeepStrictEqual } from "node:util";
-import { asWritten } from "../../frameworks/services/version";
+import { asWritten } from "../../frameworks/services/versions/version";
 import { readStored } from "../../model/definition/read";
 import { serviceFields, type ServiceSpec } from "../../model/service";
 import type { App } from "./apps";

@@ -1,5 +1,5 @@
 /** Decides what a request does to the services. Nothing is stored unless all of it is valid. */
-import { asWritten } from "../../frameworks/services/version";
+import { asWritten } from "../../frameworks/services/versions/version";
 import type { ServiceSpec } from "../../model/service";
 import type { App, Posted } from "./apps";
 import { complete, ServicePorts } from "./complete";

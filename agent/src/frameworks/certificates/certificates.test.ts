@@ -1,7 +1,7 @@
 import { DeployBench } from "../../../test/benches/deploy-bench";
 import { taskStatus } from "../../../test/samples/specs";
 import { AuthorityError } from "../../ports/authority";
-import { serviceProblems } from "../services/problems";
+import { serviceProblems } from "../services/views/problems";
 import { certificatesFramework } from "./certificates";
 import { certificateMetrics } from "./metrics";
 import { checkAgainMs, mayDoubt, renewalMs } from "./pace";

@@ -14,7 +14,7 @@ import type { ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { Deed } from "../../ports/control/watch";
 import type { BuiltInFramework, FrameworkRequest, FrameworkRoute } from "../../ports/framework";
-import type { Rollout } from "./rollout";
+import type { Rollout } from "./views/rollout";
 
 /** The commands for users. Each throws ControlError. */
 export interface ServicesCommands {

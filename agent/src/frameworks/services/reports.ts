@@ -5,7 +5,7 @@ import type { TaskSpec } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import type { AskMember } from "../../ports/volumes";
-import type { Instance } from "./instance";
+import type { Instance } from "./state/instance";
 
 /** The master asks each instance itself, so a short interval would cost it too much. */
 const everyMs = 5000;

@@ -2,7 +2,7 @@ import { DeployBench } from "../../../test/benches/deploy-bench";
 import { serviceSpec } from "../../../test/samples/specs";
 import type { ServiceSpec } from "../../model/service";
 import { leadsTo } from "../../model/leads-to";
-import { serviceProblems } from "./problems";
+import { serviceProblems } from "./views/problems";
 
 let bench: DeployBench;
 

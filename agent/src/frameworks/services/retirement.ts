@@ -3,9 +3,9 @@ import { type Leading, servicesUsedBy } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
-import type { GoodVersions } from "./good-versions";
-import type { SpecWriter } from "./spec-writer";
-import { specVersion } from "./version";
+import type { GoodVersions } from "./versions/good-versions";
+import type { SpecWriter } from "./versions/spec-writer";
+import { specVersion } from "./versions/version";
 
 type Host = Pick<FrameworkHost, "clock" | "after" | "desired" | "settled" | "recovering">;
 

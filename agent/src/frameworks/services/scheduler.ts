@@ -8,34 +8,45 @@ import type { ImageBuild, TaskSpec, TaskState, TaskStatus } from "../../model/ta
 import { isTerminal } from "../../model/task/task";
 import type { Instant } from "../../ports/framework";
 import type { Random } from "../../ports/random";
-import { amend, meetConstraints } from "./amend";
-import { noVersions, SchedulerState, type StepOf, type VersionsKnown } from "./scheduler-state";
-import { type IsVouchedFor, keptOf } from "./broken-nodes";
-import type { CrashLoop } from "./crash-records";
-import { isCrashLoop } from "./crashes";
-import { whyStays } from "./drained-instance";
-import { dryRun } from "./dry-run";
+import { amend, meetConstraints } from "./reconcile/amend";
+import {
+  noVersions,
+  SchedulerState,
+  type StepOf,
+  type VersionsKnown,
+} from "./state/scheduler-state";
+import { type IsVouchedFor, keptOf } from "./reconcile/broken-nodes";
+import type { CrashLoop } from "./versions/crash-records";
+import { isCrashLoop } from "./state/crashes";
+import { whyStays } from "./reconcile/drained-instance";
+import { dryRun } from "./views/dry-run";
 import { noBackoff } from "../kit/backoff";
 import { isDying, isLostSight, isReady, update } from "../kit/known-task";
-import { type Evidence, evidenceOf, explainService, type ViewInput, viewService } from "./explain";
+import {
+  type Evidence,
+  evidenceOf,
+  explainService,
+  type ViewInput,
+  viewService,
+} from "./views/explain";
 import type { Volumes } from "../kit/volume-places";
-import { reportedBuild } from "./image-build";
-import type { Instance } from "./instance";
-import { isAtWork, launched, noteReport } from "./instance";
-import type { Stops } from "./leaving";
-import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./kills";
-import { useOffers } from "./launch";
-import { changeSpec, newService, recordFailure, type ServiceState } from "./service-state";
-import type { Balancer, Canary } from "./canary-watch";
-import { Rebalancer } from "./rebalance";
-import { isReached, type Rollout, rolloutOf } from "./rollout";
-import { extrasOf, wantsOf } from "./room-wants";
+import { reportedBuild } from "./versions/image-build";
+import type { Instance } from "./state/instance";
+import { isAtWork, launched, noteReport } from "./state/instance";
+import type { Stops } from "./reconcile/leaving";
+import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./reconcile/kills";
+import { useOffers } from "./placement/launch";
+import { changeSpec, newService, recordFailure, type ServiceState } from "./state/service-state";
+import type { Balancer, Canary } from "./versions/canary-watch";
+import { Rebalancer } from "./reconcile/rebalance";
+import { isReached, type Rollout, rolloutOf } from "./views/rollout";
+import { extrasOf, wantsOf } from "./placement/room-wants";
 import type { Marks } from "./scale/load-watch";
 import type { Reading } from "./scale/scaler";
 import type { Extras, KeptRoom, RoomWant, Tier } from "../../model/sharing/room-want";
-import { judge, type Verdict } from "./verdict";
-import { noneUnread, type UnreadService, type UnreadServices } from "./unread";
-import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./version";
+import { judge, type Verdict } from "./versions/verdict";
+import { noneUnread, type UnreadService, type UnreadServices } from "./state/unread";
+import { inheritVersion, sameConstraints, sameSpec, withFactsOf } from "./versions/version";
 
 /** A service that lacks room costs a look at every node. */
 const decidedAtOnce = 100;

@@ -16,7 +16,7 @@ import {
   toJobSpec,
   toServiceSpec,
 } from "../../contract/index";
-import { sameSpec, specVersion } from "../../frameworks/services/version";
+import { sameSpec, specVersion } from "../../frameworks/services/versions/version";
 import { readStored } from "../definition/read";
 import type { DesiredState } from "../desired-state";
 import { jobFields, type JobSpec } from "../job";

@@ -77,7 +77,7 @@ function isCount(text: string): boolean {
 }
 
 /**
- * Reads the pattern as the services framework does (agent/src/frameworks/services/constraints.ts).
+ * Reads the pattern as the services framework does (agent/src/frameworks/kit/constraints.ts).
  */
 function isPattern(text: string): boolean {
   try {

@@ -1,5 +1,5 @@
 import type { ServicesCommands } from "../../../frameworks/services/commands";
-import type { Rollout } from "../../../frameworks/services/rollout";
+import type { Rollout } from "../../../frameworks/services/views/rollout";
 import { grouped } from "../../../model/groups";
 import { servicesRole } from "../../../model/sharing/role";
 import type { MasterControl } from "../../../ports/control";

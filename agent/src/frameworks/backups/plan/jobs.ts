@@ -7,7 +7,7 @@ import { stateRecords } from "../../jobs/records";
 import { isOpen, type Run } from "../../jobs/run";
 import { parseRecords } from "../../kit/record-reader";
 import { StoredCollection } from "../../kit/stored-items";
-import { differing } from "../../services/history";
+import { differing } from "../../services/versions/history";
 import { isOwn } from "../repository";
 import { type Draft, pairs } from "./draft";
 

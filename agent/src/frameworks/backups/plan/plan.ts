@@ -10,7 +10,7 @@ import { volumesRole } from "../../../model/volume/volume";
 import type { Steps } from "../../../ports/slices";
 import { parseRecords } from "../../kit/record-reader";
 import { storedVolumes } from "../../kit/volume-places";
-import { differing } from "../../services/history";
+import { differing } from "../../services/versions/history";
 import type { Returning } from "../../volumes/returning";
 import { Draft, type Facts, pairs, type Side } from "./draft";
 import { planJobs } from "./jobs";

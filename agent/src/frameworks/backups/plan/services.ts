@@ -2,8 +2,8 @@ import { below } from "../../../model/backup/contents";
 import type { ServiceSpec } from "../../../model/service";
 import { places } from "../../../model/stored/places";
 import type { Steps } from "../../../ports/slices";
-import { changedFields, historyRecord } from "../../services/history";
-import { asWritten, sameSpec, specVersion } from "../../services/version";
+import { changedFields, historyRecord } from "../../services/versions/history";
+import { asWritten, sameSpec, specVersion } from "../../services/versions/version";
 import { type Draft, pairs } from "./draft";
 
 export function* planServices(draft: Draft): Steps {

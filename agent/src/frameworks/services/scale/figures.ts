@@ -1,5 +1,5 @@
 /** Reads the answers of the sources of load. */
-import { csvRows } from "../traffic";
+import { csvRows } from "../versions/traffic";
 
 export interface LoadReport {
   readonly load: number;

@@ -1,6 +1,6 @@
 import type { ScaleView } from "../../../contract/index";
 import type { LoadSource, Scale } from "../../../model/scale";
-import type { ServiceState } from "../service-state";
+import type { ServiceState } from "../state/service-state";
 import { type Scaler, streamsEndWithinMs } from "./scaler";
 
 /** A source is silent for a while at each of its own deploys and failovers. */

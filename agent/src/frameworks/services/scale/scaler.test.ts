@@ -1,6 +1,6 @@
 import { SeededRandom } from "../../../../test/fakes/seeded-random";
 import { taskSpec } from "../../../../test/samples/specs";
-import { launched } from "../instance";
+import { launched } from "../state/instance";
 import { Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
 import { Scaler, streamsEndWithinMs } from "./scaler";
 import { StandIns } from "./stand-ins";

@@ -1,4 +1,4 @@
-import type { Instance } from "../instance";
+import type { Instance } from "../state/instance";
 
 /** Longer than the longest back-off and a start. */
 const standsInForMs = 120_000;

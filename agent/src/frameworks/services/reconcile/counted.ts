@@ -1,0 +1,184 @@
+import { leastOf } from "../../../model/scale";
+import { atOnceOf } from "../../../model/rollout";
+import type { ServiceSpec } from "../../../model/service";
+import type { Instance } from "../state/instance";
+import { isDying, isLostSight, isReady } from "../../kit/known-task";
+import { settledOf } from "./pace";
+import { succeededFirst } from "./succession";
+import type { InstanceCounts } from "../state/instance-counts";
+
+export interface PlanInput {
+  readonly spec: Pick<
+    ServiceSpec,
+    "name" | "instances" | "sharedPorts" | "exclusive" | "update" | "health" | "readiness" | "scale"
+  >;
+  /** The number of instances, if it is not that of `spec`. */
+  readonly wish?: number | undefined;
+  readonly version: string;
+  /** The instances of this service, counted for that version. */
+  readonly counts: InstanceCounts;
+  readonly draining: ReadonlySet<string>;
+  readonly nowMs: number;
+  /** So many instances of the new version are tried out beside the old ones. undefined: no limit. */
+  readonly canary?: number | undefined;
+  /** How many instances have no place through no fault of this version (see `Shortage`). */
+  readonly missing: number;
+}
+
+/** How many instances to launch and to kill. */
+export interface Plan {
+  /** How many may be launched now. */
+  readonly launch: number;
+  readonly killStale: number;
+  readonly killGood: number;
+  /** A stale instance may be killed to make room for a new one that finds no place. */
+  readonly mayMakeRoom: boolean;
+}
+
+export interface PlannedKill {
+  readonly instance: Instance;
+  readonly reason: string;
+}
+
+/**
+ * Compares the counts with what is wanted. An instance is *good* (current version, on a node that
+ * stays), *stale* (an old version, or on a draining node), *dying*, or on a node that is
+ * unavailable (then it is not counted, and replaced at once). While stale instances are replaced,
+ * some more than `instances` may run (see `atOnceOf`). All instances of a draining node move at
+ * once. A stale instance is killed when a good one is ready and settled in its place. The next
+ * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
+ * end of a good one.
+ */
+export function planService(input: PlanInput): Plan {
+  const { spec, wish, counts, nowMs, canary, missing } = input;
+  const wanted = wish ?? spec.instances;
+  if (spec.exclusive) return planExclusive(wanted, counts);
+  if (canary !== undefined) return planCanary(wanted, canary, counts);
+  const { alive, good, moving, dying } = counts;
+  const stale = alive - good;
+  const goodReady = stale > 0 ? settledOf(spec, counts, nowMs) : counts.goodReady;
+  const surge = stale > 0 ? Math.max(moving, atOnceOf(spec, wanted)) : 0;
+  // A kill that hangs must not hold up the replacement for ever.
+  const hung = counts.overdue(nowMs);
+  const hungGood = hung.filter((one) => counts.isGood(one)).length;
+  const awaited = Math.max(counts.dyingGood - hungGood, dying - hung.length - wanted);
+  // Load may return while surplus instances still use their grace. Only `max` limits both together.
+  const headroom = (spec.scale?.max ?? wanted) - wanted;
+  const room = wanted + surge - alive - Math.max(0, awaited - headroom);
+  const launch = Math.max(0, Math.min(wanted - good, room));
+  return {
+    launch,
+    killStale: Math.max(0, goodReady + stale - wanted),
+    killGood: Math.max(0, good - wanted),
+    mayMakeRoom:
+      launch > 0 &&
+      goodReady === good &&
+      alive + missing >= leastOf(spec) &&
+      !(dying > 0 && isRoomComing(counts.instances.values(), nowMs)),
+  };
+}
+
+/**
+ * The old instances stay whole beside the canary. Those that are lost, and those on a draining
+ * node, are replaced by the new version, because the old one cannot be launched any more.
+ */
+function planCanary(wanted: number, canary: number, counts: InstanceCounts): Plan {
+  const { alive, good, goodReady, moving } = counts;
+  const stale = alive - good;
+  const surplus = Math.max(0, stale - moving - wanted);
+  return {
+    launch: Math.max(0, canary - good, wanted - (alive - moving)),
+    killStale: Math.max(0, Math.min(moving + surplus, goodReady + stale - wanted)),
+    killGood: Math.max(0, good - wanted),
+    mayMakeRoom: false,
+  };
+}
+
+/**
+ * The old instance ends before the next one is launched. An instance on a lost node may still run,
+ * so it counts.
+ */
+function planExclusive(wanted: number, { alive, good, instances }: InstanceCounts): Plan {
+  return {
+    launch: Math.max(0, wanted - instances.size),
+    killStale: alive - good,
+    killGood: Math.max(0, good - wanted),
+    mayMakeRoom: false,
+  };
+}
+
+/**
+ * An instance that has been dying for longer, such as a load balancer with open connections, may go
+ * on for hours. Nobody waits for its room.
+ */
+const lingersAfterMs = 60_000;
+
+/** Whether an instance is ending, which may free enough resources for the next one. */
+export function isRoomComing(instances: Iterable<Instance>, nowMs: number): boolean {
+  return [...instances].some(
+    (one) =>
+      isDying(one) &&
+      !isLostSight(one) &&
+      nowMs - (one.killAskedMs ?? one.knownSinceMs) < lingersAfterMs,
+  );
+}
+
+/** Chooses the instances to kill. It looks at each instance of the service. */
+export function plannedKills(input: PlanInput, { killStale, killGood }: Plan): PlannedKill[] {
+  const { spec, version, draining } = input;
+  const staleOnes = killStale === 0 ? [] : stale(input).slice(0, killStale);
+  const goodOnes = killGood === 0 ? [] : alive(input, true).sort(firstToGo).slice(0, killGood);
+  return [
+    ...staleOnes.map((instance) => ({
+      instance,
+      reason: draining.has(instance.node)
+        ? `node '${instance.node}' is being drained`
+        : instance.leaves
+          ? "moved to a node with fewer instances"
+          : `replaced by version ${version}`,
+    })),
+    ...goodOnes.map((instance) => ({
+      instance,
+      reason: `service '${spec.name}' wants ${input.wish ?? spec.instances} instances`,
+    })),
+  ];
+}
+
+/**
+ * Old instances that may be killed to make room, in that order. It looks at each instance of the
+ * service.
+ */
+export function spareInstances(input: PlanInput, { mayMakeRoom }: Plan): Instance[] {
+  return mayMakeRoom
+    ? stale(input).filter((one) => !input.draining.has(one.node) && !one.leaves)
+    : [];
+}
+
+function stale(input: PlanInput): Instance[] {
+  const moves = (one: Instance) => Number(input.draining.has(one.node));
+  const bySuccession = succeededFirst(input.spec, () => alive(input, true).filter(isReady));
+  return alive(input, false).sort(
+    (a, b) => moves(b) - moves(a) || bySuccession(a, b) || firstToGo(a, b),
+  );
+}
+
+function alive({ counts }: PlanInput, good: boolean): Instance[] {
+  return [...counts.instances.values()].filter(
+    (one) => counts.isAlive(one) && counts.isGood(one) === good,
+  );
+}
+
+/**
+ * The order of kills: first instances that are not ready, then those without open streams, then idle
+ * ones, then those that came back after they had been replaced, then the newest.
+ */
+export function firstToGo(a: Instance, b: Instance): number {
+  return (
+    Number(isReady(a)) - Number(isReady(b)) ||
+    Number(a.hasStreams ?? false) - Number(b.hasStreams ?? false) ||
+    Number(b.isIdle ?? false) - Number(a.isIdle ?? false) ||
+    Number(b.cameBack) - Number(a.cameBack) ||
+    b.knownSinceMs - a.knownSinceMs ||
+    (a.taskId < b.taskId ? -1 : 1)
+  );
+}

@@ -1,0 +1,68 @@
+import { taskLabels } from "../../../model/task/task-labels";
+import type { TaskSpec, TaskStatus } from "../../../model/task/task";
+import type { KnownTask } from "../../kit/known-task";
+
+/** One task of a service. A counted instance is changed only by `SchedulerState.alter`. */
+export interface Instance extends KnownTask {
+  readonly service: string;
+  readonly version: string;
+  /** It moves to a node with fewer instances: another one starts there first. */
+  leaves?: boolean;
+  /** The source of its service's load says that it has no work. */
+  isIdle?: boolean;
+  /** A load balancer has passed it a stream or a slow request that is still open. */
+  hasStreams?: boolean;
+  /** It has been ready, so its start is over. */
+  wasReady: boolean;
+  /** Its agent kills it, because it has failed its health check. */
+  failedCheck?: boolean;
+  /** An earlier master launched it. */
+  isAdopted?: boolean;
+  /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */
+  awaits?: string | undefined;
+  /** The image of its container, as its agent has reported it. */
+  imageId?: string | undefined;
+  digest?: string | undefined;
+}
+
+/** Whether the instance runs and its start is over. It may be too busy to pass its checks. */
+export function isAtWork({ state, wasReady }: Instance): boolean {
+  return state === "TASK_RUNNING" && wasReady;
+}
+
+/** Keeps what a status says about the instance's image, its start and its checks. */
+export function noteReport(one: Instance, status: TaskStatus, { labels }: TaskSpec): void {
+  one.imageId ??= labels[taskLabels.imageId];
+  one.digest ??= labels[taskLabels.digest];
+  one.wasReady ||= one.readySinceMs !== undefined;
+  if (status.reason === "unhealthy") one.failedCheck = true;
+  const isWaiting = status.state === "TASK_STAGING" || status.healthy === false;
+  one.awaits = isWaiting && status.message !== "" ? status.message : undefined;
+}
+
+/** Written out, because fields that are added to an object later cost it a second allocation. */
+export function launched(spec: TaskSpec, node: string, nowMs: number): Instance {
+  return {
+    taskId: spec.id,
+    service: serviceOf(spec),
+    version: spec.labels[taskLabels.version] ?? "",
+    node,
+    spec,
+    state: "TASK_STAGING",
+    healthy: undefined,
+    knownSinceMs: nowMs,
+    readySinceMs: undefined,
+    failingSinceMs: undefined,
+    killAskedMs: undefined,
+    cameBack: false,
+    wasReady: false,
+    awaits: undefined,
+    imageId: undefined,
+    digest: undefined,
+  };
+}
+
+/** The service that a task belongs to. '': the task names none. */
+export function serviceOf(task: TaskSpec): string {
+  return task.labels[taskLabels.service] ?? "";
+}

@@ -1,0 +1,81 @@
+import { containerParts } from "../../../model/definition/field";
+import { shownProvision } from "../../../model/task/provision";
+import { serviceFields, type ServiceSpec } from "../../../model/service";
+import type { TaskTerms } from "../../../model/task/task";
+import { termsOf } from "../../../model/task/task";
+import { canonicalJson, fingerprint } from "../../../model/fingerprint";
+
+const versions = new WeakMap<ServiceSpec, string>();
+/** A new master keeps the definitions of its copy, and compares all with the store's at each write. */
+const equals = new WeakMap<ServiceSpec, ServiceSpec>();
+
+/**
+ * Names one shape of a service. It changes with every part of the spec except `instances`, unless
+ * `inheritVersion` kept an earlier one. Container names contain it, so only digests of secrets
+ * count: nobody can tell a value from its digest without the key.
+ */
+export function specVersion(spec: ServiceSpec): string {
+  if (spec.version !== undefined) return spec.version;
+  const known = versions.get(spec);
+  if (known !== undefined) return known;
+  const provision = shownProvision(spec.provision);
+  const version = fingerprint({ ...asWritten(spec), provision, instances: undefined });
+  versions.set(spec, version);
+  return version;
+}
+
+/** The definition without what the master has added to it. */
+export function asWritten(spec: ServiceSpec): ServiceSpec {
+  const {
+    version: _version,
+    imageBuild: _build,
+    keepsHost: _host,
+    marathon: _app,
+    retired: _retired,
+    ...written
+  } = spec;
+  return written;
+}
+
+/** The next definition with the master's facts about the one before, as far as they still hold. */
+export function withFactsOf(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
+  const { imageBuild, keepsHost } = before;
+  const isSameVersion = imageBuild && specVersion(before) === specVersion(next);
+  return { ...next, ...(keepsHost && { keepsHost }), ...(isSameVersion && { imageBuild }) };
+}
+
+/**
+ * The next spec keeps the version of the one before if the same containers serve for both. Their
+ * terms change while they run. The version stays even if a later change reverts everything: an
+ * agent that was unavailable meanwhile may still have the terms in between.
+ */
+export function inheritVersion(before: ServiceSpec, next: ServiceSpec): ServiceSpec {
+  if (!sameContainers(before, next)) return next;
+  const version = specVersion(before);
+  const same = before.version === undefined && specVersion(next) === version;
+  return same ? next : { ...next, version };
+}
+
+export function sameContainers(a: ServiceSpec, b: ServiceSpec): boolean {
+  return canonicalJson(containersOf(a)) === canonicalJson(containersOf(b));
+}
+
+function containersOf(spec: ServiceSpec): unknown {
+  // By value: the same secrets have other digests under a new token of the cluster.
+  const secrets = spec.provision?.secrets?.map(({ name, value }) => ({ name, value }));
+  return containerParts(serviceFields, { ...spec, provision: { ...spec.provision, secrets } });
+}
+
+export function sameSpec(a: ServiceSpec, b: ServiceSpec): boolean {
+  const isSame = equals.get(a) === b || canonicalJson(a) === canonicalJson(b);
+  if (isSame) equals.set(a, b);
+  return isSame;
+}
+
+export function sameConstraints(a: ServiceSpec, b: ServiceSpec): boolean {
+  return canonicalJson(a.constraints) === canonicalJson(b.constraints);
+}
+
+export function sameTerms(a: TaskTerms, b: TaskTerms): boolean {
+  return canonicalJson(termsOf(a)) === canonicalJson(termsOf(b));
+}
