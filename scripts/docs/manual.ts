@@ -32,8 +32,9 @@ export const manualRules: ManualRules = {
   banned: { "taken back": "rolled back, preempted or rescinded", "is away": "is unavailable" },
   mayNameOldVersions: [
     upgradePage,
-    // A figure names the version that was measured.
+    // A figure names the version that was measured, and a test the version that it upgrades.
     "docs/reference/performance.md",
+    "docs/start/platforms.md",
     // These are generated from descriptions that an editor shows without the upgrade page.
     "docs/reference/constructs/systems.md",
     "docs/resources/framework.md",
