@@ -16,6 +16,7 @@ import type { TaskRecord, TaskSpec } from "../../src/model/task/task";
 import type { MasterControl } from "../../src/ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../src/ports/framework";
 import type { AgentMessage, AgentStream, MasterMessage } from "../../src/ports/master-link";
+import type { AskSelfTest } from "../../src/ports/self-test";
 import { absentAdapters } from "../fakes/framework-adapters";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryLinks } from "../fakes/memory-gate";
@@ -153,11 +154,14 @@ export class MasterBench {
   readonly authority = new ScriptedAuthority(this.clock);
   /** Addresses of domains. */
   readonly dns = new Map<string, string[]>();
+  /** For the masters that begin later. undefined: nodes have no self-test. */
+  askSelfTest: AskSelfTest | undefined;
 
   master(self: string): Master {
     const { address } = nodeInfo(self);
     const builtIn = frameworksWith({
       ...absentAdapters,
+      askSelfTest: this.askSelfTest,
       catalog: this.catalog,
       authority: this.authority,
       resolver: {
