@@ -7,6 +7,8 @@ type Pages = Repository["pages"];
 export interface ManualRules {
   /** A hand-written page with more words has more than one subject, and should be split. */
   readonly maxWordsPerPage: number;
+  /** A longer line of a hand-written table holds a paragraph, which reads better as text. */
+  readonly maxTableLineLength: number;
   /** People search for these lower-case terms. Each must be in a heading. */
   readonly terms: readonly string[];
   /** Private phrases, each with what to write instead. */
@@ -20,6 +22,7 @@ const decisions = "docs/decisions/";
 
 export const manualRules: ManualRules = {
   maxWordsPerPage: 5000,
+  maxTableLineLength: 200,
   terms: [
     "autoscaling",
     "rolling update",
@@ -50,6 +53,7 @@ export function manualProblems(pages: Pages, version: string, rules: ManualRules
   return [
     ...notIndexed(new Map(docs)),
     ...missingTerms(manual, rules),
+    ...[...pages].flatMap(([page, text]) => longTableLines(page, text, rules)),
     ...[...manual].flatMap(([page, text]) => [
       ...(isGenerated(text) ? [] : tooManyWords(page, text, rules)),
       ...bannedPhrases(page, text, rules),
@@ -72,6 +76,21 @@ function tooManyWords(page: string, text: string, { maxWordsPerPage }: ManualRul
   return words > maxWordsPerPage
     ? [`${page}: ${words} words exceed the limit of ${maxWordsPerPage}: split the page by subject`]
     : [];
+}
+
+/** `scripts/generate-conformance.ts` writes these parts of an otherwise hand-written page. */
+const conformanceTables = /<!-- conformance: [^]*?<!-- \/conformance -->/g;
+
+function longTableLines(page: string, text: string, rules: ManualRules): string[] {
+  if (isGenerated(text) || isDecision(page)) return [];
+  const limit = rules.maxTableLineLength;
+  return withoutCode(text.replace(conformanceTables, ""))
+    .split("\n")
+    .filter((line) => line.trimStart().startsWith("|") && line.length > limit)
+    .map(
+      (line) =>
+        `${page}: the table line '${line.slice(0, 40)}…' has ${line.length} characters, and the limit is ${limit}: move its details into text or a list`,
+    );
 }
 
 function notIndexed(pages: Pages): string[] {
