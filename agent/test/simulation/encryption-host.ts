@@ -32,7 +32,7 @@ export class Host {
   secrets = "first";
   hasRunBefore = false;
   hasTasks = false;
-  readonly faults = new Set<"disk" | "device" | "udp" | "mtu" | "mesh">();
+  readonly faults = new Set<"disk" | "device" | "udp" | "mtu" | "mesh" | "bug">();
   kernel: WireguardSettings | undefined;
   file = "null";
   sets = 0;
@@ -123,7 +123,10 @@ export class Host {
     const work = (): Promise<void> => sleep(clock, world.random.between(10, 150));
     return {
       newKeys: () => ({ privateKey: `${"K".repeat(43)}=`, publicKey: `${world.random.hex(21)}A=` }),
-      uplinkMtu: () => Promise.resolve(1500),
+      uplinkMtu: () => {
+        if (this.faults.has("bug")) throw new TypeError("links is not iterable");
+        return Promise.resolve(1500);
+      },
       isSealed: () => Promise.resolve(seals(this.kernel)),
       set: async (settings) => {
         await work();

@@ -149,6 +149,21 @@ describe("switching the encryption", () => {
     }),
   );
 
+  it("refuses tasks while its steps throw, and goes on without a restart when they work", () =>
+    each(3, (cluster, host) => {
+      host.faults.add("bug");
+      cluster.deploy(true);
+      cluster.run(settleMs);
+      let refusal: unknown;
+      host.core?.beforeTaskStarts().catch((error: unknown) => (refusal = error));
+      cluster.run(1000);
+      expect(String(refusal)).toContain("links is not iterable");
+      expect(cluster.badPairs()).toEqual([]);
+      const { core } = host;
+      expectConverged(cluster, true);
+      expect(host.core).toBe(core);
+    }));
+
   it("works with many nodes", () =>
     each(
       1,

@@ -2,6 +2,7 @@ import { errorMessage } from "../../model/error-message";
 import type { Announcement, EncryptionView, Stage } from "../../model/node/encryption";
 import type { NodeCheckResult } from "../../model/node/self-test";
 import { wireguard } from "../../model/node/wireguard";
+import { sharedRuns } from "../../model/shared-runs";
 import { every, type Timer } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Disk } from "../../ports/disk";
@@ -59,10 +60,24 @@ export class Encryption {
   private isBlind = false;
   private machineFault: string | undefined;
   private diskFault: string | undefined;
+  /** The last step threw, so `own` and `refusal` may be outdated. */
+  private stepFault: string | undefined;
   private refusal: string | undefined;
-  private running: Promise<void> | undefined;
-  private waiting: Promise<void> | undefined;
   private timers: Timer[] = [];
+
+  /** Resolves after a step that began after the call. Never rejects. */
+  readonly update = sharedRuns(async () => {
+    if (this.timers.length === 0) return;
+    try {
+      await this.step();
+      this.stepFault = undefined;
+    } catch (error) {
+      const fault = `a step of its encryption failed and will be repeated: ${errorMessage(error)}`;
+      if (fault !== this.stepFault) this.world.log.error(fault);
+      this.stepFault = fault;
+      this.mustRepair = true;
+    }
+  });
 
   constructor(
     private readonly world: EncryptionWorld,
@@ -115,12 +130,14 @@ export class Encryption {
       throw new Error("its agent is starting or stopping");
     this.peers.hear(from, said);
     await this.update();
+    if (this.stepFault !== undefined) throw new Error(this.stepFault);
     return this.own;
   }
 
   async beforeTaskStarts(): Promise<void> {
     await this.update();
-    if (this.refusal !== undefined) throw new ContainerError("refused", this.refusal);
+    const refusal = this.refusal ?? this.stepFault;
+    if (refusal !== undefined) throw new ContainerError("refused", refusal);
   }
 
   view(): EncryptionView | undefined {
@@ -137,15 +154,6 @@ export class Encryption {
     await this.probes.testAll();
   }
 
-  /** One run serves all who ask before it begins. */
-  update(): Promise<void> {
-    this.waiting ??= this.running = Promise.resolve(this.running).then(async () => {
-      this.waiting = undefined;
-      if (this.timers.length > 0) await this.step();
-    });
-    return this.waiting;
-  }
-
   private repair(): Promise<void> {
     this.mustRepair = true;
     return this.update();
@@ -157,7 +165,7 @@ export class Encryption {
     // Without its bypass a node loses all peers, and then no probe tells of the damage.
     const peers = this.peers.list();
     const isAlone = peers.length > 0 && !peers.some(({ isUp }) => isUp);
-    if (isAlone || this.machineFault !== undefined) return this.repair();
+    if (isAlone || (this.machineFault ?? this.stepFault) !== undefined) return this.repair();
     if (this.diskFault !== undefined) await this.update();
     if (this.own.stage !== "sealed" || (await machine.isSealed())) return;
     log.warn("somebody has removed the encryption's packet rules: setting them again");

@@ -1,5 +1,6 @@
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/mesh/member";
+import { sharedRuns } from "../../model/shared-runs";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
@@ -73,8 +74,6 @@ export class Firewall implements TaskFirewall {
   /** Resolves when rules may be set. */
   private learning: Promise<void> | undefined;
   private learned = (): void => undefined;
-  private last: Promise<void> = Promise.resolve();
-  private waiting: Promise<void> | undefined;
   private mustCompare = false;
   private isKept = false;
   private stopped = false;
@@ -181,21 +180,17 @@ export class Firewall implements TaskFirewall {
   }
 
   /** Resolves when the rules are as the facts at this moment demand, or cannot be set. */
-  private update(): Promise<void> {
-    // One run serves all who ask before it begins.
-    this.waiting ??= this.last = Promise.all([this.last, this.learning]).then(async () => {
-      this.waiting = undefined;
-      if (this.stopped) return;
-      try {
-        await this.apply();
-        this.report(undefined);
-      } catch (error) {
-        this.set = undefined;
-        this.report(`the firewall's rules cannot be set: ${errorMessage(error)}`);
-      }
-    });
-    return this.waiting;
-  }
+  private readonly update = sharedRuns(async () => {
+    await this.learning;
+    if (this.stopped) return;
+    try {
+      await this.apply();
+      this.report(undefined);
+    } catch (error) {
+      this.set = undefined;
+      this.report(`the firewall's rules cannot be set: ${errorMessage(error)}`);
+    }
+  });
 
   private async apply(): Promise<void> {
     const { table, log } = this.world;

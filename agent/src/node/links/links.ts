@@ -1,5 +1,6 @@
 import { errorMessage } from "../../model/error-message";
 import { linkAddress } from "../../model/link-address";
+import { sharedRuns } from "../../model/shared-runs";
 import { isTerminal, type TaskRecord, type TaskSpec } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
@@ -50,8 +51,6 @@ export class Links implements TaskFirewall {
   /** The rules in the kernel, and its listing of them. undefined: they must be set. */
   private set: { readonly rules: string; readonly listed: string } | undefined;
   private fault: string | undefined;
-  private last: Promise<void> = Promise.resolve();
-  private waiting: Promise<void> | undefined;
   private mustCompare = false;
   private timer: Timer | undefined;
   private stopped = false;
@@ -74,7 +73,8 @@ export class Links implements TaskFirewall {
     this.stopped = true;
     this.timer?.cancel();
     this.follow([]);
-    if (leave) await this.last.then(() => this.remove());
+    // `update` only waits here, for a run that may still set rules.
+    if (leave) await this.update().then(() => this.remove());
   }
 
   async beforeStart(spec: TaskSpec): Promise<void> {
@@ -109,23 +109,18 @@ export class Links implements TaskFirewall {
   }
 
   /** Resolves when the rules are as the facts at this moment demand, or cannot be set. */
-  private update(): Promise<void> {
-    // One run serves all who ask before it begins.
-    this.waiting ??= this.last = this.last.then(async () => {
-      this.waiting = undefined;
-      if (this.stopped) return;
-      try {
-        await this.apply(this.factsNow());
-        this.fault = undefined;
-      } catch (error) {
-        const fault = `the packet rules for links and for port 53 cannot be set on node '${this.place.node}': ${errorMessage(error)}`;
-        if (fault !== this.fault) this.world.log.error(fault);
-        this.fault = fault;
-        this.set = undefined;
-      }
-    });
-    return this.waiting;
-  }
+  private readonly update = sharedRuns(async () => {
+    if (this.stopped) return;
+    try {
+      await this.apply(this.factsNow());
+      this.fault = undefined;
+    } catch (error) {
+      const fault = `the packet rules for links and for port 53 cannot be set on node '${this.place.node}': ${errorMessage(error)}`;
+      if (fault !== this.fault) this.world.log.error(fault);
+      this.fault = fault;
+      this.set = undefined;
+    }
+  });
 
   private async apply(facts: LinkFacts): Promise<void> {
     const { table, log, clock } = this.world;
