@@ -1,8 +1,7 @@
-import { execFile } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { firewall } from "../../model/node/firewall";
 import { type RunProgram, setFirewalldRules, setUfwRules } from "../../model/node/host-firewall";
 import type { HostFirewall } from "../../ports/firewall";
+import { isInstalled, runProgram } from "../system/run-program";
 
 const deadlineMs = 120_000;
 const ufwSettings = "/etc/ufw/ufw.conf";
@@ -45,22 +44,14 @@ async function isFirewalldActive(): Promise<boolean> {
   );
 }
 
-function isInstalled(program: string): boolean {
-  return firewall.path.split(":").some((folder) => existsSync(`${folder}/${program}`));
-}
-
-const run: RunProgram = (program, ...words) =>
-  new Promise((resolve, reject) => {
-    const options = { env: { PATH: firewall.path, LC_ALL: "C" }, timeout: deadlineMs };
-    execFile(program, words, options, (error, stdout, stderr) => {
-      if (error === null) {
-        resolve(stdout);
-        return;
-      }
-      const said = (stderr.trim() || error.message).slice(-300).replaceAll("\n", " ");
-      reject(new Error(`'${[program, ...words].join(" ").slice(0, 200)}' says '${said}'`));
-    });
-  });
+/** ufw rewrites its files and reloads its chains. Stopped half-way, it could lock everybody out. */
+const run: RunProgram = async (...words) => {
+  const { code, output, errors } = await runProgram(words, { deadlineMs, outlivesAgent: true });
+  if (code === 0) return output;
+  const command = words.join(" ");
+  const said = (errors || `Command failed: ${command}`).slice(-300).replaceAll("\n", " ");
+  throw new Error(`'${command.slice(0, 200)}' says '${said}'`);
+};
 
 function changedAt(path: string): number | undefined {
   try {

@@ -1,12 +1,6 @@
-import { execFile } from "node:child_process";
+import { runProgram, type Words } from "../system/run-program";
 
 const deadlineMs = 5000;
-const maxListingBytes = 64 * 1024 * 1024;
-
-/** `ss` may lie in an sbin folder, which the agent's PATH may lack. */
-export function withSystemPath(): NodeJS.ProcessEnv {
-  return { ...process.env, PATH: `${process.env["PATH"] ?? ""}:/usr/sbin:/sbin:/usr/bin:/bin` };
-}
 
 /**
  * Lists TCP connections with `ss` (iproute2), one per line: state, received, sent, own end, other
@@ -17,22 +11,19 @@ export function withSystemPath(): NodeJS.ProcessEnv {
  * @param namespace the file of a network namespace. Default: the agent's own.
  * @throws Error if it cannot
  */
-export function ss(
+export async function ss(
   option: "--kill" | "--options" | "--processes",
   filter: readonly string[],
   namespace?: string,
 ): Promise<readonly string[]> {
-  const words = ["--no-header", "--tcp", "--numeric", option, ...filter];
-  const [program, args] =
-    namespace === undefined ? ["ss", words] : ["nsenter", [`--net=${namespace}`, "ss", ...words]];
-  const options = { env: withSystemPath(), timeout: deadlineMs, maxBuffer: maxListingBytes };
-  return new Promise((resolve, reject) => {
-    execFile(program, args, options, (error, stdout, stderr) => {
-      const [said = ""] = stderr.trim().split("\n");
-      if (error?.code === "ENOENT") reject(new Error(`the machine has no program '${program}'`));
-      else if (said !== "") reject(new Error(`${program} says '${said}'`));
-      else if (error) reject(new Error(`${program} ended with ${error.signal ?? error.code}`));
-      else resolve(stdout.split("\n").filter((line) => line !== ""));
-    });
-  });
+  const listing: Words = ["ss", "--no-header", "--tcp", "--numeric", option, ...filter];
+  const words: Words =
+    namespace === undefined ? listing : ["nsenter", `--net=${namespace}`, ...listing];
+  const [program] = words;
+  const { code, signal, output, errors, isMissing } = await runProgram(words, { deadlineMs });
+  if (isMissing) throw new Error(`the machine has no program '${program}'`);
+  const [said = ""] = errors.split("\n");
+  if (said !== "") throw new Error(`${program} says '${said}'`);
+  if (code !== 0) throw new Error(`${program} ended with ${signal ?? code}`);
+  return output.split("\n").filter((line) => line !== "");
 }

@@ -1,30 +1,31 @@
 /** Reads the kernel's connection tracking, which alone knows where a link has led a connection. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { text } from "node:stream/consumers";
 import type { End, LedConnection, Peers } from "../../ports/connections";
+import { runProgram } from "../system/run-program";
 import scripts from "./generated.json";
-import { withSystemPath } from "./ss";
 
 const deadlineMs = 30_000;
 
 /** The list can have some 100,000 lines, so only the wanted ones are kept. */
 export async function forwarded(peers: Peers): Promise<LedConnection[]> {
-  const child = spawn("sh", ["-c", scripts.tracked, "sh", "/proc/net/nf_conntrack"], {
-    env: withSystemPath(),
-    stdio: ["ignore", "pipe", "pipe"],
-    timeout: deadlineMs,
-  });
   const wanted = peers && new Set(peers);
   const found: LedConnection[] = [];
-  createInterface(child.stdout).on("line", (line) => {
+  const hear = (line: string): void => {
     const one = forwardedIn(line);
     if (one && wanted?.has(one.peer.address) !== false) found.push(one);
-  });
-  const [said] = await Promise.all([text(child.stderr), once(child, "close")]);
-  if (child.exitCode === 0) return found;
-  throw new Error(`connection tracking cannot be read: ${said.trim() || "it timed out"}`);
+  };
+  const { code, errors } = await runProgram(
+    ["sh", "-c", scripts.tracked, "sh", "/proc/net/nf_conntrack"],
+    {
+      deadlineMs,
+      talk: {
+        stdio: ["ignore", "pipe", "pipe"],
+        connect: ({ stdout }) => stdout && createInterface(stdout).on("line", hear),
+      },
+    },
+  );
+  if (code === 0) return found;
+  throw new Error(`connection tracking cannot be read: ${errors || "it timed out"}`);
 }
 
 const ends = /src=(\S+) dst=(\S+) sport=(\d+) dport=(\d+)/.source;

@@ -1,10 +1,10 @@
-import { execFile } from "node:child_process";
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { Semaphore } from "../../model/semaphore";
 import type { Clock } from "../../ports/clock";
 import type { Log } from "../../ports/log";
 import { RenewalRefusal, type RenewalRequest, type SignRenewal } from "../../ports/renewal";
 import type { KeyPair, RenewalOrder } from "../../lib/x509/index";
+import { runProgram } from "../system/run-program";
 
 const signWithinMs = 30_000;
 const maxWaiting = 8;
@@ -34,16 +34,14 @@ export function signer(authority: KeyPair, { clock, log, issue }: SignerWorld): 
 
 /** Runs `covey sign-renewal`, because a process cannot unload the X.509 library. */
 export function issueInChild([program = "", ...words]: readonly string[]): SignerWorld["issue"] {
-  return (order) =>
-    new Promise((resolve, reject) => {
-      const limit = { timeout: signWithinMs };
-      const child = execFile(program, [...words, "sign-renewal"], limit, (error, out, said) => {
-        if (!error) resolve(out);
-        else
-          reject(new RenewalRefusal("unable", `signing failed: ${said.trim() || error.message}`));
-      });
-      child.stdin?.on("error", () => undefined).end(JSON.stringify(order));
-    });
+  return async (order) => {
+    const command = [program, ...words, "sign-renewal"] as const;
+    const options = { deadlineMs: signWithinMs, input: JSON.stringify(order), env: process.env };
+    const { code, output, errors } = await runProgram(command, options);
+    if (code === 0) return output;
+    const said = errors || `Command failed: ${command.join(" ")}`;
+    throw new RenewalRefusal("unable", `signing failed: ${said}`);
+  };
 }
 
 function checked(

@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import { errorMessage } from "../../model/error-message";
 import { wireguard } from "../../model/node/wireguard";
 import type { WireguardDevice } from "../../ports/wireguard";
-import { feed, ipBatch, programOptions, run } from "./programs";
+import { programPath } from "../system/run-program";
+import { deadlineMs, feed, ipBatch, run } from "./programs";
 
 const { device: name, port } = wireguard;
 /** The private key goes by a pipe. `wg` opens its input by name, which fails on Node.js' socket. */
@@ -70,7 +71,8 @@ async function create(): Promise<void> {
   if (refusal === undefined) return;
   // It forks into the background, and outlives the agent in a session of its own.
   const child = spawn("wireguard-go", [name], {
-    ...programOptions,
+    env: { PATH: programPath(), LC_ALL: "C" },
+    timeout: deadlineMs,
     cwd: "/",
     detached: true,
     stdio: "ignore",

@@ -1,29 +1,26 @@
-import { execFile } from "node:child_process";
-import { firewall } from "../../model/node/firewall";
 import type { RunProgram } from "../../model/node/host-firewall";
+import { runProgram } from "../system/run-program";
 
-export const programOptions = { env: { PATH: firewall.path, LC_ALL: "C" }, timeout: 30_000 };
+export const deadlineMs = 30_000;
 const packages: Readonly<Record<string, string>> = { ip: "iproute2", wg: "wireguard-tools" };
 
 export const run: RunProgram = (program, ...words) => feed("", program, ...words);
 
 /** As `run`, with text on the program's input. */
-export function feed(input: string, program: string, ...words: readonly string[]): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const child = execFile(program, words, programOptions, (error, stdout, stderr) => {
-      const [said = ""] = (stderr.trim() || "no answer").split("\n");
-      if (error === null) resolve(stdout);
-      else if (error.code === "ENOENT")
-        reject(
-          new Error(
-            `the machine has no program '${program}'; install ${packages[program] ?? "it"}`,
-          ),
-        );
-      else reject(new Error(`'${[program, ...words].join(" ")}' says '${said}'`));
-    });
-    // The exit code tells why a program did not read its input.
-    child.stdin?.on("error", () => undefined).end(input);
-  });
+export async function feed(
+  input: string,
+  program: string,
+  ...words: readonly string[]
+): Promise<string> {
+  // A batch of `ip` that ends half-way may have deleted a routing rule without adding its successor.
+  const end = await runProgram([program, ...words], { deadlineMs, input, outlivesAgent: true });
+  if (end.code === 0) return end.output;
+  if (end.isMissing)
+    throw new Error(
+      `the machine has no program '${program}'; install ${packages[program] ?? "it"}`,
+    );
+  const [said = ""] = (end.errors || "no answer").split("\n");
+  throw new Error(`'${[program, ...words].join(" ")}' says '${said}'`);
 }
 
 /** Runs commands of `ip` in one process. One that fails does not stop the others. */

@@ -1,5 +1,5 @@
-import { execFile } from "node:child_process";
 import { accessSync, constants } from "node:fs";
+import { runProgram } from "../../system/run-program";
 
 /** Version of the consul program, which decides the settings it knows. */
 export interface ConsulVersion {
@@ -50,26 +50,13 @@ export function isAtLeast(version: ConsulVersion, major: number, minor: number):
   return version.major > major || (version.major === major && version.minor >= minor);
 }
 
-function runVersion(binary: string, deadlineMs: number): Promise<string> {
-  return new Promise((resolve, reject) => {
-    // With `timeout`, a program that ends just too late would seem to have printed nothing.
-    const signal = AbortSignal.timeout(deadlineMs);
-    const options = { signal, maxBuffer: 64 * 1024, env: {} };
-    execFile(binary, ["version"], options, (error, stdout) => {
-      if (error && signal.aborted)
-        reject(
-          new Error(
-            `${binary} did not print its version within ${deadlineMs} ms: check whether the machine or its disk is overloaded`,
-          ),
-        );
-      else if (error)
-        reject(
-          new Error(
-            `${binary} cannot be run (${error.message.trim()}): install a Consul for this machine`,
-            { cause: error },
-          ),
-        );
-      else resolve(stdout);
-    });
-  });
+async function runVersion(binary: string, deadlineMs: number): Promise<string> {
+  const { code, output, errors, isLate } = await runProgram([binary, "version"], { deadlineMs });
+  if (code === 0) return output;
+  if (isLate)
+    throw new Error(
+      `${binary} did not print its version within ${deadlineMs} ms: check whether the machine or its disk is overloaded`,
+    );
+  const said = `Command failed: ${binary} version\n${errors}`.trim();
+  throw new Error(`${binary} cannot be run (${said}): install a Consul for this machine`);
 }

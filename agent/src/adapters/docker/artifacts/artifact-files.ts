@@ -1,18 +1,16 @@
-import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { createWriteStream } from "node:fs";
 import { chmod, lstat, mkdir, readdir, rm } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { promisify } from "node:util";
 import { moveIntoPlace } from "../../../lib/files/index";
 import { Semaphore } from "../../../model/semaphore";
 import { type Artifact, artifactId, artifactName } from "../../../model/task/provision";
 import type { TaskSpec } from "../../../model/task/task";
 import { ContainerError } from "../../../ports/containers";
 import type { Mount } from "../../../ports/containers";
-import { unpack, type UnpackLimits } from "./unpack";
+import { run, unpack, type UnpackLimits } from "./unpack";
 
 export interface ArtifactOptions {
   readonly node: string;
@@ -33,7 +31,6 @@ export interface ArtifactOptions {
 type Told = (progress: string) => void;
 
 const idPrefix = "artifact:";
-const run = promisify(execFile);
 const mebibyte = 1024 * 1024;
 /** The most files fetched at once, however many tasks wait for each. */
 const fetchesAtOnce = 16;
@@ -146,7 +143,7 @@ export class ArtifactFiles {
       if (artifact.extract) await unpack(draft, unpacked, { ...this.limits(), signal });
       else await chmod(draft, Number.parseInt(artifact.mode, 8));
       // The file is synced before it gets its name: after a power cut it is whole or absent.
-      await run("sync", ["--file-system", draft], { signal });
+      await run(["sync", "--file-system", draft], { signal });
       await moveIntoPlace(artifact.extract ? unpacked : draft, path);
     } catch (cause) {
       throw this.failure(artifact, signal.aborted ? signal.reason : cause);

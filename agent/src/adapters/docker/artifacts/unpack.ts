@@ -1,6 +1,6 @@
-import { execFile, spawn } from "node:child_process";
+import type { ChildProcess } from "node:child_process";
 import { mkdir } from "node:fs/promises";
-import { promisify } from "node:util";
+import { type ProgramOptions, runProgram, type Words } from "../../system/run-program";
 
 export interface UnpackLimits {
   /** The size of all files together. */
@@ -13,7 +13,6 @@ interface Unpacking extends UnpackLimits {
   readonly signal: AbortSignal;
 }
 
-const run = promisify(execFile);
 const mebibyte = 1024 * 1024;
 /** The last bytes of a program's error output. */
 const saidBytes = 4096;
@@ -30,8 +29,8 @@ export async function unpack(
 ): Promise<void> {
   await mkdir(directory, { mode: 0o755 });
   const { signal } = unpacking;
-  const head = await run("head", ["--bytes=2", archive], { signal });
-  if (head.stdout === "PK") await unzip(archive, directory, unpacking);
+  const head = await run(["head", "--bytes=2", archive], { signal });
+  if (head === "PK") await unzip(archive, directory, unpacking);
   else await untar(archive, directory, unpacking);
 }
 
@@ -54,7 +53,7 @@ async function unzip(archive: string, directory: string, unpacking: Unpacking): 
   const sum = new Sum(unpacking);
   await follow("unzip", ["-Z", "-1", archive], signal, () => sum.add(1, 0));
   await listen("unzip", ["-p", archive], signal, (chunk) => sum.add(0, chunk.length));
-  await run("unzip", ["-q", archive, "-d", directory], { signal, maxBuffer: mebibyte });
+  await run(["unzip", "-q", archive, "-d", directory], { signal });
 }
 
 class Sum {
@@ -97,25 +96,33 @@ async function listen(
   signal: AbortSignal,
   heard: (chunk: Buffer) => void,
 ): Promise<void> {
-  const child = spawn(program, words, { signal, stdio: ["ignore", "pipe", "pipe"] });
-  let said = "";
   let wrong: Error | undefined;
-  child.stderr.on("data", (chunk: Buffer) => {
-    said = (said + chunk.toString()).slice(-saidBytes);
-  });
-  child.stdout.on("data", (chunk: Buffer) => {
-    if (wrong) return;
-    try {
-      heard(chunk);
-    } catch (error) {
-      wrong = error instanceof Error ? error : new Error(String(error));
-      child.kill("SIGKILL");
-    }
-  });
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.on("error", reject);
-    child.on("close", resolve);
+  const connect = (child: ChildProcess): void => {
+    child.stdout?.on("data", (chunk: Buffer) => {
+      if (wrong) return;
+      try {
+        heard(chunk);
+      } catch (error) {
+        wrong = error instanceof Error ? error : new Error(String(error));
+        child.kill("SIGKILL");
+      }
+    });
+  };
+  await run([program, ...words], {
+    signal,
+    talk: { stdio: ["ignore", "pipe", "pipe"], connect },
+  }).catch((error: unknown) => {
+    throw wrong ?? error;
   });
   if (wrong) throw wrong;
-  if (code !== 0) throw new Error(`Command failed: ${program}: ${said.trim()}`);
+}
+
+/** Runs a program for an artifact. `artifact-files.ts` finds the way out by the words of its errors. */
+export async function run(words: Words, options: ProgramOptions): Promise<string> {
+  // The agent's locale decides how unzip writes names that are not ASCII.
+  const end = await runProgram(words, { ...options, env: process.env });
+  options.signal?.throwIfAborted();
+  if (end.code === 0) return end.output;
+  if (end.isMissing) throw new Error(`spawn ${words[0]} ENOENT`);
+  throw new Error(`Command failed: ${words[0]}: ${end.errors.slice(-saidBytes)}`);
 }
