@@ -7,6 +7,7 @@ import type { Steps } from "./slices";
 import type { Clock, Timer } from "./clock";
 import type { CommandedFramework, ControlError } from "./control";
 import type { Deed } from "./control/watch";
+import type { Log } from "./log";
 import type { MasterAccess } from "./master-access";
 import type { MetricDefinition, Sample } from "./metrics";
 import type { Random } from "./random";
@@ -169,6 +170,8 @@ export const recordLimits = { changes: 60, bytes: 300_000 } as const;
 export interface FrameworkHost {
   readonly clock: Clock;
   readonly random: Random;
+  /** It drops repeated errors, so a loop may write one in each round. */
+  readonly log: Log;
   /** Absent: the framework runs outside the master. */
   readonly master?: MasterAccess;
   /** Why nodes are not offered to the framework, as in `GET /v1/frameworks/ID/why`. */

@@ -1,3 +1,5 @@
+import type { Clock } from "./clock";
+
 export type LogFields = Readonly<Record<string, unknown>>;
 
 /** One line for each event, with facts in fields. Never contains secrets. */
@@ -8,6 +10,30 @@ export interface Log {
   error(message: string, fields?: LogFields): void;
   /** The same log with additional fields on every line. */
   with(fields: LogFields): Log;
+}
+
+const errorLimit = { lines: 20, everyMs: 600_000 };
+
+/** The same log, which writes an error only once in ten minutes, and at most 20 different ones. */
+export function withoutRepeatedErrors(log: Log, clock: Pick<Clock, "nowMs">): Log {
+  const written = new Set<string>();
+  let sinceMs = -Infinity;
+  return {
+    debug: (message, fields) => log.debug(message, fields),
+    info: (message, fields) => log.info(message, fields),
+    warn: (message, fields) => log.warn(message, fields),
+    error(message, fields) {
+      if (clock.nowMs() - sinceMs >= errorLimit.everyMs) {
+        sinceMs = clock.nowMs();
+        written.clear();
+      }
+      const line = JSON.stringify([message, fields]);
+      if (written.has(line) || written.size >= errorLimit.lines) return;
+      written.add(line);
+      log.error(message, fields);
+    },
+    with: (fields) => withoutRepeatedErrors(log.with(fields), clock),
+  };
 }
 
 export interface LogPart {

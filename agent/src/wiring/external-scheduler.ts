@@ -67,6 +67,7 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
     {
       clock,
       random,
+      log,
       send: (call) => link.send(call),
       why: () => client.whyFramework(options.name),
       supply: () => client.supplyOf(options.name),

@@ -1,3 +1,4 @@
+import { unexpectedError } from "../../src/frameworks/kit/unexpected";
 import type { TaskSpec } from "../../src/model/task/task";
 import type { Fault } from "./chaos-faults";
 import { type ExtraRule, transcript } from "./chaos-run";
@@ -152,6 +153,11 @@ describe("the rules that are watched in every cluster", () => {
       "n1: ",
       ({ invariants }) =>
         invariants.line("n1", "error", "the master hit an internal error and resigns", {}),
+    ],
+    [
+      "no machine makes a mistake",
+      "n2: TypeError",
+      ({ invariants }) => invariants.line("n2", "error", unexpectedError, { error: "TypeError" }),
     ],
     [
       "nothing runs hot",

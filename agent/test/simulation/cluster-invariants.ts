@@ -1,3 +1,4 @@
+import { unexpectedError } from "../../src/frameworks/kit/unexpected";
 import { createHash } from "node:crypto";
 import type { MemberView } from "../../src/contract/index";
 import type { LogFields } from "../../src/ports/log";
@@ -80,7 +81,7 @@ export class ClusterInvariants {
 
   line(node: string, level: string, message: string, fields: LogFields): void {
     this.note(`${node} ${level} ${message} ${JSON.stringify(fields)}`);
-    if (message === "the master hit an internal error and resigns")
+    if (message === "the master hit an internal error and resigns" || message === unexpectedError)
       this.violated("no machine makes a mistake", `${node}: ${String(fields["error"])}`);
     if (message === "step") this.begun(node, `${String(fields["step"])} ${String(fields["task"])}`);
     if (message === "elected master") this.elected(node, Number(fields["term"]));

@@ -10,6 +10,7 @@ import type { Master } from "../../src/master/master";
 import { certificateSecrets } from "../../src/model/service";
 import { StoredState } from "../../src/model/stored/state";
 import { MasterBench, servicesOf } from "../benches/master-bench";
+import { silentLog } from "../fakes/silent-log";
 
 interface Recorded {
   readonly values: Readonly<Record<string, unknown>>;
@@ -132,7 +133,7 @@ describe.each(releases)("a master on what %s has stored, before its nodes are ba
     };
     const write = () => Promise.reject(new Error("only reads"));
     const { accounts, certificates } = await new CertificateRecords(
-      { records: { read, write }, clock: bench.clock, after: jest.fn() },
+      { records: { read, write }, clock: bench.clock, after: jest.fn(), log: silentLog },
       bench.authority,
     ).read();
     const before = Object.entries(records).filter(([name]) => name.includes("/certificate/"));

@@ -4,6 +4,7 @@ import type { FrameworkHost, Instant } from "../../ports/framework";
 import { isSliceOver, type Steps } from "../../ports/slices";
 import { NoticeSender } from "../kit/notice-sender";
 import { webhookRequest } from "../kit/webhook-body";
+import { logIfUnexpected } from "../kit/unexpected";
 import type { Alert } from "./ledger";
 import { testMessage } from "./message";
 import { Receivers } from "./receivers";
@@ -110,8 +111,9 @@ export class Watch {
         await this.store(this.receivers.told());
         this.savedRevision = revision;
       }
-    } catch {
-      // The next look tries again, and a store that is down is a standing problem.
+    } catch (error) {
+      // The next look tries again.
+      logIfUnexpected(this.host, "storing what receivers were told", error);
     } finally {
       this.isSaving = false;
     }

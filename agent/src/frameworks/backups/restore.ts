@@ -14,6 +14,7 @@ import { inSlices, type Steps } from "../../ports/slices";
 import { storedVolumes } from "../kit/volume-places";
 import { type Returning, returning } from "../volumes/returning";
 import type { VolumesFramework } from "../volumes/volumes";
+import { tolerate } from "../kit/unexpected";
 import type { Draft } from "./plan/draft";
 import { planRestore } from "./plan/plan";
 import { readyStatus } from "./status";
@@ -75,7 +76,8 @@ export class Restore {
       await host.records.write(new Map([[pageKey(pages++), text]]));
     await host.commit([putItem("restoring", { pages } satisfies JournalMark)]);
     // The restore is decided, so a token that stays must not make it look failed.
-    await Promise.allSettled(draft.revoked.map((name) => catalog.revokeKeys(name)));
+    const failed = tolerate(host, "revoking a token after a restore");
+    await Promise.all(draft.revoked.map((name) => catalog.revokeKeys(name).catch(failed)));
   }
 
   private async open(id: string): Promise<Backup> {

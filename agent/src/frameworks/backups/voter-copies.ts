@@ -6,6 +6,7 @@ import { errorMessage } from "../../model/error-message";
 import type { BackupsWorld } from "../../ports/backups";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import { tolerate } from "../kit/unexpected";
 import { olderAgentsOf, readyStatus, statusOf } from "./status";
 
 /** The backups on the voters' disks. */
@@ -53,14 +54,14 @@ export class VoterCopies {
   async list(): Promise<KeptBackupView[]> {
     const line = statusOf(this.host)?.line;
     const found = new Map<string, KeptBackupView>();
-    await Promise.allSettled(
-      this.available().map(async (node) => {
-        for (const { id, bytes } of await this.world.holderOn(node).list()) {
-          const nodes = [...(found.get(id)?.nodes ?? []), node].sort();
-          found.set(id, { id, bytes, nodes, isOwn: id.split("-")[1] === line });
-        }
-      }),
-    );
+    const listOn = async (node: string): Promise<void> => {
+      for (const { id, bytes } of await this.world.holderOn(node).list()) {
+        const nodes = [...(found.get(id)?.nodes ?? []), node].sort();
+        found.set(id, { id, bytes, nodes, isOwn: id.split("-")[1] === line });
+      }
+    };
+    const failed = tolerate(this.host, "listing a voter's backups");
+    await Promise.all(this.available().map((node) => listOn(node).catch(failed)));
     return [...found.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
   }
 

@@ -6,6 +6,7 @@ import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
 import type { Resolver } from "../../ports/resolver";
+import { tolerate } from "../kit/unexpected";
 import type { Account, Accounts } from "./accounts";
 import { type Answerers, checkDomain, type DomainProblem, ipv6Hint } from "./domain-check";
 import {
@@ -85,7 +86,9 @@ export class Certificate {
     const keptMs = Math.max(issued?.notAfterMs ?? 0, refused?.untilMs ?? 0);
     if (this.wish || this.isBusy || keptMs > this.now()) return false;
     // If it stays, the next master removes it.
-    void this.parts.records.putCertificate(this.id, undefined).catch(() => undefined);
+    void this.parts.records
+      .putCertificate(this.id, undefined)
+      .catch(tolerate(this.parts.host, "deleting a certificate"));
     return true;
   }
 
@@ -175,15 +178,19 @@ export class Certificate {
     if (idleMs > 0) {
       this.wakeAfter(idleMs);
       // Without advice the planned time holds.
-      await this.takeAdvice(this.wish).catch(() => undefined);
+      await this.takeAdvice(this.wish).catch(
+        tolerate(this.parts.host, "asking when to renew a certificate"),
+      );
       return;
     }
     this.isBusy = true;
     this.next = undefined;
     // Only the store can fail here, or the term is over.
-    const pauseMs = await this.advance(this.wish).catch(() => storeAgainMs);
+    const pauseMs = await this.advance(this.wish).catch(
+      tolerate(this.parts.host, "getting a certificate"),
+    );
     this.isBusy = false;
-    this.wakeAfter(pauseMs);
+    this.wakeAfter(pauseMs ?? storeAgainMs);
   }
 
   /** Resolves to the pause before the next step. */
@@ -276,7 +283,7 @@ export class Certificate {
 
   private async noteRefusal(refusal: AuthorityError, wasDoubted: boolean): Promise<void> {
     const [objection] = refusal.objections;
-    const hint = objection && (await ipv6Hint(this.parts.resolver, objection.domain));
+    const hint = objection && (await ipv6Hint(this.parts, objection.domain));
     const times = this.stored.refused?.times ?? 0;
     const refused = refusedBy(refusal, { times, wasDoubted, wallMs: this.now() });
     await this.save({

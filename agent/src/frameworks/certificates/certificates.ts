@@ -5,6 +5,8 @@ import type { ServiceSpec } from "../../model/service";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import { RetryLoop } from "../kit/retry-loop";
+import { tolerate } from "../kit/unexpected";
 import { Accounts } from "./accounts";
 import { broughtProblems } from "./brought";
 import { Certificate, type CertificateParts, type Instances } from "./certificate";
@@ -66,6 +68,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   private wanted: readonly ServiceSpec[] = [];
   /** A certificate's record could not be read in this term. */
   private lacksCertificate = false;
+  private readonly arranging: RetryLoop;
   private loading: Promise<void> | undefined;
 
   constructor(
@@ -75,11 +78,14 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   ) {
     this.records = new CertificateRecords(host, world.authority);
     this.accounts = new Accounts(host, world.authority, this.records);
+    this.arranging = new RetryLoop(host, {
+      name: "arranging the certificates",
+      pauseMs: readAgainMs,
+      attempt: () => this.arrange(),
+    });
     this.deliveries = new Deliveries(host, (name) => {
       // If it fails, it is asked again.
-      services()
-        .equipAgain(name)
-        .catch(() => undefined);
+      services().equipAgain(name).catch(tolerate(host, "giving a service its certificate"));
     });
   }
 
@@ -107,7 +113,7 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
     // A cluster without certificates reads nothing.
     if (wanted.length === 0 && this.wanted.length === 0) return [];
     this.wanted = wanted;
-    void this.arrange();
+    this.arranging.now();
     return [];
   }
 
@@ -147,13 +153,8 @@ export class CertificatesFramework implements Framework<CertificatesCommands> {
   }
 
   private async arrange(): Promise<void> {
-    try {
-      await this.load();
-      for (const { directory } of wishesOf(this.wanted).values()) await this.accounts.at(directory);
-    } catch {
-      this.host.after(readAgainMs, () => void this.arrange());
-      return;
-    }
+    await this.load();
+    for (const { directory } of wishesOf(this.wanted).values()) await this.accounts.at(directory);
     // Others may be wanted by now.
     const wishes = wishesOf(this.wanted);
     for (const [key, certificate] of this.certificates) {

@@ -1,6 +1,7 @@
 import { errorMessage } from "../../model/error-message";
 import type { FrameworkHost } from "../../ports/framework";
 import type { Resolver } from "../../ports/resolver";
+import { tolerate } from "../kit/unexpected";
 
 /** The nodes that should answer for a domain. */
 export interface Answerers {
@@ -22,7 +23,7 @@ export interface DomainProblem {
 }
 
 interface World {
-  readonly host: Pick<FrameworkHost, "random" | "readUrl">;
+  readonly host: Pick<FrameworkHost, "random" | "readUrl" | "log">;
   readonly resolver: Resolver;
 }
 
@@ -31,10 +32,11 @@ interface World {
  * whoever has too many. undefined: an instance of the service answered.
  */
 export async function checkDomain(
-  { host, resolver }: World,
+  world: World,
   domain: string,
   answerers: Answerers,
 ): Promise<DomainProblem | undefined> {
+  const { host } = world;
   const token = `covey-check-${host.random.hex(8)}`;
   const expected = `${token}.${answerers.thumbprint}`;
   const reason = await host
@@ -43,16 +45,16 @@ export async function checkDomain(
       (text) => (text.trim() === expected ? undefined : `${domain} is answered by another server`),
       errorMessage,
     );
-  return reason === undefined ? undefined : explain(resolver, domain, answerers, reason);
+  return reason === undefined ? undefined : explain(world, domain, answerers, reason);
 }
 
 async function explain(
-  resolver: Resolver,
+  { host, resolver }: World,
   domain: string,
   { service, places }: Answerers,
   reason: string,
 ): Promise<DomainProblem> {
-  const found = await resolver.resolve(domain).catch(() => []);
+  const found = (await resolver.resolve(domain).catch(tolerate(host, "resolving a domain"))) ?? [];
   const nodes = `${places.length > 1 ? "the nodes" : "the node"} of '${service}' (${some(places)})`;
   if (found.length === 0)
     return {
@@ -75,8 +77,12 @@ async function explain(
  * A likely cause of the authority's objection to a domain that has passed the check, which uses
  * IPv4. undefined: the domain has no IPv6 address.
  */
-export async function ipv6Hint(resolver: Resolver, domain: string): Promise<string | undefined> {
-  const found = (await resolver.resolveIpv6?.(domain).catch(() => [])) ?? [];
+export async function ipv6Hint(
+  { host, resolver }: World,
+  domain: string,
+): Promise<string | undefined> {
+  const found =
+    (await resolver.resolveIpv6?.(domain).catch(tolerate(host, "resolving a domain"))) ?? [];
   if (found.length === 0) return undefined;
   return `${domain} also has the IPv6 address ${some(found)}, which authorities try first: remove its AAAA record, unless that leads to the service, too`;
 }

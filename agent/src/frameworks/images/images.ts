@@ -10,6 +10,7 @@ import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUsers, LayerUploads, OrderBlobs, PreloadImage } from "../../ports/images";
+import { tolerate } from "../kit/unexpected";
 import { type ImagesCommands, routes, rules } from "./commands";
 import { Copies } from "./copies";
 import { assemble, readConfigs } from "./manifests";
@@ -108,10 +109,12 @@ export class ImagesFramework implements Framework<ImagesCommands> {
 
   private async list(): Promise<ImageView[]> {
     await this.read();
-    const earlier = this.records.isUsed ? await this.marks.earlier().catch(() => []) : [];
+    const earlier = this.records.isUsed
+      ? await this.marks.earlier().catch(tolerate(this.host, "listing earlier images"))
+      : [];
     const all = [...this.records.versions.values()];
     all.sort((a, b) => (a.name === b.name ? b.atMs - a.atMs : a.name < b.name ? -1 : 1));
-    return this.views.of(all, earlier);
+    return this.views.of(all, earlier ?? []);
   }
 
   private async view(name: string): Promise<ImageView> {
@@ -185,7 +188,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
     this.next = undefined;
     const round = (this.inRound = { isAskedAgain: false as boolean });
     // While the store is unavailable, the nodes still get the blobs that are known.
-    await this.readOrMark().catch(() => undefined);
+    await this.readOrMark().catch(tolerate(this.host, "reading the images' records"));
     const { isUsed, isCurrent, hasUnread, versions } = this.records;
     const blobs = [...versions.values()].flatMap((version) => version.blobs);
     const distinct = new Map(blobs.map(({ digest, bytes }) => [digest, { digest, bytes }]));

@@ -3,6 +3,7 @@ import { type OwnImage, ownImage, referenceOf } from "../../model/image/referenc
 import { Semaphore } from "../../model/semaphore";
 import type { FrameworkHost } from "../../ports/framework";
 import type { PreloadImage } from "../../ports/images";
+import { tolerate } from "../kit/unexpected";
 
 /** All pull from the same three nodes. */
 const nodesAtOnce = 4;
@@ -12,7 +13,7 @@ const nodesAtOnce = 4;
  * otherwise wait for one node's pull after the other. A failure costs only that time.
  */
 export function preloadOnUsers(
-  host: Pick<FrameworkHost, "agents" | "master">,
+  host: Pick<FrameworkHost, "agents" | "master" | "log">,
   preload: PreloadImage,
   own: OwnImage,
 ): void {
@@ -21,5 +22,7 @@ export function preloadOnUsers(
   const pulling = new Semaphore(nodesAtOnce);
   for (const { name: node } of agents)
     if (host.master?.tasksOn(node).some(({ image }) => ownImage(image)?.name === own.name))
-      pulling.run(() => preload(node, referenceOf(own))).catch(() => undefined);
+      pulling
+        .run(() => preload(node, referenceOf(own)))
+        .catch(tolerate(host, "preloading an image"));
 }

@@ -23,6 +23,7 @@ import { parseTime } from "../../lib/calendar/time";
 import { loadZone } from "../../lib/calendar/zone";
 import { noFacts, type NodeFacts } from "../kit/node-facts";
 import { inSlices, isSliceOver, mapInSlices, type Steps } from "../../ports/slices";
+import { RetryLoop } from "../kit/retry-loop";
 import type { JobsWorld } from "./state";
 import type { Step, StepState } from "../kit/step";
 import { StoredCollection } from "../kit/stored-items";
@@ -87,7 +88,12 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       () => host.refusals(),
       { owner, facts, isSliceOver: ({ nowMs }) => isSliceOver(host.clock, nowMs) },
     );
-    this.states = new RecordReader(host, stateRecords, () => void this.load());
+    const loads = new RetryLoop(host, {
+      name: "reading the jobs' records",
+      pauseMs: readAgainMs,
+      attempt: () => this.load(),
+    });
+    this.states = new RecordReader(host, stateRecords, () => loads.now());
     this.ended = new RecordReader(host, runRecords);
     this.stored.reportUnread(host, "no run of that job begins");
     this.ledger = new Ledger(host, this.scheduler);
@@ -116,7 +122,7 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       },
       figures: () => this.scheduler.figures(this.now()),
     };
-    void this.load();
+    loads.now();
   }
 
   *readAhead(state: DesiredState): Steps {
@@ -219,9 +225,8 @@ export class JobsFramework implements Framework<JobsCommands>, ImageUsers {
       await inSlices(this.host.clock, this.scheduler.loading(records));
       this.host.run((at) => this.passOn(this.scheduler.loaded(at)));
     } catch (error) {
-      if (error instanceof ControlError && error.fault === "deposed") return;
-      if (error instanceof ControlError) this.unread = error;
-      this.host.clock.after(readAgainMs, () => void this.load());
+      if (error instanceof ControlError && error.fault !== "deposed") this.unread = error;
+      throw error;
     }
   }
 

@@ -1,13 +1,14 @@
 import type { Timer } from "../../ports/clock";
 import { ControlError } from "../../ports/control";
 import { type FrameworkHost, recordLimits } from "../../ports/framework";
+import { logIfUnexpected } from "../kit/unexpected";
 import type { JobsScheduler, JobWrite } from "./scheduler";
 
 /** More would only queue up in the store. */
 const writesAtOnce = 4;
 const retryMs = 500;
 
-type Host = Pick<FrameworkHost, "records" | "clock" | "run">;
+type Host = Pick<FrameworkHost, "records" | "clock" | "run" | "log">;
 
 /**
  * Writes the scheduler's records, many jobs at a time. Each job is in one write at a time, so its
@@ -98,6 +99,7 @@ export class Ledger {
   }
 
   private failed(batch: readonly JobWrite[], error: unknown): void {
+    logIfUnexpected(this.host, "writing the jobs' records", error);
     for (const one of batch) this.scheduler.notWritten(one);
     if (error instanceof ControlError && error.fault === "deposed") this.isOver = true;
     else

@@ -4,9 +4,10 @@
  */
 import type { RaisedProblem } from "../../contract/index";
 import { errorMessage } from "../../model/error-message";
-import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import { atOnce, inSlices, type Steps } from "../../ports/slices";
+import { RetryLoop } from "./retry-loop";
+import { tolerate } from "./unexpected";
 
 /** Nobody watches records, so only another read finds that one was repaired or deleted. */
 const readAgainMs = 10_000;
@@ -33,12 +34,12 @@ export interface ReadRecords<T> {
   readonly unread: ReadonlyMap<string, string>;
 }
 
-export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "after" | "report">;
+export type RecordHost = Pick<FrameworkHost, "records" | "clock" | "after" | "report" | "log">;
 
 /** Reads the records of one kind during one term. Reads throw ControlError if the store does. */
 export class RecordReader<T> {
   private readonly faults = new Map<string, string>();
-  private timer: Timer | undefined;
+  private readonly rereads: RetryLoop;
 
   /** `onMended` is called when an unreadable record is found repaired or deleted. */
   constructor(
@@ -46,6 +47,12 @@ export class RecordReader<T> {
     private readonly kind: RecordKind<T>,
     private readonly onMended?: () => void,
   ) {
+    this.rereads = new RetryLoop(host, {
+      name: "reading damaged records again",
+      pauseMs: readAgainMs,
+      attempt: () => this.readAgain(),
+      isLeft: () => this.faults.size > 0,
+    });
     host.report?.(() => this.problems());
   }
 
@@ -63,24 +70,17 @@ export class RecordReader<T> {
     );
     for (const name of mended) this.faults.delete(name);
     for (const [name, why] of read.unread) this.faults.set(name, why);
-    this.readAgainLater();
+    this.rereads.soon();
     if (mended.length > 0) this.onMended?.();
     return read;
-  }
-
-  private readAgainLater(): void {
-    if (this.faults.size === 0) return;
-    this.timer ??= this.host.after(readAgainMs, () => void this.readAgain());
   }
 
   private async readAgain(): Promise<void> {
     let left = mostNamed;
     for (const name of [...this.faults.keys()]) {
-      await this.read(name).catch(() => undefined);
+      await this.read(name).catch(tolerate(this.host, "reading a damaged record again"));
       if (this.faults.has(name) && --left === 0) break;
     }
-    this.timer = undefined;
-    this.readAgainLater();
   }
 
   private problems(): RaisedProblem[] {

@@ -9,6 +9,7 @@ import type { Framework, FrameworkHost } from "../../ports/framework";
 import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { AskMember } from "../../ports/volumes";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
+import { RetryLoop } from "../kit/retry-loop";
 import type { MaintenanceCommands } from "./commands";
 import { dependenceOf, serviceTitle, volumeTitle } from "./dependence";
 import { objectionsOf } from "./objections";
@@ -27,7 +28,7 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
   readonly commands: MaintenanceCommands;
   private readonly master: MasterAccess;
   private readonly volumes = storedVolumes();
-  private isLooking = false;
+  private readonly looks: RetryLoop;
 
   constructor(
     private readonly host: FrameworkHost,
@@ -35,6 +36,12 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
   ) {
     if (!host.master) throw new Error("only the master shuts nodes down");
     this.master = host.master;
+    this.looks = new RetryLoop(host, {
+      name: "stopping tasks for a shutdown",
+      pauseMs: lookEveryMs,
+      attempt: () => this.look(),
+      isLeft: () => this.stored.length > 0,
+    });
     this.commands = {
       objections: async () => {
         this.refuseUnknown();
@@ -47,7 +54,7 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
   }
 
   desired(): SchedulerCall[] {
-    this.lookSoon();
+    this.looks.soon();
     return [];
   }
 
@@ -96,20 +103,6 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
       agents.filter(({ name }) => !gone[name]),
     );
     if (older !== undefined) throw new ControlError("conflict", older);
-  }
-
-  private lookSoon(): void {
-    if (this.isLooking || this.stored.length === 0) return;
-    this.isLooking = true;
-    this.host.after(lookEveryMs, () => {
-      // The store may be unavailable. The next look tries again.
-      void this.look()
-        .catch(() => undefined)
-        .then(() => {
-          this.isLooking = false;
-          this.lookSoon();
-        });
-    });
   }
 
   private async look(): Promise<void> {

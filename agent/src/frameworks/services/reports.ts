@@ -5,6 +5,7 @@ import type { TaskSpec } from "../../model/task/task";
 import type { Timer } from "../../ports/clock";
 import type { FrameworkHost } from "../../ports/framework";
 import type { AskMember } from "../../ports/volumes";
+import { tolerate } from "../kit/unexpected";
 import type { Instance } from "./state/instance";
 
 /** The master asks each instance itself, so a short interval would cost it too much. */
@@ -37,7 +38,7 @@ export class Reports {
   private watched = new Map<string, Watched>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "after">,
+    private readonly host: Pick<FrameworkHost, "clock" | "after" | "log">,
     private readonly sight: Sight,
   ) {}
 
@@ -82,7 +83,7 @@ export class Reports {
     one.nextMs = Infinity;
     const answer = await this.sight
       .ask(node, { kind: "is-free-of", taskId, problem: name, timeoutMs })
-      .catch(() => undefined);
+      .catch(tolerate(this.host, "asking an instance for its problems"));
     one.nextMs = nextMs;
     if (!answer) return;
     const report = reportOf(name, answer);

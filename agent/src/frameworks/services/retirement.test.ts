@@ -1,7 +1,11 @@
 import { DeployBench } from "../../../test/benches/deploy-bench";
+import { silentLog } from "../../../test/fakes/silent-log";
 import { serviceSpec } from "../../../test/samples/specs";
 import type { ServiceSpec } from "../../model/service";
 import { leadsTo } from "../../model/leads-to";
+import { ControlError } from "../../ports/control";
+import { unexpectedError } from "../kit/unexpected";
+import { SpecWriter } from "./versions/spec-writer";
 import { serviceProblems } from "./views/problems";
 
 let bench: DeployBench;
@@ -42,6 +46,38 @@ describe.each(ways)("a removed service that %s leads to", (_, to) => {
     await put("front", to("shop"));
     expect(names()).toEqual(["front", "shop"]);
     expect(tasksOf("web")).toEqual([]);
+  });
+});
+
+describe("a failure of the removal", () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  const inLog = [
+    unexpectedError,
+    {
+      work: "removing retired services",
+      error: expect.stringContaining("TypeError: users is not iterable") as unknown,
+    },
+  ];
+
+  it.each([
+    ["reaches the log once if it is a TypeError", new TypeError("users is not iterable"), [inLog]],
+    [
+      "stays out of the log if the store is down",
+      new ControlError("store-unavailable", "no leader"),
+      [],
+    ],
+  ])("%s, and the removal is tried again", async (_, error, lines) => {
+    const logged = jest.spyOn(silentLog, "error");
+    const removal = jest.spyOn(SpecWriter.prototype, "deleteIfRetired").mockRejectedValue(error);
+    await put("front", { links: { web: "web" } });
+    await retire("web");
+    await put("front");
+    expect(removal.mock.calls.length).toBeGreaterThan(1);
+    expect(logged.mock.calls).toEqual(lines);
+    removal.mockRestore();
+    await bench.pass(5000);
+    expect(names()).toEqual(["front"]);
   });
 });
 

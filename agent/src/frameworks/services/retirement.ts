@@ -3,11 +3,12 @@ import { type Leading, servicesUsedBy } from "../../model/leads-to";
 import { endsAtOnce, type ServiceSpec } from "../../model/service";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import { RetryLoop } from "../kit/retry-loop";
 import type { GoodVersions } from "./versions/good-versions";
 import type { SpecWriter } from "./versions/spec-writer";
 import { specVersion } from "./versions/version";
 
-type Host = Pick<FrameworkHost, "clock" | "after" | "desired" | "settled" | "recovering">;
+type Host = Pick<FrameworkHost, "clock" | "after" | "desired" | "settled" | "recovering" | "log">;
 
 export interface RetirementParts {
   readonly specs: SpecWriter;
@@ -37,12 +38,19 @@ const lastingMs = 600_000;
  */
 export class Retirement {
   private known = new Map<string, { readonly users: string[]; readonly sinceMs: number }>();
-  private isLooking = false;
+  private readonly looks: RetryLoop;
 
   constructor(
     private readonly host: Host,
     private readonly parts: RetirementParts,
-  ) {}
+  ) {
+    this.looks = new RetryLoop(host, {
+      name: "removing retired services",
+      pauseMs: lookEveryMs,
+      attempt: () => this.removeUnused(),
+      isLeft: () => Object.values(host.desired().services).some(({ retired }) => retired),
+    });
+  }
 
   /** Resolves to the users for which the service stays. Without any, it is removed. */
   async retire(name: string): Promise<string[]> {
@@ -71,18 +79,7 @@ export class Retirement {
 
   /** Call it when the services have changed. */
   look(): void {
-    const { services } = this.host.desired();
-    if (this.isLooking || !Object.values(services).some(({ retired }) => retired)) return;
-    this.isLooking = true;
-    this.host.after(lookEveryMs, () => {
-      // The store may be unavailable. The next look tries again.
-      void this.removeUnused()
-        .catch(() => undefined)
-        .then(() => {
-          this.isLooking = false;
-          this.look();
-        });
-    });
+    this.looks.soon();
   }
 
   private mayStay(spec: ServiceSpec): boolean {

@@ -11,6 +11,7 @@ import {
   type Volume,
   withoutCopy,
 } from "../../model/volume/record";
+import { tolerate } from "../kit/unexpected";
 import type { Registry } from "./registry";
 import { copyOf, type Found } from "./search";
 
@@ -33,7 +34,8 @@ export class Finder {
 
   /** Resolves to whether nothing is left to search. */
   async search(): Promise<boolean> {
-    await Promise.allSettled(this.dueNodes().map((node) => this.searchOn(node)));
+    const failed = tolerate(this.registry.host, "searching a node for copies");
+    await Promise.all(this.dueNodes().map((node) => this.searchOn(node).catch(failed)));
     return this.dueNodes().length === 0;
   }
 

@@ -11,6 +11,7 @@ import {
   withoutStaged,
 } from "../../model/volume/record";
 import { ControlError } from "../../ports/control";
+import { tolerate } from "../kit/unexpected";
 import type { DiskAccount } from "./disk-account";
 import { chooseHome, type ImportRequest, mountedParts } from "./import-home";
 import type { Pass, Step } from "./pass";
@@ -101,8 +102,10 @@ export async function continueImport(
   if (view.node === undefined || running?.key !== piece.key) return view;
   running.heardMs = registry.host.clock.nowMs();
   // If the node stays silent, the member's loop gives the import up.
-  const isTaken = await registry.world.importCalls.send(view.node, piece).catch(() => false);
-  return { ...view, isTaken };
+  const isTaken = await registry.world.importCalls
+    .send(view.node, piece)
+    .catch(tolerate(registry.host, "passing on a piece of an import"));
+  return { ...view, isTaken: isTaken ?? false };
 }
 
 export async function cancelImport(

@@ -2,6 +2,7 @@ import { backOffMs } from "../../model/back-off";
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/volume/record";
 import type { Timer } from "../../ports/clock";
+import { logIfUnexpected, tolerate } from "../kit/unexpected";
 import { claim, evict, hold, release } from "./claims";
 import { clearOld, destroy, grow, make, place } from "./copies";
 import type { DiskAccount } from "./disk-account";
@@ -59,9 +60,8 @@ export class MemberLoop {
       if (this.state !== "waiting") return;
       this.state = "running";
       void this.pass()
-        // The store is unavailable.
-        .catch(() => backOffMs(failedPause, this.passes))
-        .then((nextMs) => this.passed(nextMs));
+        .catch(tolerate(this.registry.host, "keeping a volume"))
+        .then((nextMs) => this.passed(nextMs ?? backOffMs(failedPause, this.passes)));
     });
   }
 
@@ -110,6 +110,7 @@ async function takeSteps(pass: Pass): Promise<{ next?: Member; problem: string |
       checkChange(pass.volume, withMember(pass.volume, pass.number, next));
       return { next, problem };
     } catch (error) {
+      logIfUnexpected(pass.registry.host, "a step of a volume", error);
       problem ??= errorMessage(error);
     }
   return { problem };

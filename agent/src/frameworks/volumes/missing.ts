@@ -1,5 +1,6 @@
 /** Copies that their node does not have any more. They reserve no disk, and nothing deletes them unasked. */
 import { advanced, type Copy, type Member, withoutCopy } from "../../model/volume/record";
+import { tolerate } from "../kit/unexpected";
 import type { Pass, Step } from "./pass";
 import { isWanted, renewed } from "./replacement";
 import { hasData } from "./rules";
@@ -34,7 +35,9 @@ async function inspectOld(pass: Pass): Promise<Member | undefined> {
 /** Returns the same object if nothing has changed, or nothing is known. */
 async function inspected<C extends Copy>(pass: Pass, copy: C): Promise<C> {
   if (!copy.mark || copy.storage !== undefined || !pass.isThere(copy)) return copy;
-  const found = await findOn(pass.registry, copy.node, pass.volume).catch(() => undefined);
+  const found = await findOn(pass.registry, copy.node, pass.volume).catch(
+    tolerate(pass.registry.host, "looking for a copy"),
+  );
   if (!found) return copy;
   const exists = found.copies.some(({ id, mark }) => id === copy.id && mark === copy.mark);
   // An agent before 0.4.0 does not say what it once had.

@@ -9,6 +9,7 @@ import { stillRecovering } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUse } from "../../ports/images";
 import type { Volumes } from "../kit/volume-places";
+import { tolerate } from "../kit/unexpected";
 import { act } from "./actions";
 import { BackupRuns } from "./backup-runs";
 import { routes, rules, type VolumesCommands } from "./commands";
@@ -167,8 +168,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
           this.searching = undefined;
           if (!isDone) this.searchAfter(searchAgainMs);
         })
-        // The term is over.
-        .catch(() => undefined);
+        .catch(tolerate(this.host, "searching for copies"));
     });
   }
 
@@ -178,12 +178,13 @@ export class VolumesFramework implements Framework<VolumesCommands> {
    */
   private async tidy(): Promise<void> {
     const { registry, account } = this;
+    const failed = tolerate(this.host, "tidying the volumes");
     if (onRenamedStorages(registry).length > 0)
-      await registry.update(() => onRenamedStorages(registry).slice(0, 20)).catch(() => undefined);
+      await registry.update(() => onRenamedStorages(registry).slice(0, 20)).catch(failed);
     const unsettled = [...account.lacks()].filter(
       ([node, mib]) => mib !== 0 && registry.master.isAttached(node),
     );
-    await Promise.allSettled(unsettled.map(([node]) => account.settle(node)));
+    await Promise.all(unsettled.map(([node]) => account.settle(node).catch(failed)));
     const isSpent = ({ removed, states }: Volume): boolean =>
       removed !== undefined && states.flatMap(copiesOf).length === 0;
     const spent = (): string[] =>
@@ -191,7 +192,7 @@ export class VolumesFramework implements Framework<VolumesCommands> {
         .filter(isSpent)
         .slice(0, 20)
         .map(({ name }) => name);
-    if (spent().length > 0) await registry.update(spent).catch(() => undefined);
+    if (spent().length > 0) await registry.update(spent).catch(failed);
   }
 
   /** Until the agents have returned to a new master, every volume would look unreachable. */

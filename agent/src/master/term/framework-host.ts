@@ -7,6 +7,7 @@ import type { ReservationRequests } from "./reservation-requests";
 import type { Clock } from "../../ports/clock";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
 import type { FrameworkHost, Instant } from "../../ports/framework";
+import { type Log, withoutRepeatedErrors } from "../../ports/log";
 import type { Notifier } from "../../ports/notifier";
 import type { Random } from "../../ports/random";
 import type { DesiredWriter } from "./desired-writer";
@@ -28,6 +29,7 @@ interface Term {
 interface World {
   readonly clock: Clock;
   readonly random: Random;
+  readonly log: Log;
   readonly notifier: Notifier;
   members(): readonly Member[];
 }
@@ -39,6 +41,7 @@ export function hostOf(term: Term, world: World, name: string): FrameworkHost {
   return {
     clock,
     random,
+    log: withoutRepeatedErrors(world.log.with({ framework: name }), clock),
     master: accessOf(term),
     agents: () => new Map(agentsOf(world.members()).map(({ name, version }) => [name, version])),
     refusals: () => kernel.refusals(name, term.now()),

@@ -50,6 +50,7 @@ class Outside {
       {
         clock,
         random,
+        log: silentLog,
         send: (call) => this.link.send(call),
         why: () => client.whyFramework("team"),
         supply: () => client.supplyOf("team"),

@@ -8,6 +8,7 @@ import { isTerminal } from "../../../model/task/task";
 import type { Clock, Timer } from "../../../ports/clock";
 import { ControlError } from "../../../ports/control";
 import type { Framework, FrameworkHost, Instant } from "../../../ports/framework";
+import { type Log, withoutRepeatedErrors } from "../../../ports/log";
 import type { Random } from "../../../ports/random";
 import type { MesosCall, MesosEvent, MesosInverseOffer, MesosTaskStatus } from "../messages";
 import { toMesosCall } from "./call-writer";
@@ -18,6 +19,7 @@ import { Reconciliation } from "./reconciliation";
 export interface OutsideWorld {
   readonly clock: Clock;
   readonly random: Random;
+  readonly log: Log;
   /** Sends a call to the master, in order; dropped while there is no master. */
   send(call: MesosCall): void;
   /**
@@ -245,6 +247,7 @@ export class OutsideFramework {
     return {
       clock: this.world.clock,
       random: this.world.random,
+      log: withoutRepeatedErrors(this.world.log, this.world.clock),
       refusals: () => this.refusals,
       supply: () => this.supply,
       recovering: () => !this.reconciliation.done,

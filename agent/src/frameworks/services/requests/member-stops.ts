@@ -2,6 +2,7 @@ import { errorMessage } from "../../../model/error-message";
 import type { StopCommand } from "../../../model/task/stop";
 import type { FrameworkHost } from "../../../ports/framework";
 import type { AskMember } from "../../../ports/volumes";
+import { tolerate } from "../../kit/unexpected";
 import type { Instance } from "../state/instance";
 import type { Due, Stops } from "../reconcile/leaving";
 
@@ -19,7 +20,7 @@ export class MemberStops {
   private readonly busy = new Set<string>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "clock" | "after">,
+    private readonly host: Pick<FrameworkHost, "clock" | "after" | "log">,
     private readonly sight: Sight,
   ) {}
 
@@ -58,7 +59,7 @@ export class MemberStops {
       due.map(({ instance: { taskId, node, spec } }) => {
         const timeoutMs = spec.dnsNames?.find((one) => one.name === name)?.check.timeoutMs ?? 0;
         const asked = this.sight.ask(node, { kind: "has-name", taskId, name, timeoutMs });
-        return asked.catch(() => undefined);
+        return asked.catch(tolerate(this.host, "asking which member leads"));
       }),
     );
     const followers = due.filter((_, index) => answers[index]?.refusal !== undefined);

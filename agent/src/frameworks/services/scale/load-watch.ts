@@ -4,6 +4,7 @@ import type { ServiceSpec } from "../../../model/service";
 import type { FrameworkHost } from "../../../ports/framework";
 import type { AskMember } from "../../../ports/volumes";
 import { isReady } from "../../kit/known-task";
+import { logIfUnexpected } from "../../kit/unexpected";
 import { type Balancer, figuresOf } from "../versions/canary-watch";
 import type { Instance } from "../state/instance";
 import { type OpenRequests, Rates, readOpen, readReport, readTotals, withStreams } from "./figures";
@@ -35,7 +36,7 @@ export interface Sight {
   take(name: string, reading: Reading, marks: Marks): void;
 }
 
-type Host = Pick<FrameworkHost, "clock" | "after" | "readUrl" | "addressOf">;
+type Host = Pick<FrameworkHost, "clock" | "after" | "readUrl" | "addressOf" | "log">;
 type Read = Reading & { readonly idle?: readonly string[] };
 
 /** Reads the load of each service that scales. A slow source holds up only its own service. */
@@ -112,7 +113,10 @@ export class LoadWatch {
       const { taskId } = balancer.instance;
       const open = await this.inTime(this.figuresFrom(balancer), streamsWithinMs).then(
         (figures) => figures.open.get(name),
-        () => memory.open.get(taskId),
+        (error: unknown) => {
+          logIfUnexpected(this.host, "counting open streams", error);
+          return memory.open.get(taskId);
+        },
       );
       return [taskId, open ?? []] as const;
     });

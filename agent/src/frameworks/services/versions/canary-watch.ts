@@ -1,6 +1,7 @@
 import { balancerStatus } from "../../../model/rollout";
 import type { Timer } from "../../../ports/clock";
 import type { FrameworkHost } from "../../../ports/framework";
+import { tolerate } from "../../kit/unexpected";
 import type { Instance } from "../state/instance";
 import { compareTraffic, readServers, Traffic } from "./traffic";
 
@@ -37,7 +38,7 @@ export class CanaryWatch {
   private seen = new Map<string, Traffic>();
 
   constructor(
-    private readonly host: Pick<FrameworkHost, "after" | "readUrl" | "addressOf">,
+    private readonly host: Pick<FrameworkHost, "after" | "readUrl" | "addressOf" | "log">,
     private readonly sight: Sight,
   ) {}
 
@@ -78,8 +79,10 @@ export class CanaryWatch {
 
   /** A load balancer that does not answer is left out. */
   private async read(balancer: Balancer) {
-    const csv = await figuresOf(this.host, balancer).catch(() => "");
-    return { task: balancer.instance.taskId, servers: readServers(csv) };
+    const csv = await figuresOf(this.host, balancer).catch(
+      tolerate(this.host, "reading a load balancer's figures"),
+    );
+    return { task: balancer.instance.taskId, servers: readServers(csv ?? "") };
   }
 
   private serversOf(instances: readonly Instance[]): Set<string> {

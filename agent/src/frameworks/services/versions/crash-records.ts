@@ -1,6 +1,7 @@
 import { text } from "../../../model/option-readers";
 import { type RecordHost, type RecordKind, RecordReader } from "../../kit/record-reader";
 import { number, shapeOf } from "../../kit/record-shape";
+import { logIfUnexpected, tolerate } from "../../kit/unexpected";
 import { type Crashes, isCrashLoop } from "../state/crashes";
 import { frameworkName } from "../placement/task";
 
@@ -55,7 +56,8 @@ export class CrashRecords {
     this.isRead = true;
     try {
       for (const [name, stored] of (await this.reader.read()).found) this.take(name, stored);
-    } catch {
+    } catch (error) {
+      logIfUnexpected(this.host, "reading the crashes", error);
       this.isRead = false;
     }
   }
@@ -88,6 +90,8 @@ export class CrashRecords {
 
   private write(name: string, value: Stored | undefined): void {
     const change = [crashRecords.folder + name, value && JSON.stringify(value)] as const;
-    void this.host.records.write(new Map([change])).catch(() => undefined);
+    void this.host.records
+      .write(new Map([change]))
+      .catch(tolerate(this.host, "writing the crashes"));
   }
 }

@@ -3,9 +3,10 @@ import { readStored } from "../../../model/definition/read";
 import { leastOf } from "../../../model/scale";
 import { serviceFields, type ServiceSpec } from "../../../model/service";
 import type { ImageBuild } from "../../../model/task/task";
-import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
 import { type RecordHost, RecordReader, readTexts } from "../../kit/record-reader";
+import { RetryLoop } from "../../kit/retry-loop";
+import { logIfUnexpected } from "../../kit/unexpected";
 import type { Evidence } from "../views/explain";
 import { goodRecords, type Kept, type Rollback, rollbackRecords } from "./records";
 import type { ServiceVerdict } from "../scheduler";
@@ -69,10 +70,15 @@ export class GoodVersions {
     private readonly host: Host,
     private readonly owner: Owner,
   ) {
-    const loadAgain = (): void => void this.load();
+    const loads = new RetryLoop(host, {
+      name: "reading the good versions",
+      pauseMs: readAgainMs,
+      attempt: () => this.load(),
+    });
+    const loadAgain = (): void => loads.now();
     this.records = new RecordReader(host, goodRecords, loadAgain);
     this.rollbacks = new RecordReader(host, rollbackRecords, loadAgain);
-    void this.load();
+    loads.now();
   }
 
   /** The version that comes back if the present one is bad. undefined: there is none. */
@@ -171,7 +177,7 @@ export class GoodVersions {
     else if (verdict.kind === "good")
       void (build ? this.pin({ version, spec }, build) : this.keep({ version, spec }));
     else if (verdict.kind === "promoted")
-      void this.promote(name, version).catch(() => this.later());
+      void this.promote(name, version).catch((error: unknown) => this.failed(error));
     else if (this.fallback(spec, version) !== undefined)
       void this.bringBack(name, version, verdict.why);
   }
@@ -191,28 +197,23 @@ export class GoodVersions {
 
   /** Reads the records at the start of a term, and again when one was repaired. */
   private async load(): Promise<void> {
-    try {
-      const [good, back, promoted, abandoned] = await Promise.all([
-        this.records.read(),
-        this.rollbacks.read(),
-        readTexts(this.host, "promoted/"),
-        readTexts(this.host, "abandoned/"),
-      ]);
-      // This term may know a newer version than the one that was read.
-      for (const [name, stored] of good.found)
-        if (!this.good.has(name)) this.good.set(name, { version: stored.version, stored });
-      for (const [name, one] of back.found) if (!this.back.has(name)) this.back.set(name, one);
-      if (!this.isLoaded) {
-        for (const [name, version] of promoted) this.promoted.set(name, version);
-        for (const [name, mark] of abandoned) this.abandoned.set(name, mark);
-      }
-      this.isLoaded = true;
-      for (const name of [...this.waiting.keys()]) this.takeWaiting(name);
-      this.owner.judgeAgain();
-    } catch (error) {
-      if (error instanceof ControlError && error.fault === "deposed") return;
-      this.host.clock.after(readAgainMs, () => void this.load());
+    const [good, back, promoted, abandoned] = await Promise.all([
+      this.records.read(),
+      this.rollbacks.read(),
+      readTexts(this.host, "promoted/"),
+      readTexts(this.host, "abandoned/"),
+    ]);
+    // This term may know a newer version than the one that was read.
+    for (const [name, stored] of good.found)
+      if (!this.good.has(name)) this.good.set(name, { version: stored.version, stored });
+    for (const [name, one] of back.found) if (!this.back.has(name)) this.back.set(name, one);
+    if (!this.isLoaded) {
+      for (const [name, version] of promoted) this.promoted.set(name, version);
+      for (const [name, mark] of abandoned) this.abandoned.set(name, mark);
     }
+    this.isLoaded = true;
+    for (const name of [...this.waiting.keys()]) this.takeWaiting(name);
+    this.owner.judgeAgain();
   }
 
   /** The version runs this image from now on, also after a rollback to it. */
@@ -227,7 +228,7 @@ export class GoodVersions {
         if (stored.imageBuild || specVersion(stored) !== version) return stored;
         return sameSpec(stored, judged) ? spec : { ...stored, imageBuild };
       })
-      .catch(() => this.later());
+      .catch((error: unknown) => this.failed(error));
     this.leave(name);
   }
 
@@ -261,7 +262,7 @@ export class GoodVersions {
     const good = { ...readStored(serviceFields, spec), version: to };
     await this.owner.specs.put(good).then(
       () => this.owner.tookBack({ bad: present, good, why }),
-      () => this.later(),
+      (error: unknown) => this.failed(error),
     );
   }
 
@@ -269,8 +270,8 @@ export class GoodVersions {
     this.under.add(name);
     try {
       return (await this.records.read(name)).found.get(name);
-    } catch {
-      this.later();
+    } catch (error) {
+      this.failed(error);
       return undefined;
     } finally {
       this.leave(name);
@@ -286,8 +287,8 @@ export class GoodVersions {
     try {
       await this.host.records.write(changes);
       return true;
-    } catch {
-      this.later();
+    } catch (error) {
+      this.failed(error);
       return false;
     } finally {
       this.leave(name);
@@ -310,7 +311,8 @@ export class GoodVersions {
   }
 
   /** One timer for all services: each retry judges them all, so a timer for each would multiply. */
-  private later(): void {
+  private failed(error: unknown): void {
+    logIfUnexpected(this.host, "keeping the good versions", error);
     if (this.retries) return;
     this.retries = true;
     this.host.clock.after(writeAgainMs, () => {

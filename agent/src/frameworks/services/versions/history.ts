@@ -5,6 +5,7 @@ import { serviceFields, type ServiceSpec } from "../../../model/service";
 import type { Timer } from "../../../ports/clock";
 import { recordLimits } from "../../../ports/framework";
 import { type RecordHost, RecordReader, readTexts } from "../../kit/record-reader";
+import { tolerate } from "../../kit/unexpected";
 import { type Entry, historyRecords } from "./records";
 import { asWritten, specVersion } from "./version";
 
@@ -46,7 +47,8 @@ export class History {
     const count = this.noted.get(name) ?? 0;
     this.noted.set(name, count + 1);
     this.timer ??= this.host.clock.after(gatherMs, () => void this.write());
-    if (count % pruneEvery === 0) void this.prune(name, entriesKept).catch(() => undefined);
+    if (count % pruneEvery === 0)
+      void this.prune(name, entriesKept).catch(tolerate(this.host, "pruning a history"));
   }
 
   /** Newest first. `isGood`: the version is the last that is known to work. */
@@ -100,7 +102,7 @@ export class History {
     this.noted.delete(name);
     for (const key of this.unwritten.keys())
       if (key.startsWith(prefixOf(name))) this.unwritten.delete(key);
-    void this.prune(name, 0).catch(() => undefined);
+    void this.prune(name, 0).catch(tolerate(this.host, "deleting a history"));
   }
 
   /** Newest first. An entry that cannot be read keeps its place, as undefined. */
@@ -130,7 +132,7 @@ export class History {
   private async store(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
     for (const batch of batches(changes))
       // Records that cannot be written now are lost, as if the master had died at that moment.
-      await this.host.records.write(batch).catch(() => undefined);
+      await this.host.records.write(batch).catch(tolerate(this.host, "writing a history"));
   }
 }
 

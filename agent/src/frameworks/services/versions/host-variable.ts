@@ -1,15 +1,17 @@
 import { isOlder } from "../../../model/node/version-order";
-import { ControlError } from "../../../ports/control";
 import type { FrameworkHost } from "../../../ports/framework";
 import { readTexts } from "../../kit/record-reader";
+import { RetryLoop } from "../../kit/retry-loop";
+import { tolerate } from "../../kit/unexpected";
 import type { History } from "./history";
 import type { SpecWriter } from "./spec-writer";
 
-type Host = Pick<FrameworkHost, "records" | "clock" | "desired" | "agents">;
+type Host = Pick<FrameworkHost, "records" | "clock" | "after" | "log" | "desired" | "agents">;
 
 /** The record which says that no service is left to mark. */
 const doneKey = "host-variable";
 const againMs = 1000;
+const work = "marking the services of 0.1.0";
 
 /**
  * Version 0.1.0 gave the variable `HOST` to every container, and later versions give it only on the
@@ -24,7 +26,7 @@ export class HostVariable {
     private readonly history: History,
     private readonly specs: SpecWriter,
   ) {
-    this.keepTrying();
+    new RetryLoop(host, { name: work, pauseMs: againMs, attempt: () => this.attempt() }).now();
   }
 
   /**
@@ -32,7 +34,7 @@ export class HostVariable {
    * services can be deployed where Consul's policy forbids records.
    */
   async marked(): Promise<void> {
-    await this.attempt().catch(() => undefined);
+    await this.attempt().catch(tolerate(this.host, work));
   }
 
   private attempt(): Promise<void> {
@@ -41,13 +43,6 @@ export class HostVariable {
       throw error;
     });
     return this.marking;
-  }
-
-  private keepTrying(): void {
-    this.attempt().catch((error: unknown) => {
-      if (error instanceof ControlError && error.fault === "deposed") return;
-      this.host.clock.after(againMs, () => this.keepTrying());
-    });
   }
 
   private async mark(): Promise<void> {
@@ -59,6 +54,6 @@ export class HostVariable {
     // An older agent may become the master, and store services without the mark.
     if ([...(host.agents?.().values() ?? [])].some((one) => isOlder(one, "0.3.0"))) return;
     // If the record is lost, the next master looks again.
-    void host.records.write(new Map([[doneKey, "marked"]])).catch(() => undefined);
+    void host.records.write(new Map([[doneKey, "marked"]])).catch(tolerate(host, work));
   }
 }
