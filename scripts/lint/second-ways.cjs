@@ -4,6 +4,7 @@
  */
 const programs = ["{agent,provider}/src/**/*.ts"];
 const product = ["{agent,provider,constructs,console}/src/**/*.{ts,tsx}"];
+const frameworks = ["agent/src/frameworks/**/*.ts"];
 const unitTests = "**/*.test.ts";
 const delay = "/(delay|pause|retry|wait|sleep|backoff|again)(In)?(Ms)?$/i";
 const kindAndCause = "/^(cluster|store|node|volume|image|service|job|backup|receiver) [a-z-]+$/";
@@ -44,7 +45,7 @@ module.exports = {
   "record-reader": {
     message:
       "Read records with RecordReader of frameworks/kit/record-reader.ts, which reports a damaged one.",
-    files: ["agent/src/frameworks/**/*.ts"],
+    files: frameworks,
     ignores: [
       unitTests,
       "agent/src/frameworks/kit/record-reader.ts",
@@ -91,6 +92,75 @@ module.exports = {
     examples: [
       "new Promise((done) => setTimeout(done, 1))",
       "new Promise((done) => { clock.after(1, done); })",
+    ],
+  },
+  "shared-runs": {
+    message: "Let one run serve all who wait with sharedRuns of agent/src/model/shared-runs.ts.",
+    files: product,
+    ignores: [unitTests, "agent/src/model/shared-runs.ts"],
+    selectors: [
+      "AssignmentExpression[operator='??='] > AssignmentExpression[right.callee.property.name=then]",
+      "AssignmentExpression > AssignmentExpression[operator='??='][right.callee.property.name=then]",
+    ],
+    examples: [
+      "this.waiting ??= this.last = this.last.then(run)",
+      "last = waiting ??= last.then(run, run)",
+    ],
+  },
+  "run-program": {
+    message: "Use runProgram of agent/src/adapters/system/run-program.ts.",
+    files: ["agent/src/adapters/**/*.ts"],
+    ignores: [
+      unitTests,
+      "agent/src/adapters/system/run-program.ts",
+      // These start processes that stay, and that nobody waits for.
+      "agent/src/adapters/consul/{process/consul-process,names/names-process}.ts",
+      "agent/src/adapters/{self-test/rule-lister,wireguard/device}.ts",
+    ],
+    selectors: [
+      "ImportDeclaration[source.value=/^(node:)?child_process$/][importKind!=type]",
+      "ImportExpression[source.value=/^(node:)?child_process$/]",
+    ],
+    examples: ['import { execFile } from "node:child_process"', 'import("child_process")'],
+  },
+  "retry-loop": {
+    message: "Repeat work that has failed with RetryLoop of frameworks/kit/retry-loop.ts.",
+    files: frameworks,
+    ignores: [
+      unitTests,
+      // Each pass of a volume chooses its own pause, and events cut that pause short.
+      "agent/src/frameworks/volumes/member-loop.ts",
+    ],
+    selectors: [
+      ":matches(CatchClause, CallExpression[callee.property.name=catch] > :function) CallExpression[callee.property.name=after]",
+      "CallExpression[callee.property.name=after] CallExpression[callee.property.name=/^(then|finally)$/][callee.object.callee.property.name=catch]",
+    ],
+    examples: [
+      "try {} catch (error) { host.after(1, load) }",
+      "load().catch((error) => clock.after(1, load))",
+      "host.after(1, () => look().catch(failed).then(again))",
+    ],
+  },
+  "discarded-error": {
+    message:
+      "This would hide a programming error: use tolerate or logIfUnexpected of frameworks/kit/unexpected.ts.",
+    files: frameworks,
+    ignores: [
+      unitTests,
+      // These only wait for work whose error reaches a caller.
+      "agent/src/frameworks/{services/versions/spec-writer,volumes/claims}.ts",
+    ],
+    selectors: [
+      "CallExpression[callee.property.name=catch] > :function[params.length=0]",
+      "CallExpression[callee.property.name=then] > :function:nth-child(2)[params.length=0]",
+      "CallExpression[callee.property.name=allSettled]",
+      "TryStatement[handler][handler.param=null] > BlockStatement.block AwaitExpression",
+    ],
+    examples: [
+      "write().catch(() => undefined)",
+      "read().then(keep, () => undefined)",
+      "Promise.allSettled(writes)",
+      "try { await write() } catch {}",
     ],
   },
   "service-behind": {
