@@ -6,6 +6,7 @@ import { builtInFrameworks } from "../../agent/src/frameworks/built-in";
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { createApi } from "../../agent/src/api/http/api";
+import { compatRoutes } from "../../agent/src/compat/routes/compat-routes";
 import type { MediaType } from "../../agent/src/compat/mesos/codec";
 import { createSchedulerApi } from "../../agent/src/compat/mesos/scheduler/scheduler-api";
 import { systemClock } from "../../agent/src/adapters/system/clock";
@@ -61,10 +62,12 @@ async function measure(type: MediaType): Promise<Figure[]> {
     token,
     tls,
     log: silentLog,
-    mesos: {
-      "/api/v1/scheduler": () =>
-        Promise.resolve(createSchedulerApi({ clock: systemClock, log: silentLog })),
-    },
+    extension: compatRoutes({
+      mesos: {
+        "/api/v1/scheduler": () =>
+          Promise.resolve(createSchedulerApi({ clock: systemClock, log: silentLog })),
+      },
+    }),
   });
   await api.listen(host, 0);
   const tasksPerOffer = Math.ceil(tasks / count);

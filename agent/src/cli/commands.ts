@@ -13,12 +13,12 @@ import { registerDoctor } from "./doctor/doctor";
 import { comparingClocks } from "./doctor/own-machine";
 import { endedQuestion } from "./ended-instances";
 import { registerExec } from "./exec";
+import type { CliExtension } from "./extension";
 import { registerForward } from "./forward/forward";
 import { registerFrameworks } from "./frameworks";
 import { registerHelp } from "./help";
 import { addLogsOptions, logsQuestion } from "./logs";
 import { imagesQuestion } from "./images";
-import { composeImporter, registerImport } from "../compat/import/import";
 import { registerInit } from "./init/init";
 import { registerJobs } from "./jobs/jobs";
 import { registerRun } from "./jobs/run";
@@ -26,7 +26,6 @@ import { processWorkbench, type Workbench } from "./init/workbench";
 import { registerKeys } from "./keys";
 import { registerNotify } from "./notify";
 import type { Question } from "./question";
-import { registerMesosDoor } from "../compat/mesos-door/command";
 import { registerPower } from "./power/commands";
 import { registerPrincipals } from "./principals";
 import { problemsQuestion, statusQuestion } from "./problems";
@@ -54,6 +53,12 @@ interface CommonOptions extends ConnectionOptions {
   readonly wait: number;
 }
 
+interface Surroundings {
+  readonly terminal: Terminal;
+  readonly screen: Screen;
+  readonly workbench: Workbench;
+}
+
 /**
  * Adds the commands that talk to a cluster. All commands of `program` exit with 0 on success, 1
  * where the cluster refused or cannot be reached, and 2 where the command line is wrong; the cause
@@ -61,9 +66,12 @@ interface CommonOptions extends ConnectionOptions {
  */
 export function registerCommands(
   program: Command,
-  terminal: Terminal = processTerminal,
-  screen: Screen = processScreen,
-  workbench: Workbench = processWorkbench,
+  extension: CliExtension,
+  {
+    terminal = processTerminal,
+    screen = processScreen,
+    workbench = processWorkbench,
+  }: Partial<Surroundings> = {},
 ): void {
   const inquire: Inquire = (command, question) => {
     addCommonOptions(command).action(async () => {
@@ -78,7 +86,7 @@ export function registerCommands(
 
   registerInit(
     add("init [host...]", "make a project here that describes a cluster of these hosts"),
-    { terminal, workbench, fail, importCompose: composeImporter(terminal) },
+    { terminal, workbench, fail, importCompose: extension.composeImporter(terminal) },
   );
   addStatus(add, inquire);
   registerDoctor(add("doctor [node]", "test this machine and the nodes"), world, workbench);
@@ -115,18 +123,10 @@ export function registerCommands(
   );
   registerBackups(add, inquire, world);
   registerRecovery(add, world);
-  addComingOver(add, terminal);
+  extension.register(add, world);
   registerCompletion(program, terminal);
   registerHelp(program);
   endWithCodes(program, terminal);
-}
-
-/** The commands for users of other schedulers. */
-function addComingOver(add: (name: string, text: string) => Command, terminal: Terminal): void {
-  const door = "accept clients of Mesos, Marathon and Chronos in plain HTTP, on this machine";
-  registerMesosDoor(add("mesos-door", door), { terminal, fail });
-  const imports = "make a program for a cluster from the files of another scheduler";
-  registerImport(add("import", imports), { terminal, fail });
 }
 
 /** Remarks go to stderr, so that programs get only the answer. */

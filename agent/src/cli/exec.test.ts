@@ -4,6 +4,7 @@ import { taskSpec, taskStatus } from "../../test/samples/specs";
 import { sampleTask } from "../../test/samples/views";
 import type { TaskSpec } from "../model/task/task";
 import { registerCommands } from "./commands";
+import { compatCommands } from "../compat/commands";
 import type { InteractiveTerminal, Screen } from "./screen";
 import type { Terminal } from "./terminal";
 
@@ -56,7 +57,7 @@ async function covey(
     terminal,
   };
   const program = new Command("covey");
-  registerCommands(program, process, screen);
+  registerCommands(program, compatCommands, { terminal: process, screen });
   await program.parseAsync(["node", "covey", "exec", ...args]).catch((error: unknown) => {
     if (!(error instanceof Exited)) throw error;
   });

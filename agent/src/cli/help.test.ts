@@ -1,5 +1,6 @@
 import { Command } from "commander";
 import { registerCommands } from "./commands";
+import { compatCommands } from "../compat/commands";
 import { registerHelp } from "./help";
 
 function helpOf(...words: string[]): string {
@@ -25,7 +26,7 @@ it("fails for a command that does not exist", () => {
 
 it("shows no default as JSON in the help of any command", () => {
   const program = new Command("covey");
-  registerCommands(program);
+  registerCommands(program, compatCommands);
   const helps = (command: Command): string[] => [
     command.helpInformation(),
     ...command.commands.flatMap(helps),

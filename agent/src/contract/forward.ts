@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { execMessageBytesMax } from "./exec";
 import type { Problem } from "./problem";
 
 /** The client's first message to `/v1/tasks/ID/forward` or `/v1/services/NAME/forward`. */
@@ -24,8 +25,12 @@ export interface ForwardView {
 /** The agent's first message. */
 export type ForwardAnswer = ForwardView | { readonly problem: Problem };
 
-/**
- * Later text messages of both sides. `end`: the sender has no more data. `done`: it has also passed
- * on all data of the other side, which may close the WebSocket.
- */
-export const forwardSignals = { end: "end", done: "done" } as const;
+/** The later messages of both sides. */
+export const forwardProtocol = {
+  /** The largest binary message, which carries data of the connection. */
+  messageBytesMax: execMessageBytesMax,
+  /** A text message: the sender has no more data. */
+  end: "end",
+  /** A text message: the sender has also passed on all data of the other side, which may close the WebSocket. */
+  done: "done",
+} as const;

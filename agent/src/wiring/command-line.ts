@@ -1,6 +1,7 @@
 /** The `covey` command line, with its help and errors. */
 import { Command } from "commander";
 import { registerCommands } from "../cli/commands";
+import { compatCommands } from "../compat/commands";
 import { endWithOutput } from "../cli/terminal";
 import { registerScheduler } from "./external-scheduler";
 import { version } from "../contract/version";
@@ -22,7 +23,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<void> {
       const { runAgent } = await import("./agent.js");
       await runAgent(options.config);
     });
-  registerCommands(program);
+  registerCommands(program, compatCommands);
   registerScheduler(program);
   await program.parseAsync(argv);
 }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { createApi, type Api } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import type { Metrics } from "../../src/ports/metrics";
 import { TestAuthority } from "../fakes/certificates";
 import { FakeControl } from "../fakes/control";
@@ -31,6 +32,7 @@ export class ApiBench {
     this.api = createApi({
       clock: systemClock,
       frameworks: builtInFrameworks,
+      extension: compatRoutes({}),
       control: () => this.fake.control(),
       metrics,
       token,

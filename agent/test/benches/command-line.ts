@@ -3,7 +3,9 @@ import { Command } from "commander";
 import { systemClock } from "../../src/adapters/system/clock";
 import { createConsole } from "../../src/api/console/console";
 import { createApi, type Api } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import { registerCommands } from "../../src/cli/commands";
+import { compatCommands } from "../../src/compat/commands";
 import type { Screen } from "../../src/cli/screen";
 import type { Terminal } from "../../src/cli/terminal";
 import type { SelfTestControl } from "../../src/ports/self-test";
@@ -68,6 +70,7 @@ export class CommandLine {
     const api = createApi({
       clock: systemClock,
       frameworks: builtInFrameworks,
+      extension: compatRoutes({}),
       control,
       token,
       tls: certificates.tls,
@@ -108,7 +111,7 @@ export class CommandLine {
       },
     };
     const program = new Command("covey");
-    registerCommands(program, terminal, this.#screen(shown));
+    registerCommands(program, compatCommands, { terminal, screen: this.#screen(shown) });
     try {
       await program.parseAsync(words, { from: "user" });
     } catch (error) {

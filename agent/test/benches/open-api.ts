@@ -3,6 +3,7 @@ import { builtInFrameworks } from "../../src/frameworks/built-in";
 import type { IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { createApi, type Api, type ApiTimeouts } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import type { ChronosDoor } from "../../src/ports/control/chronos-door";
 import type { Log, LogFields } from "../../src/ports/log";
 import { TestAuthority } from "../fakes/certificates";
@@ -79,7 +80,9 @@ export class OpenApi {
       clock: systemClock,
       frameworks: builtInFrameworks,
       control: () => this.fake.control(),
-      chronos: () => Promise.resolve({ answer: (...asked) => this.chronos.answer(...asked) }),
+      extension: compatRoutes({
+        chronos: () => Promise.resolve({ answer: (...asked) => this.chronos.answer(...asked) }),
+      }),
       token,
       tls,
       log: this.log(),

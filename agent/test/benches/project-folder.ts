@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { Command } from "commander";
 import { registerCommands } from "../../src/cli/commands";
+import { compatCommands } from "../../src/compat/commands";
 import type { Workbench } from "../../src/cli/init/workbench";
-import { processScreen } from "../../src/cli/screen";
 import type { Terminal } from "../../src/cli/terminal";
 
 /** A folder in memory in which a user types `covey init`. */
@@ -63,7 +63,7 @@ export class ProjectFolder {
       },
     };
     const program = new Command("covey");
-    registerCommands(program, terminal, processScreen, this.#workbench());
+    registerCommands(program, compatCommands, { terminal, workbench: this.#workbench() });
     try {
       await program.parseAsync(["init", ...words], { from: "user" });
     } catch (error) {

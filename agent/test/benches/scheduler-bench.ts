@@ -1,5 +1,6 @@
 import { systemClock } from "../../src/adapters/system/clock";
 import { createApi, type Api } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import { createOperatorApi } from "../../src/compat/mesos/operator/operator-api";
 import { createSchedulerApi } from "../../src/compat/mesos/scheduler/scheduler-api";
 import type { MediaType } from "../../src/compat/mesos/codec";
@@ -86,24 +87,26 @@ export class SchedulerBench {
           principals: own.principals,
           tls,
           log: own.log(),
-          mesos: {
-            "/api/v1/scheduler": () =>
-              Promise.resolve(
-                createSchedulerApi({
-                  clock: own.cluster.clock,
-                  log: own.log(),
-                  commandImage: own.commandImage,
-                }),
-              ),
-            "/api/v1": () =>
-              Promise.resolve(
-                createOperatorApi({
-                  clock: own.cluster.clock,
-                  log: own.log(),
-                  output: own.output,
-                }),
-              ),
-          },
+          extension: compatRoutes({
+            mesos: {
+              "/api/v1/scheduler": () =>
+                Promise.resolve(
+                  createSchedulerApi({
+                    clock: own.cluster.clock,
+                    log: own.log(),
+                    commandImage: own.commandImage,
+                  }),
+                ),
+              "/api/v1": () =>
+                Promise.resolve(
+                  createOperatorApi({
+                    clock: own.cluster.clock,
+                    log: own.log(),
+                    output: own.output,
+                  }),
+                ),
+            },
+          }),
         }),
       { more, attributes, frameworks },
     );

@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { createConsole } from "../../src/api/console/console";
 import { createApi, type Api } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import { systemClock } from "../../src/adapters/system/clock";
 import type { ConsoleFiles } from "../../src/contract/console";
 import type { MasterView } from "../../src/contract/index";
@@ -131,6 +132,7 @@ class SimulatedApis {
         token: this.token,
         principals: this.principals,
         frameworks: builtInFrameworks,
+        extension: compatRoutes({}),
         tls,
         log: silentLog,
         output: new SimulatedOutput(world.machine(name), programOf),

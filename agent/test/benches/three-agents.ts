@@ -3,6 +3,7 @@ import { builtInFrameworks } from "../../src/frameworks/built-in";
 import { httpsExchange } from "../../src/client/index";
 import { ApiClient } from "../../src/contract/index";
 import { createApi, type Api, type ApiOptions } from "../../src/api/http/api";
+import { compatRoutes } from "../../src/compat/routes/compat-routes";
 import { createConsole } from "../../src/api/console/console";
 import type { ConsoleFile } from "../../src/contract/console";
 import type { TaskRecord } from "../../src/model/task/task";
@@ -75,6 +76,7 @@ export class ThreeAgents {
           ...world,
           ...options,
           frameworks: builtInFrameworks,
+          extension: compatRoutes({}),
           output,
           exec,
           forwarding: {

@@ -7,11 +7,9 @@ import { setMaxListeners } from "node:events";
 import type { Socket } from "node:net";
 import type { SecureContextOptions, TLSSocket } from "node:tls";
 import { errorMessage } from "../../model/error-message";
-import { limits, mesosPaths } from "../../contract/index";
+import { limits } from "../../contract/index";
 import { everyRole } from "../../model/principal";
 import type { Control } from "../../ports/control";
-import type { ChronosDoor } from "../../ports/control/chronos-door";
-import type { MarathonDoor } from "../../ports/control/marathon-door";
 import type { SecretsControl } from "../../ports/control/secrets";
 import type { BuiltInFramework } from "../../ports/framework";
 import type { History } from "../../ports/history";
@@ -35,22 +33,18 @@ import { AgentAsker } from "./ask-agent";
 import { auditRoutes, openOutbox, type OutboxParts } from "./audit-routes";
 import { answerBrokenRequest } from "./broken-request";
 import { builtInRoutes, problemsRoute } from "./built-in-routes";
-import { chronosApi } from "../../compat/routes/chronos-routes";
 import { consoleRoutes, isConsolePath, LazyConsole } from "./console-routes";
 import type { LoadConsole } from "./console-routes";
 import { digestKeyRoute } from "./digest-key-route";
+import type { ApiExtension } from "./extension";
 import { frameworkRoutes } from "./framework-routes";
 import { addGates, problemOf, sendProblem } from "./gates";
 import { Guard } from "./guard";
 import { historyRoutes, noHistory } from "./history-routes";
-import { marathonApi } from "../../compat/routes/marathon-routes";
 import { masterRoutes, refusingQuery } from "./master-routes";
-import { mesosRoutes } from "../../compat/routes/mesos-routes";
 import { addPollRoutes, pollRoutes } from "./poll-routes";
-import { RelayedRoute } from "../../compat/routes/relayed-route";
 import { renewalRoute } from "./renewal-route";
 import { rewritten } from "./rewrite";
-import { type MesosApis, SchedulerRoute } from "../../compat/routes/scheduler-route";
 import { secretsRoutes } from "./secrets-routes";
 import { selfTestRoutes } from "./self-test-routes";
 import type { TaskWorld } from "./send-output";
@@ -84,12 +78,8 @@ export interface ApiOptions {
   readonly history?: History | undefined;
   /** undefined: no metrics are kept. */
   readonly metrics?: Metrics;
-  /** Mesos' APIs, each loaded at its first request. */
-  readonly mesos?: MesosApis;
-  /** Chronos' REST API, loaded at its first request. undefined: there is none. */
-  readonly chronos?: () => Promise<ChronosDoor>;
-  /** Marathon's REST API, loaded at its first request. undefined: there is none. */
-  readonly marathon?: () => Promise<MarathonDoor>;
+  /** Further routes, such as those of Mesos. undefined: there are none. */
+  readonly extension?: ApiExtension;
   /** The web console and its streams, loaded at the first request. undefined: there is none. */
   readonly console?: LoadConsole;
   /** undefined: entries of the audit log that no master can store are dropped. */
@@ -140,7 +130,7 @@ export function createApi(options: ApiOptions): Api {
   const app = createServer(options);
   const sockets = watchClients(app, options);
   const { control, output = noOutput, archive = noArchive, history = noHistory, log } = options;
-  const { principals = nobody, secrets } = options;
+  const { principals = nobody, secrets, extension = noExtension } = options;
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [
     ...agentRoutes,
@@ -159,7 +149,7 @@ export function createApi(options: ApiOptions): Api {
     ...frameworkRoutes,
     ...auditRoutes,
   ];
-  const ofMaster = [...own.map(refusingQuery), ...mesosRoutes];
+  const ofMaster = [...own.map(refusingQuery), ...extension.masterRoutes];
   const ofTasks = [...taskRoutes, ...historyRoutes, ...outputRoutes(options.frameworks)];
   const ofConsole = options.console ? consoleRoutes : [];
   const routes = [...ofAgent, ...ofMaster, ...ofTasks, ...pollRoutes, ...ofConsole];
@@ -170,19 +160,15 @@ export function createApi(options: ApiOptions): Api {
   const world: TaskWorld = { control, output, archive, history, guard, streams: new Set() };
   for (const route of ofMaster) addMasterRoute(app, route, { ...guarded, handlerMs });
   for (const route of ofTasks) addTaskRoute(app, route, world);
-  const doors = addDoors(app, { ...guarded, handlerMs }, world);
-  const mesos = mesosPaths.flatMap((path) => {
-    const load = options.mesos?.[path];
-    return load ? [new SchedulerRoute({ path, control, guard, keep, load })] : [];
-  });
-  for (const route of mesos) route.attach(app);
+  const doors = addDoors(app, guarded, world);
+  const extended = extension.attach(app, { ...guarded, handlerMs, signal: doors.signal });
   return {
     listen: (address, port) => listen(app, address, port),
     port: () => portOf(app),
     close: async () => {
       doors.close();
       stop();
-      await Promise.all(mesos.map((route) => route.close()));
+      await extended.close();
       const cut = setTimeout(() => {
         for (const socket of sockets) socket.destroy();
       }, closeGraceMs);
@@ -242,12 +228,15 @@ function identityOf({ cert, key }: Tls): SecureContextOptions {
 
 type Guarded = ApiOptions & { readonly guard: Guard; readonly keep: KeepReport };
 
-/** The parts that hold connections open: WebSockets to tasks, the console, and the relayed APIs. */
+/**
+ * The parts that hold connections open: WebSockets to tasks, and the console. `signal` aborts when
+ * they close.
+ */
 function addDoors(
   app: App,
-  options: Guarded & Pick<ApiTimeouts, "handlerMs">,
+  options: Guarded,
   world: TaskWorld,
-): { close(): void } {
+): { readonly signal: AbortSignal; close(): void } {
   const {
     control,
     frameworks,
@@ -267,18 +256,13 @@ function addDoors(
     options.console &&
     new LazyConsole(options.console, { ...world, frameworks, asker, log, signal });
   lazyConsole?.attach(app);
-  const { marathon, chronos, handlerMs, tls } = options;
-  for (const api of [
-    marathon && marathonApi(marathon, control),
-    chronos && chronosApi(chronos, handlerMs),
-  ])
-    if (api) new RelayedRoute(api, { control, guard, keep, log, tls, signal }).attach(app);
   app.server.on("upgrade", (request, socket, head) => {
     if (lazyConsole && isConsolePath(request.url ?? ""))
       void lazyConsole.upgrade(request, socket, head);
     else sockets.upgrade(request, socket, head);
   });
   return {
+    signal,
     close: () => {
       closing.abort();
       sockets.close();
@@ -316,6 +300,11 @@ function addTaskRoute(app: App, route: TaskRoute, world: TaskWorld): void {
     handler: (request, reply) => route.answer(world, request, reply),
   });
 }
+
+const noExtension: ApiExtension = {
+  masterRoutes: [],
+  attach: () => ({ close: () => Promise.resolve() }),
+};
 
 const nobody: KnownPrincipals = {
   named: () => undefined,

@@ -1,7 +1,12 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import type { WebSocket } from "ws";
-import { forwardSchema, type ForwardAnswer, type ForwardView } from "../../contract/forward";
+import {
+  forwardProtocol,
+  forwardSchema,
+  type ForwardAnswer,
+  type ForwardView,
+} from "../../contract/forward";
 import { explainFault, type Problem } from "../../contract/index";
 import type { TaskRecord } from "../../model/task/task";
 import { doerOf, type Deed } from "../../ports/control/watch";
@@ -39,7 +44,7 @@ export class ForwardSessions {
     caller: Caller,
     explain: (error: unknown) => Problem,
   ): Promise<void> {
-    const tunnel = new TcpTunnel(socket);
+    const tunnel = new TcpTunnel(socket, forwardProtocol);
     try {
       const first = await tunnel.first();
       if (!first) return;

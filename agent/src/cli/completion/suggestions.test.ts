@@ -1,9 +1,10 @@
 import { Command } from "commander";
 import { registerCommands } from "../commands";
+import { compatCommands } from "../../compat/commands";
 import { suggestions } from "./suggestions";
 
 const program = new Command("covey");
-registerCommands(program);
+registerCommands(program, compatCommands);
 const complete = (line: string) => suggestions(program, line.split(" ")).map(([word]) => word);
 
 it.each([

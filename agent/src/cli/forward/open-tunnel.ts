@@ -1,5 +1,10 @@
 import { openWebSocket, type Reach } from "../../client/web-socket";
-import type { ForwardAnswer, ForwardInput, ForwardView } from "../../contract/forward";
+import {
+  forwardProtocol,
+  type ForwardAnswer,
+  type ForwardInput,
+  type ForwardView,
+} from "../../contract/forward";
 import { ApiError, UnreachableError } from "../../contract/index";
 import { TcpTunnel } from "../../lib/websocket/tcp-tunnel";
 
@@ -16,7 +21,7 @@ export async function openTunnel(
   const path = `/v1/${name.includes(".") ? "tasks" : "services"}/${name}/forward`;
   const socket = await openWebSocket(reach, path).catch(explainOlderAgent);
   const endpoint = `https://${new URL(socket.url).host}`;
-  const tunnel = new TcpTunnel(socket);
+  const tunnel = new TcpTunnel(socket, forwardProtocol);
   socket.resume();
   tunnel.tell(input);
   const first = await tunnel.first();

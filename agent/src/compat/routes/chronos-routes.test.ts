@@ -10,6 +10,7 @@ import { MesosDoor } from "../mesos-door/mesos-door";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { ChronosRequest } from "../../ports/control/chronos-door";
 import { type Api, createApi } from "../../api/http/api";
+import { compatRoutes } from "./compat-routes";
 
 const address = "127.77.5.31";
 const password = Buffer.from(`:${token}`).toString("base64");
@@ -122,7 +123,9 @@ describe("an agent that is not the master", () => {
       log: silentLog,
       tls: await authority.issue("n1", address),
       control: () => own.control(),
-      chronos: () => Promise.resolve({ answer: (...one) => api.chronos.answer(...one) }),
+      extension: compatRoutes({
+        chronos: () => Promise.resolve({ answer: (...one) => api.chronos.answer(...one) }),
+      }),
     });
     agents.push(opened);
     await opened.listen(address, 0);

@@ -10,6 +10,7 @@ import { MesosDoor } from "../mesos-door/mesos-door";
 import { ControlError, stillRecovering } from "../../ports/control";
 import type { MarathonAnswer, MarathonRequest } from "../../ports/control/marathon-door";
 import { type Api, createApi } from "../../api/http/api";
+import { compatRoutes } from "./compat-routes";
 
 const address = "127.77.137.1";
 const bearer = `Bearer ${token}`;
@@ -34,13 +35,15 @@ async function agent(master?: Agent): Promise<Agent> {
     log: silentLog,
     tls: await authority.issue("n1", address),
     control: () => control.control(),
-    marathon: () =>
-      Promise.resolve({
-        answer: (one) => {
-          asked.push(one);
-          return Promise.resolve(one).then(answer);
-        },
-      }),
+    extension: compatRoutes({
+      marathon: () =>
+        Promise.resolve({
+          answer: (one) => {
+            asked.push(one);
+            return Promise.resolve(one).then(answer);
+          },
+        }),
+    }),
   });
   open.push(api);
   await api.listen(address, 0);

@@ -9,14 +9,11 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { mesosDoorHeader, type Problem } from "../../contract/index";
 import type { Control } from "../../ports/control";
 import type { MarathonAnswer, MarathonRequest } from "../../ports/control/marathon-door";
-import type { Log } from "../../ports/log";
-import type { KeepReport } from "../../api/access/audited";
 import { guardedMaster } from "../../api/access/guarded-master";
-import type { Tls } from "../../ports/tls";
 import { askMaster, forwarded, untouched } from "../../api/http/ask-master";
 import { isLongList, sendJson } from "../../api/http/send-json";
 import { problemOf } from "../../api/http/gates";
-import type { Guard } from "../../api/http/guard";
+import type { RouteContext } from "../../api/http/extension";
 import { sendEvents } from "./marathon-stream";
 import { refuse } from "../../api/http/problems";
 import { findMaster } from "../../api/http/to-master";
@@ -33,16 +30,6 @@ export interface RestApi {
   refusal(problem: Problem): { readonly status: number; readonly body: object };
 }
 
-interface RelayOptions {
-  readonly control: () => Control;
-  readonly guard: Guard;
-  readonly keep: KeepReport;
-  readonly log: Log;
-  readonly tls: Tls;
-  /** The API closes. */
-  readonly signal: AbortSignal;
-}
-
 /** An election and the return of the agents' tasks take less. */
 const patienceMs = 20_000;
 const pauseMs = 200;
@@ -50,7 +37,7 @@ const pauseMs = 200;
 export class RelayedRoute {
   constructor(
     private readonly api: RestApi,
-    private readonly options: RelayOptions,
+    private readonly options: RouteContext,
   ) {}
 
   attach(app: FastifyInstance<Server>): void {

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { WebSocket, WebSocketServer } from "ws";
+import { forwardProtocol } from "../../contract/forward";
 import { TcpTunnel } from "./tcp-tunnel";
 
 /** Unix sockets stand in for TCP, whose buffers grow to many megabytes. */
@@ -24,7 +25,7 @@ afterAll(() => {
 async function endOf(socket: WebSocket): Promise<{ outer: Socket; over: Promise<void> }> {
   const outer = connect({ path: plainPath, allowHalfOpen: true });
   const [inner] = (await once(plain, "connection")) as [Socket];
-  return { outer, over: new TcpTunnel(socket).carry(inner) };
+  return { outer, over: new TcpTunnel(socket, forwardProtocol).carry(inner) };
 }
 
 /** The reader has closed its half, and has not read yet. */

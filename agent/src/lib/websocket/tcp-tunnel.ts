@@ -1,12 +1,17 @@
 import { on } from "node:events";
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
-import { execMessageBytesMax } from "../../contract/exec";
-import { forwardSignals } from "../../contract/forward";
 import { keepAlive } from "./keep-alive";
 import { send } from "./send";
 
 type Message = [data: Buffer, isBinary: boolean];
+
+/** What both ends must agree on: the size of a message with data, and the texts that end a connection. */
+interface TunnelProtocol {
+  readonly messageBytesMax: number;
+  readonly end: string;
+  readonly done: string;
+}
 
 /** Longer than an agent needs to store the audit entry and to connect. */
 const firstWithinMs = 15_000;
@@ -16,7 +21,10 @@ export class TcpTunnel {
   readonly #messages: AsyncIterableIterator<Message>;
   #openHalves = 2;
 
-  constructor(private readonly socket: WebSocket) {
+  constructor(
+    private readonly socket: WebSocket,
+    private readonly protocol: TunnelProtocol,
+  ) {
     keepAlive(socket);
     // The WebSocket is not read while more than `highWaterMark` messages wait.
     const options = { close: ["close"], highWaterMark: 4, lowWaterMark: 1 };
@@ -57,17 +65,18 @@ export class TcpTunnel {
   }
 
   async #sendFrom(tcp: Socket): Promise<void> {
+    const { messageBytesMax } = this.protocol;
     for await (const data of tcp.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>)
-      for (let at = 0; at < data.length; at += execMessageBytesMax)
-        await send(this.socket, data.subarray(at, at + execMessageBytesMax));
-    this.socket.send(forwardSignals.end);
+      for (let at = 0; at < data.length; at += messageBytesMax)
+        await send(this.socket, data.subarray(at, at + messageBytesMax));
+    this.socket.send(this.protocol.end);
     this.#endHalf();
   }
 
   async #receiveInto(tcp: Socket): Promise<void> {
     for await (const [data, isBinary] of this.#messages) {
       if (isBinary) await new Promise((written) => tcp.write(data, written));
-      else if (data.toString() === forwardSignals.end) {
+      else if (data.toString() === this.protocol.end) {
         tcp.end();
         this.#endHalf();
       } else return;
@@ -76,7 +85,7 @@ export class TcpTunnel {
 
   /** This side must not close yet: a slow reader at the other may still have data to fetch. */
   #endHalf(): void {
-    if (--this.#openHalves === 0) this.socket.send(forwardSignals.done);
+    if (--this.#openHalves === 0) this.socket.send(this.protocol.done);
   }
 }
 

@@ -1,5 +1,5 @@
 import { systemClock } from "../../adapters/system/clock";
-import type { ApiOptions } from "../../api/http/api";
+import { type CompatApis, compatRoutes } from "../../compat/routes/compat-routes";
 import type { MesosApis } from "../../compat/routes/scheduler-route";
 import type { AgentConfig } from "../../contract/index";
 import { jobsFramework } from "../../frameworks/jobs/jobs";
@@ -10,7 +10,8 @@ import type { NodePart, PartContext } from "../part";
 
 /** The APIs of Mesos, Marathon and Chronos. */
 export function compatPart({ config, log }: PartContext, output: TaskOutput): NodePart {
-  return { api: { mesos: mesosApis(config, log, output), ...restApis(config) } };
+  const apis = { mesos: mesosApis(config, log, output), ...restApis(config) };
+  return { api: { extension: compatRoutes(apis) } };
 }
 
 /** Loaded at the first request, so that an agent without Mesos clients stays small. */
@@ -29,7 +30,7 @@ function mesosApis({ mesos }: AgentConfig, log: RootLog, output: TaskOutput): Me
 }
 
 /** Each is loaded at its first request, as Mesos' APIs are. */
-function restApis({ mesos }: AgentConfig): Pick<ApiOptions, "chronos" | "marathon"> {
+function restApis({ mesos }: AgentConfig): Pick<CompatApis, "chronos" | "marathon"> {
   return {
     chronos: async () => {
       const { createChronosApi } = await import("../../compat/chronos/chronos-api.js");

@@ -1,0 +1,12 @@
+import type { Command } from "commander";
+import type { ImportCompose } from "./init/compose-project";
+import type { Terminal } from "./terminal";
+import type { World } from "./world";
+
+/** What the wiring adds to the command line, so that the command line need not import it. */
+export interface CliExtension {
+  /** Adds commands. The help lists them after the commands that talk to a cluster. */
+  register(add: (name: string, text: string) => Command, world: World): void;
+  /** Makes the function with which `covey init --compose` reads a Compose project. */
+  composeImporter(terminal: Terminal): ImportCompose;
+}
