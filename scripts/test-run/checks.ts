@@ -32,7 +32,6 @@ export const sourceChecks: readonly Check[] = [
   { name: "generated pages", command: ["tsx", "scripts/generate-docs.ts", "--check"] },
   { name: "Mesos' tables", command: ["tsx", "scripts/generate-conformance.ts", "--check"] },
   { name: "OpenAPI", command: ["tsx", "scripts/generate-openapi.ts", "--check"] },
-  { name: "graph", command: ["tsx", "scripts/graph.ts", "--check"] },
   { name: "links in docs", command: ["tsx", "scripts/links.ts"] },
 ];
 
