@@ -1,5 +1,5 @@
-/** Turns the table in layers.cjs into rules; `npm run check` runs them, scripts/graph.ts draws them. */
-const layers = require("./layers.cjs");
+/** Turns the table in layers.cjs into rules; `npm run check` runs them. */
+const { agentLayers, layers } = require("./layers.cjs");
 
 const { readdirSync } = require("node:fs");
 const { join } = require("node:path");
@@ -54,6 +54,19 @@ function rulesOf(package_, folder, { may = [], npm = [], node = false }, all) {
   ];
 }
 
+/** A folder of this layer imports only itself and lower layers, whatever its rows allow. */
+function downwardRules(layer, index) {
+  const lower = agentLayers.slice(index + 1).flat();
+  const pathOf = (name) => `^agent/src/${escape(name)}${isSource(name) ? "$" : "/"}`;
+  return layer.map((name) => ({
+    name: `agent/${name}: no import runs upward`,
+    severity: "error",
+    comment: `agent/src/${name} may import only the layers below it in agentLayers of layers.cjs. Declare an interface there, and let the wiring pass the implementation.`,
+    from: { path: pathOf(name), pathNot: "\\.test\\.ts$" },
+    to: { path: "^agent/src/", pathNot: [name, ...lower].map(pathOf) },
+  }));
+}
+
 /** A folder without a row could import anything, so the table is refused until it lists every source file, and nothing that is gone. */
 function refuseGaps(package_, rows) {
   const source = join(__dirname, package_, "src");
@@ -87,19 +100,7 @@ module.exports = {
       from: {},
       to: { couldNotResolve: true },
     },
-    {
-      name: "the core works without compat",
-      severity: "error",
-      comment: "Only the wiring and the lists of routes and of commands import agent/src/compat.",
-      from: {
-        pathNot: [
-          "^agent/src/(compat/|wiring/|api/http/api\\.ts$|cli/commands\\.ts$)",
-          "^[a-z]+/test/",
-          "\\.test\\.ts$",
-        ],
-      },
-      to: { path: "^agent/src/compat/" },
-    },
+    ...agentLayers.flatMap(downwardRules),
     ...Object.entries(layers).flatMap(([package_, rows]) =>
       Object.entries(rows).flatMap(([folder, row]) => rulesOf(package_, folder, row, rows)),
     ),

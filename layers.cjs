@@ -1,11 +1,28 @@
 const preact = ["preact", "@preact/signals"];
 
 /**
+ * The top of agent/src, from the highest layer to the lowest. An entry imports only from lower
+ * layers, so these folders form no cycle.
+ */
+const agentLayers = [
+  ["main.ts", "start.ts"],
+  ["wiring"],
+  ["compat"],
+  ["api", "cli"],
+  ["runtime"],
+  ["cluster", "master", "frameworks", "node", "adapters"],
+  ["ports", "client", "config"],
+  ["contract"],
+  ["lib"],
+  ["model"],
+];
+
+/**
  * What each folder may import: `may` other folders (same package by short name, another package by its own),
  * `npm` packages, `node` builtins. Nothing else. If a rule is in your way, the design is asking a question.
- * Enforced by `.dependency-cruiser.cjs`; `docs/internals/architecture.md` shows the graph it draws.
+ * Enforced by `.dependency-cruiser.cjs`; `docs/internals/architecture.md` explains the layers.
  */
-module.exports = {
+const layers = {
   agent: {
     model: { may: [] },
     "lib/calendar": { may: ["model"], npm: ["croner"] },
@@ -13,8 +30,8 @@ module.exports = {
     "lib/files": { may: [], node: true },
     "lib/archive": { may: [], node: true },
     "lib/protobuf": { may: [], npm: ["@grpc/grpc-js", "protobufjs"] },
+    "lib/websocket": { may: [], npm: ["ws"], node: true },
     contract: { may: ["model", "lib/calendar"], npm: ["zod"] },
-    "lib/websocket": { may: ["contract"], npm: ["ws"], node: true },
     config: { may: ["model", "contract"], npm: ["zod"], node: true },
     ports: { may: ["model", "contract"] },
     "cluster/membership": { may: ["model"] },
@@ -112,7 +129,6 @@ module.exports = {
         "api/paced-queue.ts",
         "master/problems",
         "lib/websocket",
-        "compat/routes",
       ],
       npm: ["fastify", "ws", "zod"],
       node: true,
@@ -138,7 +154,7 @@ module.exports = {
       npm: ["@grpc/grpc-js"],
       node: true,
     },
-    // Of the core, only the lists of routes and of commands import these (.dependency-cruiser.cjs).
+    "compat/commands.ts": { may: ["cli", "compat/import", "compat/mesos-door"] },
     "compat/mesos": {
       may: ["model", "contract", "ports", "client/sender.ts", "api/metrics"],
       npm: ["zod", "protobufjs", "re2js"],
@@ -250,8 +266,6 @@ module.exports = {
         "lib/archive",
         "lib/websocket",
         "lib/calendar",
-        "compat/import",
-        "compat/mesos-door",
         "frameworks/volumes/restic",
       ],
       npm: ["commander"],
@@ -342,3 +356,5 @@ module.exports = {
     "main.tsx": { may: ["styles", "route", "live", "ui", "app"], npm: preact },
   },
 };
+
+module.exports = { agentLayers, layers };
