@@ -242,7 +242,7 @@ const layers = {
       node: true,
     },
     "adapters/self-test": {
-      may: ["model", "ports", "adapters/docker"],
+      may: ["model", "ports", "adapters/docker", "adapters/system/run-program.ts"],
       npm: ["dockerode"],
       node: true,
     },

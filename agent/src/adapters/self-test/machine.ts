@@ -1,13 +1,11 @@
 /** Reads the machine's settings for the self-test. */
-import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { resolve } from "node:path";
-import { promisify } from "node:util";
+import { runProgram } from "../system/run-program";
 
-const run = promisify(execFile);
-const limits = { timeout: 30_000, maxBuffer: 16 * 1024 * 1024 };
+const deadlineMs = 30_000;
 
 export function forwards(bridge = "all"): boolean {
   const switches = ["ip_forward", `conf/${bridge}/forwarding`];
@@ -63,9 +61,11 @@ const sharedData = ["/usr/share/nodejs", "/usr/share/icu"];
  * tells, because the agent's own report would look up the name of each of its connections.
  */
 export async function filesOfNodeJs(): Promise<string[]> {
-  const words = ["-p", "process.report.getReport().sharedObjects.join('\\n')"];
+  const script = "process.report.getReport().sharedObjects.join('\\n')";
+  const words = [process.execPath, "-p", script] as const;
   const env = { LD_LIBRARY_PATH: process.env["LD_LIBRARY_PATH"] };
-  const { stdout } = await run(process.execPath, words, { ...limits, env });
-  const named = [...stdout.split("\n"), ...sharedData].filter((path) => path.startsWith("/"));
+  const { code, output, errors } = await runProgram(words, { deadlineMs, env });
+  if (code !== 0) throw new Error(`Command failed: ${words.join(" ")}\n${errors}`);
+  const named = [...output.split("\n"), ...sharedData].filter((path) => path.startsWith("/"));
   return [...new Set(named.map((path) => resolve(path)))].filter((path) => existsSync(path));
 }
