@@ -131,6 +131,7 @@ export class MasterBench {
   readonly electorate: ElectorateDoor;
 
   readonly added: AddedFramework[] = [];
+  private readonly randoms = new Map<string, SeededRandom>();
 
   constructor(...nodes: string[]) {
     this.electorate = {
@@ -159,6 +160,9 @@ export class MasterBench {
 
   master(self: string): Master {
     const { address } = nodeInfo(self);
+    // A node's later masters go on with its random numbers, or they would repeat the ids of tasks.
+    const random = this.randoms.get(self) ?? new SeededRandom(self);
+    this.randoms.set(self, random);
     const builtIn = frameworksWith({
       ...absentAdapters,
       askSelfTest: this.askSelfTest,
@@ -171,7 +175,7 @@ export class MasterBench {
     });
     return new Master({
       clock: this.clock,
-      random: new SeededRandom(self),
+      random,
       log: silentLog,
       store: this.store.door(self),
       catalog: this.catalog,
