@@ -97,7 +97,6 @@ export class Probes implements Framework<ProbesCommands> {
           need,
           rooms: [room],
           tasks: [],
-          heldAgainst: () => 0,
         });
         if (placing.next().kind === "refused") continue;
         const task = pass.launch(room, { ...spec, id: `${spec.id}.${room.node}` });

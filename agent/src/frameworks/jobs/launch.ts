@@ -1,4 +1,4 @@
-import { selfTestPenalty } from "../kit/node-facts";
+import { evenRank } from "../../model/sharing/rank";
 import type { JobSpec } from "../../model/job";
 import type { Offer } from "../../model/sharing/offer";
 import type { SchedulerCall } from "../../model/sharing/scheduler";
@@ -76,8 +76,11 @@ export function placingOf(
     explainVolumes: (room) => refusal ?? volumes?.explainForJob(room, spec.name),
     rooms: spec.everywhere ? rooms.filter(({ node }) => node === part.key) : rooms,
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
-    heldAgainst: (node) =>
-      heldAgainst(run, part, node) + selfTestPenalty(state.nodes.facts, node, spec),
+    rankOf: (node) => ({
+      ...evenRank,
+      failsSelfTest: state.nodes.facts.failsSelfTest(node, spec),
+      load: loadOn(run, part, node),
+    }),
   });
   return { spec, volumes, termsFor };
 }
@@ -116,7 +119,7 @@ function launchPart(state: JobsState, place: Place, { pass, nodes, at }: Offered
 }
 
 /** Parts of a run spread over nodes, and a part avoids nodes where it has failed. */
-function heldAgainst(run: Run, part: Part, node: string): number {
+function loadOn(run: Run, part: Part, node: string): number {
   const beside = run.parts.filter((one) => liveAttempt(one)?.node === node).length;
   return beside + part.attempts.filter((one) => one.node === node).length;
 }

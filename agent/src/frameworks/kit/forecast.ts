@@ -1,6 +1,7 @@
 import type { Supply } from "../../contract/index";
 import type { Portion } from "../../model/sharing/portion";
 import { choosePortions, joinPortions, subtractPortions } from "../../model/sharing/portion";
+import { evenRank, withTasks } from "../../model/sharing/rank";
 import type { Resources } from "../../model/sharing/resources";
 import { noResources, sumResources } from "../../model/sharing/resources";
 import type { Refusal } from "../../model/sharing/scheduler";
@@ -62,7 +63,7 @@ export function forecast(question: Question): Forecast {
     facts,
     going,
     tasks: staying,
-    heldAgainst: (node) => perNode.get(node) ?? 0,
+    rankOf: (node) => withTasks(evenRank, perNode.get(node) ?? 0),
     explainHeldPort,
   });
   let placed = 0;

@@ -24,11 +24,6 @@ export interface NodeFacts {
   readonly isLost: (node: string) => boolean;
 }
 
-/** As `heldAgainst`: a node that fails its self-test comes after all others. */
-export function selfTestPenalty(facts: NodeFacts, node: string, task: TaskNeeds): number {
-  return facts.failsSelfTest(node, task) ? 1_000_000 : 0;
-}
-
 /** A scheduler outside the master knows only its offers, so it takes all ports from them. */
 export const noFacts: NodeFacts = {
   isInRange: () => true,

@@ -6,6 +6,7 @@ import type { KnownTask } from "./known-task";
 import { launchedTask } from "./known-task";
 import type { Room } from "./placement";
 import { noFacts } from "./node-facts";
+import { evenRank } from "../../model/sharing/rank";
 import { Placing, unranked } from "./placement";
 import { someOf } from "../../../test/share";
 
@@ -73,7 +74,7 @@ describe("placement", () => {
           need: { ...spec, constraints: from.constraints },
           rooms,
           tasks: tasksOf(from),
-          heldAgainst: (node) => new Naive(from).held(node),
+          rankOf: (node) => ({ ...evenRank, load: new Naive(from).held(node) }),
         });
         for (let turn = 0; turn < 30; turn++) {
           const found = placing.next();
@@ -163,7 +164,6 @@ describe("small services", () => {
         need: { ...spec, cpus },
         rooms,
         tasks: [],
-        heldAgainst: () => 0,
       });
       const next = placing.next();
       if (next.kind === "refused") return "nowhere";
@@ -189,7 +189,6 @@ describe("gpus", () => {
       need: { ...spec, gpus },
       rooms,
       tasks: [],
-      heldAgainst: () => 0,
     });
     return Array.from({ length: count }, () => {
       const next = placing.next();

@@ -1,4 +1,5 @@
 import { subtractSets } from "../../model/sharing/item-set";
+import { compareRanks, evenRank, type Rank, withTasks } from "../../model/sharing/rank";
 import type { Resources } from "../../model/sharing/resources";
 import {
   explainShortage,
@@ -29,7 +30,7 @@ export interface Candidate {
 }
 
 /** A candidate that is being filled. */
-export interface Room extends Candidate, Rank {
+export interface Room extends Candidate, Suiting {
   /**
    * Changed in place: replacing it at each of thousands of placements would cost garbage
    * collection.
@@ -48,15 +49,14 @@ type Left = { -readonly [Kind in keyof Resources]: Resources[Kind] };
  * How well a room suits the need at hand. Kept in the room, as each of a thousand services ranks
  * all rooms.
  */
-interface Rank {
-  /** The higher, the later the room gets a task. */
-  heldAgainst: number;
+interface Suiting {
+  rank: Rank;
   /** How many such tasks its cpus, memory and gpus are enough for, with the fraction. */
   fits: number;
 }
 
-/** The rank of a room before `Placing` has looked at it. */
-export const unranked: Rank = { heldAgainst: 0, fits: 0 };
+/** A room before `Placing` has looked at it. */
+export const unranked: Suiting = { rank: evenRank, fits: 0 };
 
 export interface PlacingTerms<R extends Room> {
   readonly need: Need;
@@ -66,11 +66,8 @@ export interface PlacingTerms<R extends Room> {
   readonly going?: readonly KnownTask[] | undefined;
   /** Tasks that count for the constraints. They may be left out where there are no constraints. */
   readonly tasks: readonly KnownTask[];
-  /**
-   * Nodes with a lower number come first: usually the count of such tasks there, and of recent
-   * failures.
-   */
-  readonly heldAgainst: (node: string) => number;
+  /** Absent: all nodes rank the same. */
+  readonly rankOf?: ((node: string) => Rank) | undefined;
   /**
    * One sentence why a port keeps the task off this node although it looks free; undefined: none
    * does.
@@ -99,7 +96,7 @@ type Verdict =
 
 /**
  * Finds places for equal tasks, one after the other. Filters come first, and each says why it turns
- * a node down. The best of the remaining nodes has, in this order: the lowest `heldAgainst`, no
+ * a node down. The best of the remaining nodes has, in this order: the best `Rank`, no
  * free GPUs if the task needs none, room for the fewest such tasks, the least free memory, the
  * first name. So nodes fill up one after the other, and whole nodes stay free for large tasks.
  * Nobody else fills the rooms meanwhile, so a node that was turned down stays out. GROUP_BY is the
@@ -118,7 +115,7 @@ export class Placing<R extends Room> {
   private readonly outside: OutsidePorts;
 
   constructor(private readonly terms: PlacingTerms<R>) {
-    const { need, rooms, heldAgainst, facts, going = [] } = terms;
+    const { need, rooms, rankOf, facts, going = [] } = terms;
     this.outside = new OutsidePorts(need, facts, new Set(going.map(({ spec }) => spec.id)));
     const { cpus, memMiB, gpus = 0 } = need;
     this.amounts = { ...noResources, cpus, memMiB, gpus };
@@ -128,7 +125,7 @@ export class Placing<R extends Room> {
       room.fits = this.fitsIn(room);
       // Full rooms would come first, and each would be examined in vain.
       if (room.fits <= almostOne) continue;
-      room.heldAgainst = heldAgainst(room.node);
+      room.rank = rankOf?.(room.node) ?? evenRank;
       fitting.push(room);
     }
     const sparesGpus = gpus === 0 && fitting.some(({ free }) => free.gpus > 0);
@@ -160,7 +157,7 @@ export class Placing<R extends Room> {
     const room = this.heap.top();
     if (!room) return;
     takeFrom(room.free, taken);
-    room.heldAgainst++;
+    room.rank = withTasks(room.rank, 1);
     room.fits = this.fitsIn(room);
     this.heap.topChanged();
     this.count(room);
@@ -245,11 +242,12 @@ function takeFrom(free: Left, taken: Resources): void {
 /** Nodes with GPUs are left to tasks that need GPUs, as far as the spread allows. */
 function sparingGpus(a: Room, b: Room): boolean {
   const [ofA, ofB] = [a.free.gpus > 0, b.free.gpus > 0];
-  return a.heldAgainst === b.heldAgainst && ofA !== ofB ? ofB : comesBefore(a, b);
+  return ofA !== ofB && compareRanks(a.rank, b.rank) === 0 ? ofB : comesBefore(a, b);
 }
 
 function comesBefore(a: Room, b: Room): boolean {
-  if (a.heldAgainst !== b.heldAgainst) return a.heldAgainst < b.heldAgainst;
+  const order = compareRanks(a.rank, b.rank);
+  if (order !== 0) return order < 0;
   if (a.fits !== b.fits) return a.fits < b.fits;
   const memory = b.free.memMiB - a.free.memMiB;
   return memory === 0 ? a.node < b.node : memory > 0;

@@ -1,3 +1,4 @@
+import { evenRank, withTasks } from "../../model/sharing/rank";
 import {
   noResources,
   normalisePorts,
@@ -21,7 +22,7 @@ export function resourcesOf(need: Need, { isInRange }: NodeFacts): Resources {
 
 /** Ranks nodes by the rules of an offer, as if a task ran on each of the `planned` nodes already. */
 export function rankerOf(
-  nodes: KnownNodes,
+  nodes: Pick<KnownNodes, "fit" | "draining">,
   planned: readonly string[],
   termsOf: (rooms: readonly Room[]) => PlacingTerms<Room>,
 ): RankNode {
@@ -45,6 +46,6 @@ export function rankerOf(
   return (node, free) => {
     const room = allowed.get(node);
     if (!room || !placing.takes({ ...room, free })) return undefined;
-    return terms.heldAgainst(node) + (more.get(node) ?? 0);
+    return withTasks(terms.rankOf?.(node) ?? evenRank, more.get(node) ?? 0);
   };
 }

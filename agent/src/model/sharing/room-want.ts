@@ -1,3 +1,4 @@
+import type { Rank } from "./rank";
 import type { Resources } from "./resources";
 
 /** A yielding task that is preempted has at most this long from TERM to KILL. */
@@ -33,8 +34,8 @@ export interface RoomWant {
   ranker(planned: readonly string[]): RankNode;
 }
 
-/** The lower, the better the node suits the next task. undefined: the task's rules exclude it. */
-export type RankNode = (node: string, free: Resources) => number | undefined;
+/** How well the node suits the next task. undefined: the task's rules exclude it. */
+export type RankNode = (node: string, free: Resources) => Rank | undefined;
 
 /** The room of a task that is stopping or has ended, which is kept for its successor. */
 export interface KeptRoom {

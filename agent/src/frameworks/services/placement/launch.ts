@@ -207,7 +207,7 @@ function launchOnEach(
   let left = offered.wanted;
   for (const room of offered.rooms) {
     refusals.delete(room.node);
-    const terms = { ...common, rooms: [room], tasks: [], heldAgainst: () => 0 };
+    const terms = { ...common, rooms: [room], tasks: [] };
     const [refusal] = offered.launch(new Placing(terms)) ?? [];
     if (refusal) refusals.set(room.node, refusal);
     else left--;

@@ -155,7 +155,6 @@ function hasRoom(
     going: old && [old],
     rooms: [room],
     tasks: [],
-    heldAgainst: () => 0,
   });
   return placing.next().kind === "placed";
 }

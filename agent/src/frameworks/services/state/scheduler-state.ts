@@ -5,6 +5,7 @@ import type { TaskSpec, TaskStatus } from "../../../model/task/task";
 import type { Instant } from "../../../ports/framework";
 import type { StepState } from "../../kit/step";
 import { Agenda } from "../../kit/agenda";
+import { evenRank } from "../../../model/sharing/rank";
 import { Sweep } from "../../../model/sharing/sweep";
 import { noBackoff } from "../../kit/backoff";
 import { type EverywherePlan, planEverywhere } from "../reconcile/everywhere";
@@ -12,7 +13,7 @@ import { inFormerVersion, missingOf } from "../reconcile/former-version";
 import type { Instance } from "./instance";
 import { serviceOf } from "./instance";
 import { isLostSight } from "../../kit/known-task";
-import { noFacts, selfTestPenalty, type NodeFacts } from "../../kit/node-facts";
+import { noFacts, type NodeFacts } from "../../kit/node-facts";
 import { KnownNodes } from "../../kit/nodes";
 import type { PlacingTerms, Room } from "../../kit/placement";
 import type { Volumes } from "../../kit/volume-places";
@@ -474,12 +475,15 @@ export class SchedulerState {
       rooms,
       facts: this.nodes.facts,
       tasks: own.filter((one) => !predecessors.has(one)),
-      heldAgainst: (node) =>
-        crowdOn(node) -
-        (discounts.get(node) ?? 0) -
-        (drawn.get(node) ?? 0) +
-        (drawn.has(node) ? 0 : selfTestPenalty(this.nodes.facts, node, need)) +
-        (blamed.length === 0 ? 0 : blame(node) * blameWeight),
+      rankOf: (node) => ({
+        ...evenRank,
+        failsSelfTest: !drawn.has(node) && this.nodes.facts.failsSelfTest(node, need),
+        load:
+          crowdOn(node) -
+          (discounts.get(node) ?? 0) -
+          (drawn.get(node) ?? 0) +
+          (blamed.length === 0 ? 0 : blame(node) * blameWeight),
+      }),
       explainHeldPort: (node) => held.get(node),
     };
   }

@@ -1,4 +1,5 @@
 /** Chooses the node and the victims for one task. Changes nothing. */
+import { compareRanks, type Rank } from "../../../model/sharing/rank";
 import { portion } from "../../../model/sharing/portion";
 import { type Resources, sumResources } from "../../../model/sharing/resources";
 import type { RoomWant } from "../../../model/sharing/room-want";
@@ -14,7 +15,7 @@ export interface Want extends RoomWant {
 export interface Choice {
   readonly node: string;
   readonly victims: readonly Takeable[];
-  readonly rank: number;
+  readonly rank: Rank;
 }
 
 /** The holds whose room has not been offered yet. */
@@ -60,7 +61,7 @@ function better(a: Choice, b: Choice): number {
     extra(a) - extra(b) ||
     a.victims.length - b.victims.length ||
     busy(a) - busy(b) ||
-    a.rank - b.rank;
+    compareRanks(a.rank, b.rank);
   return simple || (ofA && ofB ? firstToYield(ofA, ofB) : 0);
 }
 

@@ -1,3 +1,4 @@
+import { evenRank } from "../../../model/sharing/rank";
 import { KernelBench } from "../../../../test/benches/kernel-bench";
 import { noResources } from "../../../model/sharing/resources";
 import type { RoomWant, Tier } from "../../../model/sharing/room-want";
@@ -17,7 +18,7 @@ test.each<Tier>(["declared", "extra", "yielding"])(
       ...{ workload: `w${index}`, part: "", need, count: 1, tier },
       ranker: () => {
         tried++;
-        return () => (index === 1999 ? 0 : undefined);
+        return () => (index === 1999 ? evenRank : undefined);
       },
     }));
     const members = new Map([["services", { wants: () => wants }]]);
@@ -42,7 +43,7 @@ test("questions about coming room share one survey until the next event", () => 
     need,
     count: 1,
     tier: "yielding",
-    ranker: () => () => 0,
+    ranker: () => () => evenRank,
   };
   for (let count = 0; count < 10; count++)
     expect(kernel.isRoomComing("services", want, at)).toBe(true);

@@ -1,0 +1,36 @@
+/** How well a node suits the next task of a workload. The first criterion that differs decides. */
+export interface Rank {
+  /** A node that fails its self-test comes after all others. */
+  readonly failsSelfTest: boolean;
+  /** A node comes first if an old task there waits to hand its shared ports to a successor. */
+  readonly hasPredecessor: boolean;
+  /** The workload's current tasks on the node, plus its recent failures there. Fewer come first. */
+  readonly load: number;
+  /** How far the node is from the workload's data. Nearer nodes come first. */
+  readonly distance: number;
+  /** The workload's tasks of older versions on the node. Fewer come first. */
+  readonly oldTasks: number;
+}
+
+/** The rank of a node of which nothing is known. */
+export const evenRank: Rank = {
+  failsSelfTest: false,
+  hasPredecessor: false,
+  load: 0,
+  distance: 0,
+  oldTasks: 0,
+};
+
+/** Negative: the node of `a` comes first. */
+export function compareRanks(a: Rank, b: Rank): number {
+  if (a.failsSelfTest !== b.failsSelfTest) return a.failsSelfTest ? 1 : -1;
+  if (a.hasPredecessor !== b.hasPredecessor) return a.hasPredecessor ? -1 : 1;
+  return a.load - b.load || a.distance - b.distance || a.oldTasks - b.oldTasks;
+}
+
+/** The rank once the node has got more of the workload's tasks. The first of them is the successor. */
+export function withTasks(rank: Rank, count: number): Rank {
+  if (count === 0) return rank;
+  const { failsSelfTest, load, distance, oldTasks } = rank;
+  return { failsSelfTest, hasPredecessor: false, load: load + count, distance, oldTasks };
+}
