@@ -15,10 +15,10 @@ import {
   type StepOf,
   type VersionsKnown,
 } from "./state/scheduler-state";
-import { type IsVouchedFor, keptOf } from "./reconcile/broken-nodes";
+import { type IsVouchedFor, keptOf } from "./reconcile/holds/broken-nodes";
 import type { CrashLoop } from "./versions/crash-records";
 import { isCrashLoop } from "./state/crashes";
-import { whyStays } from "./reconcile/drained-instance";
+import { whyStays } from "./reconcile/holds/drained-instance";
 import { dryRun } from "./views/dry-run";
 import { noBackoff } from "../kit/backoff";
 import { isDying, isLostSight, isReady, update } from "../kit/known-task";
@@ -33,8 +33,8 @@ import type { Volumes } from "../kit/volume-places";
 import { reportedBuild } from "./versions/image-build";
 import type { Instance } from "./state/instance";
 import { isAtWork, launched, noteReport } from "./state/instance";
-import type { Stops } from "./reconcile/leaving";
-import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./reconcile/kills";
+import type { Stops } from "./state/stops";
+import { kill, killAgain, killOrphans, killSurplus, noteTakenBack } from "./reconcile/modes/making-room";
 import { useOffers } from "./placement/launch";
 import { changeSpec, newService, recordFailure, type ServiceState } from "./state/service-state";
 import type { Balancer, Canary } from "./versions/canary-watch";

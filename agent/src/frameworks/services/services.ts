@@ -21,7 +21,7 @@ import type { AskSelfTest } from "../../ports/self-test";
 import type { AskMember } from "../../ports/volumes";
 import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
-import { Vouchers } from "./reconcile/broken-nodes";
+import { Vouchers } from "./reconcile/holds/broken-nodes";
 import { CanaryWatch } from "./versions/canary-watch";
 import { CrashRecords } from "./versions/crash-records";
 import { earlierImages, useOf } from "./versions/earlier-images";

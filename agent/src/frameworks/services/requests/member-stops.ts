@@ -4,7 +4,7 @@ import type { FrameworkHost } from "../../../ports/framework";
 import type { AskMember } from "../../../ports/volumes";
 import { tolerate } from "../../kit/unexpected";
 import type { Instance } from "../state/instance";
-import type { Due, Stops } from "../reconcile/leaving";
+import type { Due, Stops } from "../state/stops";
 
 const againMs = 1000;
 

@@ -6,7 +6,7 @@ import type { StepState } from "../../kit/step";
 import type { Backoff } from "../../kit/backoff";
 import { afterFailure, noBackoff, provenAfterMs } from "../../kit/backoff";
 import { afterCrash, type Crashes } from "./crashes";
-import type { EverywherePlan } from "../reconcile/everywhere";
+import type { EverywherePlan } from "../reconcile/modes/everywhere";
 import type { Instance } from "./instance";
 import type { InstanceCounts } from "./instance-counts";
 import { Scaler } from "../scale/scaler";

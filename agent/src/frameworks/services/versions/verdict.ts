@@ -1,7 +1,7 @@
 import type { Instant } from "../../../ports/framework";
 import { provenAfterMs } from "../../kit/backoff";
 import { isReady } from "../../kit/known-task";
-import type { EverywherePlan } from "../reconcile/everywhere";
+import type { EverywherePlan } from "../reconcile/modes/everywhere";
 import type { InstanceCounts } from "../state/instance-counts";
 import { stalledMsOf, watchMsOf } from "../../../model/rollout";
 import { isWhole, lacksRoom, type ServiceState } from "../state/service-state";

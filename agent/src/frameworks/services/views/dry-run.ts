@@ -3,7 +3,7 @@ import type { DryRunView, Supply } from "../../../contract/index";
 import type { ServiceSpec } from "../../../model/service";
 import { explainQuota, forecast } from "../../kit/forecast";
 import { isDying, isLostSight } from "../../kit/known-task";
-import { nodesFor } from "../reconcile/everywhere";
+import { nodesFor } from "../reconcile/modes/everywhere";
 import { missingSentence, unplaceableSentence } from "./explain";
 import type { Instance } from "../state/instance";
 import type { SchedulerState } from "../state/scheduler-state";

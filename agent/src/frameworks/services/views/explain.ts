@@ -18,13 +18,13 @@ import {
   type Unplaced,
 } from "../../kit/refusals";
 import { crashSentence } from "../state/crashes";
-import type { EverywherePlan } from "../reconcile/everywhere";
+import type { EverywherePlan } from "../reconcile/modes/everywhere";
 import type { Failure, ServiceState } from "../state/service-state";
 import { watchMsOf } from "../../../model/rollout";
 import { scaleView } from "../scale/scale-view";
 import { isWhole, lacksRoom, wantedOf } from "../state/service-state";
 import type { InstanceCounts } from "../state/instance-counts";
-import { refusalView, stopSentence, type Stops } from "../reconcile/leaving";
+import { refusalView, stopSentence, type Stops } from "../state/stops";
 import { heldSentence, type Shortage, shortageView } from "../reconcile/shortage";
 import { unreadSentence } from "../state/unread";
 import { unreadySentence } from "./unready";

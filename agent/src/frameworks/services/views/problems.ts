@@ -7,7 +7,7 @@ import type {
   RaisedProblem,
 } from "../../../contract/index";
 import { reportedCause } from "../../../contract/standing-problem";
-import { stopSentence } from "../reconcile/leaving";
+import { stopSentence } from "../state/stops";
 import { undeclaredPortProblems } from "./undeclared-ports";
 
 type Problem = Omit<RaisedProblem<"service">, "kind" | "name">;

@@ -1,17 +1,17 @@
-import { leastOf } from "../../../model/scale";
-import { addResources, noResources, normalisePorts } from "../../../model/sharing/resources";
-import type { SchedulerCall } from "../../../model/sharing/scheduler";
-import { taskResources } from "../../../model/task/task";
-import type { Instant } from "../../../ports/framework";
-import type { SchedulerState } from "../state/scheduler-state";
+import { leastOf } from "../../../../model/scale";
+import { addResources, noResources, normalisePorts } from "../../../../model/sharing/resources";
+import type { SchedulerCall } from "../../../../model/sharing/scheduler";
+import { taskResources } from "../../../../model/task/task";
+import type { Instant } from "../../../../ports/framework";
+import type { SchedulerState } from "../../state/scheduler-state";
 import type { EverywherePlan } from "./everywhere";
-import type { Instance } from "../state/instance";
-import { remembering } from "../../kit/node-facts";
-import { Placing, type PlacingTerms, type Room, unranked } from "../../kit/placement";
-import { fixedPort } from "../../kit/ports";
-import { planService, plannedKills, spareInstances } from "./counted";
-import { lacksRoom, type ServiceState } from "../state/service-state";
-import { supersededOf } from "./succession";
+import type { Instance } from "../../state/instance";
+import { remembering } from "../../../kit/node-facts";
+import { Placing, type PlacingTerms, type Room, unranked } from "../../../kit/placement";
+import { fixedPort } from "../../../kit/ports";
+import { planService, plannedKills, spareInstances } from "./numbers";
+import { lacksRoom, type ServiceState } from "../../state/service-state";
+import { supersededOf } from "../succession";
 
 /** Kills the instances of a service that is no longer wanted. */
 export function killOrphans(state: SchedulerState, name: string, at: Instant): SchedulerCall[] {

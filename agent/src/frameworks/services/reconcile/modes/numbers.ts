@@ -1,11 +1,11 @@
-import { leastOf } from "../../../model/scale";
-import { atOnceOf } from "../../../model/rollout";
-import type { ServiceSpec } from "../../../model/service";
-import type { Instance } from "../state/instance";
-import { isDying, isLostSight, isReady } from "../../kit/known-task";
-import { settledOf } from "./pace";
-import { succeededFirst } from "./succession";
-import type { InstanceCounts } from "../state/instance-counts";
+import { leastOf } from "../../../../model/scale";
+import { atOnceOf } from "../../../../model/rollout";
+import type { ServiceSpec } from "../../../../model/service";
+import type { Instance } from "../../state/instance";
+import { isDying, isLostSight, isReady } from "../../../kit/known-task";
+import { settledOf } from "../pace";
+import { succeededFirst } from "../succession";
+import type { InstanceCounts } from "../../state/instance-counts";
 
 export interface PlanInput {
   readonly spec: Pick<

@@ -1,6 +1,6 @@
-import { servicesBench } from "../../../../test/benches/services-bench";
-import { resources, serviceSpec } from "../../../../test/samples/specs";
-import type { ServiceSpec } from "../../../model/service";
+import { servicesBench } from "../../../../../test/benches/services-bench";
+import { resources, serviceSpec } from "../../../../../test/samples/specs";
+import type { ServiceSpec } from "../../../../model/service";
 
 const web = { ...serviceSpec("web"), everywhere: true };
 

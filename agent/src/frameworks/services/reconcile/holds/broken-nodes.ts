@@ -1,13 +1,13 @@
 /** An update does not stop a ready instance on a node that could not run its successor. */
-import { sleep } from "../../../ports/clock";
-import { isFailure } from "../../../model/node/self-test";
-import type { FrameworkHost } from "../../../ports/framework";
-import type { AskSelfTest } from "../../../ports/self-test";
-import { isReady } from "../../kit/known-task";
-import type { KnownNodes } from "../../kit/nodes";
-import type { Instance } from "../state/instance";
-import type { InstanceCounts } from "../state/instance-counts";
-import type { Kept, ServiceState } from "../state/service-state";
+import { sleep } from "../../../../ports/clock";
+import { isFailure } from "../../../../model/node/self-test";
+import type { FrameworkHost } from "../../../../ports/framework";
+import type { AskSelfTest } from "../../../../ports/self-test";
+import { isReady } from "../../../kit/known-task";
+import type { KnownNodes } from "../../../kit/nodes";
+import type { Instance } from "../../state/instance";
+import type { InstanceCounts } from "../../state/instance-counts";
+import type { Kept, ServiceState } from "../../state/service-state";
 
 /** Less than the time after which a version without room is rolled back. */
 const answersWithinMs = 45_000;

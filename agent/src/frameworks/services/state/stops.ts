@@ -2,8 +2,8 @@
 import type { StopRefusal } from "../../../contract/index";
 import { isAsked, type StopReason } from "../../../model/task/stop";
 import { isReady } from "../../kit/known-task";
-import type { Instance } from "../state/instance";
-import type { PlannedKill } from "./counted";
+import type { Instance } from "./instance";
+import type { PlannedKill } from "../reconcile/modes/numbers";
 
 /** A drain and a move have somebody waiting for a node, and surplus members may still lead. */
 const urgency: readonly StopReason[] = ["drain", "move", "update", "shrink"];

@@ -1,14 +1,14 @@
 /** Services with volumes. Their instances have numbers, and each returns to its own data. */
-import { isAsked } from "../../../model/task/stop";
-import { isDying, isLostSight, isReady } from "../../kit/known-task";
-import type { KnownNodes } from "../../kit/nodes";
-import { VolumeNeed, type Volumes } from "../../kit/volume-places";
-import type { Instance } from "../state/instance";
-import type { InstanceCounts } from "../state/instance-counts";
-import { dueOf, type Leaving, type LeavingPlan, mustBeAsked } from "./leaving";
-import { isSettled } from "./pace";
-import { firstToGo, type PlannedKill } from "./counted";
-import type { ServiceState } from "../state/service-state";
+import { isAsked } from "../../../../model/task/stop";
+import { isDying, isLostSight, isReady } from "../../../kit/known-task";
+import type { KnownNodes } from "../../../kit/nodes";
+import { VolumeNeed, type Volumes } from "../../../kit/volume-places";
+import type { Instance } from "../../state/instance";
+import type { InstanceCounts } from "../../state/instance-counts";
+import { dueOf, type Leaving, type LeavingPlan, mustBeAsked } from "../../state/stops";
+import { isSettled } from "../pace";
+import { firstToGo, type PlannedKill } from "./numbers";
+import type { ServiceState } from "../../state/service-state";
 
 /** A member that stops for a drain stays down, so it does not stop days before a planned deadline. */
 const drainsWithinMs = 3_600_000;

@@ -1,8 +1,8 @@
-import { servicesBench } from "../../../../test/benches/services-bench";
-import { serviceSpec } from "../../../../test/samples/specs";
-import { readStored } from "../../../model/definition/read";
-import { recordFields } from "../../../model/volume/record";
-import { serviceProblems } from "../views/problems";
+import { servicesBench } from "../../../../../test/benches/services-bench";
+import { serviceSpec } from "../../../../../test/samples/specs";
+import { readStored } from "../../../../model/definition/read";
+import { recordFields } from "../../../../model/volume/record";
+import { serviceProblems } from "../../views/problems";
 
 const times = { intervalMs: 1000, timeoutMs: 1000, graceMs: 0, maxFailures: 3 };
 const web = serviceSpec("web", {

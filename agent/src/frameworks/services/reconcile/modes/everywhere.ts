@@ -1,12 +1,12 @@
-import { atOnceOf } from "../../../model/rollout";
-import type { ServiceSpec } from "../../../model/service";
-import { explainNode } from "../../kit/constraints";
-import { isDying, isLostSight, isReady } from "../../kit/known-task";
-import type { KnownNodes } from "../../kit/nodes";
-import type { Instance } from "../state/instance";
-import type { InstanceCounts } from "../state/instance-counts";
-import { isSettled } from "./pace";
-import { firstToGo, isRoomComing, type PlannedKill } from "./counted";
+import { atOnceOf } from "../../../../model/rollout";
+import type { ServiceSpec } from "../../../../model/service";
+import { explainNode } from "../../../kit/constraints";
+import { isDying, isLostSight, isReady } from "../../../kit/known-task";
+import type { KnownNodes } from "../../../kit/nodes";
+import type { Instance } from "../../state/instance";
+import type { InstanceCounts } from "../../state/instance-counts";
+import { isSettled } from "../pace";
+import { firstToGo, isRoomComing, type PlannedKill } from "./numbers";
 
 interface EverywhereInput {
   readonly spec: ServiceSpec;

@@ -1,7 +1,7 @@
-import { JobsBench } from "../../../../test/benches/jobs-bench";
-import { servicesOf } from "../../../../test/benches/master-bench";
-import { serviceSpec } from "../../../../test/samples/specs";
-import type { ServiceSpec } from "../../../model/service";
+import { JobsBench } from "../../../../../test/benches/jobs-bench";
+import { servicesOf } from "../../../../../test/benches/master-bench";
+import { serviceSpec } from "../../../../../test/samples/specs";
+import type { ServiceSpec } from "../../../../model/service";
 
 let bench: JobsBench;
 beforeEach(async () => {

@@ -1,8 +1,8 @@
-import type { Supply } from "../../../contract/index";
-import { forecast, explainQuota } from "../../kit/forecast";
-import { unplaceableSentence } from "../views/explain";
-import type { SchedulerState } from "../state/scheduler-state";
-import type { ServiceState } from "../state/service-state";
+import type { Supply } from "../../../../contract/index";
+import { forecast, explainQuota } from "../../../kit/forecast";
+import { unplaceableSentence } from "../../views/explain";
+import type { SchedulerState } from "../../state/scheduler-state";
+import type { ServiceState } from "../../state/service-state";
 
 /**
  * An exclusive instance ends before its successor starts. So it stays on a draining node until

@@ -1,12 +1,12 @@
 import fc from "fast-check";
-import { taskSpec } from "../../../../test/samples/specs";
-import { isDying, isLostSight, isReady } from "../../kit/known-task";
-import type { Instance } from "../state/instance";
-import { launched } from "../state/instance";
-import type { PlanInput } from "./counted";
-import { planService, plannedKills, spareInstances } from "./counted";
-import { InstanceCounts } from "../state/instance-counts";
-import { someOf } from "../../../../test/share";
+import { taskSpec } from "../../../../../test/samples/specs";
+import { isDying, isLostSight, isReady } from "../../../kit/known-task";
+import type { Instance } from "../../state/instance";
+import { launched } from "../../state/instance";
+import type { PlanInput } from "./numbers";
+import { planService, plannedKills, spareInstances } from "./numbers";
+import { InstanceCounts } from "../../state/instance-counts";
+import { someOf } from "../../../../../test/share";
 
 const nodes = ["n1", "n2", "n3"] as const;
 const states = ["TASK_STAGING", "TASK_RUNNING", "TASK_KILLING", "TASK_UNREACHABLE"] as const;
