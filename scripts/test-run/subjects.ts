@@ -139,7 +139,7 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent(
-      "node/self-test/ adapters/self-test/ wiring/parts/self-test.ts cli/doctor/ frameworks/services/reconcile/holds/broken-nodes.ts",
+      "node/self-test/ adapters/self-test/ wiring/parts/self-test.ts cli/doctor/ frameworks/services/reconcile/holds/broken-nodes.ts frameworks/services/requests/self-tests.ts",
     ),
     tests: "broken-hosts",
   },

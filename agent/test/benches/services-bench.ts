@@ -11,8 +11,8 @@ interface ServicesBench {
   readonly view: (
     refusals?: Refusal[],
     recovering?: boolean,
-  ) => ReturnType<ServicesScheduler["view"]>;
-  readonly why: (refusals?: Refusal[]) => ReturnType<ServicesScheduler["why"]>;
+  ) => ReturnType<ServicesScheduler["queries"]["view"]>;
+  readonly why: (refusals?: Refusal[]) => ReturnType<ServicesScheduler["queries"]["why"]>;
   readonly ids: () => string[];
   readonly kills: () => string[];
 }
@@ -30,8 +30,9 @@ export function servicesBench(...nodes: string[]): ServicesBench {
     scheduler,
     world,
     want,
-    view: (refusals = [], recovering = false) => scheduler.view("web", { refusals, recovering }),
-    why: (refusals = []) => scheduler.why("web", { refusals, recovering: false }),
+    view: (refusals = [], recovering = false) =>
+      scheduler.queries.view("web", { refusals, recovering }),
+    why: (refusals = []) => scheduler.queries.why("web", { refusals, recovering: false }),
     ids: () => [...world.tasks.keys()],
     kills: () => world.heard.filter((line) => line.startsWith("kill")),
   };

@@ -53,12 +53,11 @@ test.each<[string, Partial<ServiceSpec>]>([
   ["its job", { beforeUpdate: "migrate" }],
   ["its dependency", { marathon: { ...app, after: ["db"] } }],
 ])("a service starts after %s, and not before", (_what, waits) => {
-  let job: "running" | "succeeded" = "running";
-  const scheduler = new ServicesScheduler(new SeededRandom(1), () => ({ state: job }));
+  const scheduler = new ServicesScheduler(new SeededRandom(1));
   const shop = serviceSpec("shop", { ...waits, instances: 1 });
   want(scheduler, 0, serviceSpec("db", { instances: 1 }), shop);
   expect(offer(scheduler, 0).map(serviceOf)).toEqual(["db"]);
-  job = "succeeded";
+  if (shop.beforeUpdate) scheduler.answer(shop, { job: { state: "succeeded" } }, at(1));
   want(scheduler, 1, shop);
   decideAll(scheduler);
   expect(offer(scheduler, 9000).map(serviceOf)).toEqual(["shop"]);
@@ -67,10 +66,10 @@ test.each<[string, Partial<ServiceSpec>]>([
 test("a member is not stopped while news of its service wait for a decision", () => {
   const scheduler = new ServicesScheduler(new SeededRandom(1));
   want(scheduler, 0, serviceSpec("db", { instances: 1 }));
-  const instance = scheduler.instance("db", offer(scheduler, 0)[0]!)!;
+  const instance = scheduler.queries.instance("db", offer(scheduler, 0)[0]!)!;
   decideAll(scheduler);
-  const stops = scheduler.stops as Map<string, unknown>;
+  const stops = scheduler.queries.stops as Map<string, unknown>;
   stops.set("db", { due: [{ instance, reason: "an update" }] });
-  scheduler.judgeAgain(at(9000));
+  scheduler.decideAgain(at(9000));
   expect(scheduler.stopMember(instance, at(9000))).toEqual([]);
 });

@@ -21,11 +21,15 @@ import type { AskSelfTest } from "../../ports/self-test";
 import type { AskMember } from "../../ports/volumes";
 import type { Step, StepState } from "../kit/step";
 import { storedVolumes, VolumeNeed } from "../kit/volume-places";
-import { Vouchers } from "./reconcile/holds/broken-nodes";
 import { CanaryWatch } from "./versions/canary-watch";
 import { CrashRecords } from "./versions/crash-records";
 import { earlierImages, useOf } from "./versions/earlier-images";
-import { FormerVersions } from "./reconcile/former-version";
+import { FormerVersions } from "./requests/former-versions";
+import type { Request } from "./requests/request";
+import { SelfTests } from "./requests/self-tests";
+import { wantsOf } from "./placement/room-wants";
+import type { MasterKnown } from "./state/sight";
+import type { ServiceQueries } from "./views/queries";
 import { GoodVersions } from "./versions/good-versions";
 import { HostVariable } from "./versions/host-variable";
 import { type Change, History } from "./versions/history";
@@ -40,7 +44,7 @@ import { scaleMetrics } from "./scale/metrics";
 import { instantOf } from "../kit/instant";
 import type { PoolMember } from "../../model/sharing/room-want";
 import { ServicesScheduler } from "./scheduler";
-import type { KernelView } from "./scheduler";
+import type { KernelView } from "./views/explain";
 import { SpecWriter } from "./versions/spec-writer";
 import { frameworkName } from "./placement/task";
 import { isUnread, wantedServices } from "./state/unread";
@@ -84,13 +88,18 @@ const onlyInMaster = "this works only in the master, not in an outside scheduler
 const withoutJobs = (): StepState => ({ state: "failed", run: undefined, message: onlyInMaster });
 const withoutMembers: AskMember = () => Promise.reject(new Error(onlyInMaster));
 
-/** The services framework in the master: the scheduler, and the commands of its users. */
+/**
+ * The services framework in the master. It feeds the scheduler, carries out the scheduler's requests,
+ * and answers the commands of users.
+ */
 export class ServicesFramework implements Framework<ServicesCommands>, ImageUsers {
   readonly commands: ServicesCommands;
   private readonly scheduler: ServicesScheduler;
+  private readonly queries: ServiceQueries;
   private readonly versions: GoodVersions;
   private readonly history: History;
   private readonly formers: FormerVersions;
+  private readonly selfTests: SelfTests | undefined;
   private readonly specs: SpecWriter;
   private readonly hostVariable: HostVariable;
   private readonly volumes = storedVolumes();
@@ -107,45 +116,35 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     private readonly host: FrameworkHost,
     private readonly world: ServicesWorld = {},
   ) {
-    const { askMember: ask = withoutMembers } = world;
-    this.scheduler = new ServicesScheduler(
-      host.random,
-      (spec, version, at) => this.takeStep(spec, version, at),
-      {
+    const { askMember: ask = withoutMembers, askSelfTest } = world;
+    this.scheduler = new ServicesScheduler(host.random, {
+      versions: {
         isGood: (spec) => this.versions.isGood(spec),
         hadAll: (spec) => this.versions.hadAll(spec),
-        formerOf: (spec) => (this.mayHaveFormer(spec) ? this.formers.of(spec) : undefined),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },
-      {
-        facts: world.facts,
-        isVouchedFor: world.askSelfTest && this.vouchers(world.askSelfTest).isVouchedFor,
-        supply: () => host.supply(),
-        declaredSupply: (name) => host.pool?.declaredSupply(name),
-        isRoomComing: (want) => host.pool?.isRoomComing(want) ?? false,
-      },
-    );
+      master: masterKnown(host, askSelfTest !== undefined),
+      facts: world.facts,
+    });
+    const { scheduler } = this;
+    this.queries = scheduler.queries;
     this.history = new History(host);
-    this.formers = new FormerVersions(host.clock, (spec) => this.readFormer(spec));
+    this.formers = new FormerVersions(
+      host,
+      (spec) => this.readFormer(spec),
+      (spec, former) => this.tell((at) => scheduler.answer(spec, { former }, at)),
+    );
+    this.selfTests =
+      askSelfTest &&
+      new SelfTests(host, askSelfTest, (...tested) =>
+        this.tell((at) => scheduler.noteSelfTest(...tested, at)),
+      );
     this.specs = new SpecWriter(host);
     this.hostVariable = new HostVariable(host, this.history, this.specs);
-    this.versions = new GoodVersions(host, {
-      specs: this.specs,
-      judgeAgain: (name) => host.run((at) => this.passOn(this.scheduler.judgeAgain(at, name))),
-      evidence: (name) => this.scheduler.evidence(name, this.kernelView(), host.clock.wallMs()),
-      tookBack: ({ bad, good, why }) => {
-        const tookBack = specVersion(bad);
-        const note = `version ${tookBack} was rolled back: ${why}`;
-        this.history.note({ before: bad, after: good, note, tookBack });
-        // Without the reason, which may quote the answer of a health check.
-        const { name } = bad;
-        const text = `service '${name}' was rolled back, because version ${tookBack} failed`;
-        host.note?.({ kind: "service", name, text });
-      },
-    });
+    this.versions = this.goodVersions();
     this.canaries = new CanaryWatch(host, {
-      canaries: () => this.scheduler.canaries(),
-      balancers: () => this.scheduler.balancers(),
+      canaries: () => this.queries.canaries(),
+      balancers: () => this.queries.balancers(),
       bad: ({ name, version }, why) => {
         const spec = host.desired().services[name];
         if (spec && specVersion(spec) === version)
@@ -153,11 +152,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       },
     });
     this.members = new MemberStops(host, {
-      stops: this.scheduler.stops,
+      stops: this.queries.stops,
       ask,
-      stop: (member) => host.run((at) => this.passOn(this.scheduler.stopMember(member, at))),
+      stop: (member) => this.tell((at) => this.scheduler.stopMember(member, at)),
     });
-    this.reports = new Reports(host, { instances: () => this.scheduler.reporters(), ask });
+    this.reports = new Reports(host, { instances: () => this.queries.reporters(), ask });
     this.loads = this.loadWatch(ask);
     this.crashes = new CrashRecords(host, (loop) => this.scheduler.inheritCrashes(loop));
     this.retirement = new Retirement(host, this.retirementParts());
@@ -168,7 +167,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     wants: (mayPreempt) => this.scheduler.roomWants(mayPreempt, instantOf(this.host.clock)),
     extras: () => this.scheduler.extras(),
     keptRooms: () => this.scheduler.keptRooms(this.host.clock.nowMs()),
-    isIdle: (name, taskId) => this.scheduler.instance(name, taskId)?.isIdle === true,
+    isIdle: (name, taskId) => this.queries.instance(name, taskId)?.isIdle === true,
   };
 
   private takeStep(spec: ServiceSpec, version: string, at: Instant): StepState {
@@ -178,7 +177,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     if (this.versions.skipsJob(spec.name, version)) return { state: "succeeded" };
     const isGood = this.versions.fallback({ ...spec, rollback: true }, "") === version;
     const isBack = this.versions.rolledBack(spec.name, version) !== undefined;
-    if (isGood && (isBack || this.scheduler.atWork(spec.name).length === 0))
+    if (isGood && (isBack || this.queries.atWork(spec.name).length === 0))
       return { state: "succeeded" };
     return (this.world.step ?? withoutJobs)(stepOf(spec, version), at);
   }
@@ -196,20 +195,32 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return former && this.equipped(former);
   }
 
-  private vouchers(ask: AskSelfTest): Vouchers {
-    return new Vouchers(this.host, ask, (name) =>
-      this.host.run((at) => this.passOn(this.scheduler.decideAgain(name, at))),
-    );
+  private goodVersions(): GoodVersions {
+    const { host } = this;
+    return new GoodVersions(host, {
+      specs: this.specs,
+      judgeAgain: (name) => this.tell((at) => this.scheduler.decideAgain(at, name)),
+      evidence: (name) => this.queries.evidence(name, this.kernelView(), host.clock.wallMs()),
+      tookBack: ({ bad, good, why }) => {
+        const tookBack = specVersion(bad);
+        const note = `version ${tookBack} was rolled back: ${why}`;
+        this.history.note({ before: bad, after: good, note, tookBack });
+        // Without the reason, which may quote the answer of a health check.
+        const { name } = bad;
+        const text = `service '${name}' was rolled back, because version ${tookBack} failed`;
+        host.note?.({ kind: "service", name, text });
+      },
+    });
   }
 
   private loadWatch(ask: AskMember): LoadWatch {
-    const { host, scheduler } = this;
+    const { host, scheduler, queries } = this;
     return new LoadWatch(host, {
       ask,
-      scaled: (name) => scheduler.specOf(name),
-      atWork: (name) => scheduler.atWork(name),
-      balancers: () => scheduler.balancers(),
-      take: (...load) => host.run((at) => this.passOn(scheduler.takeLoad(...load, at))),
+      scaled: (name) => queries.specOf(name),
+      atWork: (name) => queries.atWork(name),
+      balancers: () => queries.balancers(),
+      take: (...load) => this.tell((at) => scheduler.takeLoad(...load, at)),
     });
   }
 
@@ -217,7 +228,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return {
       specs: this.specs,
       versions: this.versions,
-      readyTasks: (name) => this.scheduler.ready(name).map(({ spec }) => spec),
+      readyTasks: (name) => this.queries.ready(name).map(({ spec }) => spec),
       jobs: this.world.jobs ?? (() => []),
       remove: (name) => this.remove(name),
       forget: (name) => this.forget(name),
@@ -228,9 +239,9 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     return {
       services: () => this.list(),
       scaledServices: () =>
-        this.scheduler
+        this.queries
           .names()
-          .flatMap((name) => (this.scheduler.specOf(name)?.scale ? this.view(name) : [])),
+          .flatMap((name) => (this.queries.specOf(name)?.scale ? this.view(name) : [])),
       putService: (spec, by) => this.put(spec, by),
       allServices: () => this.list().map((view) => this.withFacts(view)),
       prepareChange: () => this.host.settled(),
@@ -263,15 +274,15 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   desired(state: DesiredState, authoritative: boolean, at: Instant): SchedulerCall[] {
     const { specs, unread } = wantedServices(state);
     this.scheduler.setVolumes(this.volumes.in(state).items);
-    const calls = this.passOn(this.scheduler.desired(specs, authoritative, at, unread));
-    this.loads.look(this.scheduler.scaling);
+    const calls = this.passOn(this.scheduler.desired(specs, authoritative, at, unread), at);
+    this.loads.look(this.queries.scaling);
     if (authoritative) void this.crashes.read();
     if (authoritative) this.retirement.look();
     return calls;
   }
 
   event(event: SchedulerEvent, at: Instant): SchedulerCall[] {
-    return this.passOn(this.scheduler.event(event, at));
+    return this.passOn(this.scheduler.event(event, at), at);
   }
 
   node(
@@ -280,13 +291,13 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     at: Instant,
   ): SchedulerCall[] {
     if (attributes) this.rebalanceMs = at.nowMs + joinedMs;
-    return this.passOn(this.scheduler.node(name, attributes, at));
+    return this.passOn(this.scheduler.node(name, attributes, at), at);
   }
 
   tick(at: Instant): SchedulerCall[] {
     if (!this.host.recovering()) this.scheduler.noteRecovered(at);
     if (this.rebalanceMs <= at.nowMs) this.rebalanceMs = this.scheduler.rebalance(at) ?? Infinity;
-    return this.passOn(this.scheduler.tick(at));
+    return this.passOn(this.scheduler.tick(at), at);
   }
 
   deadlineMs(): number | undefined {
@@ -308,20 +319,51 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   /** The nodes with a ready instance of the service. */
   readyOn(name: string): readonly string[] {
-    return this.scheduler.readyOn(name);
+    return this.queries.readyOn(name);
   }
 
   hasUnready(name: string): boolean {
-    return this.scheduler.hasUnready(name);
+    return this.queries.hasUnready(name);
   }
 
-  private passOn(calls: SchedulerCall[]): SchedulerCall[] {
-    for (const verdict of this.scheduler.takeVerdicts()) this.versions.take(verdict);
-    for (const loop of this.scheduler.takeCrashLoops()) this.crashes.note(loop);
+  /** Gives the scheduler an input that does not come from the master. */
+  private tell(input: (at: Instant) => SchedulerCall[]): void {
+    this.host.run((at) => this.passOn(input(at), at));
+  }
+
+  /** Carries out the scheduler's requests, and returns its calls for the kernel. */
+  private passOn(calls: SchedulerCall[], at: Instant): SchedulerCall[] {
+    const { scheduler } = this;
+    // An answer leads to another decision, which may have further requests.
+    for (let all = scheduler.takeRequests(); all.length > 0; all = scheduler.takeRequests())
+      for (const request of all) this.carryOut(request, at, calls);
     this.canaries.look();
-    this.members.look();
-    if (this.scheduler.hasReporters) this.reports.look();
+    if (this.queries.hasReporters) this.reports.look();
     return calls;
+  }
+
+  private carryOut(request: Request, at: Instant, calls: SchedulerCall[]): void {
+    switch (request.kind) {
+      case "job": {
+        const job = this.takeStep(request.spec, request.version, at);
+        for (const call of this.scheduler.answer(request.spec, { job }, at)) calls.push(call);
+        break;
+      }
+      case "former-version":
+        if (this.mayHaveFormer(request.spec)) this.formers.begin(request.spec);
+        break;
+      case "self-test":
+        this.selfTests?.begin(request.instance, request.version);
+        break;
+      case "stop-members":
+        this.members.look();
+        break;
+      case "verdict":
+        this.versions.take(request.judged);
+        break;
+      case "crash-loop":
+        this.crashes.note(request.loop);
+    }
   }
 
   /** Stores another definition of a service, and remembers who wanted it. */
@@ -355,11 +397,11 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private async tryAgain(spec: ServiceSpec): Promise<void> {
     const { name, beforeUpdate } = spec;
     const version = specVersion(spec);
-    const view = this.scheduler.view(name, this.kernelView());
+    const view = this.queries.view(name, this.kernelView());
     const isPresent = view?.version === version;
     if (isPresent && !view.step && view.phase !== "failing") return;
     if (beforeUpdate !== undefined) await this.world.renewStep?.(stepOf(spec, version));
-    if (isPresent) this.host.run((at) => this.passOn(this.scheduler.resetDelay(name, at)));
+    if (isPresent) this.tell((at) => this.scheduler.tryAgain(name, at));
   }
 
   /** A program that goes back to the last good version gets that version's image. */
@@ -418,12 +460,12 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   private kill(name: string, taskId: string): void {
-    if (!this.scheduler.instance(name, taskId)) {
+    if (!this.queries.instance(name, taskId)) {
       if (this.host.recovering()) throw stillRecovering();
       const message = `service '${name}' has no task '${taskId}': 'covey tasks ${name}' lists them`;
       throw new ControlError("not-found", message);
     }
-    this.host.run((at) => this.passOn(this.scheduler.killInstance(name, taskId, at)));
+    this.tell((at) => this.scheduler.killInstance(name, taskId, at));
   }
 
   private async promote(name: string): Promise<ServiceView> {
@@ -525,7 +567,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private list(): ServiceView[] {
     this.refuseUnread();
     const kernel = this.kernelView();
-    return this.scheduler.names().map((name) => this.view(name, kernel));
+    return this.queries.names().map((name) => this.view(name, kernel));
   }
 
   private withFacts(view: ServiceView): ServiceView {
@@ -539,7 +581,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   private view(name: string, kernel = this.kernelView()): ServiceView {
-    const view = this.scheduler.view(name, kernel);
+    const view = this.queries.view(name, kernel);
     if (!view) throw unknownService(name);
     const rolledBack = this.versions.rolledBack(name, view.version);
     const stored = this.host.desired().services[name];
@@ -563,7 +605,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     { phase }: ServiceView,
   ): Pick<ServiceView, "unfinished"> {
     if (!stored || phase === "running") return {};
-    return { unfinished: !this.scheduler.wasReached(stored.name) && !this.versions.isOver(stored) };
+    return { unfinished: !this.queries.wasReached(stored.name) && !this.versions.isOver(stored) };
   }
 
   /** An old copy may lack a service, so it must not answer that there is none. */
@@ -574,7 +616,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
 
   private why(name: string): WhyView {
     this.refuseUnread();
-    const why = this.scheduler.why(name, this.kernelView());
+    const why = this.queries.why(name, this.kernelView());
     if (!why) throw unknownService(name);
     const { retired } = this.retirement.viewOf(name);
     const ofRetired = "a deploy has removed it, and it runs until nothing leads to it";
@@ -584,15 +626,15 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private rollouts(): Rollout[] {
     if (this.host.recovering()) throw stillRecovering();
     this.refuseUnread();
-    return this.scheduler.rollouts(this.host.clock.nowMs()).map((one) => {
-      const spec = one.isOver ? undefined : this.scheduler.specOf(one.name);
+    return this.queries.rollouts(instantOf(this.host.clock)).map((one) => {
+      const spec = one.isOver ? undefined : this.queries.specOf(one.name);
       return spec ? { ...one, isOver: this.versions.isOver(spec) } : one;
     });
   }
 
   private resetDelay(name: string): void {
-    if (!this.scheduler.specOf(name)) throw unknownService(name);
-    this.host.run((at) => this.passOn(this.scheduler.resetDelay(name, at)));
+    if (!this.queries.specOf(name)) throw unknownService(name);
+    this.tell((at) => this.scheduler.tryAgain(name, at));
   }
 
   private dryRun(spec: ServiceSpec): DryRunView {
@@ -601,7 +643,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     const stored = this.host.desired().services[spec.name];
     const equipped = this.world.certificates?.equipNow(spec) ?? spec;
     const supply = this.host.pool?.declaredSupply(spec.name) ?? this.host.supply();
-    return this.scheduler.dryRun(this.scheduler.keepVersion(stored, equipped), supply);
+    return this.queries.dryRun(this.scheduler.keepVersion(stored, equipped), supply);
   }
 
   private kernelView(): KernelView {
@@ -613,6 +655,15 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
       nowMs: host.clock.nowMs(),
     };
   }
+}
+
+function masterKnown(host: FrameworkHost, hasSelfTests: boolean): MasterKnown {
+  return {
+    hasSelfTests,
+    supply: () => host.supply(),
+    declaredSupply: (name) => host.pool?.declaredSupply(name) ?? host.supply(),
+    isRoomComing: (sight) => wantsOf(sight).some((want) => host.pool?.isRoomComing(want)),
+  };
 }
 
 /** An earlier definition with the present number of instances, if it can have that number. */

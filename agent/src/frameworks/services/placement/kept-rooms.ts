@@ -59,15 +59,18 @@ export class KeptRooms {
 
   /** Forgets the places that the service does not need any more. */
   trim(name: string, nowMs: number): void {
-    const own = this.vacancies.get(name);
-    if (!own) return;
-    const service = this.services.get(name);
-    const lacking = service ? this.lackingOf(service) : 0;
+    const [service, own] = [this.services.get(name), this.vacancies.get(name)];
+    if (!service || !own) return;
+    const lacking = this.lackingOf(service);
     for (const [taskId, one] of own) {
-      if (service && own.size <= lacking && !hasExpired(one, service, nowMs)) break;
+      if (own.size <= lacking && !hasExpired(one, service, nowMs)) break;
       own.delete(taskId);
     }
     if (own.size === 0) this.vacancies.delete(name);
+  }
+
+  forget(name: string): void {
+    this.vacancies.delete(name);
   }
 
   all(nowMs: number): KeptRoom[] {
@@ -128,6 +131,6 @@ export class KeptRooms {
   }
 }
 
-function hasExpired({ endedMs }: Vacancy, { backoff }: ServiceState, nowMs: number): boolean {
-  return Math.max(endedMs, backoff.untilMs) + keptMs <= nowMs;
+function hasExpired({ endedMs }: Vacancy, { failures }: ServiceState, nowMs: number): boolean {
+  return Math.max(endedMs, failures.backoff.untilMs) + keptMs <= nowMs;
 }

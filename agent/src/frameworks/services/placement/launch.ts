@@ -1,3 +1,4 @@
+/** Carries out the launches of the services' plans when offers come. */
 import { leastOf } from "../../../model/scale";
 import type { Offer } from "../../../model/sharing/offer";
 import { isKeptFrom, type Tier } from "../../../model/sharing/room-want";
@@ -7,14 +8,17 @@ import type { Instant } from "../../../ports/framework";
 import { remembering } from "../../kit/node-facts";
 import { leavingRefusal } from "../../kit/nodes";
 import { type OfferedRoom, OfferPass } from "../../kit/offer-pass";
-import { Placing, type PlacingTerms, type Room } from "../../kit/placement";
+import { Placing } from "../../kit/placement";
 import { fixedPort } from "../../kit/ports";
-import type { VolumeNeed } from "../../kit/volume-places";
-import { launched } from "../state/instance";
+import { declaredOf, launchesOf } from "../reconcile/launches";
+import type { Launch } from "../reconcile/plan";
 import type { Rebalancer } from "../reconcile/rebalance";
+import { launched } from "../state/instance";
 import type { SchedulerState } from "../state/scheduler-state";
-import type { ServiceState } from "../state/service-state";
+import type { Service, ServiceState } from "../state/service-state";
+import { type Sight, sightOf } from "../state/sight";
 import { taskBuilder } from "./task";
+import { launchTerms } from "./terms";
 
 export function useOffers(
   state: SchedulerState,
@@ -23,82 +27,188 @@ export function useOffers(
   at: Instant,
 ): SchedulerCall[] {
   const pass = new OfferPass(offers, state.nodes, state.random);
+  const launcher = new Launcher(state, pass, at);
   const heldFor = offers[0]?.heldFor;
-  const holder = heldFor === undefined ? undefined : state.services.get(heldFor);
-  if (holder)
-    launchService(
-      state,
-      holder,
-      { pass, wanted: Math.min(1, state.launchable(holder, at)), isHeld: true },
-      at,
-    );
-  if (heldFor !== undefined) return pass.calls();
-  launchByTier(state, pass, rebalancer, at);
-  return pass.calls(state.sweep);
+  if (heldFor === undefined) {
+    launcher.launchByTier(rebalancer);
+    return pass.calls(state.sweep);
+  }
+  const holder = state.services.get(heldFor);
+  if (holder) launcher.launchInHeldRoom(holder);
+  return pass.calls();
 }
 
-/** All declared instances come before any above a `min`, and none takes room that is kept for another. */
-function launchByTier(
-  state: SchedulerState,
-  pass: OfferPass,
-  rebalancer: Rebalancer,
-  at: Instant,
-): void {
-  let kept = state.keptRooms.all(at.nowMs);
-  const besideKept = ({ spec: { name } }: ServiceState, tier: Tier, launch: () => void): void => {
-    const ofOthers = kept.filter(({ workload }) => workload !== name);
-    const release = pass.withhold(ofOthers.filter((one) => isKeptFrom(one, tier)));
-    launch();
-    release();
-    kept = [...ofOthers, ...state.keptRooms.of(name, at.nowMs)];
-  };
-  const line = seekers(state, at);
-  const mayGrow = line.filter(
-    (one) => grows(one) && rebalancer.targetOf(one.spec.name) === undefined,
-  );
-  for (const service of state.sweep.next(line, ({ spec }) => spec.name, pass.rooms)) {
-    const { name } = service.spec;
-    for (const { node } of pass.leaving) service.refusals.set(node, leavingRefusal(node));
-    const target = rebalancer.targetOf(name);
-    const wanted = state.declaredLaunchable(service, at);
-    besideKept(service, "declared", () => {
-      if (target !== undefined) launchMoved(state, service, { pass, target, rebalancer }, at);
-      else if (wanted > 0 || !grows(service))
-        launchService(state, service, { pass, wanted, isHeld: false }, at);
-    });
+/** Launches the next instance. undefined: it is launched; else why no node takes it. */
+type LaunchNext = (placing: Placing<OfferedRoom>) => readonly Refusal[] | undefined;
+
+/** The launches of all services in one pass over the offers. */
+class Launcher {
+  constructor(
+    private readonly state: SchedulerState,
+    private readonly pass: OfferPass,
+    private readonly at: Instant,
+  ) {}
+
+  /** The pool has held this room for one instance, so it says nothing about the next. */
+  launchInHeldRoom(service: Service): void {
+    this.place(service, launchesOf(this.sightOf(service)), this.pass.rooms, 1);
   }
-  // Nodes end their sweeps in different passes, and are then not offered for a while.
-  const rooms = pass.rooms.filter(({ node }) => !state.sweep.needs(node));
-  const isSwept = rooms.length > 0 || pass.rooms.length === 0;
-  const growing = mayGrow
-    .map((one) => state.services.get(one.spec.name) ?? one)
-    .filter((one) => isSwept && state.declaredLaunchable(one, at) === 0);
-  for (const service of fewestExtrasFirst(state, growing)) {
-    const wanted = state.launchable(service, at);
-    besideKept(service, "extra", () =>
-      launchService(state, service, { pass, rooms, wanted, isHeld: false }, at),
+
+  /** All declared instances come before any above a `min`, and none takes room that is kept for another. */
+  launchByTier(rebalancer: Rebalancer): void {
+    const { state, pass, at } = this;
+    let kept = state.keptRooms.all(at.nowMs);
+    const besideKept = ({ spec: { name } }: Service, tier: Tier, launch: () => void): void => {
+      const ofOthers = kept.filter(({ workload }) => workload !== name);
+      const release = pass.withhold(ofOthers.filter((one) => isKeptFrom(one, tier)));
+      launch();
+      release();
+      kept = [...ofOthers, ...state.keptRooms.of(name, at.nowMs)];
+    };
+    const line = this.seekers();
+    const mayGrow = line.filter(
+      (one) => grows(one) && rebalancer.targetOf(one.spec.name) === undefined,
     );
+    for (const service of state.sweep.next(line, ({ spec }) => spec.name, pass.rooms))
+      besideKept(service, "declared", () => this.launchDeclared(service, rebalancer));
+    // Nodes end their sweeps in different passes, and are then not offered for a while.
+    const rooms = pass.rooms.filter(({ node }) => !state.sweep.needs(node));
+    const isSwept = rooms.length > 0 || pass.rooms.length === 0;
+    const growing = mayGrow.filter((one) => isSwept && this.hasItsDeclared(one));
+    for (const service of this.fewestExtrasFirst(growing))
+      besideKept(service, "extra", () => {
+        const launches = launchesOf(this.sightOf(service));
+        if (this.place(service, launches, rooms, Infinity)) service.search.notePlaced();
+      });
+    // The pass remembers what is left, and an update must not count on kept room.
+    pass.withhold(kept);
   }
-  // The pass remembers what is left, and an update must not count on kept room.
-  pass.withhold(kept);
+
+  /** Services that may want to launch instances. Those with the least choice of nodes choose first. */
+  private seekers(): Service[] {
+    const { services, agenda, seeking } = this.state;
+    // Most that were put off want nothing, and would take the places of those that do.
+    const putOff = [...agenda.putOff].filter((name) => {
+      const service = services.get(name);
+      return service !== undefined && launchesOf(this.sightOf(service)).length > 0;
+    });
+    return [...new Set([...seeking, ...agenda.due(this.at.nowMs), ...putOff])]
+      .sort()
+      .flatMap((name) => services.get(name) ?? [])
+      .sort((a, b) => freedomOf(a) - freedomOf(b));
+  }
+
+  private hasItsDeclared(service: Service): boolean {
+    const sight = this.sightOf(service);
+    return declaredOf(sight, launchesOf(sight)) === 0;
+  }
+
+  private fewestExtrasFirst(growing: Service[]): Service[] {
+    const extras = ({ spec }: Service) => this.state.counts(spec.name).alive - leastOf(spec);
+    return growing.sort((a, b) => extras(a) - extras(b));
+  }
+
+  private launchDeclared(service: Service, rebalancer: Rebalancer): void {
+    const { leaving, rooms } = this.pass;
+    for (const { node } of leaving) service.search.refusals.set(node, leavingRefusal(node));
+    const sight = this.sightOf(service);
+    const launches = launchesOf(sight);
+    const target = rebalancer.targetOf(service.spec.name);
+    if (target !== undefined) {
+      this.launchMoved(sight, launches, target, rebalancer);
+      return;
+    }
+    const most = declaredOf(sight, launches);
+    if (most === 0 && grows(service)) return;
+    if (this.place(service, most > 0 ? launches : [], rooms, most)) service.search.notePlaced();
+  }
+
+  /** Launches the successor of an instance that moves to an emptier node. */
+  private launchMoved(
+    sight: Sight,
+    [launch]: readonly Launch[],
+    target: string,
+    rebalancer: Rebalancer,
+  ): void {
+    const rooms = this.pass.rooms.filter(({ node }) => node === target);
+    if (rooms.length === 0 || launch?.service.version !== sight.service.version) return;
+    const placing = new Placing(launchTerms(sight, launch, rooms));
+    rebalancer.noteOffer(this.launcherOf(launch)(placing) === undefined);
+  }
+
+  /**
+   * Returns whether all found a place. One without a place does not stop the others. `most` limits
+   * the instances of each launch whose nodes the ranking chooses.
+   */
+  private place(
+    service: Service,
+    launches: readonly Launch[],
+    rooms: readonly OfferedRoom[],
+    most: number,
+  ): boolean {
+    this.state.agenda.touch(service.spec.name);
+    let arePlaced = true;
+    for (const launch of launches) {
+      const refusals = launch.onEach
+        ? this.placeOnEach(service, launch, rooms)
+        : this.placeRanked(service, { ...launch, count: Math.min(launch.count, most) }, rooms);
+      if (refusals) service.search.noteUnplaced(refusals);
+      arePlaced &&= !refusals;
+    }
+    return arePlaced;
+  }
+
+  /** Launches instances until one has no place, and then returns why. */
+  private placeRanked(service: Service, launch: Launch, rooms: readonly OfferedRoom[]) {
+    const next = this.launcherOf(launch);
+    const placing = new Placing(launchTerms(this.sightOf(service), launch, rooms));
+    let refusals: readonly Refusal[] | undefined;
+    for (let left = launch.count; left > 0 && !refusals; left--) refusals = next(placing);
+    return refusals;
+  }
+
+  /** Returns the refusals if a node is left without its instance, also one that was not offered. */
+  private placeOnEach(service: Service, launch: Launch, rooms: readonly OfferedRoom[]) {
+    const next = this.launcherOf(launch);
+    const terms = launchTerms<OfferedRoom>(this.sightOf(service), launch, []);
+    const facts = remembering(terms.facts);
+    const own = rooms.filter(({ node }) => launch.onEach?.has(node));
+    const refusals = own.flatMap((room) => {
+      service.search.refusals.delete(room.node);
+      return next(new Placing({ ...terms, facts, rooms: [room], rankOf: undefined })) ?? [];
+    });
+    return own.length - refusals.length < launch.count ? refusals : undefined;
+  }
+
+  private launcherOf({ service, member }: Launch): LaunchNext {
+    const { state, pass, at } = this;
+    const build = taskBuilder(service);
+    return (placing) => {
+      const placement = placing.next();
+      if (placement.kind === "refused") return placement.refusals;
+      const { room, ports, nextPort } = placement;
+      const task = build(room, ports, state.random.hex(4));
+      const spec = pass.launch(room, member ? asMember(task, member) : task);
+      placing.fill(taskResources(spec));
+      room.nextPort = nextPort;
+      const instance = launched(spec, room.node, at.nowMs);
+      state.add(instance);
+      state.keptRooms.noteLaunch(instance);
+      return undefined;
+    };
+  }
+
+  private sightOf(service: Service): Sight {
+    return sightOf(this.state, service, this.at);
+  }
+}
+
+function asMember(task: TaskSpec, { number, volumes }: NonNullable<Launch["member"]>): TaskSpec {
+  return { ...task, member: number, volumes: volumes.mounts, env: { ...task.env, ...volumes.env } };
 }
 
 function grows({ spec }: ServiceState): boolean {
   return spec.scale !== undefined && !spec.yields;
-}
-
-/** Services that may want to launch instances. Those with the least choice of nodes choose first. */
-function seekers(state: SchedulerState, at: Instant): ServiceState[] {
-  // Most that were put off want nothing, and would take the places of those that do.
-  const putOff = [...state.agenda.putOff].filter((name) => {
-    const service = state.services.get(name);
-    return service !== undefined && state.launchable(service, at) > 0;
-  });
-  const names = new Set([...state.seeking, ...state.agenda.due(at.nowMs), ...putOff]);
-  return [...names]
-    .sort()
-    .flatMap((name) => state.services.get(name) ?? [])
-    .sort((a, b) => freedomOf(a) - freedomOf(b));
 }
 
 function freedomOf({ spec }: ServiceState): number {
@@ -106,145 +216,4 @@ function freedomOf({ spec }: ServiceState): number {
   if (volumes) return 0;
   const ties = [everywhere, constraints.length, sharedPorts?.length];
   return ties.some(Boolean) || ports.some((port) => fixedPort(port, network)) ? 1 : 2;
-}
-
-function fewestExtrasFirst(state: SchedulerState, growing: ServiceState[]): ServiceState[] {
-  const extras = ({ spec }: ServiceState): number => state.counts(spec.name).alive - leastOf(spec);
-  return growing.sort((a, b) => extras(a) - extras(b));
-}
-
-/** Launches the successor of an instance that moves to an emptier node. */
-function launchMoved(
-  state: SchedulerState,
-  service: ServiceState,
-  { pass, target, rebalancer }: { pass: OfferPass; target: string; rebalancer: Rebalancer },
-  at: Instant,
-): void {
-  const rooms = pass.rooms.filter(({ node }) => node === target);
-  if (rooms.length === 0 || state.awaitsStep(service) || state.launchable(service, at) === 0)
-    return;
-  const placing = new Placing(state.placingTerms(service, rooms, at));
-  rebalancer.noteOffer(launcherOf(state, service, pass, at)(placing) === undefined);
-}
-
-/** Launches the next instance. undefined: it is launched; else why no node takes it. */
-type Launch = (
-  placing: Placing<OfferedRoom>,
-  own?: Pick<TaskSpec, "member" | "volumes" | "env">,
-) => readonly Refusal[] | undefined;
-
-function launcherOf(
-  state: SchedulerState,
-  service: ServiceState,
-  pass: OfferPass,
-  at: Instant,
-): Launch {
-  const task = taskBuilder(service);
-  return (placing, own) => {
-    const placement = placing.next();
-    if (placement.kind === "refused") return placement.refusals;
-    const { room, ports, nextPort } = placement;
-    const built = task(room, ports, state.random.hex(4));
-    const whole = own ? { ...built, ...own, env: { ...built.env, ...own.env } } : built;
-    const spec = pass.launch(room, whole);
-    placing.fill(taskResources(spec));
-    room.nextPort = nextPort;
-    const instance = launched(spec, room.node, at.nowMs);
-    state.add(instance);
-    state.keptRooms.noteLaunch(instance);
-    return undefined;
-  };
-}
-
-/** Launches instances until one has no place. The reasons are kept for `explainService`. */
-function launchService(
-  state: SchedulerState,
-  present: ServiceState,
-  {
-    pass,
-    rooms = pass.rooms,
-    wanted,
-    isHeld,
-  }: { pass: OfferPass; rooms?: readonly OfferedRoom[]; wanted: number; isHeld: boolean },
-  at: Instant,
-): void {
-  const service = state.toLaunch(present, at);
-  const { name } = service.spec;
-  state.agenda.touch(name);
-  const launch = launcherOf(state, service, pass, at);
-  if (service.spec.volumes && wanted > 0) {
-    launchMembers(state, service, { rooms, launch }, at);
-    return;
-  }
-  const targets = state.everywherePlan(service, at.nowMs)?.launchOn;
-  if (targets) {
-    const own = rooms.filter(({ node }) => wanted > 0 && targets.has(node));
-    launchOnEach(state, service, { rooms: own, launch, wanted: isHeld ? targets.size : wanted });
-    return;
-  }
-  const placing = new Placing(state.placingTerms(service, wanted > 0 ? rooms : [], at));
-  for (let left = wanted; left > 0; left--) {
-    const refusals = launch(placing);
-    if (!refusals) continue;
-    for (const refusal of refusals) service.refusals.set(refusal.node, refusal);
-    state.change(name, { unplaced: true });
-    return;
-  }
-  // Held room is for one instance, and says nothing about the next.
-  if (!isHeld) state.change(name, { unplaced: false, refusals: new Map() });
-}
-
-/** Launches one instance in each room. A node without a place does not stop the others. */
-function launchOnEach(
-  state: SchedulerState,
-  service: ServiceState,
-  offered: { rooms: readonly OfferedRoom[]; launch: Launch; wanted: number },
-): void {
-  const { spec: need, refusals } = service;
-  const held = state.heldPorts(need);
-  const explainHeldPort = (node: string): string | undefined => held.get(node);
-  const common = { need, facts: remembering(state.nodes.facts), explainHeldPort };
-  let left = offered.wanted;
-  for (const room of offered.rooms) {
-    refusals.delete(room.node);
-    const terms = { ...common, rooms: [room], tasks: [] };
-    const [refusal] = offered.launch(new Placing(terms)) ?? [];
-    if (refusal) refusals.set(room.node, refusal);
-    else left--;
-  }
-  state.change(need.name, { unplaced: left > 0 });
-}
-
-/** Launches each missing instance where its volumes are. One without a place does not stop the others. */
-function launchMembers(
-  state: SchedulerState,
-  service: ServiceState,
-  { rooms, launch }: { rooms: readonly OfferedRoom[]; launch: Launch },
-  at: Instant,
-): void {
-  const { name } = service.spec;
-  let unplaced = false;
-  for (const [member, need] of state.membersPlan(service, at.nowMs)?.launch ?? []) {
-    const placing = new Placing(memberTerms(state, service, { need, rooms }, at));
-    const refusals = launch(placing, { member, volumes: need.mounts, env: need.env });
-    for (const refusal of refusals ?? []) service.refusals.set(refusal.node, refusal);
-    unplaced ||= refusals !== undefined;
-  }
-  state.change(name, { unplaced });
-}
-
-export function memberTerms<R extends Room>(
-  state: SchedulerState,
-  service: ServiceState,
-  { need, rooms }: { need: VolumeNeed; rooms: readonly R[] },
-  at: Instant,
-): PlacingTerms<R> {
-  const { name, sharedPorts } = service.spec;
-  const isTaken = (node: string): boolean =>
-    (need.isReplica || sharedPorts !== undefined) && state.counts(name).nodes.on(node) > 0;
-  return {
-    ...state.placingTerms(service, rooms, at),
-    explainVolumes: (room) =>
-      need.explain(room) ?? (isTaken(room.node) ? "another member runs here" : undefined),
-  };
 }

@@ -120,7 +120,7 @@ describe("the services framework, whatever happens", () => {
         expect(tasks.map((task) => [task.spec.image, task.state, task.dying])).toEqual(
           Array.from({ length: run.spec.instances }, () => [run.spec.image, "TASK_RUNNING", false]),
         );
-        const view = run.scheduler.view("web", { refusals: [], recovering: false });
+        const view = run.scheduler.queries.view("web", { refusals: [], recovering: false });
         expect(view).toMatchObject({ phase: "running", updated: run.spec.instances, failures: 0 });
         expect(run.world.wantsOffers).toBe(false);
       }),

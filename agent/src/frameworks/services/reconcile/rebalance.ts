@@ -1,12 +1,15 @@
 import type { Supply } from "../../../contract/index";
 import { stalledMsOf } from "../../../model/rollout";
 import type { ServiceSpec } from "../../../model/service";
+import { compareRanks, withTasks } from "../../../model/sharing/rank";
 import type { Instant } from "../../../ports/framework";
 import { forecast } from "../../kit/forecast";
 import { isReady } from "../../kit/known-task";
+import { crowdOf } from "../placement/ranking";
 import type { Instance } from "../state/instance";
 import type { SchedulerState } from "../state/scheduler-state";
-import { isWhole, type ServiceState } from "../state/service-state";
+import { type Sight, sightOf } from "../state/sight";
+import { standingOf } from "./modes/index";
 
 /** A move is given up if its target is not offered in this time. */
 const offeredWithinMs = 60_000;
@@ -66,8 +69,9 @@ export class Rebalancer {
     if (this.move) return true;
     let free: Supply | undefined;
     for (const service of this.state.services.values()) {
-      if (!mayMove(this.state, service, at)) continue;
-      for (const [instance, target] of this.candidates(service)) {
+      const sight = sightOf(this.state, service, at);
+      if (!mayMove(sight)) continue;
+      for (const [instance, target] of this.candidates(sight)) {
         if (!hasRoom(this.state, service.spec, target, (free ??= supply()))) continue;
         const { spec } = service;
         this.move = { instance, target, spec, sinceMs: at.nowMs, hasSuccessor: false };
@@ -117,17 +121,19 @@ export class Rebalancer {
   }
 
   /** For each node that has arrived, emptiest first: the newest instance of the fullest node. */
-  private *candidates(service: ServiceState): Iterable<readonly [Instance, target: string]> {
-    const { name } = service.spec;
-    const crowdOn = this.state.crowdOf(service);
-    const gains = (from: string, to: string): boolean => crowdOn(to) + 1 < crowdOn(from);
-    const ordered = [...this.state.counts(name).instances.values()]
+  private *candidates(sight: Sight): Iterable<readonly [Instance, target: string]> {
+    const { name } = sight.service.spec;
+    const crowdOn = crowdOf(sight);
+    const compare = (a: string, b: string): number => compareRanks(crowdOn(a), crowdOn(b));
+    const gains = (from: string, to: string): boolean =>
+      compareRanks(withTasks(crowdOn(to), 1), crowdOn(from)) < 0;
+    const ordered = [...sight.counts.instances.values()]
       .filter(isReady)
-      .sort((a, b) => crowdOn(b.node) - crowdOn(a.node) || b.knownSinceMs - a.knownSinceMs);
+      .sort((a, b) => compare(b.node, a.node) || b.knownSinceMs - a.knownSinceMs);
     const fullest = ordered[0]?.node ?? "";
     const targets = [...this.arrivals]
       .filter(([node, { givenUp }]) => gains(fullest, node) && !givenUp.has(name))
-      .sort(([a], [b]) => crowdOn(a) - crowdOn(b));
+      .sort(([a], [b]) => compare(a, b));
     for (const [target, arrival] of targets) {
       const found = ordered.find((one) => wasPlacedWithout(one, arrival));
       if (found && gains(found.node, target) && isOpen(this.state, target)) yield [found, target];
@@ -159,12 +165,12 @@ function isUndisturbed(state: SchedulerState, move: Move, { nowMs }: Instant): b
   );
 }
 
-function mayMove(state: SchedulerState, service: ServiceState, at: Instant): boolean {
-  const { spec, unread, backoff } = service;
+function mayMove(sight: Sight): boolean {
+  const { spec, unread, failures } = sight.service;
   // A service that scales has `instances` 1, and spreads anew as it grows and shrinks.
   if (spec.rebalance === false || spec.instances < 2 || isBoundToNodes(spec)) return false;
-  if (unread || backoff.untilMs > at.nowMs) return false;
-  return isWhole(service, state.counts(spec.name));
+  if (unread || failures.backoff.untilMs > sight.at.nowMs) return false;
+  return standingOf(sight).isWhole;
 }
 
 function isBoundToNodes({

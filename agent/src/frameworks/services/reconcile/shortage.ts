@@ -7,12 +7,21 @@ import type { ServiceView } from "../../../contract/index";
 import type { KeptRoom } from "../../../model/sharing/room-want";
 import { isReady } from "../../kit/known-task";
 import type { InstanceCounts } from "../state/instance-counts";
-import type { ServiceState } from "../state/service-state";
+import { lacksRoom, type ServiceState } from "../state/service-state";
+import type { Sight } from "../state/sight";
 
 type ShortageView = NonNullable<ServiceView["shortage"]>;
 
 /** The view calls both `stopping` and `starting` "updating". */
 export type Shortage = Exclude<ShortageView["state"], "updating"> | "stopping" | "starting";
+
+/** Whether the next instance has no place, and that may be so in any version. */
+export function isShortAnyway({ service, cluster }: Sight): boolean {
+  const { versions, nodes } = cluster;
+  return (
+    lacksRoom(service) && (versions.hadAll(service.spec) || nodes.facts.lostNodes().length > 0)
+  );
+}
 
 /**
  * For a service without volumes whose next instance has no place. `vacancies` are the places of

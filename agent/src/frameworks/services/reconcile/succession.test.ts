@@ -31,7 +31,7 @@ function bench(...nodes: string[]) {
       .filter(({ spec }) => spec.labels["covey.service"] === service)
       .map(({ node, dying }) => `${node}${dying ? " dying" : ""}`);
   const why = (name: string) =>
-    scheduler.why(name, {
+    scheduler.queries.why(name, {
       refusals: nodes.map((node) => ({ node, rule: "declined", message: "declined" })),
       recovering: false,
     });

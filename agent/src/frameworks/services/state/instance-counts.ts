@@ -28,8 +28,8 @@ export class InstanceCounts {
   private againMs = Infinity;
 
   constructor(
-    /** undefined: nobody wants the service. */
-    private version: string | undefined,
+    /** The present version. undefined: nobody wants the service. Only `setVersion` changes it. */
+    public version: string | undefined,
     private readonly drained: Pick<KnownNodes, "draining" | "reprieved">,
   ) {}
 

@@ -16,6 +16,8 @@ export interface Instance extends KnownTask {
   wasReady: boolean;
   /** Its agent kills it, because it has failed its health check. */
   failedCheck?: boolean;
+  /** Its node has tested its machine since the update to this version began. */
+  testedFor?: string;
   /** An earlier master launched it. */
   isAdopted?: boolean;
   /** Why it is not ready yet, as its agent has said: `pulling image web:1: 3 of 7 layers`. */

@@ -1,190 +1,153 @@
-import { leastOf } from "../../../model/scale";
-import type { Refusal } from "../../../model/sharing/scheduler";
 import type { ServiceSpec } from "../../../model/service";
-import type { TaskReason, TaskStatus } from "../../../model/task/task";
+import type { TaskStatus } from "../../../model/task/task";
+import { noBackoff } from "../../kit/backoff";
 import type { StepState } from "../../kit/step";
-import type { Backoff } from "../../kit/backoff";
-import { afterFailure, noBackoff, provenAfterMs } from "../../kit/backoff";
-import { afterCrash, type Crashes } from "./crashes";
-import type { EverywherePlan } from "../reconcile/modes/everywhere";
-import type { Instance } from "./instance";
-import type { InstanceCounts } from "./instance-counts";
 import { Scaler } from "../scale/scaler";
-import type { UnreadService } from "./unread";
 import { asWritten, sameSpec, specVersion } from "../versions/version";
-
-export interface Failure {
-  readonly taskId: string;
-  readonly version: string;
-  readonly node: string;
-  readonly reason: TaskReason | undefined;
-  readonly message: string;
-  /** Wall clock. */
-  readonly atMs: number;
-  /** When the master heard of it, monotonic. */
-  readonly heardMs: number;
-}
-
-/** How many ended instances are remembered for `why`. */
-const failuresKept = 10;
+import type { Crashes } from "./crashes";
+import { type Failures, noFailures, withFailure } from "./failures";
+import { type Hold, isBlocked, noHolds } from "./hold";
+import type { Instance } from "./instance";
+import { Search, type SearchState } from "./search";
+import type { UnreadService } from "./unread";
 
 /**
- * The scheduler's memory of one wanted service besides its instances. A new master begins without
- * it.
+ * What the scheduler remembers of one definition of a service, besides its instances. A new master
+ * begins without it. Decisions and views only read it; `Service` is the same object for the code that
+ * changes it. `invariants.ts` states what is always true of it.
  */
 export interface ServiceState {
   readonly spec: ServiceSpec;
   readonly version: string;
+  /** This agent cannot read the service's stored value, so `spec` is an older one or a guess. */
+  readonly unread: UnreadService | undefined;
   /**
    * The build of the image that instances of this version run; undefined: none has reported it. Once
    * the version is good, `imageBuild` of its definition has it.
    */
-  readonly digest?: string | undefined;
-  /** undefined: the service has a fixed number of instances. Changed in place. */
-  readonly scaler?: Scaler | undefined;
-  /** Instances that were preempted in this term. */
-  readonly takenBack: number;
-  /** Its next instance has no place, but the pool makes room for it. */
-  readonly awaitsRoom?: boolean;
+  readonly digest: string | undefined;
+  /** undefined: the service has a fixed number of instances. */
+  readonly scaler: Scaler | undefined;
+  readonly failures: Failures;
+  readonly search: SearchState;
+  /** The holds of the last decision. */
+  readonly holds: readonly Hold[];
+  readonly answers: Answers;
+  /** undefined: the time without progress begins at the next verdict. */
+  readonly progress: Progress | undefined;
   /** At some time in this term, exactly the instances that this definition wants were ready. */
   readonly wasReached: boolean;
-  readonly backoff: Backoff;
-  /** Instances of this version that ended since its deploy began or last was whole. */
-  readonly ended: number;
-  readonly crashes?: Crashes | undefined;
-  /** Newest first. */
-  readonly failures: readonly Failure[];
-  /**
-   * By node: why it was turned down when an instance last found no place. Changed in place, as
-   * nodes may be offered one by one.
-   */
-  readonly refusals: Map<string, Refusal>;
-  /** The last offers had no place for the next instance. */
-  readonly unplaced: boolean;
-  /** How many instances we last sought a place for. */
-  readonly sought: number;
-  /** When the version was last seen to make progress, monotonic. Changed in place, at each status. */
-  progress: { readonly ready: number; readonly waits: boolean; readonly atMs: number } | undefined;
-  /** Why its instance does not leave a draining node yet. */
-  readonly stays?: string | undefined;
-  readonly kept?: Kept | undefined;
-  /** How the job is that must succeed before this version starts. undefined: none is awaited. */
-  readonly step?: Exclude<StepState, { readonly state: "succeeded" }> | undefined;
-  /** This version cannot read the service's stored value. */
-  readonly unread?: UnreadService | undefined;
+  /** Instances that were preempted in this term. */
+  readonly takenBack: number;
 }
 
-/** Names every field, because V8 reads objects faster if all have the same fields. */
-export function newService(spec: ServiceSpec): ServiceState {
-  return {
-    spec,
-    version: specVersion(spec),
-    scaler: spec.scale && new Scaler(spec.scale),
-    takenBack: 0,
-    wasReached: false,
-    backoff: noBackoff,
-    ended: 0,
-    failures: [],
-    refusals: new Map(),
-    unplaced: false,
-    sought: 0,
-    progress: undefined,
-    awaitsRoom: false,
-    digest: undefined,
-    crashes: undefined,
-    stays: undefined,
-    kept: undefined,
-    step: undefined,
-    unread: undefined,
-  };
+/** The master's answers to the requests of the hold `job`. */
+export interface Answers {
+  /** A success is final until somebody deploys the service again. */
+  readonly job?: StepState;
+  readonly former?: ServiceSpec | undefined;
 }
 
-export function changeSpec(before: ServiceState, spec: ServiceSpec, nowMs: number): ServiceState {
-  const fresh = newService(spec);
-  if (spec.scale) before.scaler?.setScale(spec.scale, nowMs);
-  const scaler = spec.scale && (before.scaler ?? fresh.scaler);
-  const after = { ...fresh, scaler, takenBack: before.takenBack };
-  if (after.version !== before.version) return { ...after, failures: before.failures };
-  return {
-    ...after,
-    wasReached: before.wasReached && sameSpec(asWritten(before.spec), asWritten(spec)),
-    digest: before.digest,
-    backoff: before.backoff,
-    ended: before.ended,
-    crashes: before.crashes,
-    failures: before.failures,
-  };
+interface Progress {
+  /** How many instances of the present version were ready. */
+  readonly ready: number;
+  /** The version waited on purpose, so that time does not count against it. */
+  readonly waits: boolean;
+  /** Monotonic. */
+  readonly atMs: number;
 }
 
-/** How many instances the service wants at the moment. */
+const noAnswers: Answers = {};
+
+export class Service implements ServiceState {
+  readonly version: string;
+  unread: UnreadService | undefined = undefined;
+  digest: string | undefined = undefined;
+  readonly scaler: Scaler | undefined;
+  failures = noFailures;
+  readonly search = new Search();
+  holds = noHolds;
+  answers = noAnswers;
+  progress: Progress | undefined = undefined;
+  wasReached = false;
+  takenBack = 0;
+
+  constructor(
+    readonly spec: ServiceSpec,
+    scaler?: Scaler,
+  ) {
+    this.version = specVersion(spec);
+    this.scaler = spec.scale && (scaler ?? new Scaler(spec.scale));
+  }
+
+  /** The service with another definition. What is known about a version lasts as long as that does. */
+  redefined(spec: ServiceSpec, nowMs: number): Service {
+    if (spec.scale) this.scaler?.setScale(spec.scale, nowMs);
+    const next = new Service(spec, this.scaler);
+    next.takenBack = this.takenBack;
+    next.failures = { ...noFailures, recent: this.failures.recent };
+    if (next.version !== this.version) return next;
+    next.failures = this.failures;
+    next.digest = this.digest;
+    next.wasReached = this.wasReached && sameSpec(asWritten(this.spec), asWritten(spec));
+    return next;
+  }
+
+  noteHolds(holds: readonly Hold[]): void {
+    // The time in which a version may not start does not count against it.
+    if (isBlocked(this.holds, "new-version")) this.progress = undefined;
+    this.holds = holds;
+    if (this.answers.former && !isBlocked(holds, "new-version"))
+      this.answers = { ...this.answers, former: undefined };
+  }
+
+  /** Returns whether the answers are news. */
+  noteAnswers(answers: Answers): boolean {
+    const { job, former } = this.answers;
+    const after = { ...this.answers, ...answers };
+    this.answers = after;
+    return after.former !== former || JSON.stringify(after.job) !== JSON.stringify(job);
+  }
+
+  noteProgress(ready: number, waits: boolean, nowMs: number): void {
+    const { progress } = this;
+    if (!progress || ready > progress.ready || progress.waits || waits)
+      this.progress = { ready, waits, atMs: nowMs };
+  }
+
+  noteFailure(instance: Instance, status: TaskStatus, nowMs: number): void {
+    this.failures = withFailure(this.failures, { instance, status }, this.version, nowMs);
+  }
+
+  /** Goes on from the crashes that an earlier master has counted. */
+  inheritCrashes(crashes: Crashes): void {
+    this.failures = { ...this.failures, crashes };
+  }
+
+  /** The service has been whole for long enough, so its earlier failures do not count. */
+  forgive(): void {
+    this.failures = { ...this.failures, ended: 0, backoff: noBackoff };
+  }
+
+  /** The next launch does not wait. A further failure makes the back-off longer, as before. */
+  skipBackoff(): void {
+    const backoff = { ...this.failures.backoff, untilMs: noBackoff.untilMs };
+    this.failures = { ...this.failures, backoff };
+  }
+
+  /** Somebody has deployed the service again, so neither its back-off nor its job's result counts. */
+  tryAgain(): void {
+    this.failures = { ...this.failures, backoff: noBackoff };
+    this.answers = { former: this.answers.former };
+  }
+}
+
+/** How many instances the service wants at the moment, unless it has one on each node. */
 export function wantedOf({ spec, scaler }: Pick<ServiceState, "spec" | "scaler">): number {
   return scaler?.wish ?? spec.instances;
 }
 
 /** Whether its next instance has no place, and the pool cannot make one. */
-export function lacksRoom({ unplaced, awaitsRoom }: ServiceState): boolean {
-  return unplaced && !awaitsRoom;
-}
-
-export function recordFailure(
-  before: ServiceState,
-  instance: Instance,
-  status: TaskStatus,
-  nowMs: number,
-): ServiceState {
-  const { taskId, version } = instance;
-  const { node, reason, message, atMs } = status;
-  const failure = { taskId, version, node, reason, message, atMs, heardMs: nowMs };
-  const failures = [failure, ...before.failures].slice(0, failuresKept);
-  if (version !== before.version) return { ...before, failures };
-  const backoff = afterFailure(before.backoff, instance, nowMs);
-  const isRelapse = backoff !== before.backoff && backoff.rounds === 1;
-  const crashes = afterCrash(before.crashes, { instance, status, isRelapse }, nowMs);
-  return { ...before, failures, ended: before.ended + 1, backoff, crashes };
-}
-
-/** All wanted instances are ready and have the current version, and no older ones are left. A service that scales is judged by its `min`. */
-export function isWhole(
-  service: ServiceState,
-  counts: InstanceCounts,
-  everywhere?: EverywherePlan,
-): boolean {
-  if (everywhere) return everywhere.isWhole;
-  if (service.spec.scale) return hasItsLeast(service, counts);
-  return counts.alive === counts.currentReady && counts.alive >= service.spec.instances;
-}
-
-/** With a `min` of 0, a version that has started instances must have a ready one. */
-function hasItsLeast(
-  service: ServiceState,
-  { alive, good, moving, currentReady }: InstanceCounts,
-): boolean {
-  const hasTried = alive > 0 || (service.ended > 0 && wantedOf(service) > 0);
-  return (
-    alive - good <= moving && currentReady >= Math.max(leastOf(service.spec), Number(hasTried))
-  );
-}
-
-/**
- * When earlier failures stop counting, monotonic; undefined: there were none, or the service is not
- * whole.
- */
-export function provenAtMs(
-  service: ServiceState,
-  counts: InstanceCounts,
-  isComplete: () => boolean,
-): number | undefined {
-  if (service.ended === 0 && service.backoff.rounds === 0) return undefined;
-  if (!isComplete()) return undefined;
-  let sinceMs = service.backoff.roundSinceMs;
-  for (const { readySinceMs = -Infinity } of counts.instances.values())
-    sinceMs = Math.max(sinceMs, readySinceMs);
-  return sinceMs + provenAfterMs;
-}
-
-/** The old instances that an update must not stop now, because their node may be broken. */
-export interface Kept {
-  readonly instances: ReadonlySet<Instance>;
-  /** undefined: their nodes have yet to answer. */
-  readonly why: string | undefined;
+export function lacksRoom({ search, holds }: ServiceState): boolean {
+  return search.unplaced && !isBlocked(holds, "making-room");
 }

@@ -1,20 +1,14 @@
-/** Which members of a service are asked to stop, and in which order. */
+/** The members of a service that are being asked to stop, and their answers. */
 import type { StopRefusal } from "../../../contract/index";
-import { isAsked, type StopReason } from "../../../model/task/stop";
-import { isReady } from "../../kit/known-task";
+import type { StopReason } from "../../../model/task/stop";
 import type { Instance } from "./instance";
-import type { PlannedKill } from "../reconcile/modes/numbers";
-
-/** A drain and a move have somebody waiting for a node, and surplus members may still lead. */
-const urgency: readonly StopReason[] = ["drain", "move", "update", "shrink"];
 
 /** A replica that restarts has usually caught up by then. */
 const lastingMs = 120_000;
 
-/** A member that was started without the service's commands cannot say when its neighbour is done. */
-const unaskedPauseMs = 10_000;
-
-export interface Leaving extends PlannedKill {
+export interface Leaving {
+  readonly instance: Instance;
+  readonly reason: string;
   readonly why: StopReason;
 }
 
@@ -39,43 +33,11 @@ export interface Stops {
   refused: Refused | undefined;
 }
 
-export interface LeavingPlan {
+export interface MembersToStop {
   /** All members that stop only when they have been asked. */
   readonly wanted: readonly Leaving[];
   /** One of these may stop now, the first if it agrees. */
   readonly due: readonly Due[];
-}
-
-interface Members {
-  /** By number: the members that the service wants. */
-  readonly staying: readonly (Instance | undefined)[];
-  readonly isSteady: (one: Instance | undefined) => boolean;
-  readonly handsOver: Instance | undefined;
-  /** The service's present version has `mayStop` or `beforeStop`. */
-  readonly asks: boolean;
-}
-
-/** A member that is not ready serves nobody, so it stops without a question. */
-export function mustBeAsked({ instance }: Leaving, handsOver: Instance | undefined): boolean {
-  return isReady(instance) || instance === handsOver;
-}
-
-/**
- * A member is due while all others are steady. The order depends on numbers alone, so a new master
- * goes on with the member that the last one has asked.
- */
-export function dueOf(wanted: readonly Leaving[], members: Members): Due[] {
-  const { staying, isSteady, handsOver, asks } = members;
-  const why = urgency.find((reason) => wanted.some((one) => one.why === reason));
-  const begun = wanted.find(({ instance }) => instance === handsOver);
-  return (begun ? [begun] : wanted.filter((one) => one.why === why))
-    .filter(({ instance }) => staying.every((one) => one === instance || isSteady(one)))
-    .sort((a, b) => (b.instance.spec.member ?? 0) - (a.instance.spec.member ?? 0))
-    .map((one) => {
-      const readyMs = Math.max(...staying.map((other) => other?.readySinceMs ?? -Infinity));
-      const pauses = asks && !isAsked(one.instance.spec);
-      return { ...one, notBeforeMs: pauses ? readyMs + unaskedPauseMs : -Infinity };
-    });
 }
 
 /** A hand-over and a refusal count for as long as their member must stop. */

@@ -48,15 +48,15 @@ describe("a service whose stored value cannot be read", () => {
     office.found("web.1", newer);
     office.stored({});
     expect(office.asked).toEqual(["suppress"]);
-    expect(office.scheduler.names()).toEqual(["web"]);
-    expect(office.scheduler.view("web", view)).toMatchObject({
+    expect(office.scheduler.queries.names()).toEqual(["web"]);
+    expect(office.scheduler.queries.view("web", view)).toMatchObject({
       spec: { image: "web:1", instances: 2, constraints: [{ operator: "AT_LEAST" }] },
       version: specVersion(newer),
       phase: "unreadable",
       running: 1,
       updated: 1,
     });
-    expect(office.scheduler.why("web", view)?.summary).toMatch(
+    expect(office.scheduler.queries.why("web", view)?.summary).toMatch(
       /cannot read what is stored of 'web' \(operator .*Upgrade the agents of n1; .*transfer n2'/,
     );
   });
@@ -75,7 +75,7 @@ describe("a service whose stored value cannot be read", () => {
     office.found("web.1", web);
     office.stored({ web });
     expect(office.asked).toEqual(["revive"]);
-    expect(office.scheduler.view("web", view)?.phase).toBe("unreadable");
+    expect(office.scheduler.queries.view("web", view)?.phase).toBe("unreadable");
   });
 
   it("is like any other once it can be read, or is deleted", () => {
@@ -84,7 +84,7 @@ describe("a service whose stored value cannot be read", () => {
     office.stored({});
     office.calls.push(...office.scheduler.desired({ web }, true, at));
     expect(office.asked).toEqual(["suppress", "revive"]);
-    expect(office.scheduler.view("web", view)?.phase).toBe("deploying");
+    expect(office.scheduler.queries.view("web", view)?.phase).toBe("deploying");
     office.calls.push(...office.scheduler.desired({}, true, at));
     expect(office.asked.at(-2)).toBe("kill");
   });

@@ -9,8 +9,8 @@ import { RetryLoop } from "../../kit/retry-loop";
 import { logIfUnexpected } from "../../kit/unexpected";
 import type { Evidence } from "../views/explain";
 import { goodRecords, type Kept, type Rollback, rollbackRecords } from "./records";
-import type { ServiceVerdict } from "../scheduler";
 import type { SpecWriter } from "./spec-writer";
+import type { ServiceVerdict } from "./verdict";
 import { asWritten, sameSpec, specVersion } from "./version";
 
 const readAgainMs = 1000;

@@ -12,7 +12,8 @@ function verdictsAfter(messageOf: (minute: number) => string): string[] {
     }
     world.pass(60_000);
   }
-  return [...new Set(scheduler.takeVerdicts().map(({ verdict }) => verdict.kind))];
+  const verdicts = scheduler.takeRequests().filter((one) => one.kind === "verdict");
+  return [...new Set(verdicts.map(({ judged }) => judged.verdict.kind))];
 }
 
 it("a version is not bad while the pull of its image advances", () => {

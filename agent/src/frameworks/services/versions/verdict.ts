@@ -1,11 +1,13 @@
+import { stalledMsOf, watchMsOf } from "../../../model/rollout";
+import type { ServiceSpec } from "../../../model/service";
+import type { ImageBuild } from "../../../model/task/task";
 import type { Instant } from "../../../ports/framework";
 import { provenAfterMs } from "../../kit/backoff";
 import { isReady } from "../../kit/known-task";
-import type { EverywherePlan } from "../reconcile/modes/everywhere";
+import { isComplete, type Standing } from "../reconcile/modes/mode";
+import { holdFor, isBlocked } from "../state/hold";
 import type { InstanceCounts } from "../state/instance-counts";
-import { stalledMsOf, watchMsOf } from "../../../model/rollout";
-import { isWhole, lacksRoom, type ServiceState } from "../state/service-state";
-import type { Shortage } from "../reconcile/shortage";
+import { lacksRoom, type ServiceState } from "../state/service-state";
 
 /** After this many ended instances, a version counts as bad. */
 const failuresMost = 3;
@@ -13,7 +15,7 @@ const failuresMost = 3;
 const unplacedMostMs = 60_000;
 
 /** Whether a version is known to work. */
-export type Verdict =
+type Verdict =
   /** `againMs`: when to judge again, monotonic. */
   | { readonly kind: "open"; readonly againMs: number }
   | { readonly kind: "good" }
@@ -21,13 +23,20 @@ export type Verdict =
   | { readonly kind: "promoted" }
   | { readonly kind: "bad"; readonly why: string };
 
-interface Judged {
+/** The scheduler's verdict on the present version of a service. */
+export interface ServiceVerdict {
+  readonly spec: ServiceSpec;
+  readonly version: string;
+  readonly verdict: Exclude<Verdict, { readonly kind: "open" }>;
+  /** The image of a good version whose definition does not name it yet. */
+  readonly build?: ImageBuild | undefined;
+}
+
+export interface Judged {
   readonly service: ServiceState;
-  /** undefined: the service has a number of instances. */
-  readonly everywhere: EverywherePlan | undefined;
-  /** As in `PlanInput`. */
+  readonly standing: Standing;
+  /** The result of `canaryOf`. */
   readonly canary: number | undefined;
-  readonly shortage?: Shortage | undefined;
 }
 
 /**
@@ -36,9 +45,9 @@ interface Judged {
  * that have no place because of a shortage do not count.
  */
 export function judge(judged: Judged, counts: InstanceCounts, at: Instant): Verdict {
-  const { service, everywhere, canary, shortage } = judged;
+  const { service, standing, canary } = judged;
   if (canary !== undefined) return judgeCanary(judged, counts, canary, at);
-  if (isWhole(service, counts, everywhere) || shortage === "updated") {
+  if (isComplete(standing)) {
     const ready = [...counts.instances.values()].filter(isReady);
     const sinceMs = Math.max(...ready.map((one) => one.readySinceMs ?? at.nowMs));
     const goodMs = sinceMs + provenAfterMs;
@@ -46,7 +55,9 @@ export function judge(judged: Judged, counts: InstanceCounts, at: Instant): Verd
     return goodMs <= at.nowMs ? { kind: "good" } : { kind: "open", againMs: goodMs };
   }
   const verdict = judgeUnfinished(judged, at);
-  return verdict.kind === "bad" ? { ...verdict, why: service.kept?.why ?? verdict.why } : verdict;
+  if (verdict.kind !== "bad") return verdict;
+  const brokenNode = holdFor(service.holds, "self-test")?.explain?.().problem;
+  return { ...verdict, why: brokenNode ?? verdict.why };
 }
 
 /** It is promoted after `watchMs` in which all of its instances were ready. */
@@ -67,25 +78,27 @@ function judgeCanary(judged: Judged, counts: InstanceCounts, canary: number, at:
 
 function judgeUnfinished(judged: Judged, at: Instant): Verdict {
   const { service } = judged;
-  const { spec, step, backoff, progress } = service;
-  if (step?.state === "failed")
-    return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${step.message}` };
-  if (step) return { kind: "open", againMs: Infinity };
+  const { spec, holds, failures, progress } = service;
+  const job = holdFor(holds, "job")?.job;
+  if (job?.state === "failed")
+    return { kind: "bad", why: `job '${spec.beforeUpdate ?? ""}' failed: ${job.message}` };
+  if (isBlocked(holds, "new-version")) return { kind: "open", againMs: Infinity };
   // Instances that end together once may have had a common cause outside of them.
-  const failed = backoff.rounds >= 2 && judgeFailures(service);
+  const failed = failures.backoff.rounds >= 2 && judgeFailures(service);
   if (failed) return failed;
   const sinceMs = (progress?.atMs ?? at.nowMs) + (spec.update?.pauseMs ?? 0);
   return judgeWait(judged, sinceMs, at);
 }
 
-function judgeFailures({ version, ended, failures }: ServiceState): Verdict | undefined {
-  const last = failures.find((one) => one.version === version);
+function judgeFailures({ version, failures }: ServiceState): Verdict | undefined {
+  const { recent, ended } = failures;
+  const last = recent.find((one) => one.version === version);
   if (!last || ended < failuresMost) return undefined;
   return { kind: "bad", why: `${ended} of its instances ended; the last: ${last.message}` };
 }
 
-function judgeWait({ service, shortage }: Judged, sinceMs: number, { nowMs }: Instant): Verdict {
-  const isUnplaced = lacksRoom(service) && shortage === undefined;
+function judgeWait({ service, standing }: Judged, sinceMs: number, { nowMs }: Instant): Verdict {
+  const isUnplaced = lacksRoom(service) && standing.shortage === undefined;
   const mostMs = isUnplaced ? unplacedMostMs : stalledMsOf(service.spec);
   if (sinceMs + mostMs > nowMs) return { kind: "open", againMs: sinceMs + mostMs };
   const why = isUnplaced

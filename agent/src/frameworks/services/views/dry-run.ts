@@ -4,7 +4,8 @@ import type { ServiceSpec } from "../../../model/service";
 import { explainQuota, forecast } from "../../kit/forecast";
 import { isDying, isLostSight } from "../../kit/known-task";
 import { nodesFor } from "../reconcile/modes/everywhere";
-import { missingSentence, unplaceableSentence } from "./explain";
+import { heldPorts } from "../reconcile/succession";
+import { missingSentence, unplaceableSentence } from "../placement/no-place";
 import type { Instance } from "../state/instance";
 import type { SchedulerState } from "../state/scheduler-state";
 import { specVersion } from "../versions/version";
@@ -22,7 +23,7 @@ interface Present {
 export function dryRun(state: SchedulerState, spec: ServiceSpec, supply: Supply): DryRunView {
   if (spec.everywhere) return dryRunEverywhere(state, spec, supply);
   const { staying, going } = presentOf(state, spec);
-  const held = state.heldPorts(spec);
+  const held = heldPorts(spec, state.instances());
   const { nodes, refusals, quota, ...found } = forecast({
     need: spec,
     count: leastOf(spec) - staying.length,
@@ -52,7 +53,7 @@ function dryRunEverywhere(state: SchedulerState, spec: ServiceSpec, supply: Supp
   const known = state.knows(spec.name) ? [...state.counts(spec.name).instances.values()] : [];
   const seen = known.filter((one) => !isLostSight(one));
   const staying = seen.filter((one) => one.version === specVersion(spec) && !isDying(one));
-  const held = state.heldPorts(spec);
+  const held = heldPorts(spec, state.instances());
   const once = { attribute: "node", operator: "UNIQUE", value: undefined } as const;
   const found = forecast({
     need: { ...spec, constraints: [...spec.constraints, once] },

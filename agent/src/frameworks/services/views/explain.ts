@@ -5,57 +5,51 @@ import type {
   ServiceView,
   WhyView,
 } from "../../../contract/index";
-import { shownProvision } from "../../../model/task/provision";
-import type { Refusal } from "../../../model/sharing/scheduler";
-import type { ServiceSpec } from "../../../model/service";
-import type { Instance } from "../state/instance";
-import { isLostSight, isReady } from "../../kit/known-task";
-import {
-  briefRefusals,
-  explainRefusals,
-  listRefusals,
-  mergeRefusals,
-  type Unplaced,
-} from "../../kit/refusals";
-import { crashSentence } from "../state/crashes";
-import type { EverywherePlan } from "../reconcile/modes/everywhere";
-import type { Failure, ServiceState } from "../state/service-state";
 import { watchMsOf } from "../../../model/rollout";
+import type { Refusal } from "../../../model/sharing/scheduler";
+import { shownProvision } from "../../../model/task/provision";
+import { isLostSight, isReady } from "../../kit/known-task";
+import { briefRefusals, explainRefusals, mergeRefusals } from "../../kit/refusals";
+import { asUnplaced, missingSentence } from "../placement/no-place";
+import type { Standing } from "../reconcile/modes/mode";
+import { heldSentence, shortageView } from "../reconcile/shortage";
 import { scaleView } from "../scale/scale-view";
-import { isWhole, lacksRoom, wantedOf } from "../state/service-state";
+import { crashSentence } from "../state/crashes";
+import type { Failure } from "../state/failures";
+import { type AgentVersions, holdFor, isBlocked, type Trouble } from "../state/hold";
+import type { Instance } from "../state/instance";
 import type { InstanceCounts } from "../state/instance-counts";
+import { lacksRoom, type ServiceState } from "../state/service-state";
 import { refusalView, stopSentence, type Stops } from "../state/stops";
-import { heldSentence, type Shortage, shortageView } from "../reconcile/shortage";
-import { unreadSentence } from "../state/unread";
-import { unreadySentence } from "./unready";
 import { asWritten } from "../versions/version";
+import { unreadySentence } from "./unready";
 
-export interface ViewInput {
-  readonly service: ServiceState;
-  readonly counts: InstanceCounts;
-  /** undefined: the service has a number of instances. */
-  readonly everywhere?: EverywherePlan | undefined;
-  /** As in `PlanInput`. */
-  readonly canary?: number | undefined;
-  /** Why an instance does not get its volumes. */
-  readonly volumeProblem?: string | undefined;
-  readonly shortage?: Shortage | undefined;
-  readonly lostNodes: () => readonly string[];
-  /** undefined: no member is asked to stop. */
-  readonly stops?: Stops | undefined;
+/** The master's contribution to a view of a service. */
+export interface KernelView {
   /** Why the master offers no more of each node. */
   readonly refusals: readonly Refusal[];
   /** The master has just changed, and not all instances are known yet. */
   readonly recovering: boolean;
-  /** As in `KernelView`. */
+  /** Monotonic. Without it, the view says nothing that depends on the time. */
   readonly nowMs?: number;
-  /** The version of each agent, by node. */
-  readonly agents?: ReadonlyMap<string, string> | undefined;
+  readonly agents?: AgentVersions | undefined;
+}
+
+export interface ViewInput extends KernelView {
+  readonly service: ServiceState;
+  readonly counts: InstanceCounts;
+  readonly standing: Standing;
+  /** The result of `canaryOf`. */
+  readonly canary: number | undefined;
+  readonly lostNodes: () => readonly string[];
+  /** undefined: no member is asked to stop. */
+  readonly stops: Stops | undefined;
 }
 
 export function viewService(input: ViewInput): ServiceView {
-  const { service, counts } = input;
+  const { service, counts, standing } = input;
   const phase = phaseOf(input);
+  const step = holdFor(service.holds, "job")?.job;
   const instances = [...counts.instances.values()];
   // An instance that is being killed may not have reported that yet.
   const ready = instances.filter((one) => isReady(one) && counts.isAlive(one));
@@ -68,29 +62,27 @@ export function viewService(input: ViewInput): ServiceView {
     version: service.version,
     phase,
     ...withCrashes(input, troubleOf(input, phase)),
-    ...(service.step &&
-      !service.spec.marathon && {
-        step: { ...service.step, job: service.spec.beforeUpdate ?? "" },
-      }),
+    ...(step && { step: { ...step, job: service.spec.beforeUpdate ?? "" } }),
     ...(input.canary !== undefined && { canary: canaryView(input, input.canary) }),
     ...withShortage(input, phase),
     ...(cannotMove(input) && { cannotMove: true }),
     ...(input.stops?.refused && { stopRefused: refusalView(input.stops.refused, input.nowMs) }),
     ...(service.scaler && { scale: scaleView(service, shortSentence(input, phase), input.nowMs) }),
-    nodes: input.everywhere?.nodes.length,
+    nodes: standing.perNode && standing.wanted,
     running: instances.filter((one) => one.state === "TASK_RUNNING").length,
     healthy: ready.length,
     updated:
-      input.everywhere?.ready ?? ready.filter((one) => one.version === service.version).length,
-    failures: service.ended,
+      standing.perNode?.ready ?? ready.filter((one) => one.version === service.version).length,
+    failures: service.failures.ended,
   };
 }
 
 function withShortage(input: ViewInput, phase: ServicePhase): Pick<ServiceView, "shortage"> {
-  const { shortage, everywhere, lostNodes, recovering } = input;
+  const { standing, lostNodes, recovering } = input;
+  const { shortage, perNode } = standing;
   if (recovering) return {};
   if (shortage) return { shortage: shortageView(shortage, lostNodes()) };
-  const lost = everywhere && phase === "running" ? lostNodes() : [];
+  const lost = perNode && phase === "running" ? lostNodes() : [];
   return lost.length > 0 ? { shortage: shortageView("updated", lost) } : {};
 }
 
@@ -108,17 +100,17 @@ function canaryView({ service: { spec }, counts }: ViewInput, wanted: number): C
 }
 
 export function explainService(input: ViewInput): WhyView {
-  const { service } = input;
+  const { spec, search, failures } = input.service;
   const view = viewService(input);
   return {
-    service: service.spec.name,
-    wanted: input.everywhere?.nodes.length ?? wantedOf(service),
+    service: spec.name,
+    wanted: input.standing.wanted,
     healthy: view.healthy,
     summary: summaryOf(input, view),
     ...(view.scale && { scale: view.scale }),
     refusals:
-      service.unplaced && !input.recovering ? mergeRefusals(service.refusals, input.refusals) : [],
-    failures: service.failures.map(failureView),
+      search.unplaced && !input.recovering ? mergeRefusals(search.refusals, input.refusals) : [],
+    failures: failures.recent.map(failureView),
   };
 }
 
@@ -130,7 +122,7 @@ export type Evidence = Pick<RolledBack, "refusals" | "failures">;
 /** The failures of the present version, node by node. A rollback makes the scheduler forget them. */
 export function evidenceOf(input: ViewInput, atMs: number): Evidence {
   const { version, failures } = input.service;
-  const ended = failures.filter((one) => one.version === version).map(failureView);
+  const ended = failures.recent.filter((one) => one.version === version).map(failureView);
   const running = [...input.counts.instances.values()]
     .filter((one) => one.version === version)
     .sort((a, b) => Number(isReady(a)) - Number(isReady(b)))
@@ -155,14 +147,13 @@ function failureView({
 }
 
 function phaseOf(input: ViewInput): ServicePhase {
-  const { service, counts, recovering } = input;
+  const { service, counts, standing, recovering } = input;
   if (recovering) return "deploying";
-  if (service.unread) return "unreadable";
-  const struggles = service.backoff.rounds >= 2;
+  if (holdFor(service.holds, "unreadable")) return "unreadable";
+  if (holdFor(service.holds, "back-off")) return "failing";
   const shrinks = input.stops !== undefined && counts.alive > service.spec.instances;
-  if (isWhole(service, counts, input.everywhere) && !struggles && !shrinks) return "running";
-  if (struggles) return "failing";
-  if (lostOnlyOne(input) ?? input.volumeProblem) return "unplaceable";
+  if (standing.isWhole && !shrinks) return "running";
+  if (lostOnlyOne(input) ?? standing.volumeProblem) return "unplaceable";
   return lacksPlace(input) ? "unplaceable" : "deploying";
 }
 
@@ -173,13 +164,14 @@ function phaseOf(input: ViewInput): ServicePhase {
 function lacksPlace({ service, counts }: ViewInput): boolean {
   const hasMembers = service.spec.volumes !== undefined;
   // Before the job has succeeded, only the former version can lack a place.
-  if (service.step) return false;
+  if (isBlocked(service.holds, "new-version")) return false;
   return lacksRoom(service) && (hasMembers || counts.good === counts.goodReady);
 }
 
 function cannotMove(input: ViewInput): boolean {
   const { service, counts, recovering } = input;
-  return !recovering && (service.stays !== undefined || (counts.moving > 0 && lacksPlace(input)));
+  const stays = holdFor(service.holds, "drain") !== undefined;
+  return !recovering && (stays || (counts.moving > 0 && lacksPlace(input)));
 }
 
 function canarySentence({ spec }: ServiceState, { ready, wanted, state }: CanaryView): string {
@@ -194,69 +186,48 @@ function canarySentence({ spec }: ServiceState, { ready, wanted, state }: Canary
 const notYetKnown =
   "the master has just changed and agents are still coming back: what runs is not yet known";
 
-type Trouble = Pick<ServiceView, "problem" | "brief">;
-
 /** Crashes are the service's problem while it has no other. */
 function withCrashes(
-  { service: { spec, crashes }, nowMs }: ViewInput,
+  { service: { spec, failures }, nowMs }: ViewInput,
   trouble: Trouble,
 ): Trouble & Pick<ServiceView, "crashing"> {
-  const crashing = crashSentence(spec.name, crashes, nowMs);
+  const crashing = crashSentence(spec.name, failures.crashes, nowMs);
   if (crashing === undefined) return trouble;
   return { ...trouble, problem: trouble.problem ?? crashing, crashing };
 }
 
 function troubleOf(input: ViewInput, phase: ServicePhase): Trouble {
-  const { service } = input;
   if (input.recovering) return { problem: notYetKnown };
-  if (service.unread)
-    return { problem: unreadSentence(service.spec.name, service.unread, input.agents) };
-  if (service.step) return { problem: stepSentence(service, service.step) };
-  if (service.kept?.why) return { problem: service.kept.why };
-  if (phase === "failing") return explainFailing(service);
+  const ofHold = input.service.holds.find(({ explain }) => explain)?.explain?.(input.agents);
+  if (ofHold) return ofHold;
   const lost = lostOnlyOne(input);
   if (lost) return { problem: lostSentence(lost) };
   return phase === "unplaceable" ? explainUnplaceable(input) : { problem: waitSentence(input) };
 }
 
 function explainUnplaceable(input: ViewInput): Trouble {
-  const { service, counts, shortage, volumeProblem } = input;
+  const { service, counts } = input;
+  const { shortage, volumeProblem } = input.standing;
   const problem =
     volumeProblem ?? (shortage === "held" ? heldSentence(service, counts) : undefined);
   return problem === undefined ? explainNoPlace(input) : { problem };
 }
 
 /** undefined: the service has not waited for any of its instances for long. */
-function waitSentence({ service, counts, stops, nowMs }: ViewInput): string | undefined {
+function waitSentence({ counts, stops, nowMs }: ViewInput): string | undefined {
   const refused = stops?.refused && refusalView(stops.refused, nowMs);
   if (refused?.isLasting) return stopSentence(refused);
-  return service.stays ?? unreadySentence(counts, nowMs);
+  return unreadySentence(counts, nowMs);
 }
 
-function explainNoPlace({ service, everywhere, refusals: ofMaster }: ViewInput): Trouble {
-  const refusals = mergeRefusals(service.refusals, ofMaster);
-  if (everywhere)
+function explainNoPlace({ service, standing, refusals: ofMaster }: ViewInput): Trouble {
+  const refusals = mergeRefusals(service.search.refusals, ofMaster);
+  if (standing.perNode)
     return {
-      problem: missingSentence(service.spec.name, refusalsOn(everywhere.launchOn, refusals)),
+      problem: missingSentence(service.spec.name, refusalsOn(standing.perNode.next(), refusals)),
     };
   const what = asUnplaced(service.spec);
   return { problem: explainRefusals(what, refusals), brief: briefRefusals(what, refusals) };
-}
-
-/** The old version stays until the job has succeeded. */
-function stepSentence(
-  { spec: { beforeUpdate = "", marathon } }: ServiceState,
-  step: NonNullable<ServiceState["step"]>,
-): string {
-  if (marathon)
-    return `the new version starts when its dependencies have all their instances ready: ${marathon.after?.join(", ") ?? ""}`;
-  if (step.state === "running" && step.lostOn)
-    return `job '${beforeUpdate}' ran on ${step.lostOn.join(", ")}, which is lost, so nobody knows whether it has ended. The update goes on when the server is back. If it is gone for good, run ${step.lostOn.map((node) => `'covey forget ${node}'`).join(" and ")}, and deploy again`;
-  if (step.state === "running")
-    return `job '${beforeUpdate}' runs first: the new version starts when it has succeeded`;
-  if (step.run === undefined)
-    return `the new version waits for job '${beforeUpdate}', and ${step.message}: create it, or leave out beforeUpdate`;
-  return `job '${beforeUpdate}' failed before the update, so the old version stays (${step.message}): correct it and deploy again, or try it again with 'covey retry ${beforeUpdate} ${step.run}'`;
 }
 
 /**
@@ -274,45 +245,6 @@ function lostSentence({ service, taskId, node }: Instance): string {
   );
 }
 
-function explainFailing({ spec: { name }, version, failures, ended }: ServiceState): Trouble {
-  const last = failures.find((failure) => failure.version === version);
-  // The agent's message has the registry's answer and the way out.
-  if (last?.reason === "image-not-found")
-    return { problem: `no instance of '${name}' can be started: ${last.message}` };
-  // The instance was never launched, so it has no log.
-  if (last?.reason === "task-invalid")
-    return { problem: `the master refuses an instance of '${name}': ${last.message}` };
-  const what = last
-    ? `${last.message} (task ${last.taskId} on ${last.node})`
-    : "the cause is not known";
-  return {
-    problem: `instances of '${name}' end again and again, ${ended} so far; the last: ${what}; see its log, then change the service`,
-    brief:
-      last &&
-      `instances end again and again, ${ended} so far. The last, on ${last.node}: ${last.message}`,
-  };
-}
-
-/** Why none of these nodes takes an instance, and the way out. */
-export function unplaceableSentence(spec: ServiceSpec, refusals: readonly Refusal[]): string {
-  return explainRefusals(asUnplaced(spec), refusals);
-}
-
-function asUnplaced({ name, cpus, memMiB, sharedPorts, scale }: ServiceSpec): Unplaced {
-  const portsWayOut =
-    sharedPorts === undefined
-      ? "Leave 'hostPort' out, choose one that is free, or add a node"
-      : "Choose other 'sharedPorts', or add a node where they are free";
-  return {
-    name,
-    cpus,
-    memMiB,
-    unit: "instance",
-    portsWayOut,
-    countedBy: scale ? "scale" : "instances",
-  };
-}
-
 /** One refusal for each of these nodes. A node that is being offered has no reason yet. */
 function refusalsOn(nodes: ReadonlySet<string>, refusals: readonly Refusal[]): Refusal[] {
   const known = new Map(refusals.map((one) => [one.node, one]));
@@ -320,36 +252,22 @@ function refusalsOn(nodes: ReadonlySet<string>, refusals: readonly Refusal[]): R
   return [...nodes].map((node) => known.get(node) ?? { node, rule: "offered", message });
 }
 
-/** Says which nodes have no room for their instance, and the way out. */
-export function missingSentence(name: string, refusals: readonly Refusal[]): string {
-  const [{ node } = { node: "NODE" }] = refusals;
-  const them = refusals.length > 1 ? "them" : "the node";
-  return (
-    `'${name}' has no room on ${listRefusals(refusals)}. ` +
-    `Free ${them}, ask for less, or leave ${them} out by a constraint (node UNLIKE ${node})`
-  );
-}
-
-function summaryEverywhere(
-  input: ViewInput,
-  { nodes, ready }: EverywherePlan,
-  { phase, problem }: ServiceView,
-): string {
-  if (nodes.length === 0)
+function summaryEverywhere(input: ViewInput, { phase, problem, updated }: ServiceView): string {
+  const { wanted } = input.standing;
+  if (wanted === 0)
     return "no node meets its constraints: each node that does will have an instance";
-  const counted = `${ready} of ${nodes.length} nodes have a healthy instance`;
+  const counted = `${updated} of ${wanted} nodes have a healthy instance`;
   if (problem !== undefined) return `${counted}: ${problem}`;
   return phase === "running" ? counted : `${counted}, the others are starting${awaited(input)}`;
 }
 
 function summaryOf(input: ViewInput, view: ServiceView): string {
-  const { service, recovering } = input;
-  const wanted = wantedOf(service);
+  const { service, standing, recovering } = input;
   if (recovering) return notYetKnown;
   if (view.stopRefused && view.problem === undefined) return stopSentence(view.stopRefused);
   if (view.canary && view.problem === undefined) return canarySentence(service, view.canary);
-  if (input.everywhere) return summaryEverywhere(input, input.everywhere, view);
-  return summaryOfCount(input, view, wanted);
+  if (standing.perNode) return summaryEverywhere(input, view);
+  return summaryOfCount(input, view, standing.wanted);
 }
 
 function summaryOfCount(input: ViewInput, view: ServiceView, wanted: number): string {
@@ -364,7 +282,7 @@ function summaryOfCount(input: ViewInput, view: ServiceView, wanted: number): st
 
 function missingWords({ service, counts }: ViewInput, { scale }: ServiceView): string {
   if (scale?.short !== undefined) return `and ${scale.short}`;
-  if (service.awaitsRoom)
+  if (holdFor(service.holds, "room-coming"))
     return "and tasks that yield or are above a min are stopping to make room for the others";
   const isWaiting = service.spec.yields === true && counts.good === counts.goodReady;
   return isWaiting ? "the others wait for spare capacity" : "the others are starting";

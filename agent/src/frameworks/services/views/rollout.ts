@@ -1,6 +1,7 @@
 import { isDying } from "../../kit/known-task";
-import type { SchedulerState } from "../state/scheduler-state";
-import { type ServiceState, wantedOf } from "../state/service-state";
+import { standingOf } from "../reconcile/modes/index";
+import { isComplete } from "../reconcile/modes/mode";
+import type { Sight } from "../state/sight";
 
 /** How far the last change of a service has come. */
 export interface Rollout {
@@ -17,25 +18,23 @@ export interface Rollout {
   readonly dying: readonly string[];
 }
 
-export function rolloutOf(state: SchedulerState, service: ServiceState, nowMs: number): Rollout {
-  const { name } = service.spec;
-  const counts = state.counts(name);
+export function rolloutOf(sight: Sight): Rollout {
+  const { service, counts, at } = sight;
   const instances = [...counts.instances.values()];
-  const wanted = state.everywherePlan(service, Infinity)?.nodes.length ?? wantedOf(service);
   return {
-    name,
-    isOver: service.wasReached || isReached(state, service, nowMs),
+    name: service.spec.name,
+    isOver: service.wasReached || isReached(sight),
     isReplacing: instances.some(({ version }) => version !== service.version),
-    missing: Math.max(0, wanted - counts.good),
-    delayMs: Math.max(0, service.backoff.untilMs - nowMs),
+    missing: Math.max(0, standingOf(sight).wanted - counts.good),
+    delayMs: Math.max(0, service.failures.backoff.untilMs - at.nowMs),
     dying: instances.filter(isDying).map(({ taskId }) => taskId),
   };
 }
 
 /** The wanted instances that have a place are ready, and all others have ended. */
-export function isReached(state: SchedulerState, service: ServiceState, nowMs: number): boolean {
-  const counts = state.counts(service.spec.name);
-  // These two come first, because the plan of a service on every node is costly.
+export function isReached(sight: Sight): boolean {
+  const { counts } = sight;
+  // These two come first, because the standing of a service on every node is costly.
   if (counts.dying > 0 || counts.alive !== counts.currentReady) return false;
-  return state.isComplete(service, nowMs);
+  return isComplete(standingOf(sight));
 }

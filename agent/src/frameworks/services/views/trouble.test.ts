@@ -102,8 +102,9 @@ describe("repeated crashes", () => {
     made.want(serviceSpec("web", { instances }));
     return {
       ...made,
-      causes: () => serviceProblems(scheduler.view("web", kernel())!).map(({ cause }) => cause),
-      summary: () => scheduler.why("web", kernel())?.summary,
+      causes: () =>
+        serviceProblems(scheduler.queries.view("web", kernel())!).map(({ cause }) => cause),
+      summary: () => scheduler.queries.why("web", kernel())?.summary,
       /** Ends all instances after each has been healthy for so long. */
       endAll: (times: number, afterMs: number, state: TaskState, reason?: TaskReason) => {
         for (let round = 0; round < times; round++) {
@@ -255,10 +256,10 @@ describe("why", () => {
     world.settle();
     expect(why()).toMatchObject({ summary: "all 1 instances run and are healthy", refusals: [] });
     expect(view([], true)?.phase).toBe("deploying");
-    expect(scheduler.why("web", { refusals: [], recovering: true })?.summary).toContain(
+    expect(scheduler.queries.why("web", { refusals: [], recovering: true })?.summary).toContain(
       "not yet known",
     );
-    expect(scheduler.view("nope", { refusals: [], recovering: false })).toBeUndefined();
+    expect(scheduler.queries.view("nope", { refusals: [], recovering: false })).toBeUndefined();
   });
 
   it("a kill without effect is repeated", () => {

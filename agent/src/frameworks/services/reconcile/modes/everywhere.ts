@@ -1,37 +1,60 @@
+/**
+ * The mode with one instance on each node. It looks at each node by itself. A node without an instance
+ * gets one at once. An old instance is replaced beside itself, on some nodes at a time (see
+ * `atOnceOf`). Nodes that are unavailable, drained or closed to new tasks do not count, and what runs
+ * on them is left alone unless they are drained.
+ */
 import { atOnceOf } from "../../../../model/rollout";
 import type { ServiceSpec } from "../../../../model/service";
 import { explainNode } from "../../../kit/constraints";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
 import type { KnownNodes } from "../../../kit/nodes";
+import { mayKill } from "../../state/hold";
 import type { Instance } from "../../state/instance";
-import type { InstanceCounts } from "../../state/instance-counts";
+import type { Sight } from "../../state/sight";
+import { canaryOf } from "../canary";
 import { isSettled } from "../pace";
-import { firstToGo, isRoomComing, type PlannedKill } from "./numbers";
+import type { Kill } from "../plan";
+import { makeRoomOnNode } from "./making-room";
+import type { Mode } from "./mode";
+import { firstToGo, freesRoomSoon } from "./numbers";
 
-interface EverywhereInput {
-  readonly spec: ServiceSpec;
-  readonly version: string;
-  readonly counts: InstanceCounts;
-  readonly nodes: Pick<KnownNodes, "fit" | "draining" | "reprieved">;
-  readonly nowMs: number;
-  /** On so many nodes the new version is tried out. undefined: no limit. */
-  readonly canary?: number | undefined;
-}
+export const everywhere: Mode = {
+  launches(sight) {
+    const onEach = nodesToLaunchOn(sight, targetsOf(sight));
+    return onEach.size > 0 ? [{ service: sight.service, count: onEach.size, onEach }] : [];
+  },
 
-/** The plan for a service that has one instance on each node. */
-export interface EverywherePlan {
-  /** The nodes that take tasks and meet the constraints. */
-  readonly nodes: readonly string[];
-  /** How many of them have a ready instance of the current version. */
-  readonly ready: number;
-  /** Each node has such an instance, and no older one. */
-  readonly isWhole: boolean;
-  /** Nodes where an instance may be launched now. */
-  readonly launchOn: ReadonlySet<string>;
-  readonly kills: readonly PlannedKill[];
-  /** Old instances. One may be killed if the new one finds no room beside it. */
-  readonly spare: readonly Instance[];
-}
+  stops(sight) {
+    const { service, at } = sight;
+    const here = presentOn(sight);
+    const targets = targetsOf(sight, here);
+    const kills = [
+      ...targets.flatMap((one) => surplusOn(one, sight)),
+      ...misplaced(here.values(), new Set(targets.map(({ node }) => node)), sight),
+    ].filter(({ instance }) => mayKill(service.holds, instance));
+    // An instance that starts or ends may still change the room on the nodes.
+    const isChanging = (one: Present): boolean =>
+      isEmpty(one) ? freesRoomSoon(one.dying, at.nowMs) : one.good.length > 0 && !isServed(one);
+    if (kills.length > 0 || targets.some(isChanging)) return { kills };
+    const spare = nextToUpdate(sight, targets).flatMap(({ stale }) => stale);
+    return { kills: makeRoomOnNode(sight, spare) };
+  },
+
+  standing(sight) {
+    const targets = targetsOf(sight);
+    // A view names the nodes whose turn comes once the instances that start and end have done so.
+    const later = { ...sight, at: { ...sight.at, nowMs: Infinity } };
+    return {
+      wanted: targets.length,
+      isWhole: targets.every((one) => isServed(one) && one.stale.length === 0),
+      perNode: {
+        ready: targets.filter(isServed).length,
+        next: () => nodesToLaunchOn(later, targets),
+      },
+    };
+  },
+};
 
 /** The instances on one node, without those that are dying. */
 interface Present {
@@ -41,42 +64,42 @@ interface Present {
   readonly dying: readonly Instance[];
 }
 
-/**
- * Looks at each node by itself. A node without an instance gets one at once. An old instance is
- * replaced beside itself, on some nodes at a time (see `atOnceOf`). Nodes that are unavailable,
- * drained or closed to new tasks do not count, and what runs on them is left alone unless they are
- * drained.
- */
-export function planEverywhere(input: EverywhereInput): EverywherePlan {
-  const { spec, version, nodes, nowMs, canary = Infinity } = input;
-  const here = presentOn(input);
-  const names = nodesFor(spec, nodes);
-  const targets = names.map((node) => here.get(node) ?? { node, good: [], stale: [], dying: [] });
-  const isServed = ({ good }: Present): boolean => good.some(isReady);
-  const empty = targets.filter(({ good, stale }) => good.length + stale.length === 0);
-  const outdated = targets.filter(({ good, stale }) => good.length === 0 && stale.length > 0);
-  const isReplaced = ({ good }: Present): boolean =>
-    good.some((one) => isSettled(spec, one, nowMs));
-  const current = targets.filter(({ good }) => good.length > 0);
-  const starting = current.filter((one) => !isServed(one));
-  const replacing = current.filter(
-    (one) => !isReplaced(one) && (one.stale.length > 0 || !isServed(one)),
+function isEmpty({ good, stale }: Present): boolean {
+  return good.length + stale.length === 0;
+}
+
+function isServed({ good }: Present): boolean {
+  return good.some(isReady);
+}
+
+function isReplaced({ good }: Present, { service, at }: Sight): boolean {
+  return good.some((one) => isSettled(service.spec, one, at.nowMs));
+}
+
+/** Each node that must have an instance, with those that it has. */
+function targetsOf(sight: Sight, here = presentOn(sight)): Present[] {
+  return nodesFor(sight.service.spec, sight.cluster.nodes).map(
+    (node) => here.get(node) ?? { node, good: [], stale: [], dying: [] },
   );
-  const free = Math.min(atOnceOf(spec, targets.length) - replacing.length, canary - current.length);
-  const next = outdated.slice(0, Math.max(0, free));
-  const launches = [...empty.filter((one) => !endsSoon(one, input)), ...next];
-  const waits = starting.length > 0 || empty.some(({ dying }) => isRoomComing(dying, nowMs));
-  return {
-    nodes: names,
-    ready: targets.filter(isServed).length,
-    isWhole: targets.every((one) => isServed(one) && one.stale.length === 0),
-    launchOn: new Set(launches.map(({ node }) => node)),
-    kills: [
-      ...targets.flatMap((one) => surplusOn(one, version, isReplaced(one))),
-      ...misplaced(here.values(), new Set(names), input),
-    ],
-    spare: waits ? [] : next.flatMap(({ stale }) => stale),
-  };
+}
+
+function nodesToLaunchOn(sight: Sight, targets: readonly Present[]): ReadonlySet<string> {
+  const empty = targets.filter((one) => isEmpty(one) && !endsSoon(one, sight));
+  return new Set([...empty, ...nextToUpdate(sight, targets)].map(({ node }) => node));
+}
+
+/** The nodes whose old instance may get its successor now. */
+function nextToUpdate(sight: Sight, targets: readonly Present[]): Present[] {
+  const outdated = targets.filter(({ good, stale }) => good.length === 0 && stale.length > 0);
+  const current = targets.filter(({ good }) => good.length > 0);
+  const replacing = current.filter(
+    (one) => !isReplaced(one, sight) && (one.stale.length > 0 || !isServed(one)),
+  );
+  const free = Math.min(
+    atOnceOf(sight.service.spec, targets.length) - replacing.length,
+    (canaryOf(sight) ?? Infinity) - current.length,
+  );
+  return outdated.slice(0, Math.max(0, free));
 }
 
 /** The nodes that take tasks and meet the constraints, by name. */
@@ -93,7 +116,7 @@ export function nodesFor(
     .sort();
 }
 
-function presentOn({ counts, version }: EverywhereInput): Map<string, Present> {
+function presentOn({ counts, service: { version } }: Sight): Map<string, Present> {
   const here = new Map<
     string,
     { node: string; good: Instance[]; stale: Instance[]; dying: Instance[] }
@@ -113,27 +136,24 @@ function presentOn({ counts, version }: EverywhereInput): Map<string, Present> {
  * Whether an instance of the current version is ending here, so that the next one waits for its
  * room.
  */
-function endsSoon({ dying }: Present, { version, nowMs }: EverywhereInput): boolean {
-  const own = dying.filter((one) => one.version === version);
-  return isRoomComing(own, nowMs);
+function endsSoon({ dying }: Present, { service, at }: Sight): boolean {
+  const own = dying.filter((one) => one.version === service.version);
+  return freesRoomSoon(own, at.nowMs);
 }
 
 /**
  * An old instance is killed when its successor is ready and settled. If there are several good instances, the
  * best one stays.
  */
-function surplusOn(
-  { node, good, stale }: Present,
-  version: string,
-  isReplaced: boolean,
-): PlannedKill[] {
+function surplusOn(present: Present, sight: Sight): Kill[] {
+  const { node, good, stale } = present;
   const [, ...spare] = [...good].sort(firstToGo).reverse();
   const reason = `service runs once on node '${node}'`;
   return [
     ...spare.map((instance) => ({ instance, reason })),
-    ...(isReplaced ? stale : []).map((instance) => ({
+    ...(isReplaced(present, sight) ? stale : []).map((instance) => ({
       instance,
-      reason: `replaced by version ${version}`,
+      reason: `replaced by version ${sight.service.version}`,
     })),
   ];
 }
@@ -142,8 +162,8 @@ function surplusOn(
 function misplaced(
   here: Iterable<Present>,
   targets: ReadonlySet<string>,
-  { spec, nodes }: EverywhereInput,
-): PlannedKill[] {
+  { service: { spec }, cluster: { nodes } }: Sight,
+): Kill[] {
   return [...here].flatMap(({ node, good, stale }) => {
     const isDraining = nodes.draining.has(node);
     const isDrained = isDraining && !nodes.reprieved.has(node);

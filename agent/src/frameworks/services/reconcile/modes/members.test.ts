@@ -62,7 +62,7 @@ describe("members that run but are not ready", () => {
   it("are named as a problem once that has lasted longer than a failover", () => {
     const { scheduler, world, idOf } = threeMembers();
     const kernel = () => ({ refusals: [], recovering: false, nowMs: world.nowMs });
-    const summary = () => scheduler.why("web", kernel())?.summary;
+    const summary = () => scheduler.queries.why("web", kernel())?.summary;
     world.become(idOf(1), "TASK_RUNNING", false).pass(100_000);
     expect(summary()).toBe("2 of 3 instances are ready, the others are starting");
     for (const member of [0, 1, 2]) world.become(idOf(member), "TASK_RUNNING", false);
@@ -72,7 +72,7 @@ describe("members that run but are not ready", () => {
     expect(summary()).toBe(
       "0 of 3 instances are ready: 3 instances run, but have not been ready for more than 2 minutes: 'covey logs web' may say why",
     );
-    const view = scheduler.view("web", kernel());
+    const view = scheduler.queries.view("web", kernel());
     expect(view && serviceProblems(view)).toMatchObject([
       { cause: "not-ready", severity: "error" },
     ]);

@@ -3,8 +3,8 @@ import { taskSpec } from "../../../../../test/samples/specs";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
 import type { Instance } from "../../state/instance";
 import { launched } from "../../state/instance";
-import type { PlanInput } from "./numbers";
-import { planService, plannedKills, spareInstances } from "./numbers";
+import type { NumbersInput } from "./numbers";
+import { numbersOf, plannedKills, spareInstances } from "./numbers";
 import { InstanceCounts } from "../../state/instance-counts";
 import { someOf } from "../../../../../test/share";
 
@@ -90,7 +90,7 @@ class Run {
     }
   }
 
-  input(instances: number): PlanInput {
+  input(instances: number): NumbersInput {
     const { counts, version, draining, nowMs } = this;
     // The pause for new instances has tests of its own, and the naive plan leaves it out.
     const spec = { name: "web", instances, update: { pauseMs: 0 } };
@@ -106,7 +106,7 @@ describe("the plan of a service", () => {
         for (const one of steps) {
           run.take(one);
           const input = run.input(wanted);
-          const plan = planService(input);
+          const plan = numbersOf(input);
           const naive = naivePlan(input);
           expect(plan.launch).toBe(naive.launch);
           expect(plannedKills(input, plan).map((kill) => kill.instance.taskId)).toEqual(naive.kill);
@@ -138,7 +138,7 @@ describe("the plan of a service", () => {
     for (const id of [0, 2, 4, 6]) run.take({ kind: "put", id, ...stopping });
     const input = run.input(0);
     const spec = { ...input.spec, scale: { min: 0, max, downAfterMs: 0 } };
-    expect(planService({ ...input, spec, wish: 3 }).launch).toBe(launch);
+    expect(numbersOf({ ...input, spec, wish: 3 }).launch).toBe(launch);
   });
 });
 
@@ -154,7 +154,7 @@ function againOf(counts: InstanceCounts): number[] {
 }
 
 /** The documented rules, without any optimisation. */
-function naivePlan({ spec, version, counts, draining, nowMs }: PlanInput): {
+function naivePlan({ spec, version, counts, draining, nowMs }: NumbersInput): {
   launch: number;
   kill: string[];
   spare: string[];

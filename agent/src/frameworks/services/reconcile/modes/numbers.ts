@@ -1,13 +1,19 @@
-import { leastOf } from "../../../../model/scale";
+/** How many instances a service with a number of them launches and kills, and which. */
 import { atOnceOf } from "../../../../model/rollout";
+import { leastOf } from "../../../../model/scale";
 import type { ServiceSpec } from "../../../../model/service";
-import type { Instance } from "../../state/instance";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
-import { settledOf } from "../pace";
-import { succeededFirst } from "../succession";
+import type { Instance } from "../../state/instance";
 import type { InstanceCounts } from "../../state/instance-counts";
+import { wantedOf } from "../../state/service-state";
+import type { Sight } from "../../state/sight";
+import { canaryOf } from "../canary";
+import { settledOf } from "../pace";
+import type { Kill } from "../plan";
+import { isShortAnyway } from "../shortage";
+import { succeededFirst } from "../succession";
 
-export interface PlanInput {
+export interface NumbersInput {
   readonly spec: Pick<
     ServiceSpec,
     "name" | "instances" | "sharedPorts" | "exclusive" | "update" | "health" | "readiness" | "scale"
@@ -26,7 +32,7 @@ export interface PlanInput {
 }
 
 /** How many instances to launch and to kill. */
-export interface Plan {
+export interface Numbers {
   /** How many may be launched now. */
   readonly launch: number;
   readonly killStale: number;
@@ -35,9 +41,32 @@ export interface Plan {
   readonly mayMakeRoom: boolean;
 }
 
-export interface PlannedKill {
-  readonly instance: Instance;
-  readonly reason: string;
+export function numbersInput(sight: Sight): NumbersInput {
+  const { service, counts, cluster } = sight;
+  const { spec, version } = service;
+  const { nowMs } = sight.at;
+  const isShort = counts.alive < leastOf(spec) && isShortAnyway(sight);
+  // An old instance ends for a new one only while no other has ended without a successor.
+  const missing =
+    isShort && cluster.keptRooms.of(spec.name, nowMs).length === 0
+      ? leastOf(spec) - counts.alive
+      : 0;
+  const { draining } = cluster.nodes;
+  const [wish, canary] = [service.scaler?.wish, canaryOf(sight)];
+  return { spec, wish, version, counts, draining, nowMs, canary, missing };
+}
+
+/**
+ * All wanted instances are ready and have the present version, and no older ones are left. A service
+ * that scales is judged by its `min`.
+ */
+export function hasAllReady({ service, counts }: Sight): boolean {
+  const { spec, failures } = service;
+  const { alive, good, moving, currentReady } = counts;
+  if (!spec.scale) return alive === currentReady && alive >= spec.instances;
+  // With a `min` of 0, a version that has started instances must have a ready one.
+  const hasTried = alive > 0 || (failures.ended > 0 && wantedOf(service) > 0);
+  return alive - good <= moving && currentReady >= Math.max(leastOf(spec), Number(hasTried));
 }
 
 /**
@@ -49,11 +78,11 @@ export interface PlannedKill {
  * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
  * end of a good one.
  */
-export function planService(input: PlanInput): Plan {
+export function numbersOf(input: NumbersInput): Numbers {
   const { spec, wish, counts, nowMs, canary, missing } = input;
   const wanted = wish ?? spec.instances;
-  if (spec.exclusive) return planExclusive(wanted, counts);
-  if (canary !== undefined) return planCanary(wanted, canary, counts);
+  if (spec.exclusive) return exclusiveNumbers(wanted, counts);
+  if (canary !== undefined) return canaryNumbers(wanted, canary, counts);
   const { alive, good, moving, dying } = counts;
   const stale = alive - good;
   const goodReady = stale > 0 ? settledOf(spec, counts, nowMs) : counts.goodReady;
@@ -74,7 +103,7 @@ export function planService(input: PlanInput): Plan {
       launch > 0 &&
       goodReady === good &&
       alive + missing >= leastOf(spec) &&
-      !(dying > 0 && isRoomComing(counts.instances.values(), nowMs)),
+      !(dying > 0 && freesRoomSoon(counts.instances.values(), nowMs)),
   };
 }
 
@@ -82,7 +111,7 @@ export function planService(input: PlanInput): Plan {
  * The old instances stay whole beside the canary. Those that are lost, and those on a draining
  * node, are replaced by the new version, because the old one cannot be launched any more.
  */
-function planCanary(wanted: number, canary: number, counts: InstanceCounts): Plan {
+function canaryNumbers(wanted: number, canary: number, counts: InstanceCounts): Numbers {
   const { alive, good, goodReady, moving } = counts;
   const stale = alive - good;
   const surplus = Math.max(0, stale - moving - wanted);
@@ -98,7 +127,7 @@ function planCanary(wanted: number, canary: number, counts: InstanceCounts): Pla
  * The old instance ends before the next one is launched. An instance on a lost node may still run,
  * so it counts.
  */
-function planExclusive(wanted: number, { alive, good, instances }: InstanceCounts): Plan {
+function exclusiveNumbers(wanted: number, { alive, good, instances }: InstanceCounts): Numbers {
   return {
     launch: Math.max(0, wanted - instances.size),
     killStale: alive - good,
@@ -114,7 +143,7 @@ function planExclusive(wanted: number, { alive, good, instances }: InstanceCount
 const lingersAfterMs = 60_000;
 
 /** Whether an instance is ending, which may free enough resources for the next one. */
-export function isRoomComing(instances: Iterable<Instance>, nowMs: number): boolean {
+export function freesRoomSoon(instances: Iterable<Instance>, nowMs: number): boolean {
   return [...instances].some(
     (one) =>
       isDying(one) &&
@@ -124,7 +153,7 @@ export function isRoomComing(instances: Iterable<Instance>, nowMs: number): bool
 }
 
 /** Chooses the instances to kill. It looks at each instance of the service. */
-export function plannedKills(input: PlanInput, { killStale, killGood }: Plan): PlannedKill[] {
+export function plannedKills(input: NumbersInput, { killStale, killGood }: Numbers): Kill[] {
   const { spec, version, draining } = input;
   const staleOnes = killStale === 0 ? [] : stale(input).slice(0, killStale);
   const goodOnes = killGood === 0 ? [] : alive(input, true).sort(firstToGo).slice(0, killGood);
@@ -148,13 +177,13 @@ export function plannedKills(input: PlanInput, { killStale, killGood }: Plan): P
  * Old instances that may be killed to make room, in that order. It looks at each instance of the
  * service.
  */
-export function spareInstances(input: PlanInput, { mayMakeRoom }: Plan): Instance[] {
+export function spareInstances(input: NumbersInput, { mayMakeRoom }: Numbers): Instance[] {
   return mayMakeRoom
     ? stale(input).filter((one) => !input.draining.has(one.node) && !one.leaves)
     : [];
 }
 
-function stale(input: PlanInput): Instance[] {
+function stale(input: NumbersInput): Instance[] {
   const moves = (one: Instance) => Number(input.draining.has(one.node));
   const bySuccession = succeededFirst(input.spec, () => alive(input, true).filter(isReady));
   return alive(input, false).sort(
@@ -162,7 +191,7 @@ function stale(input: PlanInput): Instance[] {
   );
 }
 
-function alive({ counts }: PlanInput, good: boolean): Instance[] {
+function alive({ counts }: NumbersInput, good: boolean): Instance[] {
   return [...counts.instances.values()].filter(
     (one) => counts.isAlive(one) && counts.isGood(one) === good,
   );

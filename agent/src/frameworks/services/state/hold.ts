@@ -1,0 +1,67 @@
+import type { ServiceView } from "../../../contract/index";
+import type { ServiceSpec } from "../../../model/service";
+import type { StepState } from "../../kit/step";
+import type { Instance } from "./instance";
+
+/** A reason why a service waits. `reconcile/holds` has the rule for each. */
+export interface Hold {
+  readonly reason:
+    | "unreadable"
+    | "old-copy"
+    | "job"
+    | "dependencies"
+    | "self-test"
+    | "back-off"
+    | "drain"
+    | "room-coming";
+  readonly blocks: readonly Blocked[];
+  /** These instances must not be killed, even if `blocks` allows kills. */
+  readonly keeps?: ReadonlySet<Instance>;
+  /** When to decide again, monotonic. Infinity: only an event ends the hold. */
+  readonly againMs: number;
+  /** What the master must do or find out so that the hold can end. */
+  readonly requests?: readonly HoldRequest[];
+  /** What `covey why` says. Absent: the hold is no problem. */
+  readonly explain?: ((agents?: AgentVersions) => Trouble) | undefined;
+  /** For the reason `job`: how that job is. */
+  readonly job?: Exclude<StepState, { readonly state: "succeeded" }>;
+}
+
+export type Blocked =
+  | "launches"
+  /** Launches of the present version. The former one may replace the instances that it loses. */
+  | "new-version"
+  | "kills"
+  /** Only the kill of an old instance for a new one that has no place. */
+  | "making-room";
+
+export type HoldRequest =
+  /** Begin the job that comes before this version, unless it has begun, and tell how it is. */
+  | { readonly kind: "job"; readonly spec: ServiceSpec; readonly version: string }
+  /** Read the good definition that this one replaces. */
+  | { readonly kind: "former-version"; readonly spec: ServiceSpec }
+  /** Have the instance's node test its machine for the update to this version. */
+  | { readonly kind: "self-test"; readonly instance: Instance; readonly version: string };
+
+export type Trouble = Pick<ServiceView, "problem" | "brief">;
+
+/** The version of each agent, by node. */
+export type AgentVersions = ReadonlyMap<string, string>;
+
+export const noHolds: readonly Hold[] = [];
+
+export function isBlocked(holds: readonly Hold[], what: Blocked): boolean {
+  return holds.length > 0 && holds.some(({ blocks }) => blocks.includes(what));
+}
+
+export function isKept(holds: readonly Hold[], instance: Instance): boolean {
+  return holds.some(({ keeps }) => keeps?.has(instance));
+}
+
+export function mayKill(holds: readonly Hold[], instance: Instance): boolean {
+  return !isBlocked(holds, "kills") && !isKept(holds, instance);
+}
+
+export function holdFor(holds: readonly Hold[], reason: Hold["reason"]): Hold | undefined {
+  return holds.find((one) => one.reason === reason);
+}
