@@ -1,3 +1,4 @@
+import "./checked-scheduler";
 import { isIPv4, isIPv6 } from "node:net";
 import { createHash } from "node:crypto";
 import { frameworksWith } from "../../src/frameworks/built-in";

@@ -1,3 +1,4 @@
+import "./checked-scheduler";
 import type { Offer } from "../../src/model/sharing/offer";
 import { portion } from "../../src/model/sharing/portion";
 import type { Resources } from "../../src/model/sharing/resources";

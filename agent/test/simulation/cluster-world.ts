@@ -1,3 +1,4 @@
+import "../benches/checked-scheduler";
 import type { ServicesCommands } from "../../src/frameworks/services/commands";
 import { servicesOf } from "../benches/master-bench";
 import type { Control, MasterControl } from "../../src/ports/control";

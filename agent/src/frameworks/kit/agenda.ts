@@ -62,6 +62,11 @@ export class Agenda {
     return names;
   }
 
+  /** When the name is due, monotonic. -Infinity: something has happened to it. */
+  dueMsOf(name: string): number {
+    return this.now.has(name) ? -Infinity : (this.later.get(name) ?? Infinity);
+  }
+
   nextMs(): number | undefined {
     return this.next()?.atMs;
   }

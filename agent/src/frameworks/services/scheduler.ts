@@ -5,6 +5,7 @@ import type { Instant } from "../../ports/framework";
 import type { Random } from "../../ports/random";
 import type { NodeFacts } from "../kit/node-facts";
 import type { Volumes } from "../kit/volume-places";
+import { brokenInvariant } from "./invariants";
 import { useOffers } from "./placement/launch";
 import { extrasOf, wantsOf } from "./placement/room-wants";
 import { amend, meetConstraints } from "./reconcile/amend";
@@ -234,6 +235,11 @@ export class ServicesScheduler {
       sameConstraints(before, next) ||
       (this.state.isCertain && meetConstraints(this.state, next));
     return withFactsOf(before, placedWell ? inheritVersion(before, next) : next);
+  }
+
+  /** For tests, after any input. undefined: the state keeps its invariants. */
+  brokenInvariant(at: Instant, most: number): string | undefined {
+    return brokenInvariant(this.state, at, most);
   }
 
   private want(spec: ServiceSpec, unread: UnreadService | undefined, at: Instant): SchedulerCall[] {
