@@ -313,9 +313,7 @@ export class ServicesScheduler {
     const { state } = this;
     const [service, counts] = [state.services.get(name), state.counts(name)];
     if (!service) this.kill(decideUnwanted(name, counts, state.isCertain), at, calls);
-    // A kill may have had no effect, for example because a container engine hung.
-    for (const one of counts.overdue(at.nowMs))
-      calls.push(state.kill(one, "it did not end after the first kill", at));
+    for (const one of counts.overdue(at.nowMs)) calls.push(state.killAgain(one, at));
     const againMs = service ? this.followPlan(service, at, calls) : Infinity;
     return Math.min(againMs, counts.nextAgainMs());
   }

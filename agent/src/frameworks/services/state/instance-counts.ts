@@ -14,6 +14,9 @@ export class InstanceCounts {
   dying = 0;
   /** Dying, of the current version, on a node that stays. */
   dyingGood = 0;
+  /** Of `dying` and of `dyingGood`: those whose kill hangs. */
+  hung = 0;
+  hungGood = 0;
   /** Not dying: the sum of good and stale instances. */
   alive = 0;
   /** Alive, of the current version, on a node that stays. */
@@ -106,13 +109,19 @@ export class InstanceCounts {
     return draining.has(node) && !reprieved.has(node);
   }
 
+  private countDying(one: Instance, isGood: boolean, by: 1 | -1): void {
+    this.dying += by;
+    if (isGood) this.dyingGood += by;
+    if (one.killHangs) this.hung += by;
+    if (one.killHangs && isGood) this.hungGood += by;
+    if (by === 1) this.againMs = Math.min(this.againMs, killAgainMs(one) ?? Infinity);
+  }
+
   private count(one: Instance, by: 1 | -1): void {
     if (isLostSight(one)) return;
     const good = this.isGood(one);
     if (isDying(one)) {
-      this.dying += by;
-      if (good) this.dyingGood += by;
-      if (by === 1) this.againMs = Math.min(this.againMs, killAgainMs(one) ?? Infinity);
+      this.countDying(one, good, by);
       return;
     }
     this.alive += by;

@@ -16,6 +16,8 @@ export interface Instance extends KnownTask {
   wasReady: boolean;
   /** Its agent kills it, because it has failed its health check. */
   failedCheck?: boolean;
+  /** Its kill had no effect and was requested again, for example because a container engine hangs. */
+  killHangs?: boolean;
   /** Its node has tested its machine since the update to this version began. */
   testedFor?: string;
   /** An earlier master launched it. */

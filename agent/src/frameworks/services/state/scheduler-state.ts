@@ -86,6 +86,13 @@ export class SchedulerState implements Cluster {
     return { kind: "kill", taskId: instance.taskId, reason };
   }
 
+  killAgain(instance: Instance, at: Instant): SchedulerCall {
+    this.alter(instance, (one) => {
+      one.killHangs = true;
+    });
+    return this.kill(instance, "it did not end after the first kill", at);
+  }
+
   remove(instance: Instance, { nowMs }: Instant): void {
     const { service, node } = instance;
     this.keptRooms.noteEnd(instance, nowMs);

@@ -57,13 +57,20 @@ class Run {
   });
 
   take(step: Step): void {
+    this.change(step);
+    // The scheduler does this before each plan.
+    for (const one of this.counts.overdue(this.nowMs))
+      this.counts.alter(one, () => (one.killHangs = true));
+  }
+
+  private change(step: Step): void {
     switch (step.kind) {
       case "put": {
         const { id, killAskedMs, cameBack, state } = step;
         // An instance keeps the version that it was launched with.
         const labels = { "covey.version": id % 2 === 0 ? "a" : "b" };
         const fresh = launched(taskSpec(`web.${id}`, { labels }), step.node, id * 100);
-        const next = { node: step.node, state, killAskedMs, cameBack };
+        const next = { node: step.node, state, killAskedMs, cameBack, killHangs: false };
         const known = this.counts.instances.get(fresh.taskId);
         if (known) this.counts.alter(known, (one) => Object.assign(one, next));
         else this.counts.add(Object.assign(fresh, next));
@@ -190,7 +197,7 @@ function naivePlan({ spec, version, counts, draining, nowMs }: NumbersInput): {
   ];
   const mayMakeRoom =
     launch > 0 &&
-    dying.every(
+    ending.every(
       ({ killAskedMs, knownSinceMs }) => nowMs - (killAskedMs ?? knownSinceMs) >= 60_000,
     ) &&
     ready.length === good.length &&

@@ -83,14 +83,12 @@ export function numbersOf(input: NumbersInput): Numbers {
   const wanted = wish ?? spec.instances;
   if (spec.exclusive) return exclusiveNumbers(wanted, counts);
   if (canary !== undefined) return canaryNumbers(wanted, canary, counts);
-  const { alive, good, moving, dying } = counts;
+  const { alive, good, moving, dying, hung, hungGood } = counts;
   const stale = alive - good;
   const goodReady = stale > 0 ? settledOf(spec, counts, nowMs) : counts.goodReady;
   const surge = stale > 0 ? Math.max(moving, atOnceOf(spec, wanted)) : 0;
   // A kill that hangs must not hold up the replacement for ever.
-  const hung = counts.overdue(nowMs);
-  const hungGood = hung.filter((one) => counts.isGood(one)).length;
-  const awaited = Math.max(counts.dyingGood - hungGood, dying - hung.length - wanted);
+  const awaited = Math.max(counts.dyingGood - hungGood, dying - hung - wanted);
   // Load may return while surplus instances still use their grace. Only `max` limits both together.
   const headroom = (spec.scale?.max ?? wanted) - wanted;
   const room = wanted + surge - alive - Math.max(0, awaited - headroom);
@@ -148,6 +146,7 @@ export function freesRoomSoon(instances: Iterable<Instance>, nowMs: number): boo
     (one) =>
       isDying(one) &&
       !isLostSight(one) &&
+      !one.killHangs &&
       nowMs - (one.killAskedMs ?? one.knownSinceMs) < lingersAfterMs,
   );
 }
