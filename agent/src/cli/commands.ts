@@ -59,6 +59,12 @@ interface Surroundings {
   readonly workbench: Workbench;
 }
 
+const ofProcess: Surroundings = {
+  terminal: processTerminal,
+  screen: processScreen,
+  workbench: processWorkbench,
+};
+
 /**
  * Adds the commands that talk to a cluster. All commands of `program` exit with 0 on success, 1
  * where the cluster refused or cannot be reached, and 2 where the command line is wrong; the cause
@@ -67,12 +73,9 @@ interface Surroundings {
 export function registerCommands(
   program: Command,
   extension: CliExtension,
-  {
-    terminal = processTerminal,
-    screen = processScreen,
-    workbench = processWorkbench,
-  }: Partial<Surroundings> = {},
+  given: Partial<Surroundings> = {},
 ): void {
+  const { terminal, screen, workbench } = { ...ofProcess, ...given };
   const inquire: Inquire = (command, question) => {
     addCommonOptions(command).action(async () => {
       const asked = comparingClocks(command.name(), question(command.args), tellerOf(terminal));

@@ -10,6 +10,7 @@ import { sampleOffer } from "../../../test/samples/views";
 import { silentLog } from "../../../test/fakes/silent-log";
 import type { Problem } from "../../contract/index";
 import type { PrincipalCache } from "../access/principal-cache";
+import { compatRoutes } from "../../compat/routes/compat-routes";
 import { createApi, type Api } from "./api";
 
 const address = "127.77.5.9";
@@ -34,6 +35,7 @@ beforeEach(async () => {
     samplePrincipal("prometheus", { read: ["/"] }),
   );
   api = createApi({
+    extension: compatRoutes({}),
     clock: systemClock,
     frameworks: builtInFrameworks,
     control: () => fake.control(),
