@@ -7,7 +7,7 @@ async function tasksAfterHungKill(spec: Partial<ServiceSpec>): Promise<number[]>
   const bench = await DeployBench.with("n1", "n2");
   await bench.deploy(spec);
   for (const agent of bench.cluster.agents.values()) agent.deaf = true;
-  bench.services.killInstance("web", bench.cluster.tasks()[0] ?? "");
+  await bench.services.killInstance("web", bench.cluster.tasks()[0] ?? "");
   const counts: number[] = [];
   for (const ms of [25_000, 15_000, 300_000]) {
     await bench.pass(ms);

@@ -28,25 +28,29 @@ export function job(sight: Sight): Hold | undefined {
 
 /** An app of Marathon waits until its dependencies are whole, and theirs. */
 export function dependencies(sight: Sight): Hold | undefined {
-  const { service, cluster, at } = sight;
-  const { name: own, marathon, instances } = service.spec;
+  const { marathon, instances } = sight.service.spec;
   const after = marathon?.after;
-  if (!after || instances === 0 || hasBegun(sight)) return undefined;
+  if (!after || instances === 0 || hasBegun(sight) || areWhole(after, sight)) return undefined;
+  return {
+    reason: "dependencies",
+    blocks: ["new-version", "kills"],
+    againMs: sight.at.nowMs + checkMs,
+    explain: () => ({
+      problem: `the new version starts when its dependencies have all their instances ready: ${after.join(", ")}`,
+    }),
+  };
+}
+
+function areWhole(direct: readonly string[], { service, cluster, at }: Sight): boolean {
   // The set grows while the loop runs.
-  const names = new Set(after);
+  const names = new Set(direct);
   for (const name of names) {
-    const other = name === own ? undefined : cluster.services.get(name);
-    for (const further of other?.spec.marathon?.after ?? []) names.add(further);
-    if (!other || standingOf(sightOf(cluster, other, at)).isWhole) continue;
-    const problem = `the new version starts when its dependencies have all their instances ready: ${after.join(", ")}`;
-    return {
-      reason: "dependencies",
-      blocks: ["new-version", "kills"],
-      againMs: at.nowMs + checkMs,
-      explain: () => ({ problem }),
-    };
+    const other = name === service.spec.name ? undefined : cluster.services.get(name);
+    if (!other) continue;
+    if (!standingOf(sightOf(cluster, other, at)).isWhole) return false;
+    for (const further of other.spec.marathon?.after ?? []) names.add(further);
   }
-  return undefined;
+  return true;
 }
 
 /**

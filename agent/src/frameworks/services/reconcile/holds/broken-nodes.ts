@@ -1,3 +1,4 @@
+import type { ServiceSpec } from "../../../../model/service";
 import { isReady } from "../../../kit/known-task";
 import type { Hold } from "../../state/hold";
 import type { Instance } from "../../state/instance";
@@ -12,8 +13,7 @@ const checkMs = 1000;
 export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefined {
   const { spec, version, search } = service;
   const { facts, draining } = cluster.nodes;
-  if (counts.alive === counts.good || (spec.instances === 0 && !spec.everywhere && !spec.scale))
-    return undefined;
+  if (counts.alive === counts.good || wantsNone(spec)) return undefined;
   const alive = [...counts.instances.values()].filter((one) => counts.isAlive(one));
   const isBroken = ({ node }: Instance): boolean => facts.failsSelfTest(node, spec);
   const stopsFirst = [spec.exclusive, spec.volumes, spec.yields, search.unplaced].some(Boolean);
@@ -37,6 +37,10 @@ export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefi
     requests: untested.map((instance) => ({ kind: "self-test", instance, version })),
     explain: first && (() => ({ problem: brokenSentence(first) })),
   };
+}
+
+function wantsNone({ instances, everywhere, scale }: ServiceSpec): boolean {
+  return instances === 0 && !everywhere && !scale;
 }
 
 function brokenSentence({ taskId, node }: Instance): string {
