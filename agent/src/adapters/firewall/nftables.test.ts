@@ -19,7 +19,7 @@ describe("a table of nftables", () => {
       symlinkSync(program.trim(), join(path, name));
     }
     process.env["PATH"] = path;
-    jest.replaceProperty(firewall as { path: string }, "path", path);
+    jest.replaceProperty<{ path: string }, "path">(firewall, "path", path);
   });
   afterEach(() => {
     process.env["PATH"] = usualPath;

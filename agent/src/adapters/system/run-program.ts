@@ -72,15 +72,11 @@ function canEndWithAgent(): Promise<boolean> {
 }
 
 async function start(
-  [command, ...words]: Words,
-  { deadlineMs, signal, input, env = { LC_ALL: "C" }, talk }: ProgramOptions,
+  words: Words,
+  options: ProgramOptions,
 ): Promise<Omit<ProgramEnd, "isMissing">> {
-  const child = spawn(command, words, {
-    env: { ...env, PATH: programPath() },
-    signal,
-    stdio: talk?.stdio ?? [input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
-  });
-  atUsualPriority(child.pid);
+  const { deadlineMs, talk } = options;
+  const child = launch(words, options);
   const parts: Buffer[] = [];
   const seen = { bytes: 0, errors: "", fault: undefined as string | undefined, isLate: false };
   const stop = (): void => {
@@ -106,8 +102,6 @@ async function start(
   });
   if (talk) talk.connect(child);
   else child.stdout?.on("data", collect);
-  // The exit code tells why a program did not read its input.
-  if (input !== undefined) child.stdin?.on("error", () => undefined).end(input);
   const deadline = deadlineMs === undefined ? undefined : setTimeout(stopLate, deadlineMs);
   await new Promise((resolve) => child.on("close", resolve));
   clearTimeout(deadline);
@@ -119,6 +113,21 @@ async function start(
     errors: (seen.fault ?? seen.errors).trim(),
     isLate: seen.isLate,
   };
+}
+
+function launch(
+  [command, ...words]: Words,
+  { signal, input, env = { LC_ALL: "C" }, talk }: ProgramOptions,
+): ChildProcess {
+  const child = spawn(command, words, {
+    env: { ...env, PATH: programPath() },
+    signal,
+    stdio: talk?.stdio ?? [input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
+  });
+  atUsualPriority(child.pid);
+  // The exit code tells why a program did not read its input.
+  if (input !== undefined) child.stdin?.on("error", () => undefined).end(input);
+  return child;
 }
 
 /** A child inherits the agent's raised priority, with which a long copy would starve other programs. */

@@ -33,7 +33,10 @@ it("repeats an attempt until it succeeds, and keeps quiet about expected failure
 
 it("makes one attempt in each pause while work is left, however often it is asked", async () => {
   let left = 3;
-  const attempt = (): Promise<void> => Promise.resolve(void left--);
+  const attempt = (): Promise<void> => {
+    left--;
+    return Promise.resolve();
+  };
   const loop = loopOf({ attempt, isLeft: () => left > 0 });
   loop.soon();
   loop.soon();
