@@ -12,8 +12,8 @@ const always: Record<string, Invariant> = {
   "its instances are counted for its version": ({ spec, version }, state) =>
     state.counts(spec.name).version === version && areRight(state.counts(spec.name)),
   "it has a scaler exactly if it scales": ({ spec, scaler }) => !spec.scale === !scaler,
-  "only a service with a job has answers": ({ spec, answers }) =>
-    spec.beforeUpdate !== undefined || (!answers.job && !answers.former),
+  "only a service with a job knows how that is": ({ spec, answers }) =>
+    spec.beforeUpdate !== undefined || !answers.job,
   "it has at most one hold for each reason": ({ holds }) =>
     new Set(holds.map(({ reason }) => reason)).size === holds.length,
   "each round of its back-off has had a failure": ({ failures }) =>

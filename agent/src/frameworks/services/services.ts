@@ -183,7 +183,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   }
 
   private mayHaveFormer(spec: ServiceSpec): boolean {
-    if (spec.beforeUpdate === undefined || this.host.recovering()) return false;
+    if (this.host.recovering()) return false;
     return this.versions.fallback({ ...spec, rollback: true }, specVersion(spec)) !== undefined;
   }
 

@@ -15,9 +15,9 @@ export interface Hold {
     | "drain"
     | "room-coming";
   readonly blocks: readonly Blocked[];
-  /** These instances must not be killed, even if `blocks` allows kills. */
+  /** The modes choose other instances than these to kill. For a hold that does not block all kills. */
   readonly keeps?: ReadonlySet<Instance>;
-  /** When to decide again, monotonic. Infinity: only an event ends the hold. */
+  /** When to decide again, on the clock of `at.nowMs`. Infinity: only an event ends the hold. */
   readonly againMs: number;
   /** What the master must do or find out so that the hold can end. */
   readonly requests?: readonly HoldRequest[];
@@ -29,8 +29,12 @@ export interface Hold {
 
 export type Blocked =
   | "launches"
-  /** Launches of the present version. The former one may replace the instances that it loses. */
+  /**
+   * Launches of the present version. If the hold requests `former-version`, that version replaces the
+   * instances that it loses meanwhile.
+   */
   | "new-version"
+  /** All kills, also those for a drain or for fewer instances. */
   | "kills"
   /** Only the kill of an old instance for a new one that has no place. */
   | "making-room";

@@ -41,7 +41,7 @@ export interface ServiceState {
   readonly takenBack: number;
 }
 
-/** The master's answers to the requests of the hold `job`. */
+/** The master's answers to the requests `job` and `former-version`. */
 export interface Answers {
   /** A success is final until somebody deploys the service again. */
   readonly job?: StepState;

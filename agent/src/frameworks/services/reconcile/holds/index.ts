@@ -1,6 +1,9 @@
 /**
  * The reasons why a service waits. To add one, write its rule in this folder, list it below, and name
  * it in `Hold.reason`. The decision, the timer and `covey why` need no change.
+ *
+ * All rules are asked, and the requests of all holds are carried out. A rule that must not act during
+ * another hold stands below that one, and looks for it in `earlier`.
  */
 import { type Hold, noHolds } from "../../state/hold";
 import type { Sight } from "../../state/sight";

@@ -70,13 +70,20 @@ export function hasAllReady({ service, counts }: Sight): boolean {
 }
 
 /**
- * Compares the counts with what is wanted. An instance is *good* (current version, on a node that
- * stays), *stale* (an old version, or on a draining node), *dying*, or on a node that is
- * unavailable (then it is not counted, and replaced at once). While stale instances are replaced,
- * some more than `instances` may run (see `atOnceOf`). All instances of a draining node move at
- * once. A stale instance is killed when a good one is ready and settled in its place. The next
- * launch does not wait for its end, unless as many are dying as are wanted. It does wait for the
- * end of a good one.
+ * Compares the counts with what is wanted. Each instance is one of these:
+ *
+ * - *good*: it has the present version and stays on its node. It need not be ready, and this has
+ *   nothing to do with the verdict that a version is good.
+ * - *stale*: it has an old version, or must leave its node.
+ * - *dying*: it is being killed.
+ * - on a lost node: it is not counted, so it is replaced at once.
+ *
+ * While stale instances are replaced, `surge` more than the wanted number may run. That is the pace
+ * of the update (`atOnceOf`), or all instances of the draining nodes. A stale instance is killed when
+ * a good one is ready and settled in its place.
+ *
+ * The dying instances in `awaited` still take up their places. Those are the good ones, and any beyond
+ * the wanted number. So a launch does not wait for the end of the stale instance that it replaces.
  */
 export function numbersOf(input: NumbersInput): Numbers {
   const { spec, wish, counts, nowMs, canary, missing } = input;
