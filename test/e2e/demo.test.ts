@@ -2,9 +2,33 @@
  * The real cluster of `npm test` is the README's demo, which checks each of its own steps:
  * `cdktf deploy`, DNS, the failover of the master, and `cdktf destroy`.
  */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describeWith, dockerProbe } from "../../agent/test/needs";
+import { exampleDir } from "../../scripts/demo/example";
 import { findRemains } from "../../scripts/demo/remains";
+import { repository } from "../../scripts/paths";
 import { Demo } from "./demo-process";
+
+/** The first code block of the README in this language. */
+function readmeBlock(language: string): string {
+  const readme = readFileSync(join(repository, "README.md"), "utf8");
+  const [, text] = new RegExp(`^\`\`\`${language}\n([^]+?)^\`\`\`$`, "m").exec(readme) ?? [];
+  if (text === undefined) throw new Error(`README.md has no code block of ${language}`);
+  return text;
+}
+
+/** The lines without what differs between runs: numbers, ids, and the stack's name, which cdktf puts before some. */
+function steadyLines(text: string): string[] {
+  return text
+    .split("\n")
+    .map((line) => line.replace(/^\s*(hello {2})?/, "").replace(/web\.\w+\.\w+|\w*\d\w*/g, "N"))
+    .filter((line) => line !== "" && line !== "...");
+}
+
+it("the README shows the demo's program", () => {
+  expect(readmeBlock("ts")).toBe(readFileSync(join(exampleDir, "main.ts"), "utf8"));
+});
 
 describeWith("docker", dockerProbe, "npm run demo", () => {
   let demo: Demo | undefined;
@@ -15,11 +39,14 @@ describeWith("docker", dockerProbe, "npm run demo", () => {
     await demo?.end();
   });
 
-  it("succeeds and leaves nothing behind", async () => {
+  it("succeeds, prints what the README shows, and leaves nothing behind", async () => {
     demo = new Demo();
     const code = await demo.end();
     expect(code === 0 ? "ok" : demo.text).toBe("ok");
     expect(demo.text).toMatch(/demo: ok in \d+ s/);
+    expect(steadyLines(demo.text)).toEqual(
+      expect.arrayContaining(steadyLines(readmeBlock("console"))),
+    );
     expect(await findRemains()).toEqual([]);
   }, 300_000);
 });
