@@ -41,3 +41,4 @@ export { consulSupply, ConsulSupply } from "./supply/consul-supply";
 export { removeRemains, stopNode } from "./install/uninstall";
 export { KeyedMutex } from "./keyed-mutex";
 export { Semaphore } from "./semaphore";
+export { stopByHand } from "./keep-running/stop-by-hand";

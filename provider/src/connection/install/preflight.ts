@@ -2,6 +2,7 @@ import type { Connection, ListeningPort } from "../connection";
 import { temporaryPrefix } from "../connection";
 import { fingerprint } from "./certificates";
 import { InstallError } from "../install-error";
+import { stopByHand } from "../keep-running/stop-by-hand";
 import type { NodePaths } from "./node-paths";
 import type { NodeName } from "../network/node-network";
 
@@ -58,7 +59,7 @@ export async function checkDataDirectory(
   if (![owner.authority, ...(owner.formerAuthorities ?? [])].includes(found.authority))
     throw refused(
       paths,
-      `belongs to an earlier cluster that was also named '${owner.cluster}', or has newer secrets than this state (docs/operations/secret-rotation.md). If Terraform's state was lost, 'covey recover-state' brings it back (docs/operations/disaster-recovery.md). If nothing of that cluster is needed, stop its agent (kill the process in ${paths.supervisorPid}) and remove the directory`,
+      `belongs to an earlier cluster that was also named '${owner.cluster}', or has newer secrets than this state (docs/operations/secret-rotation.md). If Terraform's state was lost, 'covey recover-state' brings it back (docs/operations/disaster-recovery.md). If nothing of that cluster is needed, stop its agent (${stopByHand(owner, paths)}) and remove the directory`,
     );
   return config;
 }

@@ -1,7 +1,13 @@
 /** Refuses a plan that would create again what a lost state had. */
 import { recoverStateCommand, recoveryFileName } from "@covey/agent/contract";
 import type { StatePlace } from "@covey/agent/files";
-import { type Connection, InstallError, installedOwner, nodePaths } from "../../connection";
+import {
+  type Connection,
+  InstallError,
+  installedOwner,
+  nodePaths,
+  stopByHand,
+} from "../../connection";
 import { type DeferrableContext, isUnknown, PluginError, type Resource } from "../../plugin";
 import type { ClusterPlan } from "../cluster/schema";
 import { allKnown } from "../known";
@@ -118,7 +124,7 @@ export class LostState {
         if (owner?.cluster !== cluster || owner.node !== name) continue;
         return this.#lost(
           `The state lacks cluster '${cluster}', but ${connection.description} already has its node '${name}'. If a colleague or another stack has the state, deploy from there. A recovery needs the cluster's keys: put your copy of ${recoveryFileName(cluster)} into ${this.place.folder}, unless the program has a repository for the cluster's backups.`,
-          `To start anew on the same servers, recover the state and destroy the cluster first. If the keys are lost too, kill the process in ${paths.supervisorPid} and delete ${paths.directory} on each server.`,
+          `To start anew on the same servers, recover the state and destroy the cluster first. If the keys are lost too, stop the agent on each server (on this one, ${stopByHand(owner, paths)}) and delete its directory (${paths.directory}).`,
         );
       }
       return undefined;
