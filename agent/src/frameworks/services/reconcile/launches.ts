@@ -13,7 +13,7 @@ export function launchesOf(sight: Sight, holds = holdsOfLaunches(sight)): readon
   return former ? modeOf(former.spec).launches({ ...sight, service: former }) : [];
 }
 
-export function countOf(launches: readonly Launch[]): number {
+function countOf(launches: readonly Launch[]): number {
   return launches.reduce((sum, { count }) => sum + count, 0);
 }
 
