@@ -66,6 +66,8 @@ export interface PlacingTerms<R extends Room> {
   readonly going?: readonly KnownTask[] | undefined;
   /** Tasks that count for the constraints. They may be left out where there are no constraints. */
   readonly tasks: readonly KnownTask[];
+  /** Those of `tasks` that an update replaces. They count for limits, but not for an even spread. */
+  readonly replaced?: ReadonlySet<KnownTask> | undefined;
   /** Absent: all nodes rank the same. */
   readonly rankOf?: ((node: string) => Rank) | undefined;
   /**
@@ -253,14 +255,21 @@ function comesBefore(a: Room, b: Room): boolean {
   return memory === 0 ? a.node < b.node : memory > 0;
 }
 
+/** These constraints must hold at every moment, also while old and new tasks run side by side. */
+const limits: readonly string[] = ["UNIQUE", "MAX_PER", "CLUSTER"];
+
 /** Tasks on nodes that are unavailable do not count for constraints. */
-function spreadOf({ rooms, tasks }: PlacingTerms<Room>, attribute: string): Spread {
+function spreadOf(terms: PlacingTerms<Room>, attribute: string): Spread {
+  const { need, rooms, tasks, replaced } = terms;
+  const isLimited = need.constraints.some(
+    (one) => one.attribute === attribute && limits.includes(one.operator),
+  );
   const attributes = new Map(rooms.map((one) => [one.node, one.attributes]));
   const known = rooms.flatMap((one) =>
     attribute === "node" ? one.node : (one.attributes[attribute] ?? []),
   );
   const taken = tasks
-    .filter((one) => !isLostSight(one))
+    .filter((one) => !isLostSight(one) && (isLimited || !replaced?.has(one)))
     .map((one) => placedBy(one, attribute) ?? attributes.get(one.node)?.[attribute]);
   return new Spread(known, taken);
 }

@@ -18,6 +18,7 @@ export function placingTerms<R extends Room>(sight: Sight, rooms: readonly R[]):
     rooms,
     facts: cluster.nodes.facts,
     tasks: own.filter((one) => !uncounted.has(one)),
+    replaced: new Set(own.filter(({ version }) => version !== service.version)),
     rankOf: rankerOf(sight, predecessors),
     explainHeldPort: (node) => held.get(node),
   };
