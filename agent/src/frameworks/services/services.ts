@@ -120,6 +120,7 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
     this.scheduler = new ServicesScheduler(host.random, {
       versions: {
         isGood: (spec) => this.versions.isGood(spec),
+        lastGood: (name) => this.versions.lastGood(name),
         hadAll: (spec) => this.versions.hadAll(spec),
         isPromoted: (...version) => this.versions.isPromoted(...version),
       },

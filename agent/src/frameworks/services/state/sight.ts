@@ -47,6 +47,8 @@ export interface VersionsKnown {
   isGood(spec: ServiceSpec): boolean;
   /** Whether a version may replace all instances, after it was tried out or because somebody said so. */
   isPromoted(service: string, version: string): boolean;
+  /** undefined: no version of the service is known to be good. */
+  lastGood(service: string): string | undefined;
   /** Whether the last good version wanted at least as many instances. */
   hadAll(spec: ServiceSpec): boolean;
 }
@@ -54,6 +56,7 @@ export interface VersionsKnown {
 export const noVersions: VersionsKnown = {
   isGood: () => false,
   isPromoted: () => true,
+  lastGood: () => undefined,
   hadAll: () => false,
 };
 

@@ -145,3 +145,19 @@ describe("an update that waits on purpose", () => {
     expect(bench.versions()).toEqual({ [version]: 4 });
   });
 });
+
+it.each([false, true])(
+  "a further version ends the abandoned canary, not a proven instance (new master: %s)",
+  async (isNewMaster) => {
+    const bench = await DeployBench.with("n1", "n2", "n3");
+    const careful = { instances: 3, update: { canary: 1, promote: "manual" } } as const;
+    const first = await bench.deploy(careful);
+    await bench.pass(15_000);
+    for (const image of ["web:2", "web:3", "web:4"]) {
+      const { version } = await bench.deploy({ ...careful, image });
+      await bench.pass(15_000);
+      expect(bench.versions()).toEqual({ [first.version]: 3, [version]: 1 });
+      if (isNewMaster) await bench.cluster.changeMaster();
+    }
+  },
+);

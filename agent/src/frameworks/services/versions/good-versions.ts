@@ -113,6 +113,10 @@ export class GoodVersions {
     return this.good.get(spec.name)?.spec === spec;
   }
 
+  lastGood(name: string): string | undefined {
+    return this.good.get(name)?.version;
+  }
+
   /** Whether the last good version wanted at least as many instances as this definition. */
   hadAll(spec: ServiceSpec): boolean {
     const { stored, spec: good = stored?.spec } = this.good.get(spec.name) ?? {};

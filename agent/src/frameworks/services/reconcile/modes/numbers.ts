@@ -21,6 +21,8 @@ export interface NumbersInput {
   /** The number of instances, if it is not that of `spec`. */
   readonly wish?: number | undefined;
   readonly version: string;
+  /** The last good version. Its instances are the last old ones to end. */
+  readonly proven?: string | undefined;
   /** The instances of this service, counted for that version. */
   readonly counts: InstanceCounts;
   readonly draining: ReadonlySet<string>;
@@ -53,7 +55,8 @@ export function numbersInput(sight: Sight): NumbersInput {
       : 0;
   const { draining } = cluster.nodes;
   const [wish, canary] = [service.scaler?.wish, canaryOf(sight)];
-  return { spec, wish, version, counts, draining, nowMs, canary, missing };
+  const proven = cluster.versions.lastGood(spec.name);
+  return { spec, wish, version, proven, counts, draining, nowMs, canary, missing };
 }
 
 /**
@@ -192,8 +195,11 @@ export function spareInstances(input: NumbersInput, { mayMakeRoom }: Numbers): I
 function stale(input: NumbersInput): Instance[] {
   const moves = (one: Instance) => Number(input.draining.has(one.node));
   const bySuccession = succeededFirst(input.spec, () => alive(input, true).filter(isReady));
+  // A new master knows no instance's age, so the age cannot tell an abandoned canary from the others.
+  const isProven = (one: Instance) => Number(one.version === input.proven && isReady(one));
   return alive(input, false).sort(
-    (a, b) => moves(b) - moves(a) || bySuccession(a, b) || firstToGo(a, b),
+    (a, b) =>
+      moves(b) - moves(a) || bySuccession(a, b) || isProven(a) - isProven(b) || firstToGo(a, b),
   );
 }
 
