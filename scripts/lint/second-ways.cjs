@@ -50,7 +50,7 @@ module.exports = {
       unitTests,
       "agent/src/frameworks/kit/record-reader.ts",
       // These parse no records: an image's configuration, a task's answer, and a stored service.
-      "agent/src/frameworks/{images/manifests,services/scale/figures,services/unread}.ts",
+      "agent/src/frameworks/{images/manifests,services/scale/figures,services/state/unread}.ts",
     ],
     selectors: [
       "CallExpression[callee.object.name=JSON][callee.property.name=parse]",
