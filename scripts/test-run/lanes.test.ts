@@ -1,5 +1,10 @@
 import { laneCount } from "./lanes";
 
+// Whoever runs the tests may have set the variable, and `undefined` would read it.
+beforeAll(() => {
+  delete process.env["COVEY_TEST_LANES"];
+});
+
 describe("the lanes of real tests", () => {
   it.each([
     ["2", 8, 2],
