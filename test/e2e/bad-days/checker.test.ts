@@ -124,6 +124,15 @@ it("lets the migration succeed at most once for each deploy", () => {
   expect(brokenRules({ deploys: [red, green()] }, { migrations: 2 })).toEqual([]);
 });
 
+it("lets the migration succeed once more only if its release comes back after another", () => {
+  const same = { shop, sight: whole, openPlans: [], deploys: [green()], isFlawless: true };
+  const other = { ...same, shop: { ...shop, release: { ...shop.release, code: "other" } } };
+  const back = [same, other, same];
+  expect(brokenRules({}, { pursuits: back, migrations: 2 })).not.toContain("migration");
+  expect(brokenRules({}, { pursuits: back, migrations: 3 })).toContain("migration");
+  expect(brokenRules({}, { pursuits: [same, same], migrations: 2 })).toContain("migration");
+});
+
 it.each([{ missing: ["an id"] }, { missing: undefined }, { confirmedWrites: 0 }])(
   "does not call the data safe with %j",
   (seen) => {

@@ -158,9 +158,17 @@ function falseVerdicts({ deploys, isFlawless }: Pursuit, losesInstances: boolean
   return isNeedless ? ["the first deploy failed, though nothing was wrong", ...early] : early;
 }
 
-/** Each deploy may try again, but the two services must not run the job once each. */
+/**
+ * Each deploy may try again, but the two services must not run the job once each. A release that comes
+ * back after another one has also run its job the time before.
+ */
 function repeatedMigrations({ pursuits, migrations }: Observation): string[] {
-  const deploys = pursuits.at(-1)?.deploys.length ?? 0;
+  const releases = pursuits.map(({ shop }) => `${shop.release.code} ${shop.setting}`);
+  const last = releases.at(-1);
+  const earlier = releases
+    .slice(0, -1)
+    .filter((one, at) => one === last && releases[at + 1] !== last);
+  const deploys = (pursuits.at(-1)?.deploys.length ?? 0) + earlier.length;
   return migrations > deploys ? [`it succeeded ${migrations} times in ${deploys} deploys`] : [];
 }
 
