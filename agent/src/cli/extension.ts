@@ -3,7 +3,7 @@ import type { ImportCompose } from "./init/compose-project";
 import type { Terminal } from "./terminal";
 import type { World } from "./world";
 
-/** What the wiring adds to the command line, so that the command line need not import it. */
+/** The wiring passes further commands to the command line, so that the command line need not import them. */
 export interface CliExtension {
   /** Adds commands. The help lists them after the commands that talk to a cluster. */
   register(add: (name: string, text: string) => Command, world: World): void;

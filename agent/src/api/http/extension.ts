@@ -15,7 +15,7 @@ export interface ApiExtension {
   attach(app: FastifyInstance<Server>, context: RouteContext): { close(): Promise<void> };
 }
 
-/** What the API shares with the routes of an extension. */
+/** The API passes these parts to the routes of an extension. */
 export interface RouteContext {
   readonly control: () => Control;
   readonly guard: Guard;

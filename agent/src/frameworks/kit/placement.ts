@@ -66,7 +66,7 @@ export interface PlacingTerms<R extends Room> {
   readonly going?: readonly KnownTask[] | undefined;
   /** Tasks that count for the constraints. They may be left out where there are no constraints. */
   readonly tasks: readonly KnownTask[];
-  /** Those of `tasks` that an update replaces. They count for limits, but not for an even spread. */
+  /** An update replaces these tasks. They count for limits, but not for an even spread. */
   readonly replaced?: ReadonlySet<KnownTask> | undefined;
   /** Absent: all nodes rank the same. */
   readonly rankOf?: ((node: string) => Rank) | undefined;

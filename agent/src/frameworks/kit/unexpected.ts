@@ -1,6 +1,6 @@
 /**
  * Frameworks go on after many failures: the store is down, the term is over, a node does not answer.
- * Those are standing problems, and need no line in the log. A programming error needs one.
+ * Such failures are standing problems, and are not logged. A programming error is logged.
  */
 import { errorMessage } from "../../model/error-message";
 import type { FrameworkHost } from "../../ports/framework";

@@ -1,4 +1,4 @@
-/** What is true of the scheduler's state after each input. Tests and simulations check it. */
+/** The scheduler's state keeps these invariants after each input. Tests and simulations check them. */
 import type { Instant } from "../../ports/framework";
 import { isDying, isLostSight } from "../kit/known-task";
 import { isBlocked } from "./state/hold";

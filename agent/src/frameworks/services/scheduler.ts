@@ -37,7 +37,7 @@ const moveCheckMs = 5000;
 
 type Attributes = Readonly<Record<string, string>>;
 
-/** What the scheduler may read of the master. Without it, the scheduler knows only its offers. */
+/** The scheduler reads these facts of the master. Without them, it knows only its offers. */
 interface Surroundings {
   readonly versions?: VersionsKnown;
   readonly master?: MasterKnown;

@@ -4,7 +4,7 @@ import type { Instance } from "../state/instance";
 import type { MembersToStop } from "../state/stops";
 import type { ServiceState } from "../state/service-state";
 
-/** What one service needs now. It is the same for all modes. */
+/** A plan lists the next steps of one service. All modes use this type. */
 export interface Plan {
   /** They wait for offers. */
   readonly launches: readonly Launch[];

@@ -2,7 +2,7 @@ import type { CrashLoop } from "../versions/crash-records";
 import type { PlanRequest } from "../reconcile/plan";
 import type { ServiceVerdict } from "../versions/verdict";
 
-/** All that the scheduler wants done, besides its calls to the kernel. `services.ts` carries it out. */
+/** The scheduler asks for all work outside the kernel by a request. `services.ts` carries the requests out. */
 export type Request =
   | PlanRequest
   /** Store a good version, promote a canary, or roll a bad version back. */

@@ -1,4 +1,4 @@
-/** What a decision may look at. Nothing here changes anything, or waits for anything. */
+/** A decision reads the state through these types. Their methods change nothing and wait for nothing. */
 import type { Supply } from "../../../contract/index";
 import type { ServiceSpec } from "../../../model/service";
 import type { KeptRoom } from "../../../model/sharing/room-want";
@@ -41,7 +41,7 @@ export interface Cluster {
   instances(): Iterable<Instance>;
 }
 
-/** What the master knows about versions of services. */
+/** The master answers these questions about the versions of services. */
 export interface VersionsKnown {
   /** The definition has been judged, and is kept as good. */
   isGood(spec: ServiceSpec): boolean;
@@ -60,7 +60,7 @@ export const noVersions: VersionsKnown = {
   hadAll: () => false,
 };
 
-/** What the master knows about nodes and their room, beyond the offers. */
+/** The master answers these questions about nodes and their room, which offers cannot. */
 export interface MasterKnown {
   /** Whether the master answers the request `self-test`. */
   readonly hasSelfTests: boolean;

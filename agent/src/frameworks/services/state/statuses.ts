@@ -1,4 +1,4 @@
-/** What the scheduler learns from the status of a task. */
+/** Updates the scheduler's state from the status of a task. */
 import type { SchedulerCall } from "../../../model/sharing/scheduler";
 import {
   isTerminal,

@@ -1,4 +1,4 @@
-/** What must succeed before the first instance of a version starts. The old version stays until then. */
+/** A job or a dependency must succeed before a version's first instance starts. The old version stays until then. */
 import type { Hold, HoldRequest } from "../../state/hold";
 import type { Instance } from "../../state/instance";
 import { type Sight, sightOf } from "../../state/sight";

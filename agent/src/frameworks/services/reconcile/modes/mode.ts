@@ -5,9 +5,9 @@ import type { Shortage } from "../shortage";
 
 /** A way to compare the instances of a service with those that it wants. */
 export interface Mode {
-  /** What may start if no hold blocks it. */
+  /** Returns the instances that may start if no hold blocks them. */
   launches(sight: Sight): readonly Launch[];
-  /** What must end. It leaves out the instances that a hold keeps. */
+  /** Returns the instances that must end, without those that a hold keeps. */
   stops(sight: Sight): Stopping;
   standing(sight: Sight): Standing;
 }
