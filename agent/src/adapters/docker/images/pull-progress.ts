@@ -1,4 +1,5 @@
 import type { ProgressLine } from "../../../model/node/docker-api";
+import { pullingSentence } from "../../../model/task/pulling";
 
 /** One line of the engine's answer to a pull (moby: pkg/jsonmessage). */
 export interface PullLine extends ProgressLine {
@@ -44,12 +45,12 @@ export class PullProgress {
   /** One sentence. The total grows until the engine has started on all layers. */
   toString(): string {
     const layers = [...this.layers.values()];
-    if (layers.length === 0) return `pulling image ${this.image}`;
+    if (layers.length === 0) return pullingSentence(this.image);
     const done = layers.filter((layer) => layer.done).length;
     const bytes = layers.reduce((sum, layer) => sum + layer.bytes, 0);
     const total = layers.reduce((sum, layer) => sum + layer.totalBytes, 0);
     const size = total === 0 ? "" : `, ${mebibytes(bytes)} of ${mebibytes(total)} MiB`;
-    return `pulling image ${this.image}: ${done} of ${layers.length} layers${size}`;
+    return `${pullingSentence(this.image)}: ${done} of ${layers.length} layers${size}`;
   }
 }
 

@@ -1,5 +1,5 @@
 import { servicesBench } from "../../../../../test/benches/services-bench";
-import { serviceSpec } from "../../../../../test/samples/specs";
+import { serviceSpec, taskStatus } from "../../../../../test/samples/specs";
 import { readStored } from "../../../../model/definition/read";
 import { recordFields } from "../../../../model/volume/record";
 import { serviceProblems } from "../../views/problems";
@@ -11,11 +11,12 @@ const web = serviceSpec("web", {
   readiness: { kind: "command", command: ["ready"], port: "", path: "", ...times },
 });
 
-function threeMembers() {
+function threeMembers(problem?: string) {
   const bench = servicesBench("n1", "n2", "n3");
   const { scheduler, world, want } = bench;
   const states = ["n1", "n2", "n3"].map((node) => ({
     epoch: 1,
+    problem,
     copy: { id: node, node, sizeMiB: 1 },
   }));
   const volume = { name: "data", sizeMiB: 1, members: 3, uid: "1", states };
@@ -77,4 +78,20 @@ describe("members that run but are not ready", () => {
       { cause: "not-ready", severity: "error" },
     ]);
   });
+});
+
+it.each([
+  ["pulling image web:1: 1 of 7 layers", "deploying"],
+  ["waits for volume 'data'", "unplaceable"],
+])("a member whose volume has a problem, and whose agent says %j, is %s", (message, phase) => {
+  const { scheduler, world, idOf } = threeMembers("the agent did not answer");
+  world.end(idOf(1), "TASK_FAILED").pass(100);
+  const { spec, node } = world.tasks.get(idOf(1))!;
+  world.tell({
+    kind: "update",
+    spec,
+    status: taskStatus(spec.id, node, "TASK_STAGING", { message }),
+  });
+  const kernel = { refusals: [], recovering: false, nowMs: world.nowMs };
+  expect(scheduler.queries.view("web", kernel)?.phase).toBe(phase);
 });

@@ -3,6 +3,7 @@
  * An instance ends before its successor starts. An instance on a lost node does not count: its volume
  * decides whether there can be another.
  */
+import { isPulling } from "../../../../model/task/pulling";
 import { isAsked } from "../../../../model/task/stop";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
 import { VolumeNeed } from "../../../kit/volume-places";
@@ -88,13 +89,18 @@ function standing(sight: Sight): Standing {
   const { service, counts } = sight;
   const all = membersOf(sight);
   const { seen, staying, needs, mistake } = all;
-  const waiting = needs.filter((_, number) => staying[number]?.state === "TASK_STAGING");
+  const waiting = needs.filter((_, number) => mayAwaitVolume(staying[number]));
   const volumeProblem = mistake ?? waiting.map((need) => need.problem).find(Boolean);
   const known = { wanted: service.spec.instances, isWhole: hasAllReady(sight), volumeProblem };
   if (known.isWhole || isBlocked(service.holds, "new-version")) return known;
   // Only an exclusive member is still seen on a lost node.
   if (service.spec.exclusive && seen.some(isLostSight)) return { ...known, shortage: "held" };
   return { ...known, shortage: shortageOfMembers(service, counts, absentOf(sight, all)) };
+}
+
+/** An agent pulls the image first, which may take longer than a volume's problem lasts. */
+function mayAwaitVolume(one: Instance | undefined): boolean {
+  return one?.state === "TASK_STAGING" && !isPulling(one.awaits);
 }
 
 /**
