@@ -192,7 +192,10 @@ export class ServicesFramework implements Framework<ServicesCommands>, ImageUser
   private async readFormer(spec: ServiceSpec): Promise<ServiceSpec | undefined> {
     const all = await this.versionsOf(spec.name);
     const last = all.find(({ version, state }) => version !== specVersion(spec) && state !== "bad");
-    const former = last?.state === "good" ? await this.specOf(spec.name, last.version) : undefined;
+    // Abandoned canaries may lie between a canary and the good version that still serves.
+    const isServing = last?.state === "good" || spec.update?.promote === "manual";
+    const good = isServing ? this.versions.lastGood(spec.name) : undefined;
+    const former = good === undefined ? undefined : await this.specOf(spec.name, good);
     return former && this.equipped(former);
   }
 

@@ -10,6 +10,7 @@ export interface Hold {
     | "old-copy"
     | "job"
     | "dependencies"
+    | "promotion"
     | "self-test"
     | "back-off"
     | "drain"

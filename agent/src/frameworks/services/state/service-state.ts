@@ -6,7 +6,7 @@ import { Scaler } from "../scale/scaler";
 import { asWritten, sameSpec, specVersion } from "../versions/version";
 import type { Crashes } from "./crashes";
 import { type Failures, noFailures, withFailure } from "./failures";
-import { type Hold, isBlocked, noHolds } from "./hold";
+import { type Hold, holdFor, isBlocked, noHolds } from "./hold";
 import type { Instance } from "./instance";
 import { Search, type SearchState } from "./search";
 import type { UnreadService } from "./unread";
@@ -97,7 +97,7 @@ export class Service implements ServiceState {
     // The time in which a version may not start does not count against it.
     if (isBlocked(this.holds, "new-version")) this.progress = undefined;
     this.holds = holds;
-    if (this.answers.former && !isBlocked(holds, "new-version"))
+    if (this.answers.former && !isBlocked(holds, "new-version") && !holdFor(holds, "promotion"))
       this.answers = { ...this.answers, former: undefined };
   }
 

@@ -3,7 +3,7 @@ import type { DryRunView, Supply } from "../../../contract/index";
 import type { ServiceSpec } from "../../../model/service";
 import { explainQuota, forecast } from "../../kit/forecast";
 import { isDying, isLostSight } from "../../kit/known-task";
-import { nodesFor } from "../reconcile/modes/everywhere";
+import { nodesFor } from "../reconcile/nodes-for";
 import { heldPorts } from "../reconcile/succession";
 import { missingSentence, unplaceableSentence } from "../placement/no-place";
 import type { Instance } from "../state/instance";

@@ -11,6 +11,7 @@ import { backOff } from "./back-off";
 import { dependencies, job } from "./before-update";
 import { selfTest } from "./broken-nodes";
 import { drain } from "./drained-instance";
+import { promotion } from "./promotion";
 import { roomComing } from "./room-coming";
 import { oldCopy, unreadable } from "./unsure-definition";
 
@@ -27,6 +28,7 @@ const rules: readonly Rule[] = [
   { holdOf: oldCopy },
   { holdOf: job, onOffers: true },
   { holdOf: dependencies, onOffers: true },
+  { holdOf: promotion },
   { holdOf: selfTest },
   { holdOf: backOff, onOffers: true },
   { holdOf: drain },

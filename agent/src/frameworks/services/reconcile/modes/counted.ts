@@ -1,9 +1,10 @@
 /** The usual mode: a number of equal instances, which may run on any node. */
 import { isLostSight } from "../../../kit/known-task";
 import { isBlocked, mayKill } from "../../state/hold";
-import { wantedOf } from "../../state/service-state";
+import { type ServiceState, wantedOf } from "../../state/service-state";
 import type { Sight } from "../../state/sight";
-import type { Kill } from "../plan";
+import { inFormerVersion } from "../former-version";
+import type { Kill, Launch } from "../plan";
 import { isShortAnyway, type Shortage, shortageOfInstances } from "../shortage";
 import { supersededOf } from "../succession";
 import { makeRoom } from "./making-room";
@@ -13,9 +14,11 @@ import { hasAllReady, numbersInput, numbersOf, plannedKills, spareInstances } fr
 export const counted: Mode = {
   launches(sight) {
     const { service, counts } = sight;
-    const standsIn = service.version !== counts.version;
-    const count = standsIn ? lostOf(sight) : numbersOf(numbersInput(sight)).launch;
-    return count > 0 ? [{ service, count }] : [];
+    if (service.version !== counts.version) return launchesOf(service, lostOf(sight));
+    const { launch, launchFormer = 0 } = numbersOf(numbersInput(sight));
+    const own = launchesOf(service, launch);
+    if (launchFormer === 0) return own;
+    return [...launchesOf(inFormerVersion(service, sight.at), launchFormer), ...own];
   },
 
   stops: (sight) => ({ kills: killsOf(sight) }),
@@ -26,6 +29,10 @@ export const counted: Mode = {
     return { wanted: wantedOf(sight.service), isWhole, shortage };
   },
 };
+
+function launchesOf(service: ServiceState | undefined, count: number): Launch[] {
+  return service && count > 0 ? [{ service, count }] : [];
+}
 
 /** The former version only replaces what it has lost. An exclusive instance on a lost node may still run. */
 function lostOf({ service: { spec }, counts }: Sight): number {

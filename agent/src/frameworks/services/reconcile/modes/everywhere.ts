@@ -5,24 +5,35 @@
  * on them is left alone unless they are drained.
  */
 import { atOnceOf } from "../../../../model/rollout";
-import type { ServiceSpec } from "../../../../model/service";
-import { explainNode } from "../../../kit/constraints";
 import { isDying, isLostSight, isReady } from "../../../kit/known-task";
-import type { KnownNodes } from "../../../kit/nodes";
 import { mayKill } from "../../state/hold";
 import type { Instance } from "../../state/instance";
+import type { ServiceState } from "../../state/service-state";
 import type { Sight } from "../../state/sight";
-import { canaryOf } from "../canary";
+import { canaryOf, keptBesideCanary } from "../canary";
+import { inFormerVersion } from "../former-version";
+import { nodesFor } from "../nodes-for";
 import { isSettled } from "../pace";
-import type { Kill } from "../plan";
+import type { Kill, Launch } from "../plan";
 import { makeRoomOnNode } from "./making-room";
 import type { Mode } from "./mode";
 import { firstToGo, freesRoomSoon } from "./numbers";
 
 export const everywhere: Mode = {
   launches(sight) {
-    const onEach = nodesToLaunchOn(sight, targetsOf(sight));
-    return onEach.size > 0 ? [{ service: sight.service, count: onEach.size, onEach }] : [];
+    const targets = targetsOf(sight);
+    const next = [...nodesToLaunchOn(sight, targets)];
+    const kept = keptForFormer(sight, targets);
+    const [forFormer, forOwn] = [true, false].map((is) =>
+      next.filter((one) => kept.has(one) === is),
+    );
+    return [
+      ...launchesOn(
+        forFormer,
+        kept.size > 0 ? inFormerVersion(sight.service, sight.at) : undefined,
+      ),
+      ...launchesOn(forOwn, sight.service),
+    ];
   },
 
   stops(sight) {
@@ -88,6 +99,22 @@ function nodesToLaunchOn(sight: Sight, targets: readonly Present[]): ReadonlySet
   return new Set([...empty, ...nextToUpdate(sight, targets)].map(({ node }) => node));
 }
 
+function launchesOn(nodes: readonly string[] = [], service: ServiceState | undefined): Launch[] {
+  return service && nodes.length > 0
+    ? [{ service, count: nodes.length, onEach: new Set(nodes) }]
+    : [];
+}
+
+/** The empty nodes that get the former version, because a canary waits for its promotion. */
+function keptForFormer(sight: Sight, targets: readonly Present[]): ReadonlySet<string> {
+  const { service, cluster } = sight;
+  if (keptBesideCanary(sight) === 0 || canaryOf(sight) === undefined) return new Set();
+  const suited = new Set(nodesFor(service.answers.former ?? service.spec, cluster.nodes));
+  return new Set(
+    targets.filter((one) => isEmpty(one) && suited.has(one.node)).map(({ node }) => node),
+  );
+}
+
 /** The nodes whose old instance may get its successor now. */
 function nextToUpdate(sight: Sight, targets: readonly Present[]): Present[] {
   const outdated = targets.filter(({ good, stale }) => good.length === 0 && stale.length > 0);
@@ -100,20 +127,6 @@ function nextToUpdate(sight: Sight, targets: readonly Present[]): Present[] {
     (canaryOf(sight) ?? Infinity) - current.length,
   );
   return outdated.slice(0, Math.max(0, free));
-}
-
-/** The nodes that take tasks and meet the constraints, by name. */
-export function nodesFor(
-  spec: ServiceSpec,
-  { fit, draining }: Pick<KnownNodes, "fit" | "draining">,
-): string[] {
-  return [...fit]
-    .filter(
-      ([node, attributes]) =>
-        !draining.has(node) && !explainNode(spec.constraints, { node, attributes }),
-    )
-    .map(([node]) => node)
-    .sort();
 }
 
 function presentOn({ counts, service: { version } }: Sight): Map<string, Present> {

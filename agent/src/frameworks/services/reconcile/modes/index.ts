@@ -5,7 +5,6 @@ import { everywhere } from "./everywhere";
 import { members } from "./members";
 import type { Mode, Standing } from "./mode";
 
-/** The only place that chooses a mode. */
 export function modeOf(spec: ServiceSpec): Mode {
   if (spec.volumes) return members;
   return spec.everywhere ? everywhere : counted;

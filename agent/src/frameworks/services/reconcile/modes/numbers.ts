@@ -7,7 +7,7 @@ import type { Instance } from "../../state/instance";
 import type { InstanceCounts } from "../../state/instance-counts";
 import { wantedOf } from "../../state/service-state";
 import type { Sight } from "../../state/sight";
-import { canaryOf } from "../canary";
+import { canaryOf, keptBesideCanary } from "../canary";
 import { settledOf } from "../pace";
 import type { Kill } from "../plan";
 import { isShortAnyway } from "../shortage";
@@ -29,6 +29,8 @@ export interface NumbersInput {
   readonly nowMs: number;
   /** So many instances of the new version are tried out beside the old ones. undefined: no limit. */
   readonly canary?: number | undefined;
+  /** The result of `keptBesideCanary`. */
+  readonly kept?: number | undefined;
   /** How many instances have no place through no fault of this version (see `Shortage`). */
   readonly missing: number;
 }
@@ -37,6 +39,8 @@ export interface NumbersInput {
 export interface Numbers {
   /** How many may be launched now. */
   readonly launch: number;
+  /** How many instances of the former version are missing beside a canary. */
+  readonly launchFormer?: number;
   readonly killStale: number;
   readonly killGood: number;
   /** A stale instance may be killed to make room for a new one that finds no place. */
@@ -56,7 +60,8 @@ export function numbersInput(sight: Sight): NumbersInput {
   const { draining } = cluster.nodes;
   const [wish, canary] = [service.scaler?.wish, canaryOf(sight)];
   const proven = cluster.versions.lastGood(spec.name);
-  return { spec, wish, version, proven, counts, draining, nowMs, canary, missing };
+  const kept = canary === undefined ? undefined : keptBesideCanary(sight);
+  return { spec, wish, version, proven, counts, draining, nowMs, canary, kept, missing };
 }
 
 /**
@@ -92,7 +97,7 @@ export function numbersOf(input: NumbersInput): Numbers {
   const { spec, wish, counts, nowMs, canary, missing } = input;
   const wanted = wish ?? spec.instances;
   if (spec.exclusive) return exclusiveNumbers(wanted, counts);
-  if (canary !== undefined) return canaryNumbers(wanted, canary, counts);
+  if (canary !== undefined) return canaryNumbers(wanted, canary, input);
   const { alive, good, moving, dying, hung, hungGood } = counts;
   const stale = alive - good;
   const goodReady = stale > 0 ? settledOf(spec, counts, nowMs) : counts.goodReady;
@@ -116,16 +121,22 @@ export function numbersOf(input: NumbersInput): Numbers {
 }
 
 /**
- * The old instances stay whole beside the canary. Those that are lost, and those on a draining
- * node, are replaced by the new version, because the old one cannot be launched any more.
+ * The old instances stay whole beside the canary. If some are lost or must leave a draining node, the
+ * former version replaces up to `kept` of them, and the new version the others.
  */
-function canaryNumbers(wanted: number, canary: number, counts: InstanceCounts): Numbers {
-  const { alive, good, goodReady, moving } = counts;
-  const stale = alive - good;
-  const surplus = Math.max(0, stale - moving - wanted);
+function canaryNumbers(wanted: number, canary: number, input: NumbersInput): Numbers {
+  const { counts, kept = 0 } = input;
+  const { good, goodReady, moving } = counts;
+  const stale = counts.alive - good;
+  const staying = stale - moving;
+  const surplus = Math.max(0, staying - wanted);
+  // An instance leaves its draining node only when its replacement is ready.
+  const starting = kept === 0 ? 0 : alive(input, false).filter((one) => !one.wasReady).length;
+  const spare = goodReady + stale - surplus - starting - Math.max(wanted, kept + canary);
   return {
-    launch: Math.max(0, canary - good, wanted - (alive - moving)),
-    killStale: Math.max(0, Math.min(moving + surplus, goodReady + stale - wanted)),
+    launch: Math.max(0, canary - good, wanted - good - Math.max(staying, kept)),
+    launchFormer: Math.max(0, kept - staying),
+    killStale: surplus + Math.max(0, Math.min(moving, spare)),
     killGood: Math.max(0, good - wanted),
     mayMakeRoom: false,
   };
