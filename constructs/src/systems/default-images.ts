@@ -17,8 +17,6 @@ interface FormerDefault extends Published {
 
 export interface DefaultImage extends Published {
   readonly usedBy: string;
-  /** The version in the image that `npm run images` builds for the tests. */
-  readonly tested: string;
   /**
    * The day of the last search for security notices, the end of support and newer tags.
    * `npm run release` refuses an old one.
@@ -35,7 +33,6 @@ const table = {
     usedBy: "Ceph",
     image: "quay.io/ceph/ceph:v20.2.5",
     platforms: both,
-    tested: "Ceph 18.2; founding on 20.2.4",
     reviewed: "2026-12-31",
     former: [
       {
@@ -50,7 +47,6 @@ const table = {
     usedBy: "Ceph's coordinator",
     image: "node:24-slim",
     platforms: both,
-    tested: "Node.js 24",
     reviewed: "2026-12-31",
   },
   hadoop: {
@@ -58,7 +54,6 @@ const table = {
     // Docker Hub's copies lack arm64.
     image: "ghcr.io/apache/hadoop:3.4.3",
     platforms: both,
-    tested: "Hadoop 3.4.2 on Java 17",
     reviewed: "2026-12-31",
     former: [
       {
@@ -73,7 +68,6 @@ const table = {
     usedBy: "PostgreSQL",
     image: "ghcr.io/zalando/spilo-18:4.1-p2",
     platforms: both,
-    tested: "PostgreSQL 18 with Patroni 4.1.5",
     reviewed: "2026-12-31",
     former: [
       {
@@ -88,7 +82,6 @@ const table = {
     usedBy: "RabbitMQ",
     image: "rabbitmq:4.3.7-management",
     platforms: both,
-    tested: "RabbitMQ 4.2",
     reviewed: "2027-01-02",
     former: [
       {
@@ -109,21 +102,18 @@ const table = {
     usedBy: "Spark",
     image: "spark:4.1.2-scala2.13-java17-python3-ubuntu",
     platforms: both,
-    tested: "Spark 4.1.2 on Java 17",
     reviewed: "2026-12-31",
   },
   storm: {
     usedBy: "Storm",
     image: "storm:2.8.9",
     platforms: both,
-    tested: "Storm 2.8.3 on Java 17",
     reviewed: "2026-12-31",
   },
   zookeeper: {
     usedBy: "ZooKeeper",
     image: "zookeeper:3.9.6-jre-17",
     platforms: both,
-    tested: "ZooKeeper 3.8.0 on Java 17",
     reviewed: "2027-01-02",
     former: [
       {
@@ -139,14 +129,12 @@ const table = {
     usedBy: "load balancers",
     image: "haproxy:3.0",
     platforms: both,
-    tested: "HAProxy 3.0",
     reviewed: "2026-12-31",
   },
   restic: {
     usedBy: "backups",
     image: "restic/restic:0.18.1",
     platforms: both,
-    tested: "restic 0.18.1",
     reviewed: "2026-12-31",
   },
 } satisfies Record<string, DefaultImage>;
