@@ -56,7 +56,7 @@ export function differences(config: Config, planned: Planned): Difference[] {
   >;
   const volumes = new Map<string, string>();
   const found = Object.entries(config.services).flatMap(([service, real]) => {
-    const workload = workloads[new Labels(config.name).take(service)];
+    const workload = workloads[new Labels(config.name, []).plain(service)];
     if (!workload) return [{ service, key: "services", item: "missing" }];
     const isBuilt = Object.values(config.services).some((one) =>
       one === real ? one.build : one.build && one.image === real.image,

@@ -4,7 +4,7 @@ import { type Copy, stageOf } from "../../../cli/init/dockerfile";
 import { UsageError } from "../../../cli/usage-error";
 import type { Member } from "./member";
 import { type Context, isWithin, pathFrom } from "./context";
-import { grouped } from "./grouped";
+import { grouped } from "../grouped";
 import { usualPorts } from "./known-images";
 import type { Build, Service } from "./load/model";
 import type { ImageFacts } from "./local-docker";
@@ -18,13 +18,23 @@ export class Images {
   private readonly builders: ReadonlyMap<string, readonly Service[]>;
   private readonly users: ReadonlyMap<string, readonly Service[]>;
 
-  constructor(private readonly context: Context) {
+  constructor(
+    private readonly context: Context,
+    serviceLabels: Labels,
+  ) {
     const { name, services } = context.project;
-    this.labels = new Labels(name);
     this.builders = grouped(services.values(), ({ build, image }) =>
       build && image ? [image.text] : [],
     );
     this.users = grouped(services.values(), (one) => [keyOf(this.buildOf(one))]);
+    const claims = [...this.users.values()].flatMap((users) => {
+      const build = users[0] && this.buildOf(users[0]);
+      if (!build) return [];
+      const id = this.firstUserOf(build);
+      const plain = users.length === 1 ? serviceLabels.of(id) : basename(build.context.text);
+      return { id, plain, fuller: id };
+    });
+    this.labels = new Labels(name, claims);
   }
 
   /** A service may run the image that another one builds and tags. */
@@ -61,13 +71,16 @@ export class Images {
     const build = this.buildOf(member.service);
     if (!build) return this.pulled(member);
     const key = keyOf(build);
-    if (this.users.get(key)?.length === 1) return this.built(member, build, member.label);
+    if (this.users.get(key)?.length === 1) return this.built(member, build);
     const name = basename(build.context.text);
     const image =
-      this.shared.get(key) ??
-      this.context.program.add(`${name} image`, this.built(member, build, name));
+      this.shared.get(key) ?? this.context.program.add(`${name} image`, this.built(member, build));
     this.shared.set(key, image);
     return image;
+  }
+
+  private firstUserOf(build: Build): string {
+    return (this.users.get(keyOf(build)) ?? []).map(({ name }) => name).sort()[0] ?? "";
   }
 
   private dockerfileOf({ context, dockerfile = "Dockerfile" }: Build): string | undefined {
@@ -96,7 +109,7 @@ export class Images {
     );
   }
 
-  private built(member: Member, build: Build, wanted: string): Value {
+  private built(member: Member, build: Build): Value {
     const { folder, texts } = this.context;
     const { context, dockerfile = "Dockerfile", target, args } = build;
     const path = pathFrom(folder, context.text);
@@ -114,7 +127,7 @@ export class Images {
         `${path}/.dockerignore must name **/*.tfstate*, **/*.tfvars*, **/.terraform and **/cdktf.out, which hold secrets`,
       );
     const options = {
-      name: this.labels.take(wanted),
+      name: this.labels.of(this.firstUserOf(build)),
       dockerfile:
         dockerfile === "Dockerfile"
           ? undefined

@@ -4,7 +4,7 @@ import { runsStore } from "./known-images";
 import { lifetimeOf, restartOf } from "./lifetime";
 import type { Dependency, Project, Service } from "./load/model";
 import type { Member } from "./member";
-import { labelOf, type Labels } from "./names";
+import type { Labels } from "./names";
 import { mentionsOf } from "./network/mentions";
 import { Notes } from "./notes";
 
@@ -14,10 +14,6 @@ export function membersOf(context: Context, labels: Labels, images: Images): Mem
     service,
     mentions: mentionsOf(context, service, images),
   }));
-  // A name that is valid as it is must not go to another service.
-  const isValid = (name: string): number => Number(labelOf(name) === name);
-  const names = [...project.services.keys()].sort((a, b) => isValid(b) - isValid(a));
-  const labelled = new Map(names.map((name) => [name, labels.take(name)]));
   const called = new Set(
     all.flatMap(({ mentions }) => [...mentions].filter(([, { size }]) => size).map(([one]) => one)),
   );
@@ -34,7 +30,7 @@ export function membersOf(context: Context, labels: Labels, images: Images): Mem
     const imageHasPorts = !mayBeBase && images.factsOf(service).ports.length > 0;
     const signs = { isCalled, imageHasPorts };
     const isJob = isCertain || runsOnce(service, lifetimeOf(service, signs), notes);
-    const label = labelled.get(name) ?? "";
+    const label = labels.of(name);
     return { service, label, isJob, isHealthAwaited: healthy.has(name), mentions, notes };
   });
   return inOrder(members);

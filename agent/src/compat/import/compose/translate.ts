@@ -7,7 +7,7 @@ import type { Context } from "./context";
 import { environmentFields } from "./environment";
 import { Images } from "./images";
 import { membersOf } from "./members";
-import { Labels, prefixOf } from "./names";
+import { prefixOf, serviceLabels } from "./names";
 import { Network } from "./network/network";
 import { Notes } from "./notes";
 import { noteOtherKeys } from "./other-keys";
@@ -31,8 +31,8 @@ export function composeProgram(given: Omit<Context, "program" | "texts">): WithV
   const { project } = given;
   const program = new RememberingProgram("addServices", prefixOf(project.name));
   const context = { ...given, program, texts: new Texts(program) };
-  const labels = new Labels(project.name);
-  const images = new Images(context);
+  const labels = serviceLabels(project);
+  const images = new Images(context, labels);
   const members = membersOf(context, labels, images);
   // This finds all passwords first, so that none is printed where another service repeats it.
   const all = members.map((member) => {

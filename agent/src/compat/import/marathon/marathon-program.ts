@@ -17,6 +17,7 @@ import { sandboxDirectory, secretsDirectory } from "../../../model/task/provisio
 import { UsageError } from "../../../cli/usage-error";
 import { maskedCommand } from "../masked-command";
 import { type Imported, Program } from "../program";
+import { type Claim, renamedRemark, stableNames } from "../unique-names";
 import { ignored, imageFor, importApps, type ImportedApp, type ImportedApps } from "./apps";
 import {
   Balancers,
@@ -78,6 +79,8 @@ const places: readonly (readonly [RegExp, string])[] = [
   [/^container/, "container"],
 ];
 
+/** It leaves room in a DNS label for the suffixes of volumes. */
+const longestName = 40;
 const defaultVolumeMiB = 16 * 1024;
 /** The provider's limits for one load balancer. */
 const mostListeners = 31;
@@ -89,12 +92,16 @@ class AppWriter {
   private readonly variables = new Map<string, Expression>();
   private readonly constants = new Map<string, Expression>();
   private readonly names: Set<string>;
-  private readonly volumeNames = new Set<string>();
+  private readonly volumeNames: ReadonlyMap<string, string>;
   private readonly balancers: Balancers;
   private readonly linksOf: ReturnType<typeof linksAmong>;
 
   constructor(private readonly found: ImportedApps) {
     this.names = new Set(found.apps.map(({ service }) => service.name));
+    const claims = found.apps.flatMap((app) =>
+      app.volumes.map(({ name, target }) => volumeClaim(app, name, target)),
+    );
+    this.volumeNames = stableNames(claims, longestName);
     this.balancers = new Balancers(found.apps);
     this.linksOf = linksAmong(found.apps);
   }
@@ -271,13 +278,13 @@ class AppWriter {
   }
 
   /** Marathon gives each instance a persistent volume of its own, as Covey's members are. */
-  private volumesOf({ app, service, volumes }: ImportedApp, findings: Finding[]): Value[] {
+  private volumesOf(imported: ImportedApp, findings: Finding[]): Value[] {
+    const { app, volumes } = imported;
     return volumes.map(({ name: own, target, sizeMiB, readOnly }) => {
-      const wanted = own.toLowerCase().replace(/[^a-z\d]+/g, "-");
-      const name = freeName(
-        wanted.includes(service.name) ? `${wanted}-data` : `${service.name}-${wanted}`,
-        this.volumeNames,
-      );
+      const { id, plain } = volumeClaim(imported, own, target);
+      const name = this.volumeNames.get(id) ?? "";
+      if (name !== plain)
+        findings.push({ path: "container.volumes", why: renamedRemark(plain), kind: "changed" });
       const guess = sizeMiB === undefined ? ", and its size is a guess" : "";
       const why = `volume '${name}' starts empty${guess}: copy the data of '${own}' with 'covey volumes import'`;
       findings.push({ path: "container.volumes", why, kind: "unmet" });
@@ -350,13 +357,22 @@ function placeOf({ path }: Finding): string {
   return places.find(([keys]) => keys.test(path))?.[1] ?? "others";
 }
 
-/** Takes a name that is a DNS label, and leaves room for the suffixes of volumes. */
-function freeName(wanted: string, taken: Set<string>): string {
-  const plain = wanted
+function volumeClaim({ app, service }: ImportedApp, own: string, target: string): Claim {
+  const word = own.toLowerCase().replace(/[^a-z\d]+/g, "-");
+  const plain = labelOf(word.includes(service.name) ? `${word}-data` : `${service.name}-${word}`);
+  return { id: `${app.id} ${own} ${target}`, plain };
+}
+
+function labelOf(wanted: string): string {
+  return wanted
     .replace(/^[^a-z]+/, "")
     .replace(/-+/g, "-")
-    .slice(0, 40)
+    .slice(0, longestName)
     .replace(/-$/, "");
+}
+
+function freeName(wanted: string, taken: Set<string>): string {
+  const plain = labelOf(wanted);
   let name = plain;
   for (let count = 2; taken.has(name); count++) name = `${plain}-${count}`;
   taken.add(name);

@@ -1,5 +1,5 @@
 /** The names that Docker's DNS gives the services of a project. */
-import { grouped } from "../grouped";
+import { grouped } from "../../grouped";
 import type { Member } from "../member";
 
 export interface Entry {

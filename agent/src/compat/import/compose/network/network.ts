@@ -4,7 +4,7 @@ import { type Expression, type Fields, filled } from "../../../../contract/text/
 import { containerPatterns } from "../../../../model/task/container";
 import { containerLimits, taskLimits } from "../../../../model/task/limits";
 import type { Context } from "../context";
-import { grouped } from "../grouped";
+import { grouped } from "../../grouped";
 import type { Images } from "../images";
 import { isStore, runsStore } from "../known-images";
 import type { Member } from "../member";

@@ -1,7 +1,7 @@
 /** Mounts of the same or of nested paths get one volume. */
 import { dirname, posix } from "node:path";
 import { type Context, pathFrom } from "../context";
-import { grouped } from "../grouped";
+import { grouped } from "../../grouped";
 import type { Images } from "../images";
 import type { Member } from "../member";
 import type { Fate } from "./fate";

@@ -5,7 +5,7 @@ import { filled, method, size, verbatim } from "../../../../contract/text/typesc
 import { containerPatterns } from "../../../../model/task/container";
 import { taskLimits } from "../../../../model/task/limits";
 import { type Context, isGlobal, isWithin, mebibytesOf } from "../context";
-import { grouped } from "../grouped";
+import { grouped } from "../../grouped";
 import type { Images } from "../images";
 import { isCache, runsStore } from "../known-images";
 import type { Member } from "../member";
@@ -35,8 +35,9 @@ export class Storage {
   }
 
   declareVolumes(): void {
-    const volumes = new Volumes(this.context);
     const bySource = grouped(this.uses, ({ kind, source }) => (kind === "volume" ? [source] : []));
+    const firsts = [...bySource.values()].flatMap((uses) => uses.slice(0, 1));
+    const volumes = new Volumes(this.context, firsts);
     for (const [source, uses] of bySource) {
       const [first] = uses;
       const isShared = uses.some(

@@ -1,5 +1,5 @@
 /** Compose has one machine. Finds the services that work only if they stay on one node. */
-import { grouped } from "../grouped";
+import { grouped } from "../../grouped";
 import type { Member } from "../member";
 import { pathsDownTo } from "./sharing";
 import type { Use } from "./volumes";

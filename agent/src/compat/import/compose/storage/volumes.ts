@@ -2,6 +2,7 @@
 import { basename } from "node:path";
 import { shellWord } from "../../../../contract/text/shell-word";
 import { call, type Expression, size, verbatim } from "../../../../contract/text/typescript";
+import { type Claim, renamedRemark } from "../../unique-names";
 import { type Context, pathFrom } from "../context";
 import { isCache } from "../known-images";
 import type { Member } from "../member";
@@ -25,16 +26,24 @@ export class Volumes {
   private readonly labels: Labels;
   private isFirst = true;
 
-  constructor(private readonly context: Context) {
-    this.labels = new Labels(context.project.name);
+  /** @param firsts one use of each volume */
+  constructor(
+    private readonly context: Context,
+    firsts: readonly Use[],
+  ) {
+    this.labels = new Labels(
+      context.project.name,
+      firsts.map((one) => this.claimOf(one)),
+    );
   }
 
   declare(first: Use, isShared: boolean): Expression {
     const { program } = this.context;
-    const { origin, source, member } = first;
-    const name = `${origin === "anonymous" ? `${member.service.name}-` : ""}${basename(source)}`;
-    const label = this.labels.take(name);
-    const notes = new Notes(program, `volume ${name}`);
+    const { origin, source } = first;
+    const { id, plain: name, fuller } = this.claimOf(first);
+    const [label, plain] = [this.labels.of(id), this.labels.plain(name)];
+    const notes = new Notes(program, `volume ${label === plain ? name : fuller}`);
+    if (label !== plain) notes.add("name", renamedRemark(plain));
     const command = `covey volumes import ${label}`;
     if (origin === "named") this.noteNamed(notes, source, command);
     if (origin === "anonymous") this.noteAnonymous(notes, first, command);
@@ -56,6 +65,15 @@ export class Volumes {
     this.isFirst = false;
     const variable = /data$|volume$/i.test(name) ? name : `${name} volume`;
     return program.add(variable, call("cluster.addVolume", label, props), comments);
+  }
+
+  /** A path of the project counts from the project's folder, so each checkout gets the same names. */
+  private claimOf({ origin, source }: Use): Claim & { readonly fuller: string } {
+    const id = origin === "project" ? pathFrom(this.context.project.directory, source) : source;
+    const owner = origin === "anonymous" ? `${source.slice(0, source.indexOf(":"))}-` : "";
+    const plain = `${owner}${basename(source)}`;
+    const isPath = origin === "project" || origin === "host";
+    return { id, plain, fuller: isPath ? id.split("/").slice(-2).join("/") : plain };
   }
 
   /** People make an empty folder beforehand so that the container's user owns it. */
