@@ -12,7 +12,7 @@ import { containerProblems } from "./container";
 import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
 import { schemaOf } from "./from-definition";
-import { fileClashes, mountedTwice } from "./mounts";
+import { fileClashes, mountedInSecrets, mountedTwice } from "./mounts";
 import { networkProblems, portProblems } from "./ports";
 import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
@@ -40,6 +40,7 @@ export const jobSchema = withRule(schemaOf(jobInputFields), (job: Parsed) => [
   ...within("provision", provisionProblems(job.provision)),
   ...templateProblems(job),
   ...mountedTwice(job),
+  ...mountedInSecrets(job),
   ...fileClashes(job),
   ...mountProblems(job),
 ]);

@@ -46,6 +46,37 @@ export function mountedTwice({ container = {}, provision = {}, ...task }: Mounti
 }
 
 /**
+ * Reports a mount below the secrets. Their folder is read-only, so Docker cannot make a place for it,
+ * and the container never starts. Only a secret's own file exists there.
+ */
+export function mountedInSecrets({
+  container = {},
+  provision = {},
+  ...task
+}: Mounting): RuleProblem[] {
+  const { secrets = {}, artifacts = [] } = provision;
+  const files = Object.keys(secrets).map((name) => `${secretsDirectory}/${name}`);
+  if (files.length === 0) return [];
+  const places = [
+    { path: ["volumes"], targets: targetsOf(task) },
+    { path: ["container", "volumes"], targets: targetsOf(container) },
+    {
+      path: ["container", "tmpfs"],
+      targets: (container.tmpfs ?? []).map(({ path }) => bare(path)),
+    },
+    { path: ["provision", "artifacts"], targets: artifacts.map(({ path }) => bare(path)) },
+  ];
+  return places.flatMap(({ path, targets }) =>
+    targets
+      .filter((one) => one.startsWith(`${secretsDirectory}/`) && !files.includes(one))
+      .map((one) => ({
+        path,
+        message: `'${one}' is inside '${secretsDirectory}', which holds the secrets and is read-only: choose a path outside of it, or make it a secret`,
+      })),
+  );
+}
+
+/**
  * Reports a file at, above or within something else. Docker mounts a file on an empty one, which it
  * cannot make in a read-only mount, and which would stay behind in a volume. Only a tmpfs may
  * contain a file.

@@ -9,7 +9,7 @@ import { everywhereProblems } from "./everywhere";
 import type { ParsedOf } from "./from-definition";
 import { schemaOf } from "./from-definition";
 import { checkProblems, toHealthCheck } from "./health";
-import { fileClashes, mountedTwice } from "./mounts";
+import { fileClashes, mountedInSecrets, mountedTwice } from "./mounts";
 import { networkProblems, portProblems } from "./ports";
 import { provisionProblems, toProvision } from "./provision";
 import type { RuleProblem } from "./rule";
@@ -48,6 +48,7 @@ export const serviceSchema = withRule(schemaOf(serviceInputFields), (service: Pa
   ...within("provision", provisionProblems(service.provision)),
   ...templateProblems(service),
   ...mountedTwice(service),
+  ...mountedInSecrets(service),
   ...fileClashes(service),
   ...mountProblems(service),
   ...within("dnsNames", dnsNameProblems(service)),

@@ -41,7 +41,15 @@ export function composeProgram(given: Omit<Context, "program" | "texts">): WithV
     return { member, comments, environment };
   });
   const network = new Network(context, members, images);
-  const storage = new Storage(context, members, images);
+  const withSecrets = all.filter(
+    ({ environment }) => environment["secrets"] ?? environment["secretEnv"],
+  );
+  const storage = new Storage(
+    context,
+    members,
+    images,
+    new Set(withSecrets.map((one) => one.member)),
+  );
   const published = new PublishedPorts(context);
   const declared = new Map<string, Expression>();
   const parts = { ...context, images, network, storage, published, declared };

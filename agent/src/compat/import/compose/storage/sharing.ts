@@ -1,6 +1,7 @@
 /** Mounts of the same or of nested paths get one volume. */
 import { dirname, posix } from "node:path";
-import { type Context, pathFrom } from "../context";
+import { secretsDirectory } from "../../../../model/task/provision";
+import { type Context, isWithin, pathFrom } from "../context";
 import { grouped } from "../../grouped";
 import type { Images } from "../images";
 import type { Member } from "../member";
@@ -20,6 +21,16 @@ export function sharedFates(context: Context, members: readonly Member[], images
   // The files in a folder that has become a volume need a volume too.
   const fitted = mapped(joined(first), (fates) => withFittingFiles(context, fates));
   return withVolumesInCode(joined(fitted));
+}
+
+/** @param keepers the members that have secrets, whose folder can hold no mount */
+export function withoutMountsInSecrets(all: Fates, keepers: ReadonlySet<Member>): Fates {
+  const todo = `Covey keeps the secrets in ${secretsDirectory}, so this is left out: list its files under secrets, or mount it elsewhere, and import again`;
+  const leftOut = (fate: Fate): Fate =>
+    isWithin(secretsDirectory, fate.mount.target) ? { ...as(fate, "none"), todo } : fate;
+  return new Map(
+    [...all].map(([one, fates]) => [one, keepers.has(one) ? fates.map(leftOut) : fates]),
+  );
 }
 
 /** The path and the folders above it, from the top down. */

@@ -216,3 +216,33 @@ test("a folder that people use is a TODO, and a search index gets a volume", () 
   expect(todos("folder")).toEqual([expect.stringContaining("volume consume")]);
   expect(of("index")).toContain('.at("/usr/share/elasticsearch/data"');
 });
+
+test("each writable folder of the host is a TODO, unless a database keeps its files there", () => {
+  const { todos } = imported({
+    web: mounting("/srv/music:/music"),
+    db: { image: "postgres:17", volumes: ["/srv/pg:/var/lib/postgresql/data"] },
+  });
+  expect(todos("folder")).toEqual([expect.stringMatching(/^TODO volume music: /)]);
+});
+
+describe.each([
+  "./missing:/run/secrets/ca:ro",
+  "./site:/run/secrets/ca:ro",
+  "./ca:/run/secrets",
+  "/etc/ssl:/run/secrets/ssl",
+])("the mount %s", (mount) => {
+  const [top, files] = [{ secrets: { key: { file: "key" } } }, { key: "k", "site/a": "a" }];
+
+  test.each([{ secrets: ["key"] }, { environment: { DB_PASSWORD: "s3cret-word" } }])(
+    "is left out beside %j",
+    (more) => {
+      const { of, todos } = imported({ web: { ...mounting(mount), ...more } }, top, files);
+      expect(of("web")).not.toMatch(/"\/run\/secrets/);
+      expect(todos("volumes")).toEqual([expect.stringContaining("list its files under secrets")]);
+    },
+  );
+
+  test("stays in a service without secrets", () => {
+    expect(imported({ web: mounting(mount) }, top, files).of("web")).toMatch(/"\/run\/secrets/);
+  });
+});

@@ -11,7 +11,7 @@ import { isCache, runsStore } from "../known-images";
 import type { Member } from "../member";
 import type { Fate } from "./fate";
 import { filesOf } from "./files";
-import { type Fates, sharedFates } from "./sharing";
+import { type Fates, sharedFates, withoutMountsInSecrets } from "./sharing";
 import { whyTogether } from "./together";
 import { type Use, Volumes } from "./volumes";
 
@@ -28,8 +28,9 @@ export class Storage {
     private readonly context: Context,
     members: readonly Member[],
     images: Images,
+    withSecrets: ReadonlySet<Member>,
   ) {
-    this.fates = sharedFates(context, members, images);
+    this.fates = withoutMountsInSecrets(sharedFates(context, members, images), withSecrets);
     this.uses = [...this.fates].flatMap(([member, all]) => all.map((one) => ({ ...one, member })));
     this.together = whyTogether(members, this.uses);
   }

@@ -4,7 +4,7 @@ import { shellWord } from "../../../../contract/text/shell-word";
 import { call, type Expression, size, verbatim } from "../../../../contract/text/typescript";
 import { type Claim, renamedRemark } from "../../unique-names";
 import { type Context, pathFrom } from "../context";
-import { isCache } from "../known-images";
+import { isCache, runsStore } from "../known-images";
 import type { Member } from "../member";
 import { Labels } from "../names";
 import { Notes } from "../notes";
@@ -47,7 +47,7 @@ export class Volumes {
     const command = `covey volumes import ${label}`;
     if (origin === "named") this.noteNamed(notes, source, command);
     if (origin === "anonymous") this.noteAnonymous(notes, first, command);
-    else if (origin !== "named" && forPeople.test(name))
+    else if (mayServePeople(first))
       notes.todo(
         "folder",
         "only containers reach a volume: if people or scripts use this folder, mount a node's by container.volumes",
@@ -125,6 +125,12 @@ export class Volumes {
     else if (driverOptions.size > 0) notes.add("driver_opts", "they have no effect");
     noteOtherKeys(notes, volume.other, "add");
   }
+}
+
+/** Any folder of the host may be shared with people or scripts, unless a database keeps its files there. */
+function mayServePeople({ origin, source, member }: Use): boolean {
+  if (origin === "host") return !runsStore(member.service);
+  return origin === "project" && forPeople.test(basename(source));
 }
 
 function noteData(notes: Notes, hasData: boolean, command: string): void {
