@@ -39,7 +39,7 @@ interface Result extends ImportedCompose {
 export function imported(
   services: object,
   top: object = {},
-  files: Record<string, string> = {},
+  files: Record<string, string | Buffer> = {},
 ): Result {
   const { folder } = machine;
   const compose = stringify({ name: "shop", services, ...top }, { aliasDuplicateObjects: false });

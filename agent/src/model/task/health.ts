@@ -11,6 +11,8 @@ export const headerPatterns = {
   value: { regex: /^[\t\x20-\x7e]{0,1024}$/, rule: "at most 1024 printable ASCII characters" },
 } as const;
 
+export const longestGraceMs = 3_600_000;
+
 const checkKinds = ["http", "tcp", "grpc", "command"] as const;
 
 /**
@@ -101,7 +103,7 @@ export const checkFields = {
     wire: 6,
     default: 10_000,
     min: 0,
-    max: 3_600_000,
+    max: longestGraceMs,
     says: "Failures within this time after the start do not count.",
   }),
   maxFailures: whole({

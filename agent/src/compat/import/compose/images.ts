@@ -84,7 +84,7 @@ export class Images {
   }
 
   private dockerfileOf({ context, dockerfile = "Dockerfile" }: Build): string | undefined {
-    return this.context.survey.look(resolve(context.text, dockerfile))?.texts?.[0];
+    return this.context.survey.text(resolve(context.text, dockerfile));
   }
 
   private stageOf(service: Service): ReturnType<typeof stageOf> | undefined {

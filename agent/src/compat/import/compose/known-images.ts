@@ -79,6 +79,18 @@ export function undeclaredData(image: string): string[] {
     : [];
 }
 
+/** Whether it only starts the shell of a base image, which ends at once without an input. */
+export function isBareShell({ image, build, entrypoint, command, other }: Service): boolean {
+  const hasInput = other.some(
+    ({ key, value }) => /^(?:stdin_open|tty)$/.test(key) && value !== false,
+  );
+  const isBase =
+    /^(?:(?:docker\.io\/)?library\/|docker\.io\/)?(?:alpine|busybox|debian|ubuntu|centos|fedora)(?:[:@]|$)/.test(
+      image?.text ?? "",
+    );
+  return isBase && !build && !entrypoint && !command && !hasInput;
+}
+
 /** A cache without a volume is meant to lose its data. */
 export function isCache({ image }: Service): boolean {
   return usualPorts(image?.text ?? "").some(({ port }) => port === 6379 || port === 11_211);

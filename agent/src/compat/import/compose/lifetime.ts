@@ -1,5 +1,6 @@
 /** Guesses whether a container ends by itself. Compose does not repeat it then, but a service would. */
 import { basename } from "node:path";
+import { isBareShell } from "./known-images";
 import type { Service } from "./load/model";
 import { commandOf } from "./network/mentions";
 
@@ -17,16 +18,22 @@ const neverEnds =
 const tools =
   /^(?:mc|aws|psql|pg_dump|pg_restore|createdb|mysql|mysqldump|mongo|mongosh|redis-cli|kafka-topics(?:\.sh)?|curl|wget|git|openssl|tar|cp|mv|rm|ln|mkdir|touch|chown|chmod|echo|printf|date|true|exit)$/;
 
+type Lifetime = "ends" | "stays" | "unknown";
+
 interface Signs {
   /** Another service calls it at a port. */
   readonly isCalled: boolean;
   readonly imageHasPorts: boolean;
 }
 
-export function lifetimeOf(service: Service, signs: Signs): "ends" | "stays" | "unknown" {
+export function lifetimeOf(service: Service, signs: Signs): Lifetime {
   const line = commandOf(service);
   if (["always", "unless-stopped", "any"].includes(restartOf(service)) || neverEnds.test(line))
     return "stays";
+  return isBareShell(service) ? "ends" : lifetimeByCommand(service, line, signs);
+}
+
+function lifetimeByCommand(service: Service, line: string, signs: Signs): Lifetime {
   const last = lastCommandOf(line);
   const endsWithTool = tools.test(basename(last.split(" ", 1)[0] ?? ""));
   if (isServer(service, signs)) return endsWithTool ? "unknown" : "stays";

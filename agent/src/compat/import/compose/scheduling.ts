@@ -8,6 +8,8 @@ import {
   type Value,
 } from "../../../contract/text/typescript";
 import type { ExposedPort } from "../../../cli/init/dockerfile";
+import { stalledMsOf } from "../../../model/rollout";
+import { longestGraceMs } from "../../../model/task/health";
 import type { Member } from "./member";
 import { type Context, isGlobal, mebibytesOf } from "./context";
 import type { Images } from "./images";
@@ -110,6 +112,7 @@ export function readinessOf(
 ): Value {
   const { disabled, intervalMs, timeoutMs, retries } = member.service.healthcheck ?? {};
   if (disabled || member.isJob) return undefined;
+  noteSlowStart(member);
   const [kind, ...words] = checkOf(context, member);
   if (words.length === 0) return readinessByPort(member, ports);
   return call("Health.command", [...(kind === "CMD-SHELL" ? ["/bin/sh", "-c"] : []), ...words], {
@@ -117,6 +120,17 @@ export function readinessOf(
     timeoutMs: between(50, timeoutMs, 60_000) ?? composeTimeoutMs,
     minFailures: retries === 3 ? undefined : between(1, retries, 100),
   });
+}
+
+/** Only the grace of `health` lengthens the time that a deploy gives an instance to start. */
+function noteSlowStart({ service, notes }: Member): void {
+  const startMs = Math.round(service.healthcheck?.startPeriodMs ?? 0);
+  const usualMs = stalledMsOf({});
+  if (startMs > usualMs)
+    notes.todo(
+      "healthcheck.start_period",
+      `a deploy gives up on a start after ${usualMs / 60_000} minutes: if it takes longer, make the check the prop health, with graceMs: ${Math.min(startMs, longestGraceMs)}`,
+    );
 }
 
 /** The image's own check matters only where another service waits for it. */

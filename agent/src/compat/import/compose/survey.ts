@@ -14,6 +14,7 @@ import { provisionLimits } from "../../../model/task/limits";
 
 /** A deploy carries this much into a new volume. More is for `covey volumes import`. */
 const fillLimits = { bytes: 64 * 1024 * 1024, entries: 10_000 };
+const textBytesMost = 1024 * 1024;
 
 export interface Found {
   readonly kind: "file" | "folder";
@@ -26,6 +27,8 @@ export interface Found {
 export interface Survey {
   /** undefined: nothing is at this path. */
   readonly look: (path: string) => Found | undefined;
+  /** A file that Docker reads in any encoding, such as a Dockerfile. undefined: it cannot be read. */
+  readonly text: (path: string) => string | undefined;
   /** The path without symbolic links. undefined: nothing is there. */
   readonly real: (path: string) => string | undefined;
   /** The names in a folder. */
@@ -34,8 +37,17 @@ export interface Survey {
 
 export function diskSurvey(): Survey {
   const seen = new Map<string, Found | undefined>();
+  const texts = new Map<string, string | undefined>();
   return {
     look: (path) => (seen.has(path) ? seen : seen.set(path, look(path))).get(path),
+    text: (path) =>
+      (texts.has(path)
+        ? texts
+        : texts.set(
+            path,
+            attempt(() => textAt(path)),
+          )
+      ).get(path),
     real: (path) => attempt(() => realpathSync(path)),
     list: (folder) => attempt(() => readdirSync(folder).sort()) ?? [],
   };
@@ -47,6 +59,12 @@ function look(path: string): Found | undefined {
   const files = attempt(() => filesAt(path));
   const texts = files && attempt(() => textsOf(files));
   return { kind: stats.isDirectory() ? "folder" : "file", files, texts };
+}
+
+function textAt(path: string): string | undefined {
+  const stats = statSync(path);
+  if (!stats.isFile() || stats.size > textBytesMost) return undefined;
+  return new TextDecoder().decode(readFileSync(path));
 }
 
 /** The walk ends at the limits, so a folder such as node_modules costs little. */

@@ -1,3 +1,5 @@
+import { serviceSchema, toServiceSpec } from "../../../contract/index";
+import { stalledMsOf } from "../../../model/rollout";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { image, imported, machine } from "../../../../test/samples/compose-project";
@@ -249,4 +251,47 @@ test("the summary names only the first of many variables that are not set", () =
   expect(imported({ web: { image, environment } }).summary).toContainEqual(
     expect.stringMatching(/: OPTION_0, .*, OPTION_7 and 92 more$/),
   );
+});
+
+test.each([
+  [{ image: "alpine" }, true],
+  [{ image: "docker.io/library/busybox:1.36" }, true],
+  [{ image: "alpine", tty: false }, true],
+  [{ image: "alpine", stdin_open: true }, false],
+  [{ image: "alpine", command: "./run" }, false],
+  [{ image: "acme/alpine" }, false],
+])("%j only holds a volume, and so is a job: %s", (holder, isJob) => {
+  const { of, todos } = imported({ holder: { ...holder, volumes: ["./d:/d"] } });
+  expect([of("holder").startsWith("addJob"), todos("restart").length === 0]).toEqual([
+    isJob,
+    isJob,
+  ]);
+});
+
+test.each([
+  ["Windows-1252", (text: string) => Buffer.from(`# Café\n${text}`, "latin1")],
+  ["UTF-8 with a byte order mark", (text: string) => `\uFEFF${text}`],
+  ["200 kB", (text: string) => `${text}# ${"x".repeat(200_000)}\n`],
+])("a Dockerfile in %s gives its ports and volumes", (_, saved) => {
+  const { of, todos } = imported(
+    { web: { build: "app" }, other: { image } },
+    {},
+    { "app/Dockerfile": saved("FROM node\nEXPOSE 7000\nVOLUME /data\n") },
+  );
+  expect(of("web")).toMatch(/port: 7000.*\.at\("\/data"/);
+  expect(todos("build")).toEqual([]);
+});
+
+test.each([
+  ["5m", undefined],
+  ["15m", 900_000],
+  ["2h", 3_600_000],
+])("the start_period %s advises the grace %s, for which a deploy waits", (period, graceMs) => {
+  const healthcheck = { test: "true", start_period: period };
+  const [todo] = imported({ web: { image, healthcheck } }).todos("healthcheck");
+  const advised = todo === undefined ? undefined : Number(/graceMs: (\d+)/.exec(todo)?.[1]);
+  expect(advised).toBe(graceMs);
+  const health = { kind: "command", command: ["true"], graceMs: advised };
+  const spec = toServiceSpec(serviceSchema.parse({ name: "web", image, health }), () => "");
+  expect(stalledMsOf(spec)).toBe(graceMs ?? 300_000);
 });

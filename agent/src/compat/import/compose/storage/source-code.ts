@@ -32,7 +32,7 @@ function isCode({ files = [] }: Found): boolean {
 
 /** A rough reading of `.dockerignore`: a line has one of the path's names. */
 function mayBeIgnored(survey: Survey, folder: string, path: string): boolean {
-  const ignored = survey.look(join(folder, ".dockerignore"))?.texts?.[0]?.split(/[\s/]+/) ?? [];
+  const ignored = survey.text(join(folder, ".dockerignore"))?.split(/[\s/]+/) ?? [];
   return pathFrom(folder, path)
     .split("/")
     .slice(1)
