@@ -44,7 +44,12 @@ export {
 export type { SshEndpoint, SshHost, SshServer } from "./ssh-host";
 export type { FailedAttempt } from "./client/errors";
 export { headerPatterns } from "../model/task/health";
-export { containerLimits, headerLimits, provisionLimits } from "../model/task/limits";
+export {
+  balancerLimits,
+  containerLimits,
+  headerLimits,
+  provisionLimits,
+} from "../model/task/limits";
 export { lastWords } from "./client/last-words";
 export type { LastWords } from "./client/last-words";
 export type { Exchange, ExchangeAnswer, ExchangeRequest } from "./client/exchange";

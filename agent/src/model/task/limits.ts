@@ -17,6 +17,9 @@ export const taskLimits = {
   labelBytes: 4096,
 } as const;
 
+/** For one load balancer. One of its ports is for its status. */
+export const balancerLimits = { listeners: taskLimits.ports - 1, rules: 100 } as const;
+
 export const headerLimits = { entries: 16 } as const;
 
 export const containerLimits = {

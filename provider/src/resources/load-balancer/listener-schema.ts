@@ -1,3 +1,4 @@
+import { balancerLimits } from "@covey/agent/contract";
 import { isIP } from "node:net";
 import {
   attributes,
@@ -15,8 +16,6 @@ import { dnsLabel, whole } from "../validators";
 
 const { bool, list, listNested, map, number, single, string } = attributes;
 
-const listenersMax = 31;
-const rulesMax = 100;
 const networksMax = 200;
 const usersMax = 100;
 const hostRule =
@@ -129,7 +128,7 @@ const rules = listNested(
   },
   {
     optional: true,
-    validators: [sizeBetween(0, rulesMax)],
+    validators: [sizeBetween(0, balancerLimits.rules)],
     description: "Rules for hosts and paths. The first matching rule decides.",
   },
 );
@@ -203,7 +202,7 @@ export const listenersAttribute = listNested(
   },
   {
     required: true,
-    validators: [sizeBetween(1, listenersMax)],
+    validators: [sizeBetween(1, balancerLimits.listeners)],
     description: "Ports on which the load balancer accepts clients.",
   },
 );

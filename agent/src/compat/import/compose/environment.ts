@@ -1,6 +1,6 @@
 /** The props `env`, `secretEnv` and `secrets`. */
 import { type Fields, filled, type Value } from "../../../contract/text/typescript";
-import { provisionLimits } from "../../../model/task/limits";
+import { provisionLimits, taskLimits } from "../../../model/task/limits";
 import { secretName } from "../../../model/task/provision";
 import type { Member } from "./member";
 import { type Context, pathFrom } from "./context";
@@ -33,6 +33,11 @@ export function environmentFields(context: Context, member: Member): Fields {
   const env = all.filter((one) => !hidden.includes(one));
   for (const [name] of env.filter(([, value]) => typeof value !== "string"))
     notes.add(name, "it does not fit secretEnv, so whoever may read the service sees it");
+  if (env.length > taskLimits.envEntries)
+    notes.todo(
+      "environment",
+      `it has ${env.length} variables, and a deploy refuses more than ${taskLimits.envEntries}: remove those that the program does not read, or move some into a file`,
+    );
   return {
     env: filled(Object.fromEntries(env)),
     secretEnv: filled(Object.fromEntries(hidden)),

@@ -295,3 +295,27 @@ test.each([
   const spec = toServiceSpec(serviceSchema.parse({ name: "web", image, health }), () => "");
   expect(stalledMsOf(spec)).toBe(graceMs ?? 300_000);
 });
+
+describe("past Covey's limits", () => {
+  const many = <T>(length: number, entry: (n: number) => [string, T]) =>
+    Object.fromEntries(Array.from({ length }, (_, n) => entry(n)));
+
+  test.each([
+    ["40 services", many(40, (n) => [`s${n}`, { image, ports: [`${9000 + n}:80`] }]), [31, 9]],
+    ["31 services", many(31, (n) => [`s${n}`, { image, ports: [`${9000 + n}:80`] }]), [31]],
+    ["a range", { web: { image, ports: ["9000-9031:9000-9031"] } }, [31, 1]],
+  ])("the published ports of %s get enough load balancers", (_, services, counts) => {
+    const [, ...balancers] = imported(services).flat.split("cluster.addLoadBalancer");
+    expect(balancers.map((one) => one.match(/mode: "tcp"/g)?.length)).toEqual(counts);
+    expect(new Set(balancers.map((one) => /"(.*?)"/.exec(one)?.[1])).size).toBe(counts.length);
+  });
+
+  test.each([
+    ["environment", 256],
+    ["labels", 64],
+  ])("%s get a TODO above %i", (key, most) => {
+    const todosAt = (count: number) =>
+      imported({ web: { image, [key]: many(count, (n) => [`A${n}`, "1"]) } }).todos(key);
+    expect([todosAt(most), todosAt(most + 1)]).toEqual([[], [expect.stringContaining(`${most}`)]]);
+  });
+});

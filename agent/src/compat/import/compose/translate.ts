@@ -1,6 +1,6 @@
 /** Turns a compose project into a program. */
 import { call, type Expression, type Fields, filled } from "../../../contract/text/typescript";
-
+import { taskLimits } from "../../../model/task/limits";
 import { containerFields } from "./container";
 import type { Member } from "./member";
 import type { Context } from "./context";
@@ -64,13 +64,13 @@ export function composeProgram(given: Omit<Context, "program" | "texts">): WithV
     const value = call(add, label, propsOf(parts, member, environment));
     declared.set(service.name, program.add(service.name, value, comments));
   }
-  published.addLoadBalancer(labels.take("ports"), declared);
+  published.addLoadBalancers(labels, declared);
   noteProject(context);
   return program.print();
 }
 
 function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
-  const { images, network, storage, published, declared, texts } = parts;
+  const { images, network, storage, published, declared } = parts;
   const { service, notes } = member;
   const ties = {
     sharesVolume: storage.sharesVolume(member),
@@ -97,10 +97,20 @@ function propsOf(parts: Parts, member: Member, environment: Fields): Fields {
     ...environment,
     ...notes.above(storage.fieldsOf(member)),
     ...notes.above({ readiness: readinessOf(parts, member, network.portsOf(member)) }),
-    ...notes.above({ labels: filled(texts.fields(member, service.labels)) }),
+    ...notes.above({ labels: labelsOf(parts, member) }),
     ...resourceFields(service),
     ...notes.above({ container: filled(container()) }),
   };
+}
+
+function labelsOf({ texts }: Context, member: Member): Fields | undefined {
+  const { labels } = member.service;
+  if (labels.size > taskLimits.labels)
+    member.notes.todo(
+      "labels",
+      `it has ${labels.size}, and a deploy refuses more than ${taskLimits.labels}: remove those that nothing reads`,
+    );
+  return filled(texts.fields(member, labels));
 }
 
 function commandOf({ texts }: Context, member: Member): Fields[string] {

@@ -13,6 +13,7 @@ import {
   size,
   type Value,
 } from "../../../contract/text/typescript";
+import { balancerLimits } from "../../../model/task/limits";
 import { sandboxDirectory, secretsDirectory } from "../../../model/task/provision";
 import { UsageError } from "../../../cli/usage-error";
 import { maskedCommand } from "../masked-command";
@@ -82,9 +83,7 @@ const places: readonly (readonly [RegExp, string])[] = [
 /** It leaves room in a DNS label for the suffixes of volumes. */
 const longestName = 40;
 const defaultVolumeMiB = 16 * 1024;
-/** The provider's limits for one load balancer. */
-const mostListeners = 31;
-const mostRules = 100;
+const { listeners: mostListeners, rules: mostRules } = balancerLimits;
 
 class AppWriter {
   private readonly program = new Program("addApps");

@@ -1,5 +1,5 @@
 /** Keeps published ports open to the world, and all others closed. */
-import { defaultPorts } from "../../../../contract/index";
+import { balancerLimits, defaultPorts } from "../../../../contract/index";
 import {
   call,
   type Expression,
@@ -12,6 +12,7 @@ import type { ExposedPort } from "../../../../cli/init/dockerfile";
 import type { Member } from "../member";
 import { type Context, isGlobal } from "../context";
 import type { Port } from "../load/model";
+import type { Labels } from "../names";
 import { type Route, routeOf } from "./routes";
 
 /** The ports of Covey's agent and of its Consul. */
@@ -56,7 +57,7 @@ export class PublishedPorts {
     return { ports: filled(ports) };
   }
 
-  addLoadBalancer(label: string, declared: ReadonlyMap<string, Expression>): void {
+  addLoadBalancers(labels: Labels, declared: ReadonlyMap<string, Expression>): void {
     const targetOf = ({ member, portName }: Omit<Listener, "port">): Value =>
       portName === undefined ? declared.get(member.service.name) : `${member.label}--${portName}`;
     // The first matching rule decides, where Traefik takes the longest.
@@ -72,20 +73,35 @@ export class PublishedPorts {
       })),
       ...(rules.length > 0 ? [{ port: isSecure ? 443 : 80, rules }] : []),
     ];
-    if (listeners.length === 0) return;
     const https = isSecure ? { domains: [...new Set(routes.map(({ host }) => host))] } : undefined;
+    for (let first = 0; first < listeners.length; first += balancerLimits.listeners) {
+      const own = listeners.slice(first, first + balancerLimits.listeners);
+      const hasRules = own.some((one) => "rules" in one);
+      this.addLoadBalancer(
+        labels.take("ports"),
+        { listeners: own, https: hasRules ? https : undefined },
+        hasRules,
+      );
+    }
+  }
+
+  private addLoadBalancer(label: string, own: Fields, hasRules: boolean): void {
+    const { program } = this.context;
     // Some servers, such as MySQL, block a host whose checks connect and say nothing.
     const props = {
       instances: named("cluster.nodes.length"),
       address: "any",
       cpus: 0.2,
       check: false,
-      listeners,
-      https,
+      ...own,
     };
-    this.context.program.add(label, call("cluster.addLoadBalancer", label, props), [
+    const comments = [
       "Every node answers on the published ports, wherever the services run. They see a node's address in place of the client's.",
-    ]);
+    ];
+    const tooMany = `TODO a listener has at most ${balancerLimits.rules} rules: move some to another load balancer`;
+    if (hasRules && this.routes.length > balancerLimits.rules)
+      comments.push(program.remark(label, tooMany));
+    program.add(label, call("cluster.addLoadBalancer", label, props), comments);
   }
 
   private addRoute(member: Member, listening: readonly ExposedPort[]): void {
