@@ -39,7 +39,8 @@ export function importApps(json: unknown): ImportedApps {
   const leftOut = pods.map((id) => [id, podReason] as readonly [string, string]);
   const nameOf = distinctNames(all.map(({ app }) => app.id));
   const replaced: string[] = [];
-  const apps = all.flatMap(({ posted, app, after, missing }) => {
+  const apps = all.flatMap(({ posted, app: given, after, missing }) => {
+    const app = withCheckedPortsFixed(given);
     if (/(?:^|\/)marathon-lb(?::|@|$)/.test(app.container?.docker?.image ?? "")) {
       if (/HAPROXY_SSL_CERT|--ssl-certs/.test(JSON.stringify(posted)))
         leftOut.push([
@@ -65,6 +66,21 @@ export function importApps(json: unknown): ImportedApps {
     return [];
   });
   return { apps, leftOut, replaced, groups };
+}
+
+/**
+ * On the host's network, a check of a port's number shows that the program listens there itself. It
+ * ignores the port that Mesos draws, although the app lacks `requirePorts`.
+ */
+function withCheckedPortsFixed(app: AppDefinition): AppDefinition {
+  if (app.network !== "host") return app;
+  const checked = new Set(app.healthChecks.map(({ port }) => port));
+  const ports = app.ports.map((one) =>
+    one.servicePort > 0 && checked.has(one.servicePort)
+      ? { ...one, containerPort: one.servicePort, hostPort: one.servicePort }
+      : one,
+  );
+  return { ...app, ports };
 }
 
 /** The API refuses unknown keys, and cannot compare a host's name with addresses. A program differs. */

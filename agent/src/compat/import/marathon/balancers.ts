@@ -31,6 +31,9 @@ const taskPorts = { first: 31_000, last: 32_000 };
 const hostName = /^(?:\*\.)?[a-z\d]([a-z\d-]*[a-z\d])?(\.[a-z\d]([a-z\d-]*[a-z\d])?)*$/;
 /** Without these, the port would be open to more clients or less protected than it was. */
 const guards = /^(?:AUTH|USERLIST_HEAD|SSL_CERT)$|AUTH|ACL|_HEAD$/;
+/** marathon-lb's `string_to_bool`. */
+const onWords = /^(?:true|t|yes|y)$/i;
+const httpsSwitches = ["REDIRECT_TO_HTTPS", "USE_HSTS"];
 
 /** The labels of one port, or of the app. Those that nobody takes have no match. */
 class Labels {
@@ -51,10 +54,14 @@ class Labels {
     return value === "" ? undefined : value;
   }
 
-  /** marathon-lb's `string_to_bool`. */
   isOn(name: string, otherwise: boolean): boolean {
     const value = this.take(name);
-    return value === undefined ? otherwise : /^(?:true|t|yes|y)$/i.test(value);
+    return value === undefined ? otherwise : onWords.test(value);
+  }
+
+  /** A switch that is off asks for nothing. */
+  takeIfOff(name: string): void {
+    if (!onWords.test(this.left.get(name)?.trim() ?? "")) this.left.delete(name);
   }
 
   names(): string[] {
@@ -110,6 +117,7 @@ export class Balancers {
       return;
     }
     const settings = settingsOf(route, labels);
+    for (const name of httpsSwitches) labels.takeIfOff(name);
     const guard = labels.names().find((name) => guards.test(name));
     if (guard !== undefined)
       labels.note(

@@ -60,8 +60,24 @@ export function linksAmong(apps: readonly ImportedApp[]): (client: ImportedApp) 
       return { host, port: to };
     });
     const left = localUses({ ...client, service }, servicePorts);
-    return { links, service, findings: [...findings, ...left] };
+    return { links, service, findings: [...findings, ...left, ...namesForNodes(client)] };
   };
+}
+
+/** A node pulls images and fetches files itself, and only containers have links. */
+function namesForNodes({ app }: ImportedApp): Finding[] {
+  const image = app.container?.docker?.image ?? "";
+  const places = [
+    { path: "container.docker.image", text: image.slice(0, Math.max(0, image.indexOf("/"))) },
+    ...app.fetch.map(({ uri }) => ({ path: "fetch", text: /\/\/([^/]*)/.exec(uri)?.[1] ?? "" })),
+  ];
+  return places.flatMap(({ path, text }) =>
+    (text.match(clusterName) ?? []).map((host) => ({
+      path,
+      why: `nodes cannot resolve ${host}: write a name or an address that they know`,
+      kind: "refused" as const,
+    })),
+  );
 }
 
 /** Rewrites `localhost:PORT`, and pairs of variables such as `DB_HOST` and `DB_PORT`. */

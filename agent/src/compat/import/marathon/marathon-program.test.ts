@@ -364,3 +364,38 @@ it.each<object>([
   expect(summary).toEqual([expect.stringMatching(/^\/a: .{1,80}$/)]);
   expect(program).not.toContain('"deploy"');
 });
+
+it.each([
+  [{ container: { docker: { image: "hub.marathon.mesos:5000/a:1" } } }, 1],
+  [{ fetch: [{ uri: "http://files.marathon.mesos:8080/a.txt" }] }, 1],
+  [{ container: { docker: { image: "acme/a.mesos" } } }, 0],
+  [{ fetch: [{ uri: "http://example.org/a.mesos" }] }, 0],
+])("%j names %i hosts that nodes cannot resolve", (more, count) => {
+  expect(todosOf(app("web", more)).filter((one) => one.includes("cannot resolve"))).toHaveLength(
+    count,
+  );
+});
+
+it("an app on the host's network keeps the port that its check names by number", () => {
+  const json = {
+    id: "web",
+    container: { docker: { image: "web:1", network: "HOST" } },
+    portDefinitions: [{ port: 7000 }],
+    healthChecks: [{ protocol: "MESOS_HTTP", path: "/up", port: 7000 }],
+  };
+  expect(oneLine(json)).toMatch(/port: 7000, hostPort: 7000.*Health\.http\("\/up"/);
+  expect(oneLine(json)).not.toContain("addLoadBalancer");
+  expect(todosOf(json)).toEqual([]);
+});
+
+it.each(["REDIRECT_TO_HTTPS", "USE_HSTS"])("%s is a TODO only if it is on", (label) => {
+  const todosAt = (value: string) =>
+    todosOf(published("web", { VHOST: "a.example.org", [label]: value })).length;
+  expect(["false", "", "true"].map(todosAt)).toEqual([0, 0, 1]);
+});
+
+it.each(["/${STAGE}/a", "/{{ stage }}/a", "<name>"])("the id %s is refused as a template", (id) => {
+  expect(() => imported(app(id))).toThrow("The file is a template: fill in its ids");
+  expect(() => imported({ id, apps: [app("a")] })).toThrow("The file is a template");
+  expect(() => imported(app("/Stage/a"))).toThrow(/digit$/);
+});

@@ -29,7 +29,7 @@ import {
 } from "./balancers";
 import { fetchedFiles, isRegistryLogin } from "./fetched-files";
 import { linksAmong } from "./links";
-import { Placeholders } from "./placeholders";
+import { hasPlaceholder, Placeholders } from "./placeholders";
 import { withPublicPorts } from "./public-ports";
 import {
   checkFields,
@@ -56,7 +56,10 @@ function appsOf({ name, json }: Source): ImportedApps {
     return importApps(json);
   } catch (cause) {
     if (!(cause instanceof InvalidDefinition)) throw cause;
-    throw new UsageError(`${name}: ${cause.message.replace(/^: /, "")}`, { cause });
+    const advice = hasPlaceholder(cause.message)
+      ? ". The file is a template: fill in its ids, for example with envsubst, and import the result"
+      : "";
+    throw new UsageError(`${name}: ${cause.message.replace(/^: /, "")}${advice}`, { cause });
   }
 }
 

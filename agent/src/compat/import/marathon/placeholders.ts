@@ -14,6 +14,10 @@ export function hasOtherTemplate(image: string): boolean {
   return /[$<{]/.test(image.replace(placeholder, ""));
 }
 
+export function hasPlaceholder(text: string): boolean {
+  return text.search(placeholder) >= 0;
+}
+
 /** Hides the placeholders of a URL from a parser. `restore` brings them back in its results. */
 export function disguised(url: string): { url: string; restore: (text: string) => string } {
   const found: string[] = [];
