@@ -2,8 +2,6 @@
  * Composition root of `covey scheduler`: runs the services framework in its own process, beside the
  * one in the master.
  */
-import { createHmac } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
 import type { OutsideFramework } from "../compat/mesos/client/outside-framework";
@@ -14,10 +12,11 @@ import {
   type ConnectionOptions,
 } from "../cli/connection";
 import { processTerminal } from "../cli/terminal";
-import { digestedText, serviceSchema, toServiceSpec, type ServiceView } from "../contract/index";
+import type { ServiceView } from "../contract/index";
 import { sameSpec } from "../frameworks/services/versions/version";
 import type { ServiceSpec } from "../model/service";
 import type { Log } from "../ports/log";
+import type { Services, ServicesFile } from "./services-file";
 
 interface SchedulerOptions extends ConnectionOptions {
   readonly name: string;
@@ -59,10 +58,12 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
   const { frameworkInfo, SchedulerLink } = await import("../compat/mesos/client/scheduler-link.js");
   const { ServicesFramework, servicesFramework } =
     await import("../frameworks/services/services.js");
+  const { ServicesFile } = await import("./services-file.js");
   const log = createLog({ level: "info", name: options.name });
   const { token } = reach;
   const client = connect(options, processTerminal);
-  const first = readServices(file, token);
+  const watch = new ServicesFile(file, token, log);
+  const first = watch.read();
   const framework = new OutsideFramework(
     {
       clock,
@@ -87,7 +88,7 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
       },
     },
   );
-  framework.want(first.services);
+  framework.want(first);
   link.start();
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.once(signal, () => {
@@ -98,15 +99,14 @@ async function runScheduler(file: string, options: SchedulerOptions): Promise<vo
       link.stop();
       process.exit(0);
     });
-  const watch = new FileWatch(file, token, first.text, log);
-  await follow(framework, first.services, watch, new Journal(framework, log));
+  await follow(framework, first, watch, new Journal(framework, log));
 }
 
 /** Runs forever, which also keeps the process alive. */
 async function follow(
   framework: OutsideFramework,
   first: Services,
-  watch: FileWatch,
+  watch: ServicesFile,
   journal: Journal,
 ): Promise<void> {
   let before = first;
@@ -164,72 +164,4 @@ class Journal {
     if (this.said.get(service) !== line) this.log.info("service", fields);
     this.said.set(service, line);
   }
-}
-
-type Services = Readonly<Record<string, ServiceSpec>>;
-
-/** Watches the file of services. A file that cannot be read changes nothing. */
-class FileWatch {
-  constructor(
-    private readonly file: string,
-    private readonly token: string,
-    private text: string,
-    private readonly log: Log,
-  ) {}
-
-  changed(): Services | undefined {
-    try {
-      const text = readFileSync(this.file, "utf8");
-      if (text === this.text) return undefined;
-      this.text = text;
-      return servicesIn(text, this.file, this.token);
-    } catch (error) {
-      this.log.warn("the file cannot be read; the services stay as they are", {
-        reason: String(error),
-      });
-      return undefined;
-    }
-  }
-}
-
-function readServices(file: string, token: string): { text: string; services: Services } {
-  const text = readFileSync(file, "utf8");
-  return { text, services: servicesIn(text, file, token) };
-}
-
-/**
- * Reads a list of services in the form that `PUT /v1/services/NAME` takes. Throws Error naming what
- * is wrong.
- */
-function servicesIn(text: string, file: string, token: string): Services {
-  const result = serviceSchema.array().safeParse(JSON.parse(text));
-  if (!result.success) {
-    const [issue] = result.error.issues;
-    throw new Error(`${file}: ${issue?.path.map(String).join(".") ?? ""} ${issue?.message ?? ""}`);
-  }
-  const everywhere = result.data.find((service) => service.everywhere);
-  if (everywhere)
-    throw new Error(
-      `${file}: service '${everywhere.name}' has 'everywhere', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
-    );
-  const scaled = result.data.find((service) => service.scale);
-  if (scaled)
-    throw new Error(
-      `${file}: service '${scaled.name}' has 'scale', which only the master's own scheduler can do: put it with covey_service, or give it 'instances'`,
-    );
-  const open = result.data.find(
-    ({ ports, publicSharedPorts }) => publicSharedPorts ?? ports.some((port) => port.public),
-  );
-  if (open)
-    throw new Error(
-      `${file}: service '${open.name}' has public ports, which only the master's own scheduler can open: put it with covey_service, or behind a load balancer`,
-    );
-  const specs = result.data.map((service) =>
-    toServiceSpec(service, (what, value) =>
-      createHmac("sha256", token)
-        .update(digestedText(service.name, what, value))
-        .digest("hex"),
-    ),
-  );
-  return Object.fromEntries(specs.map((spec) => [spec.name, spec]));
 }

@@ -185,6 +185,12 @@ describe("a file that people or Windows have saved", () => {
     ["is cut off", text.slice(0, -20), /jobs\.json is not JSON: invalid end of input at \d+:\d+/],
     ["is a page", "<html>", /jobs\.json is not JSON: invalid character '<' at 1:1/],
     ["is Latin-1", Buffer.from('{"name":"\xe4"}', "latin1"), /save it as UTF-8/],
+    ["is empty", "[]", /it has no job to import: export the jobs/],
+    [
+      "has only a faulty job",
+      '[{"name":"a","command":"b","cpus":"n/a"}]',
+      /no job to import: a is left out: cpus/,
+    ],
     ["is a summary", '{"jobs":[]}', /entry 1 has no name: export the jobs with GET/],
   ])("%s: the message says so", (_, content, message) => {
     expect(() => importFile(content)).toThrow(message);

@@ -12,7 +12,13 @@ import { readJsonFile } from "./read-file";
 export function chronosProgram(file: string, nowMs: number): Imported {
   const exported = readJsonFile(file);
   try {
-    return programOf(importJobs(exported, nowMs), nowMs);
+    const found = importJobs(exported, nowMs);
+    const imported = programOf(found, nowMs);
+    if (found.jobs.length > 0) return imported;
+    const why = imported.summary.map((line) => line.replace(/^TODO /, "")).join("; ");
+    throw new Error(
+      `it has no job to import: ${why || "export the jobs with GET /v1/scheduler/jobs"}`,
+    );
   } catch (cause) {
     throw new UsageError(`${file}: ${errorMessage(cause)}`, { cause });
   }

@@ -6,6 +6,8 @@ import { UsageError } from "../../cli/usage-error";
 
 const mebibyte = 1024 * 1024;
 export const mostImportBytes = 16 * mebibyte;
+/** The readers of a document call themselves for each level. Marathon's deepest groups need 75. */
+const deepest = 128;
 
 /**
  * The JSON in a file that a person may have edited: in UTF-8 or UTF-16, with comments or a comma too
@@ -17,6 +19,21 @@ export function readJsonFile(file: string): unknown {
 
 /** Throws UsageError with the line and the column. */
 export function parseJson(text: string, name: string): unknown {
+  const json = parseAnyJson(text, name);
+  let level = [json];
+  for (let depth = 0; level.length > 0; depth++) {
+    if (depth > deepest)
+      throw new UsageError(
+        `${name} is nested more than ${deepest} levels deep, the most that Covey reads: check that it is the right file`,
+      );
+    level = level.flatMap((one): unknown[] =>
+      one && typeof one === "object" ? Object.values(one) : [],
+    );
+  }
+  return json;
+}
+
+function parseAnyJson(text: string, name: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

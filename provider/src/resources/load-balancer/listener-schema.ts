@@ -1,5 +1,5 @@
-import { balancerLimits } from "@covey/agent/contract";
 import { isIP } from "node:net";
+import { balancerLimits } from "@covey/agent/contract";
 import {
   attributes,
   custom,

@@ -1,8 +1,8 @@
-import { serviceSchema, toServiceSpec } from "../../../contract/index";
-import { stalledMsOf } from "../../../model/rollout";
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { image, imported, machine } from "../../../../test/samples/compose-project";
+import { serviceSchema, toServiceSpec } from "../../../contract/index";
+import { stalledMsOf } from "../../../model/rollout";
 import { offerSecrets } from "./import-compose";
 
 test("one-shot services are jobs that run before all their dependants", () => {
