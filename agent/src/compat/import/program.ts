@@ -48,7 +48,10 @@ export class Program {
   private readonly constants: Statement[] = [];
   private readonly statements: Statement[] = [];
   private readonly secrets: Secret[] = [];
-  private readonly secretsByValue = new Map<string, Expression>();
+  private readonly secretsByValue = new Map<
+    string,
+    { readonly variable: Expression; id: string | undefined }[]
+  >();
   private readonly distinctive: string[] = [];
   private readonly summary = new Summary();
   private readonly identifiers = new UniqueNames("", [...reservedWords.split(" "), ...functions]);
@@ -107,13 +110,20 @@ export class Program {
    * A sensitive variable of Terraform. Equal values share one, so that a server and its clients keep
    * the same password.
    * @param source tells the user where the value is
+   * @param id of a secret that the files name. Two of them never share a variable, because the user
+   * changes one without the other.
    */
-  secret(wanted: string, source: string, value?: string): Expression {
-    const known = value === undefined ? undefined : this.secretsByValue.get(value);
-    if (known) return known;
+  secret(wanted: string, source: string, value?: string, id?: string): Expression {
+    if (value === undefined) return this.declared(wanted, source, "secretVariable");
+    const equals = this.secretsByValue.get(value) ?? [];
+    const known = equals.find((one) => id === undefined || (one.id ?? id) === id);
+    if (known) {
+      known.id ??= id;
+      return known.variable;
+    }
     const variable = this.declared(wanted, source, "secretVariable");
-    if (value !== undefined) this.secretsByValue.set(value, variable);
-    if (value !== undefined && isDistinctive(value)) this.distinctive.push(value);
+    this.secretsByValue.set(value, [...equals, { variable, id }]);
+    if (equals.length === 0 && isDistinctive(value)) this.distinctive.push(value);
     return variable;
   }
 

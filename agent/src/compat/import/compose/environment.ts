@@ -70,6 +70,6 @@ function valueOf({ project, program, survey, folder, texts }: Context, name: str
   const value = file ? survey.look(file.text)?.texts?.[0] : content?.text;
   const source = file ? `the content of ${pathFrom(folder, file.text)}` : `the secret ${name}`;
   return value
-    ? program.secret(name, source, value)
+    ? program.secret(name, source, value, `secret ${name}`)
     : texts.withoutValue(`secret ${name}`, name, source);
 }

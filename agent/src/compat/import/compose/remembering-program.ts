@@ -10,8 +10,8 @@ export interface WithValues extends Imported {
 export class RememberingProgram extends Program {
   private readonly byIdentifier = new Map<string, string>();
 
-  override secret(wanted: string, source: string, value?: string): Expression {
-    const secret = super.secret(wanted, source, value);
+  override secret(wanted: string, source: string, value?: string, id?: string): Expression {
+    const secret = super.secret(wanted, source, value, id);
     if (value !== undefined) this.byIdentifier.set(nameOf(secret), value);
     return secret;
   }

@@ -85,7 +85,7 @@ export class Texts {
     if (state === "set" || state === "default") {
       const where = state === "set" ? (file ?? "your shell") : "the compose file's default";
       const source = `the value of ${name} in ${where}`;
-      return isSecret(name, text) ? this.program.secret(name, source, text) : undefined;
+      return isSecret(name, text) ? this.program.secret(name, source, text, name) : undefined;
     }
     const isPassword = [name, key].some((one) => isSecret(one, "any value"));
     if (state === "unset" && !isPassword) return undefined;

@@ -319,3 +319,31 @@ describe("past Covey's limits", () => {
     expect([todosAt(most), todosAt(most + 1)]).toEqual([[], [expect.stringContaining(`${most}`)]]);
   });
 });
+
+describe("named secrets with equal values", () => {
+  test("of Compose get a variable each, which all their users share", () => {
+    const secrets = { login: { file: "login" }, pass: { file: "pass" } };
+    const web = { image, secrets: ["login", "pass"] };
+    const { values, of } = imported(
+      { web, other: web },
+      { secrets },
+      { login: "admin", pass: "admin" },
+    );
+    expect([...values]).toEqual([
+      ["shop_login", "admin"],
+      ["shop_pass", "admin"],
+    ]);
+    for (const name of ["web", "other"])
+      expect(of(name)).toContain("secrets: { login: login, pass: pass }");
+  });
+
+  test("in .env get a variable each, and an unnamed copy shares the first", () => {
+    const environment = { A_PASSWORD: "${DB_PASSWORD}", B_PASSWORD: "${MAIL_PASSWORD}" };
+    const { variables } = imported(
+      { web: { image, environment }, db: { image, environment: { PASSWORD: "change-me" } } },
+      {},
+      { ".env": "DB_PASSWORD=change-me\nMAIL_PASSWORD=change-me\n" },
+    );
+    expect(variables).toEqual(["shop_db_password", "shop_mail_password"]);
+  });
+});
