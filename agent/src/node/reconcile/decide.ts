@@ -93,11 +93,7 @@ function towardsEnd(
   if (container && mayStart(container))
     return { name: "remove", taskId, containerId: container.id };
   if (container?.state !== "running")
-    return {
-      name: "report",
-      taskId,
-      report: { ...ending, exitCode: container?.exitCode ?? ending.exitCode },
-    };
+    return { name: "report", taskId, report: endOf(aim.spec, ending, container) };
   if (aim.reported !== "TASK_KILLING")
     return {
       name: "report",
@@ -105,6 +101,17 @@ function towardsEnd(
       report: { ...ending, state: "TASK_KILLING", exitCode: undefined },
     };
   return stop(aim, container);
+}
+
+/** The checks of a task without memory may run out before Docker says why its process has ended. */
+function endOf(
+  spec: TaskSpec,
+  ending: TaskReport,
+  container: ContainerView | undefined,
+): TaskReport {
+  return ending.reason === "unhealthy" && container?.oomKilled
+    ? outcomeOf(spec, container)
+    : { ...ending, exitCode: container?.exitCode ?? ending.exitCode };
 }
 
 function afterEnd(aim: TaskAim, container: ContainerView | undefined): Step | undefined {

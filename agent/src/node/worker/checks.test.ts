@@ -297,3 +297,58 @@ describe("a check with a delay", () => {
     expect(bench.last("t1").healthy).toBe(true);
   });
 });
+
+describe("a task whose port is closed", () => {
+  async function healthy(maxFailures: number, latencyMs = {}): Promise<WorkerBench> {
+    const bench = new WorkerBench(latencyMs);
+    await bench.start();
+    bench.launch(benchTask("t1", { health: { ...benchHealth, maxFailures } }));
+    await bench.clock.advanceSettled(20_000);
+    expect(bench.last("t1").healthy).toBe(true);
+    bench.prober.set(31000, nothingListens);
+    return bench;
+  }
+
+  it.each([
+    [1, 3000],
+    [3, 3000],
+    [3, 300_000],
+  ])("survives a restart of Docker, with maxFailures %i, of %i ms", async (maxFailures, downMs) => {
+    const bench = await healthy(maxFailures);
+    bench.containers.fault = "down";
+    await bench.clock.advanceSettled(downMs);
+    expect(bench.catalog.passing("web")).toEqual([]);
+    bench.containers.fault = undefined;
+    bench.prober.set(31000, undefined);
+    await bench.clock.advanceSettled(60_000);
+    expect(bench.last("t1")).toMatchObject({ state: "TASK_RUNNING", healthy: true });
+  });
+
+  it("survives if Docker opens the port just before it answers", async () => {
+    const bench = await healthy(3);
+    jest.spyOn(bench.containers, "ping").mockImplementation(() => {
+      if (bench.last("t1").healthy === false) bench.prober.set(31000, undefined);
+      return Promise.resolve(undefined);
+    });
+    await bench.clock.advanceSettled(60_000);
+    expect(bench.last("t1")).toMatchObject({ state: "TASK_RUNNING", healthy: true });
+  });
+
+  it("ends if the port stays closed after Docker is back", async () => {
+    const bench = await healthy(3);
+    bench.containers.fault = "down";
+    await bench.clock.advanceSettled(10_000);
+    bench.containers.fault = undefined;
+    await bench.clock.advanceSettled(60_000);
+    expect(bench.last("t1")).toMatchObject({ state: "TASK_FAILED", reason: "unhealthy" });
+  });
+
+  it("ends for lack of memory if Docker says so only after the checks have run out", async () => {
+    const bench = await healthy(3, { stop: 5000 });
+    await bench.clock.advanceSettled(4000);
+    expect(bench.last("t1").state).toBe("TASK_KILLING");
+    bench.containers.exit("t1", { exitCode: 137, oomKilled: true });
+    await bench.clock.advanceSettled(10_000);
+    expect(bench.last("t1")).toMatchObject({ state: "TASK_FAILED", reason: "container-oom" });
+  });
+});

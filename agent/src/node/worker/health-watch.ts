@@ -18,6 +18,14 @@ interface WatchWorld {
   readonly ask: Probe;
   /** See `Prober.overloaded`. */
   readonly overloaded: () => boolean;
+  /** Only for a check that asks a port and can end the task. */
+  readonly engineAnswers?: (() => Promise<boolean>) | undefined;
+}
+
+interface Answer {
+  readonly wrong: ProbeFault | undefined;
+  /** Docker does not answer either, so it may have closed the port. */
+  readonly isEngineDown?: true;
 }
 
 /**
@@ -74,24 +82,38 @@ export class HealthWatch {
   }
 
   private async probe(ranBeforeMs: number): Promise<void> {
-    const answer = await this.world.ask().then(
-      (wrong) => ({ wrong }),
-      () => undefined,
-    );
+    const ageNowMs = (): number => ranBeforeMs + this.world.clock.nowMs() - this.beganMs;
+    const answer = await this.answer(ageNowMs).catch(() => undefined);
     if (this.stopped) return;
-    const ageMs = ranBeforeMs + this.world.clock.nowMs() - this.beganMs;
-    if (answer) this.judge(answer.wrong, ageMs);
+    const ageMs = ageNowMs();
+    if (answer) this.judge(answer, ageMs);
     if (this.isStopped()) return;
     this.timer = this.world.clock.after(this.pauseMs(ageMs), () => void this.probe(ranBeforeMs));
   }
 
-  private judge(wrong: ProbeFault | undefined, ageMs: number): void {
+  /**
+   * With `live-restore`, a starting Docker closes the ports of running containers for some seconds. So
+   * the failure that would end the task must happen again after Docker has answered.
+   */
+  private async answer(ageNowMs: () => number): Promise<Answer> {
+    const { ask, engineAnswers } = this.world;
+    const wrong = await ask();
+    const isLast = this.failures + 1 >= this.check.maxFailures && this.failuresCount(ageNowMs());
+    if (!engineAnswers || typeof wrong !== "string" || !isLast) return { wrong };
+    return (await engineAnswers()) ? { wrong: await ask() } : { wrong, isEngineDown: true };
+  }
+
+  private failuresCount(ageMs: number): boolean {
+    return this.succeeded || ageMs >= this.check.graceMs;
+  }
+
+  private judge({ wrong, isEngineDown }: Answer, ageMs: number): void {
     if (wrong === undefined) {
       this.success();
       return;
     }
     this.successes = 0;
-    if (this.succeeded || ageMs >= this.check.graceMs) this.failure(wrong);
+    if (this.failuresCount(ageMs)) this.failure(wrong, !isEngineDown);
   }
 
   /** A listener may have stopped this watch. */
@@ -108,7 +130,7 @@ export class HealthWatch {
     this.listener.probed(true, "healthy");
   }
 
-  private failure(wrong: ProbeFault): void {
+  private failure(wrong: ProbeFault, mayEnd: boolean): void {
     const { clock } = this.world;
     if (this.failures++ === 0) this.failingSinceMs = clock.nowMs();
     const note = `${describeCheck(this.check)}: ${typeof wrong === "string" ? wrong : wrong.late}`;
@@ -117,7 +139,7 @@ export class HealthWatch {
       this.passing = false;
       this.listener.probed(false, note);
     }
-    if (this.failures >= this.check.maxFailures && !this.isExcused(wrong))
+    if (mayEnd && this.failures >= this.check.maxFailures && !this.isExcused(wrong))
       this.listener.exhausted(`${this.failures} failed checks in a row; the last: ${note}`);
   }
 

@@ -171,13 +171,17 @@ export class TaskReporter {
     check: HealthCheck | undefined,
     listener: HealthListener,
   ): HealthWatch | undefined {
-    const { prober, clock, volumes } = this.deps;
+    const { prober, clock, volumes, containers } = this.deps;
     const probe = check && probeOf(spec, check, containerId, this.probing);
     if (!probe) return undefined;
     const isPaused = (): boolean => volumes?.isPaused(containerId ?? "") === true;
     const ask = spec.volumes ? unlessPaused(probe, isPaused) : probe;
+    const mayEndByPort = check === spec.health && check.kind !== "command";
+    const engineAnswers = mayEndByPort
+      ? async () => (await containers.ping()) === undefined
+      : undefined;
     return new HealthWatch(
-      { clock, ask, overloaded: () => prober.overloaded?.() ?? false },
+      { clock, ask, overloaded: () => prober.overloaded?.() ?? false, engineAnswers },
       { ...check, ...this.options.probe },
       listener,
     );
