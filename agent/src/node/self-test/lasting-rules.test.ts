@@ -19,6 +19,17 @@ test.each([
   expect(isChange(rule, listing)).toBe(false);
 });
 
+test("the chains of another network in Docker's nftables backend are ordinary work", () => {
+  const ofBridge = (bridge: string) =>
+    nft(
+      "docker-bridges",
+      `filter-forward-in__${bridge}`,
+    )('counter drop comment "UNPUBLISHED PORT DROP"');
+  const empty = "table ip docker-bridges {\n}\n";
+  expect(lastingRules(ofBridge("br-1"), ["br-1"])).toBe(lastingRules(empty, []));
+  expect(lastingRules(ofBridge("docker0"), ["br-1"])).toContain("UNPUBLISHED PORT DROP");
+});
+
 test.each([
   ["udp dport 53 drop", nft("filter", "INPUT")],
   ["tcp dport 80 drop", nft("filter", "DOCKER-USER")],

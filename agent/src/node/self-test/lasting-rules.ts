@@ -19,7 +19,7 @@ export function lastingRules(listing: string, otherBridges: readonly string[]): 
     const place = `${table} ${chain}`;
     if (/^(#|}?$|COMMIT)/.test(line) || ignored.test(place)) return false;
     if (perContainer.test(place) && namesContainer.test(line)) return false;
-    return !line.split(/[\s"]+|__/).some((word) => others.has(word));
+    return !`${chain} ${line}`.split(/[\s"]+|__/).some((word) => others.has(word));
   };
   return listing
     .split("\n")
