@@ -21,10 +21,17 @@ describe("where the engine keeps its things", () => {
   let folder: string;
   let engine: Server;
   let driverStatus: string[][];
+  let listStatus: number;
 
   beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), "covey-disks-"));
+    listStatus = 200;
     engine = createServer(({ url = "" }, response) => {
+      if (url.includes("/images/json")) {
+        response.statusCode = listStatus;
+        response.end(JSON.stringify([{ Id: "sha256:1", Size: 21 }]));
+        return;
+      }
       const answer = url.endsWith("/info")
         ? { DockerRootDir: "/data/docker", DriverStatus: driverStatus }
         : url.includes("/images/")
@@ -41,7 +48,7 @@ describe("where the engine keeps its things", () => {
   });
 
   /** @param percents how full the disk of each directory is; no entry: it is not there */
-  async function look(percents: Readonly<Record<string, number>>): Promise<unknown> {
+  function look(percents: Readonly<Record<string, number>>) {
     const measure: Measure = (directory) => {
       const device = Object.keys(percents).indexOf(directory);
       const usedBytes = percents[directory];
@@ -54,8 +61,7 @@ describe("where the engine keeps its things", () => {
     jest.spyOn(artifacts, "bytesOf").mockResolvedValue(5);
     const stock = new EngineStock(client, artifacts, [], measure);
     const pulled = [image, artifact].map((name) => ({ image: name, id: name }));
-    const { disk, images } = await stock.look([{ image, id: "sha256:1" }, ...pulled.slice(1)], []);
-    return [disk?.usedBytes, images.map(({ isElsewhere }) => isElsewhere)];
+    return stock.look([{ image, id: "sha256:1" }, ...pulled.slice(1)], []);
   }
 
   test.each<[string, string[][], Record<string, number>, unknown]>([
@@ -81,7 +87,17 @@ describe("where the engine keeps its things", () => {
     ["all out of sight", containerds, {}, [undefined, [false, false]]],
   ])("%s", async (_what, status, percents, expected) => {
     driverStatus = status;
-    expect(await look(percents)).toEqual(expected);
+    const { disk, images } = await look(percents);
+    expect([disk?.usedBytes, images.map(({ isElsewhere }) => isElsewhere)]).toEqual(expected);
+  });
+
+  test.each([
+    ["its own size in Docker's store", dockers, 200, 7],
+    ["its unpacked layers too in containerd's store", containerds, 200, 21],
+    ["its own size if the list fails", containerds, 500, 7],
+  ])("an image counts with %s", async (_what, status, answer, bytes) => {
+    [driverStatus, listStatus] = [status, answer];
+    expect((await look({})).images.map((one) => one.bytes)).toEqual([bytes, 5]);
   });
 
   test("counts as full if the disk with more free bytes lacks inodes", async () => {

@@ -43,6 +43,8 @@ export interface EngineDisks {
   readonly fullest: MeasuredDisk | undefined;
   /** The disk that holds the images. */
   readonly images: MeasuredDisk | undefined;
+  /** Docker keeps its images in containerd's store. */
+  readonly isContainerds: boolean;
 }
 
 /**
@@ -58,7 +60,7 @@ export async function engineDisks(info: EngineInfo, measure: Measure): Promise<E
   const fullest = shareOf(images) > shareOf(own) ? images : own;
   // The other disk may lack inodes.
   const percent = Math.max(own?.usedPercent ?? 0, images?.usedPercent ?? 0);
-  return { fullest: fullest && { ...fullest, usedPercent: percent }, images };
+  return { fullest: fullest && { ...fullest, usedPercent: percent }, images, isContainerds };
 }
 
 const snapshotter = "io.containerd.snapshotter.v1";

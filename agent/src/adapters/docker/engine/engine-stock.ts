@@ -88,15 +88,29 @@ export class EngineStock {
     disks: EngineDisks,
   ): Promise<Stock["images"]> {
     const artifacts = await this.measure(this.artifacts.directory);
+    const listedBytes =
+      disks.isContainerds && pulled.length > 0 ? await this.listedBytes() : undefined;
     const images: Stock["images"][number][] = [];
     for (const one of pulled) {
       const held = await this.held(one);
       if (!held) continue;
       const disk = isArtifact(one.id) ? artifacts : disks.images;
       const isElsewhere = disk?.device !== disks.fullest?.device;
-      images.push({ ...one, bytes: held.facts.Size, inUse: inUse.has(one.id), isElsewhere });
+      const bytes = listedBytes?.get(one.id) ?? held.facts.Size;
+      images.push({ ...one, bytes, inUse: inUse.has(one.id), isElsewhere });
     }
     return images;
+  }
+
+  /**
+   * With containerd's store, an image's own `Size` is only its compressed content. The list adds the
+   * unpacked layers (moby: daemon/containerd/image_list.go). One damaged image fails the whole list.
+   */
+  private async listedBytes(): Promise<ReadonlyMap<string, number>> {
+    const all = await this.engine.call("listing images", (abortSignal) =>
+      this.docker.listImages({ abortSignal }).catch(fine(500)),
+    );
+    return new Map(all?.map(({ Id: id, Size: bytes }) => [id, bytes]));
   }
 
   async removeImage(image: PulledImage): Promise<void> {
