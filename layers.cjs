@@ -295,7 +295,7 @@ const layers = {
         "@covey/agent/contract",
         "@covey/agent/files",
       ],
-      npm: ["tar-stream"],
+      npm: ["fzstd", "tar-stream"],
       node: true,
     },
     "main.ts": { may: ["*"], node: true },

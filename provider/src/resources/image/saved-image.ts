@@ -5,8 +5,8 @@ import { join, posix } from "node:path";
 import { pipeline as chain, type Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
+import { Decompress } from "fzstd";
 import { extract } from "tar-stream";
-import { PluginError } from "../../plugin";
 
 export interface SavedImage {
   /** Exactly as Docker has it, because its digest is the image's id. */
@@ -62,21 +62,35 @@ export async function readSaved(archive: Readable, scratch: string): Promise<Sav
 /** A layer's tar file from this offset on. Containerd's store keeps layers compressed. */
 export async function* tarOf(file: string, offset: number): AsyncGenerator<Buffer> {
   const magic = await magicOf(file);
-  if (magic === "28b52ffd")
-    throw new PluginError(
-      "A layer of the image is compressed by zstd",
-      "Covey reads layers that are plain or compressed by gzip. Use a base image with such layers.",
-    );
-  const isGzip = magic.startsWith("1f8b");
-  const stored = createReadStream(file, { start: isGzip ? 0 : offset, highWaterMark: 256 * 1024 });
-  const plain = isGzip
-    ? chain(stored, createGunzip({ chunkSize: 256 * 1024 }), () => undefined)
-    : stored;
-  let skipped = isGzip ? offset : 0;
-  for await (const chunk of plain as AsyncIterable<Buffer>) {
+  const unpack = unpackers.find(([pattern]) => pattern.test(magic))?.[1];
+  const stored = createReadStream(file, { start: unpack ? 0 : offset, highWaterMark: 256 * 1024 });
+  let skipped = unpack ? offset : 0;
+  for await (const chunk of unpack?.(stored) ?? (stored as AsyncIterable<Buffer>)) {
     if (skipped < chunk.length) yield chunk.subarray(skipped);
     skipped = Math.max(0, skipped - chunk.length);
   }
+}
+
+/** By a file's first bytes. A file in zstd may begin with a skippable frame (RFC 8878, 3.1.2). */
+const unpackers: readonly (readonly [RegExp, (stored: Readable) => AsyncIterable<Buffer>])[] = [
+  [/^1f8b/, (stored) => chain(stored, createGunzip({ chunkSize: 256 * 1024 }), () => undefined)],
+  [/^(?:28b52ffd|5.2a4d18)/, unzstd],
+];
+
+/** Four bytes of zstd can stand for 128 KiB, so one step yields at most 64 MiB. */
+const zstdStepBytes = 2048;
+
+/** Node.js has zstd only from 22.15 on. */
+async function* unzstd(stored: Readable): AsyncGenerator<Buffer> {
+  const ready: Buffer[] = [];
+  const unpacker = new Decompress((bytes) => ready.push(Buffer.from(bytes)));
+  for await (const chunk of stored as AsyncIterable<Buffer>)
+    for (let start = 0; start < chunk.length; start += zstdStepBytes) {
+      unpacker.push(chunk.subarray(start, start + zstdStepBytes));
+      yield* ready.splice(0);
+    }
+  unpacker.push(new Uint8Array(0), true);
+  yield* ready;
 }
 
 async function magicOf(file: string): Promise<string> {

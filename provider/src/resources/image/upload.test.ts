@@ -21,6 +21,37 @@ const config = JSON.stringify({
 
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
+/** One frame of raw and run-length blocks, with a window of 128 KiB (RFC 8878, 3.1.1). */
+function zstd(plain: Buffer): Buffer {
+  const parts: Buffer[] = [Buffer.from("28b52ffd0038", "hex")];
+  for (let start = 0; start < plain.length; start += 131_072) {
+    const block = plain.subarray(start, start + 131_072);
+    const isRun = block.equals(Buffer.alloc(block.length));
+    const header = Buffer.alloc(3);
+    header.writeUIntLE(
+      block.length * 8 + Number(isRun) * 2 + Number(start + block.length === plain.length),
+      0,
+      3,
+    );
+    parts.push(header, isRun ? Buffer.alloc(1) : block);
+  }
+  return Buffer.concat(parts);
+}
+
+const skippable = Buffer.from("502a4d180200000061ff", "hex");
+const forms = {
+  plain: (plain: Buffer) => plain,
+  gzip: gzipSync,
+  zstd,
+  "zstd:chunked": (plain: Buffer) =>
+    Buffer.concat([
+      skippable,
+      zstd(plain.subarray(0, 400_000)),
+      zstd(plain.subarray(400_000)),
+      skippable,
+    ]),
+};
+
 /** As Docker before 25 saves an image that has one layer twice. */
 function saved(layer: Buffer): Promise<SavedImage> {
   const archive = pack();
@@ -66,13 +97,19 @@ it.each([
   ["gzip", 0, 3],
   ["gzip", 300_001, 0],
   ["gzip", tar.length, 0],
-])("a %s layer arrives whole from offset %d, when answer %d is lost", async (form, had, lost) => {
-  const image = await saved(form === "gzip" ? gzipSync(tar) : tar);
-  expect(image).toMatchObject({ config, platform: "linux/amd64" });
-  expect((await arrived(image, had, lost)).equals(tar)).toBe(true);
-});
+  ["zstd", 0, 2],
+  ["zstd", 300_001, 0],
+  ["zstd:chunked", 300_001, 0],
+] as const)(
+  "a %s layer arrives whole from offset %d, when answer %d is lost",
+  async (form, had, lost) => {
+    const image = await saved(forms[form](tar));
+    expect(image).toMatchObject({ config, platform: "linux/amd64" });
+    expect((await arrived(image, had, lost)).equals(tar)).toBe(true);
+  },
+);
 
-it("a layer in zstd is refused by name", async () => {
-  const image = await saved(Buffer.from("28b52ffd00", "hex"));
-  await expect(arrived(image, 0, 0)).rejects.toThrow(/compressed by zstd/);
+it("a layer in zstd that is cut short fails", async () => {
+  const image = await saved(zstd(tar).subarray(0, 500_000));
+  await expect(arrived(image, 0, 0)).rejects.toThrow("unexpected EOF");
 });
