@@ -32,6 +32,14 @@ if [ -n "$first" ]; then
   # Nor is what the machine's root has every shell do first, under sshd too: that may take long.
   rm -f "$root/root/.bashrc" "$root/root/.bash_profile" "$root/root/.profile"
 fi
+# Another Docker than the machine's comes first in PATH.
+if [ -L "$folder/docker" ]; then
+  mkdir -p "$root/opt/docker"
+  mount --bind -o ro "$folder/docker/" "$root/opt/docker"
+  for program in sbin/dockerd sbin/docker-proxy bin/docker bin/containerd bin/containerd-shim-runc-v2; do
+    ln -sf "/opt/docker/$program" "$root/usr/local/sbin/"
+  done
+fi
 rm -f "$root/etc/resolv.conf"
 cp -R "$folder/etc/." "$root/etc/"
 chmod 600 "$root/etc/ssh/lab_host_key"

@@ -7,6 +7,7 @@ import {
   openSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
@@ -221,6 +222,23 @@ export class LabHost {
       throw new Error(`no ${cachedFaketime} (package libfaketime): scripts/setup fetches it`);
     const { code, stderr } = await this.exec(["sh", "-c", skewAgents(seconds)]);
     if (code !== 0) throw new Error(`the clock of ${this.name} stays as it is: ${stderr.trim()}`);
+  }
+
+  /** From its next boot on, the host runs the Docker below this `usr` instead of the machine's. */
+  installDocker(usr: string): void {
+    rmSync(this.#path("docker"), { force: true });
+    symlinkSync(usr, this.#path("docker"));
+  }
+
+  /** Adds settings to `daemon.json`. They apply from the host's next boot on. */
+  configureEngine(settings: Readonly<Record<string, unknown>>): void {
+    const file = this.#path("etc/docker/daemon.json");
+    const present = JSON.parse(readFileSync(file, "utf8")) as object;
+    writeFileSync(file, JSON.stringify({ ...present, ...settings }));
+  }
+
+  async dockerVersion(): Promise<string> {
+    return ((await this.engine("GET", "/version")) as { Version: string }).Version;
   }
 
   /** Stops dockerd in order, which also ends its containers and its containerd. */

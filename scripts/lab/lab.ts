@@ -8,6 +8,7 @@ import { settled } from "../settled";
 import { AddressPlan } from "./address-plan";
 import { cgroupsOf, removeCgroups } from "./cgroups";
 import { installStrictNft, routeCloud } from "./cloud/cloud";
+import { ensureNewDocker } from "./current-docker";
 import type { Direction } from "./faults";
 import { loopsBelow } from "./host-disk";
 import { createLabFolder, holdsLab, removeLabFolder } from "./lab-folder";
@@ -25,6 +26,8 @@ export interface UpOptions {
   readonly diskMib: number;
   /** Puts the hosts behind NAT and a firewall, like rented servers. */
   readonly cloud?: boolean | undefined;
+  /** `current`: the Docker of Debian's `forky`. @default the machine's */
+  readonly docker?: "current" | undefined;
   /** Ends the waiting; `down` removes what exists by then. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -81,9 +84,10 @@ export class Lab {
   }
 
   /** The caller must call `down` if this fails. */
-  async up({ hosts, diskMib, cloud = false, signal }: UpOptions): Promise<void> {
+  async up({ hosts, diskMib, cloud = false, docker, signal }: UpOptions): Promise<void> {
     this.refuseWhereThere();
     const programs = foundPrograms();
+    const newDocker = docker && (await ensureNewDocker());
     createLabFolder(this.folder);
     this.lan.create();
     const plan = await this.#connectMachine();
@@ -96,6 +100,7 @@ export class Lab {
     await run("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "lab", "-f", keyFile]);
     const members = await this.#create(plan, { hosts, diskMib, cloud });
     writeState(this.folder, { ...state, hosts: members });
+    if (newDocker !== undefined) for (const host of this.hosts) host.installDocker(newDocker);
     const registry = new Registry(this.folder, plan.registry);
     await settled([
       registry

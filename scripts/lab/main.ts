@@ -58,6 +58,7 @@ async function up(options: UpOptions): Promise<void> {
     throw signal.aborted ? signal.reason : error;
   }
   say(`${options.hosts} hosts are up after ${secondsSince(startMs)} s`);
+  say(`they run Docker ${await lab.host("h1").dockerVersion()}`);
   process.stdout.write(describeLab(lab));
 }
 
@@ -112,6 +113,11 @@ program
   .option("--hosts <number>", "how many", wholeNumber, defaults.hosts)
   .option("--disk-mib <number>", "size of each one's disk", wholeNumber, defaults.diskMib)
   .option("--cloud", "like rented servers: behind NAT, with only ports 22, 80 and 443 open")
+  .addOption(
+    new Option("--docker <which>", "Debian forky's Docker instead of this machine's").choices([
+      "current",
+    ]),
+  )
   .action((options: UpOptions) => alone(() => up(options)));
 program
   .command("down")

@@ -4,7 +4,7 @@
  */
 import { describeWith, dockerProbe } from "../../agent/test/needs";
 import { findAgents, findSupervisors } from "../../scripts/lab/agents";
-import { useContainerdStore } from "../../scripts/lab/containerd-store";
+import { useContainerdStore } from "../../scripts/lab/docker-upgrade";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage } from "../../scripts/paths";
 import { waitToPass } from "../../scripts/wait";

@@ -26,6 +26,8 @@ export interface LabClusterOptions {
   readonly memory?: Size;
   /** The disk of each host, of which its node offers about half. @default 8192 */
   readonly diskMib?: number;
+  /** `current`: the hosts run the Docker of Debian's `forky`. @default the machine's */
+  readonly docker?: "current";
   /** With a firewall, the machine that runs the test is a stranger. @default none */
   readonly firewall?: ClusterProps["firewall"];
   /** @default none */
@@ -52,7 +54,10 @@ export class LabCluster {
   constructor(public options: LabClusterOptions = {}) {}
 
   async up(hosts: number, images: readonly string[], release?: ReleasedVersion): Promise<void> {
-    await this.lab.up({ hosts, diskMib: this.options.diskMib ?? 8192 });
+    const { diskMib = 8192, docker } = this.options;
+    await this.lab.up({ hosts, diskMib, docker });
+    if (docker)
+      process.stderr.write(`The lab runs Docker ${await this.lab.host("h1").dockerVersion()}.\n`);
     for (const image of images) await this.lab.push(image);
     this.write(() => undefined);
     await this.use(release);

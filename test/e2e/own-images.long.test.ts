@@ -9,7 +9,8 @@ import type { ImageOptions } from "@covey/constructs";
 import type { ImageView, TaskView } from "../../agent/src/contract/index";
 import { describeWith } from "../../agent/test/needs";
 import { attempt, run } from "../../scripts/command";
-import { ensureNewDocker, useContainerdStore } from "../../scripts/lab/containerd-store";
+import { ensureNewDocker } from "../../scripts/lab/current-docker";
+import { useContainerdStore } from "../../scripts/lab/docker-upgrade";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage } from "../../scripts/paths";
 import { projectEnvironment } from "../../scripts/project-environment";
@@ -79,7 +80,7 @@ describeWith("a lab", missingForLab, "own images", () => {
     await cluster.up(4, []);
     const usr = await ensureNewDocker();
     await Promise.all(["h2", "h4"].map((name) => useContainerdStore(lab, name)));
-    // Debian 13's command line with buildx works with both engines.
+    // The current command line with buildx works with both engines.
     const config = join(project.dir, "docker");
     fs.mkdirSync(config);
     fs.symlinkSync(join(usr, "libexec/docker/cli-plugins"), join(config, "cli-plugins"));

@@ -13,7 +13,7 @@ import { SeededRandom } from "../../../agent/test/fakes/seeded-random";
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
 import { someOf } from "../../../agent/test/share";
 import { attempt, run } from "../../../scripts/command";
-import { ensureNewDocker } from "../../../scripts/lab/containerd-store";
+import { ensureNewDocker } from "../../../scripts/lab/current-docker";
 import { buildAndSave } from "../../src/resources/image/docker-build";
 import { readSaved, type SavedImage, tarOf } from "../../src/resources/image/saved-image";
 import type { ImageModel } from "../../src/resources/image/schema";
