@@ -277,7 +277,8 @@ describeWith("docker", engineProbe, "containers on a real engine", () => {
     expect(await containers.exec(id, slow, 500)).toEqual({ exitCode: undefined, output: "" });
     expect(docker("exec", id, "ps").match(/sleep 300$/gm)).toHaveLength(1);
     const missing = await containers.exec(id, ["/no/such"], 5000);
-    expect(missing).toMatchObject({ exitCode: 126 });
+    // Docker 20.10 answers 126, and Docker 28 answers 127.
+    expect([126, 127]).toContain(missing.exitCode);
     expect(missing.output).toContain("no such file");
     const gone = await containers
       .exec("0".repeat(64), ["true"], 5000)

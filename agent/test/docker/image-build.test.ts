@@ -91,7 +91,10 @@ describeWith(
       expect(imageBuild).toMatchObject({ ids, digest });
       expect((await create({ image: `${image}@${digest}`, imageBuild })).ids).toEqual(ids);
       docker("tag", image, local);
-      expect(await create({ image: local })).toMatchObject({ ids, digest: undefined });
+      // containerd's store gives each name a digest in its own repository, which is the image's id.
+      const store = docker("info", "--format", "{{.DriverStatus}}");
+      const own = store.includes("io.containerd.snapshotter") ? ids[0] : undefined;
+      expect(await create({ image: local })).toMatchObject({ ids, digest: own });
     });
 
     it("is pulled by its digest on a node that lacks it, and then needs no registry", async () => {

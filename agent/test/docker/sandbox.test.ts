@@ -1,5 +1,5 @@
 /** The sandbox of a Mesos task exists, is writable and is the working directory. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { failFast, waitFor } from "../../../scripts/wait";
@@ -14,19 +14,26 @@ jest.setTimeout(60_000);
 describeWith("docker", engineProbe, "a task of a Mesos framework", () => {
   const engine = new TestEngine("sandbox", "127.77.3.29");
   const containers = engine.connect();
+  const homeless = `${testImage}-homeless`;
   const homely = `${testImage}-homely`;
+  const rooted = `${testImage}-rooted`;
   /** The volumes of the container that ran last. */
   let mounted = "";
 
+  // The images are imported, because BuildKit gives each image that it builds a working directory.
   beforeAll(() => {
     buildTestImage();
-    const context = mkdtempSync(join(tmpdir(), "covey-homely-"));
-    writeFileSync(join(context, "Dockerfile"), `FROM ${testImage}\nWORKDIR /srv\n`);
-    docker("build", "--quiet", "--tag", homely, context);
-    rmSync(context, { recursive: true });
+    const folder = mkdtempSync(join(tmpdir(), "covey-homely-"));
+    const files = join(folder, "files.tar");
+    const label = `covey.cluster=${engine.cluster}`;
+    docker("export", "--output", files, docker("create", "--label", label, testImage, "true"));
+    docker("import", files, homeless);
+    docker("import", "--change", "WORKDIR /srv", files, homely);
+    docker("import", "--change", "WORKDIR /", files, rooted);
+    rmSync(folder, { recursive: true });
   });
   afterEach(() => engine.cleanUp());
-  afterAll(() => docker("rmi", homely));
+  afterAll(() => docker("rmi", homeless, homely, rooted));
 
   async function said(command: CommandInfo, container?: ContainerInfo): Promise<string[]> {
     const { name, task_id, agent_id, resources = [] } = dockerTask("a", "n1");
@@ -56,8 +63,9 @@ describeWith("docker", engineProbe, "a task of a Mesos framework", () => {
 
   it.each<[string, ContainerInfo | undefined, string]>([
     ["without an image starts in its sandbox", undefined, sandbox],
-    ["starts there where its image says nothing else", ownImage(testImage), sandbox],
+    ["starts there where its image says nothing else", ownImage(homeless), sandbox],
     ["starts where its image says", ownImage(homely), "/srv"],
+    ["starts in / where its image says so", ownImage(rooted), "/"],
   ])("%s, and may write to it whoever it is", async (_what, container, where) => {
     expect(await said({ value }, container)).toEqual([where, "written", "0"]);
     expect(await said({ value, user: "1234" }, container)).toEqual([where, "written", "1234"]);
