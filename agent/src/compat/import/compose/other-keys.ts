@@ -31,7 +31,10 @@ const reasons: readonly (readonly [RegExp, string])[] = [
   [/^security_opt/, "containers run with Docker's default profiles; try capAdd"],
   [/^dns/, "containers ask the node's resolvers: add this one there"],
   [/^volumes\[/, "mounts do not propagate between containers and the node"],
-  [/^networks\..*\.internal$/, "its containers can reach the Internet"],
+  [
+    /^networks\..*\.internal$/,
+    "its containers can reach the Internet: if they must not, limit the nodes' outgoing traffic in your provider's firewall",
+  ],
   [/^gpus|^deploy\.resources\.reservations\.devices/, "ask for GPUs by the prop gpus"],
 ];
 

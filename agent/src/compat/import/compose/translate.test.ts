@@ -347,3 +347,22 @@ describe("named secrets with equal values", () => {
     expect(variables).toEqual(["shop_db_password", "shop_mail_password"]);
   });
 });
+
+const socket = { volumes: ["/var/run/docker.sock:/var/run/docker.sock"] };
+
+test.each<[object, RegExp]>([
+  [socket, /change the settings that use those, and set everywhere/],
+  [{ ...socket, deploy: { mode: "global" } }, /change the settings that use those$/],
+  [{ ...socket, command: "watch --swarm" }, /no Swarm: list the service's targets/],
+  [{ networks: ["closed"] }, /Internet: if they must not, limit/],
+  [{ ports: ["8500:80"] }, /Covey has that port: publish another/],
+  [{ ports: ["54:54/udp", "55:54/udp"] }, /send its clients to 54:54\/udp$/],
+])("the TODO for %j names an action", (keys, action) => {
+  const { summary } = imported(
+    { web: { image, restart: "always", ...keys } },
+    { networks: { closed: { internal: true } } },
+  );
+  expect(summary.filter((line) => line.startsWith("TODO"))).toContainEqual(
+    expect.stringMatching(action),
+  );
+});

@@ -22,12 +22,16 @@ export function listeningPorts(member: Member, forLinks: readonly ExposedPort[])
   for (const { port, protocol } of all)
     if (protocol === "tcp" || protocol === "udp")
       ports.set(`${port}/${protocol}`, { port, protocol });
-    else notes.todo("ports", `${port}/${protocol} is left out: Covey has only TCP and UDP`);
+    else
+      notes.todo(
+        "ports",
+        `${port}/${protocol} is left out, because Covey has only TCP and UDP: if the service needs it, set network: "host"`,
+      );
   const lost = [...ports.keys()].slice(taskLimits.ports);
   if (lost.length > 0)
     notes.todo(
       "ports",
-      `a service has at most ${taskLimits.ports}, so ${lost.length} are left out, from ${lost[0] ?? ""} on; network: "host" needs no list`,
+      `a service has at most ${taskLimits.ports}, so ${lost.length} are left out, from ${lost[0] ?? ""} on: if it needs them, set network: "host"`,
     );
   return [...ports.values()].slice(0, taskLimits.ports);
 }

@@ -153,7 +153,10 @@ export class PublishedPorts {
     if (first?.published !== undefined && !isGlobal(member.service))
       member.notes.add("ports", `${shown(first)} is open only on the nodes that run the service`);
     for (const one of others)
-      member.notes.todo("ports", `${shown(one)} is left out: a port has one hostPort`);
+      member.notes.todo(
+        "ports",
+        `${shown(one)} is left out, because a port has one hostPort: send its clients to ${shown(first ?? one)}`,
+      );
     return {
       name,
       port,
@@ -177,7 +180,10 @@ export class PublishedPorts {
     this.owners.set(key, owner ?? member);
     const holder = taken.includes(port.published) ? "Covey" : owner?.service.name;
     if (holder !== undefined && owner !== member)
-      notes.todo("ports", `${shown(port)} is not published: ${holder} has that port`);
+      notes.todo(
+        "ports",
+        `${shown(port)} is not published, because ${holder} has that port: publish another, and import again`,
+      );
     return holder === undefined;
   }
 

@@ -124,8 +124,13 @@ function ofNode({ service }: Member, path: string): Choice {
     service.command?.some(({ text }) => /swarm/i.test(text)) === true;
   // The import keeps such a proxy on one node with the containers that it must find.
   if (!asksSwarm && /traefik|-proxy/.test(service.image?.text ?? "")) return { kind: "node" };
-  const todo =
-    "Docker's socket shows one node, without Swarm and without Compose's names: check what the service needs";
+  if (asksSwarm)
+    return {
+      kind: "node",
+      todo: "Docker's socket finds no Swarm: list the service's targets in its settings, or remove the service",
+    };
+  const reach = isGlobal(service) ? "" : ", and set everywhere if it must see all nodes";
+  const todo = `Docker's socket shows one node's containers, without Compose's names and labels: change the settings that use those${reach}`;
   return { kind: "node", todo };
 }
 
