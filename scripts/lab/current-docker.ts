@@ -1,6 +1,7 @@
 /** The Docker of Debian's `forky`, for hosts of the lab. That suite moves, so tests print the version. */
 import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { errorMessage } from "../../agent/src/model/error-message";
 import { run } from "../command";
 import { debianMirror } from "../debian-mirror";
 import { cacheDir } from "../paths";
@@ -27,6 +28,22 @@ export async function ensureNewDocker(): Promise<string> {
   return target;
 }
 
+/**
+ * The lab's option `docker` for a test that also runs on laptops, which may have no mirror of Debian.
+ * @throws Error if the download fails and `CI` is set
+ */
+export async function currentDockerIfThere(): Promise<"current" | undefined> {
+  try {
+    await ensureNewDocker();
+    return "current";
+  } catch (cause) {
+    const missing = `the Docker of Debian's ${suite} is missing: ${errorMessage(cause)}`;
+    if ((process.env["CI"] ?? "") !== "") throw new Error(missing, { cause });
+    process.stderr.write(`The lab runs this machine's Docker, because ${missing}\n`);
+    return undefined;
+  }
+}
+
 async function download(cwd: string): Promise<void> {
   writeFileSync(join(cwd, "sources.list"), `deb ${await debianMirror()} ${suite} main\n`);
   mkdirSync(join(cwd, "lists/partial"), { recursive: true });
@@ -35,6 +52,7 @@ async function download(cwd: string): Promise<void> {
     "Dir::Etc::sourceparts=-",
     `Dir::State::lists=${cwd}/lists`,
     `Dir::Cache=${cwd}`,
+    "Acquire::Languages=none",
     "APT::Sandbox::User=root",
   ].flatMap((setting) => ["-o", setting]);
   for (const words of [["update"], ["download", ...packages]])

@@ -27,7 +27,7 @@ export interface LabClusterOptions {
   /** The disk of each host, of which its node offers about half. @default 8192 */
   readonly diskMib?: number;
   /** `current`: the hosts run the Docker of Debian's `forky`. @default the machine's */
-  readonly docker?: "current";
+  readonly docker?: "current" | undefined;
   /** With a firewall, the machine that runs the test is a stranger. @default none */
   readonly firewall?: ClusterProps["firewall"];
   /** @default none */

@@ -1,5 +1,9 @@
-/** A firewall, encryption and a link on two hosts of the lab. The machine that runs the test is a stranger. */
+/**
+ * A firewall, encryption and a link on two hosts of the lab, with the current Docker. The machine that
+ * runs the test is a stranger.
+ */
 import { describeWith, dockerProbe } from "../../../agent/test/needs";
+import { currentDockerIfThere } from "../../../scripts/lab/current-docker";
 import { missingForLab } from "../../../scripts/lab/lab-programs";
 import { demoImage } from "../../../scripts/paths";
 import { waitFor } from "../../../scripts/wait";
@@ -53,6 +57,7 @@ describeWith("Docker", dockerProbe, "a cluster with a firewall", () => {
       );
 
     beforeAll(async () => {
+      cluster.options = { ...cluster.options, docker: await currentDockerIfThere() };
       await cluster.up(2, []);
       expectDone(await cluster.deploy(program));
     });
