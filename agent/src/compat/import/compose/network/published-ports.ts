@@ -150,13 +150,7 @@ export class PublishedPorts {
         portName: isFirst ? undefined : name,
       });
     const [first, ...others] = direct;
-    if (first?.published !== undefined && !isGlobal(member.service))
-      member.notes.add("ports", `${shown(first)} is open only on the nodes that run the service`);
-    for (const one of others)
-      member.notes.todo(
-        "ports",
-        `${shown(one)} is left out, because a port has one hostPort: send its clients to ${shown(first ?? one)}`,
-      );
+    if (first) noteHostPort(member, first, others);
     return {
       name,
       port,
@@ -196,6 +190,16 @@ export class PublishedPorts {
     const isOfTasks = published >= taskRange.first && published <= taskRange.last;
     return !hasUdp && published !== 53 && !isOfTasks && !isGlobal(service);
   }
+}
+
+function noteHostPort({ service, notes }: Member, kept: Port, others: readonly Port[]): void {
+  if (kept.published !== undefined && !isGlobal(service))
+    notes.add("ports", `${shown(kept)} is open only on the nodes that run the service`);
+  for (const one of others)
+    notes.todo(
+      "ports",
+      `${shown(one)} is left out, because a port has one hostPort: send its clients to ${shown(kept)}`,
+    );
 }
 
 /** A mail server that sees a node's address in place of the sender's may relay mail for anybody. */
