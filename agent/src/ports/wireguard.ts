@@ -6,7 +6,12 @@ export interface KeyPair {
 
 export interface WireguardDevice extends KeyPair {
   readonly mtu: number;
-  readonly peers: readonly { readonly address: string; readonly publicKey: string }[];
+  readonly peers: readonly {
+    readonly address: string;
+    readonly publicKey: string;
+    /** The peer's part of the cluster network. */
+    readonly subnet?: string | undefined;
+  }[];
 }
 
 /** Everything that the encryption sets on a machine. */
@@ -18,6 +23,8 @@ export interface WireguardSettings {
   readonly routingRules: readonly string[];
   /** These addresses are reached through the device or not at all. */
   readonly routed: readonly string[];
+  /** So are these ranges of the cluster network, apart from the node's own subnet. */
+  readonly ranges: readonly string[];
 }
 
 export interface WireguardMachine {

@@ -123,7 +123,7 @@ export class EncryptedCluster implements Surroundings {
     };
   }
 
-  private call<T>(caller: Clock, serve: () => Promise<T>): Promise<T> {
+  protected call<T>(caller: Clock, serve: () => Promise<T>): Promise<T> {
     const delayMs = (): number => this.random.between(1, this.random.chance(this.loss) ? 9000 : 30);
     this.calls++;
     return new Promise((resolve, reject) => {

@@ -20,6 +20,8 @@ export interface Surroundings {
   publish(value: unknown): void;
   beforeSet(host: Host, settings: WireguardSettings): void;
   gossip(): void;
+  /** Starts the cluster network of an agent that has encryption. */
+  networkOf?(host: Host, clock: Clock): Pick<EncryptionWorld, "subnet" | "stepped">;
 }
 
 export function seals(kernel: WireguardSettings | undefined): boolean {
@@ -86,8 +88,9 @@ export class Host {
       if (reason === undefined) void this.startTask();
     };
     const [wanted, bypass] = [this.isWanted ? {} : undefined, { tcp: [22], udp: [1] }];
+    const others = { ...this.world.links(this, clock), ...this.world.networkOf?.(this, clock) };
     this.core = new Encryption(
-      { clock, disk, log, lacks, machine: this.machine(clock), ...this.world.links(this, clock) },
+      { clock, disk, log, lacks, machine: this.machine(clock), ...others },
       { node, address, secrets, hasRunBefore, wanted, bypass, sshPort: undefined },
       stored,
     );

@@ -92,10 +92,10 @@ async function setKeys({ privateKey, peers }: WireguardDevice): Promise<void> {
     "[Interface]",
     `ListenPort = ${port}`,
     `PrivateKey = ${privateKey}`,
-    ...peers.flatMap(({ address, publicKey }) => [
+    ...peers.flatMap(({ address, publicKey, subnet }) => [
       "[Peer]",
       `PublicKey = ${publicKey}`,
-      `AllowedIPs = ${address}/32`,
+      `AllowedIPs = ${address}/32${subnet === undefined ? "" : `, ${subnet}`}`,
       `Endpoint = ${address}:${port}`,
     ]),
   ];
@@ -103,7 +103,14 @@ async function setKeys({ privateKey, peers }: WireguardDevice): Promise<void> {
   const sections = (text: string): string =>
     text
       .split("[")
-      .map((one) => one.trim())
+      // `wg` lists the allowed addresses in an order of its own.
+      .map((one) =>
+        one
+          .trim()
+          .split(/[\s,]+/)
+          .sort()
+          .join(),
+      )
       .sort()
       .join();
   if (sections(await run("wg", "showconf", name)) !== sections(wanted))

@@ -17,6 +17,7 @@ function setWithWay(device: string): Promise<unknown> {
     packetRules: "",
     routingRules: [],
     routed: [],
+    ranges: [],
   });
 }
 

@@ -1,4 +1,9 @@
-import { listRoutingRules, protocolNumbers, wireguard } from "../../model/node/wireguard";
+import {
+  listRoutedRanges,
+  listRoutingRules,
+  protocolNumbers,
+  wireguard,
+} from "../../model/node/wireguard";
 import type { WireguardSettings } from "../../ports/wireguard";
 import { feed, ipBatch, run } from "./programs";
 
@@ -7,7 +12,7 @@ const { device, priorities, probePort, routingTables } = wireguard;
 /** The kernel removes a lost device's routes, so an `unreachable` route stands behind each. */
 export async function setRoutes(
   address: string,
-  { routingRules, routed }: WireguardSettings,
+  { routingRules, routed, ranges }: WireguardSettings,
 ): Promise<void> {
   const rules = await listRoutingRules(run);
   const table = `table ${routingTables.peers}`;
@@ -26,7 +31,26 @@ export async function setRoutes(
       `route replace unreachable ${peer} proto kernel metric 2 ${table}`,
     ]),
     ...stale.map(([route]) => `route del ${route} ${table}`),
+    ...rangeRoutes(address, ranges, await listRoutedRanges(run)),
   ]);
+}
+
+/** These are in the main table, because packets to a port that bypasses the tunnel skip the other. */
+function rangeRoutes(
+  address: string,
+  wanted: readonly string[],
+  present: readonly string[],
+): string[] {
+  const own = `proto ${wireguard.routeProtocol}`;
+  return [
+    ...wanted.flatMap((range) => [
+      `route replace ${range} dev ${device} src ${address} ${own} metric 1`,
+      `route replace unreachable ${range} ${own} metric 2`,
+    ]),
+    ...present
+      .filter((range) => !wanted.includes(range))
+      .map((range) => `route flush exact ${range} ${own}`),
+  ];
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { NodeSubnet } from "./cluster-network";
+
 /**
  * How far a node has switched its encryption on or off, in this order:
  *
@@ -27,12 +29,27 @@ export interface Announcement {
   /** The largest packet that fits into the tunnel on this node's network. */
   readonly mtu?: number | undefined;
   readonly sshPort?: number | undefined;
+  /** Its tasks have their addresses from this subnet. */
+  readonly network?: NodeSubnet | undefined;
   /** The node cannot set its device, its routes or its rules. */
   readonly isBroken?: boolean | undefined;
 }
 
 /** The addresses of the cluster's nodes by their names, dead nodes included. */
 export type Roster = Readonly<Record<string, string>>;
+
+/** The state of a node's tunnel, which carries the cluster network. */
+export interface Tunnel {
+  readonly mtu: number;
+  /** The announcement that the node has applied itself, and tells its peers. */
+  readonly own: Announcement;
+  /** By name, dead nodes included. */
+  readonly peers: Readonly<Record<string, Announcement>>;
+  /** The node is sealed, and knows all nodes. */
+  readonly isReady: boolean;
+  /** The living peers that have not applied `own` yet. */
+  readonly untold: readonly string[];
+}
 
 export interface EncryptionView {
   /** `encrypted`: every node refuses plain traffic. */

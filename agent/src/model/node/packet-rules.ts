@@ -13,6 +13,15 @@ export function intervals(name: string, type: string, elements: Elements): strin
   return set(name, type, elements, " flags interval; auto-merge;");
 }
 
+export function chain(name: string, rules: readonly string[]): string {
+  return `chain ${name} {\n${rules.map((rule) => `  ${rule.trim()}\n`).join("")}}\n`;
+}
+
+/** The rules by which a client learns at once that its packets, which `match`, lead nowhere. */
+export function refusing(match: string): string[] {
+  return [`${match} meta l4proto tcp reject with tcp reset`, `${match} reject`];
+}
+
 /** Addresses come from other nodes, and one malformed element would fail the whole table. */
 export function isIpv4(text: string): boolean {
   const parts = text.split(".");

@@ -12,6 +12,8 @@ export const wireguard = {
   /** The agent writes this file in its state folder before it changes the machine. */
   file: "encryption",
   routingTables: { peers: 7443, probes: 7444 },
+  /** Marks the routes of the cluster network in the main table. iproute2 has no name for it. */
+  routeProtocol: 74,
   /** The routing rules come before those of cloud-init, Tailscale and the clouds' agents. */
   priorities: { bypass: 74, ownAddress: 75, otherAddress: 76, tunnel: 77, end: 78 },
 } as const;
@@ -40,6 +42,12 @@ export async function listRoutingRules(run: RunProgram): Promise<string[]> {
     );
 }
 
+/** The ranges of the cluster network that the machine routes. */
+export async function listRoutedRanges(run: RunProgram): Promise<string[]> {
+  const listing = await run("ip", "-4", "route", "show", "proto", `${wireguard.routeProtocol}`);
+  return [...new Set(listing.match(/[\d.]+\/\d+/g))];
+}
+
 /** The `encryptionTable` of the node that has the machine's device. undefined: no node has it. */
 export async function wireguardOwner(run: RunProgram): Promise<string | undefined> {
   return /\balias (\S+)/.exec((await deviceLine(run)) ?? "")?.[1];
@@ -56,6 +64,8 @@ export async function removeWireguard(run: RunProgram, owner: string): Promise<v
   await run("ip", "-4", "route", "flush", "table", `${wireguard.routingTables.peers}`).catch(
     () => "",
   );
+  for (const range of await listRoutedRanges(run))
+    await run("ip", "-4", "route", "flush", "exact", range, "proto", `${wireguard.routeProtocol}`);
   if ((await deviceLine(run)) !== undefined) await run("ip", "link", "del", wireguard.device);
 }
 

@@ -1,5 +1,6 @@
 import { errorMessage } from "../../model/error-message";
-import type { Announcement, EncryptionView, Stage } from "../../model/node/encryption";
+import type { NodeSubnet } from "../../model/node/cluster-network";
+import type { Announcement, EncryptionView, Stage, Tunnel } from "../../model/node/encryption";
 import type { NodeCheckResult } from "../../model/node/self-test";
 import { wireguard } from "../../model/node/wireguard";
 import { sharedRuns } from "../../model/shared-runs";
@@ -23,6 +24,10 @@ const overheadBytes = 80;
 export interface EncryptionWorld extends PeersWorld {
   readonly disk: Disk;
   readonly machine: WireguardMachine;
+  /** The node's part of the cluster network. Absent: it never has one. */
+  readonly subnet?: () => NodeSubnet | undefined;
+  /** Called after each step, which may have changed the `tunnel`. */
+  readonly stepped?: () => void;
   /** The node takes no tasks while there is a reason. */
   readonly lacks: (reason: string | undefined) => void;
 }
@@ -77,6 +82,7 @@ export class Encryption {
       this.stepFault = fault;
       this.mustRepair = true;
     }
+    this.world.stepped?.();
   });
 
   constructor(
@@ -138,6 +144,17 @@ export class Encryption {
     await this.update();
     const refusal = this.refusal ?? this.stepFault;
     if (refusal !== undefined) throw new ContainerError("refused", refusal);
+  }
+
+  tunnel(): Tunnel {
+    const peers = this.peers.list();
+    return {
+      mtu: this.mtu,
+      own: this.own,
+      peers: Object.fromEntries(peers.map(({ name, said }) => [name, said])),
+      isReady: this.own.stage === "sealed" && this.peers.isComplete,
+      untold: peers.filter(({ isUp, isTold }) => isUp && !isTold).map(({ name }) => name),
+    };
   }
 
   view(): EncryptionView | undefined {
@@ -202,15 +219,20 @@ export class Encryption {
     // Traffic pauses until the peers have a new key, so it waits until they can be told.
     const isOutdated = keys.secrets !== this.options.secrets && isComplete;
     return {
-      stage: this.mayAdvance(stage) ? nextStage(stage, peers, isComplete) : stage,
+      stage: this.mayAdvance(stage, peers) ? nextStage(stage, peers, isComplete) : stage,
       keys: isOutdated ? this.newKeys() : keys,
       isNew: isNew && !!this.options.wanted && !(stage === "sealed" && isComplete && isConnected),
     };
   }
 
-  /** A machine whose WireGuard is broken must still be able to switch it off. */
-  private mayAdvance(stage: Stage): boolean {
-    return this.machineFault === undefined || stage === "unsealed" || stage === "unrouted";
+  /**
+   * A machine whose WireGuard is broken must still be able to switch it off. But tasks on the
+   * cluster network need the tunnel until the last of them has ended.
+   */
+  private mayAdvance(stage: Stage, peers: Situation["peers"]): boolean {
+    if (stage === "unsealed")
+      return !this.world.subnet?.() && peers.every(({ said }) => !said.network);
+    return this.machineFault === undefined || stage === "unrouted";
   }
 
   /** An agent without encryption removes a device only if it finds the file. */
@@ -245,7 +267,8 @@ export class Encryption {
     const isRepair = this.mustRepair;
     this.mustRepair = false;
     const mtu = isRepair ? await this.fittingMtu() : this.own.mtu;
-    const own = { address, stage, publicKey: keys.publicKey, mtu, sshPort };
+    const network = this.world.subnet?.();
+    const own = { address, stage, publicKey: keys.publicKey, mtu, sshPort, network };
     const peers = this.peers.list();
     const settings = settingsOf({ own, bypass, peers: peers.map(({ said }) => said) }, keys);
     const text = JSON.stringify(settings);

@@ -2,8 +2,10 @@
  * Decides a machine's device, routes and packet rules. Routes and packet rules each prevent plain
  * traffic alone, so the loss of one leaks nothing.
  */
+import { clusterNetwork } from "../../model/node/cluster-network";
 import type { Announcement } from "../../model/node/encryption";
-import { set } from "../../model/node/packet-rules";
+import { intervals, set } from "../../model/node/packet-rules";
+import { rangesIn, subnetsByNode } from "../../model/node/subnet-holders";
 import { protocolNumbers, wireguard } from "../../model/node/wireguard";
 import type { KeyPair, WireguardSettings } from "../../ports/wireguard";
 import { routesTo } from "./stages";
@@ -34,14 +36,18 @@ export function settingsOf(facts: Facts, { privateKey, publicKey }: KeyPair): Wi
   const { own, peers } = facts;
   const known = [own, ...peers].flatMap((one) => one.mtu ?? []);
   const mtu = known.length > 0 ? Math.min(...known) : wireguard.mtu.usual;
+  const subnets = subnetsByNode([own, ...peers]);
   const keyed = peers.flatMap(({ address, publicKey: key }) =>
-    key === undefined ? [] : [{ address, publicKey: key }],
+    key === undefined ? [] : [{ address, publicKey: key, subnet: subnets.get(address) }],
   );
+  const ranges = rangesIn([own, ...peers]);
   return {
     device: { privateKey, publicKey, mtu, peers: keyed },
-    packetRules: (own.stage === "sealed" ? seal(facts) : "") + tunnelRules(own, mtu),
+    packetRules:
+      (own.stage === "sealed" ? seal(facts) : "") + tunnelRules(own, mtu) + rangeGuard(ranges),
     routingRules: routingRules(facts),
     routed: peers.filter(({ stage }) => routesTo(own.stage, stage)).map(({ address }) => address),
+    ranges,
   };
 }
 
@@ -115,6 +121,24 @@ chain incoming {
   ${isWireguard} accept
   ip daddr ${address} udp dport ${probePort} drop
   ${stage === "sealed" ? "ip saddr @peers goto plain" : ""}
+}
+`;
+}
+
+/**
+ * Packets of the cluster network use only the tunnel and the machine's own bridges. The node itself
+ * masquerades those that leave for other networks, before they come here.
+ */
+function rangeGuard(ranges: readonly string[]): string {
+  if (ranges.length === 0) return "";
+  const inside = `{ "${device}", "${clusterNetwork.bridge}", "lo" }`;
+  return `${intervals("ranges", "ipv4_addr", ranges)}chain range_in {
+  type filter hook ${hooks.in}; policy accept;
+  ip saddr @ranges iifname != ${inside} counter drop
+}
+chain range_out {
+  type filter hook ${hooks.out}; policy accept;
+  ip daddr @ranges oifname != ${inside} counter drop
 }
 `;
 }

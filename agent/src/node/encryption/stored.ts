@@ -1,3 +1,4 @@
+import { isNodeSubnet } from "../../model/node/cluster-network";
 import { type Announcement, type Stage, stages } from "../../model/node/encryption";
 import { isIpv4 } from "../../model/node/packet-rules";
 import { wireguard } from "../../model/node/wireguard";
@@ -40,7 +41,8 @@ function isStored({ stage, keys, peers }: Stored): boolean {
 }
 
 /** These values come from other nodes, and become the input of `wg`, `ip` and `nft`. */
-export function isAnnouncement({ address, stage, publicKey, mtu, sshPort }: Announcement): boolean {
+export function isAnnouncement(said: Announcement): boolean {
+  const { address, stage, publicKey, mtu, sshPort, network } = said;
   const isWithin = (value: number | undefined, least: number, most: number): boolean =>
     value === undefined || (Number.isInteger(value) && least <= value && value <= most);
   return (
@@ -48,7 +50,8 @@ export function isAnnouncement({ address, stage, publicKey, mtu, sshPort }: Anno
     stages.includes(stage) &&
     (publicKey === undefined || isKey(publicKey)) &&
     isWithin(mtu, wireguard.mtu.least, wireguard.mtu.most) &&
-    isWithin(sshPort, 1, 65_535)
+    isWithin(sshPort, 1, 65_535) &&
+    (network === undefined || isNodeSubnet(network))
   );
 }
 

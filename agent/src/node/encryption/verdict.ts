@@ -27,7 +27,9 @@ export interface Situation {
 export function viewOf({ node, stage, knowsPeers, fault, peers }: Situation): EncryptionView {
   const open = peers.filter(({ said }) => said.stage !== "sealed" || said.isBroken);
   const others = stage === "sealed" ? open.map(({ name }) => name) : waitsFor(stage, peers);
-  const late = [...(fault === undefined ? [] : [node]), ...others].sort();
+  if (stage === "unsealed")
+    others.push(...peers.flatMap(({ name, said }) => (said.network ? [name] : [])));
+  const late = [...(fault === undefined ? [] : [node]), ...new Set(others)].sort();
   if (stage === "unsealed" || stage === "unrouted")
     return { state: "switching-off", waitsFor: late };
   const isEncrypted = stage === "sealed" && knowsPeers && late.length === 0;
