@@ -83,9 +83,9 @@ async function showInstances(why: WhyView, client: ApiClient, call: CallOptions)
 /** Follows the rules by which the node registers a task (worker/catalog-entry.ts). */
 function inDns(
   { state, healthy }: Pick<TaskView, "state" | "healthy">,
-  { ports, sharedPorts = [], health, readiness }: ServiceView["spec"],
+  { ports, sharedPorts = [], health, readiness, network }: ServiceView["spec"],
 ): string {
-  if (ports.length === 0 && sharedPorts.length === 0) return "no: it has no port";
+  if (ports.length + sharedPorts.length === 0 && network !== "cluster") return "no: it has no port";
   if (state !== "TASK_RUNNING") return "no: it does not run";
   if (healthy === false) return "no: its check fails";
   if (healthy === undefined && (health || readiness)) return "no: its check has not passed yet";

@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { clusterNetwork, isolations, networkRange } from "../model/node/cluster-network";
 import { allowedNetwork } from "../model/node/firewall";
 import { garbageDefaults } from "../model/node/garbage";
 import { wireguard } from "../model/node/wireguard";
@@ -199,6 +200,16 @@ export const agentConfigSchema = z
         mtu: z.number().int().min(wireguard.mtu.least).max(wireguard.mtu.most).optional(),
       })
       .optional(),
+    /** Gives tasks addresses that all nodes route. It needs `encryption`. undefined: they have none. */
+    network: z
+      .strictObject({
+        range: z
+          .string()
+          .refine(networkRange.test, `must be ${networkRange.rule}`)
+          .default(clusterNetwork.defaultRange),
+        isolation: z.enum(isolations).default("off"),
+      })
+      .optional(),
     /** Keeps an active ufw or firewalld open for the cluster and its listeners. */
     opensHostFirewall: z.boolean().optional(),
     mesos: z
@@ -215,6 +226,13 @@ export const agentConfigSchema = z
     logLevel: z.enum(["debug", "info", "warn", "error"]).default("info"),
   })
   .superRefine((config, context) => {
+    if (config.network && !config.encryption)
+      context.addIssue({
+        code: "custom",
+        path: ["network"],
+        message:
+          "needs encryption, whose tunnel carries its packets: add encryption, or remove network",
+      });
     const declared = config.voters[config.node];
     if (declared !== undefined && declared !== config.address)
       context.addIssue({

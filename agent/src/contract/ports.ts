@@ -3,7 +3,7 @@ import type { RuleProblem } from "./rule";
 
 interface Published {
   readonly ports: readonly ServicePort[];
-  readonly network: "bridge" | "host";
+  readonly network: "bridge" | "host" | "cluster";
   readonly sharedPorts?: readonly number[] | undefined;
   readonly publicSharedPorts?: readonly number[] | undefined;
   readonly container?: { readonly network?: string | undefined } | undefined;
@@ -39,11 +39,11 @@ export function networkProblems({
   network,
   ports,
 }: Published): RuleProblem[] {
-  if (network === "host" && container?.network !== undefined)
+  if (network !== "bridge" && container?.network !== undefined)
     return [
       {
         path: ["container", "network"],
-        message: `'${container.network}' contradicts network 'host': leave out one of the two`,
+        message: `'${container.network}' contradicts network '${network}': leave out one of the two`,
       },
     ];
   const twice = sharedPorts.find((port, index) => sharedPorts.indexOf(port) !== index);

@@ -23,6 +23,7 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "services.container.network=none": "0.3.0",
   "services.volumes>8": "0.4.0",
   "services.links>32": "0.4.0",
+  "services.network=cluster": "0.5.0",
   "principals.sealedToken": "0.3.0",
   "maintenance.shutdowns": "0.4.0",
   ...definedSince("alerts", notifyFields),
@@ -30,6 +31,7 @@ export const since: Readonly<Record<string, string | Dispensable>> = {
   "jobs.container.network=none": "0.3.0",
   "jobs.volumes>8": "0.4.0",
   "jobs.links>32": "0.4.0",
+  "jobs.network=cluster": "0.5.0",
   ...definedSince("volumes", recordFields),
 };
 

@@ -1,5 +1,6 @@
 import type { ScaleView } from "./scale";
 import type { MemberStatus } from "../model/mesh/member";
+import type { NetworkView } from "../model/node/cluster-network";
 import type { EncryptionView } from "../model/node/encryption";
 import type { RefusedLink } from "../model/node/refused-link";
 import type { CheckResult } from "../model/node/self-test";
@@ -108,6 +109,8 @@ export interface StatusView {
   readonly docker: string | undefined;
   /** undefined: the asked node has no encryption. */
   readonly encryption?: EncryptionView | undefined;
+  /** undefined: the asked node has no cluster network. */
+  readonly network?: NetworkView | undefined;
 }
 
 /** `GET /v1/agent`: this agent itself; never redirected. */
@@ -196,6 +199,8 @@ export interface TaskView {
   readonly version: string | undefined;
   readonly node: string;
   readonly address: string;
+  /** The task's own address on the cluster network. `address` is its node's. */
+  readonly networkAddress?: string | undefined;
   readonly state: TaskState;
   readonly healthy: boolean | undefined;
   readonly message: string;

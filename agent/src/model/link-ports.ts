@@ -22,6 +22,17 @@ export function metaOfPorts(spec: Pick<TaskSpec, "ports" | "labels">): [string, 
   ]);
 }
 
+const addressKey = "covey-address";
+
+/** The meta data by which a catalog entry tells its task's address on the cluster network. */
+export function metaOfAddress({ address }: Pick<TaskSpec, "address">): [string, string][] {
+  return address === undefined ? [] : [[addressKey, address]];
+}
+
+export function addressInMeta(meta: Readonly<Record<string, string>>): string | undefined {
+  return meta[addressKey];
+}
+
 /** Skips what is malformed. */
 export function portsInMeta(meta: Readonly<Record<string, unknown>>): LinkPort[] {
   return Object.entries(meta)

@@ -4,6 +4,8 @@ import type { LinkPort } from "../model/link-ports";
 export interface LinkInstance {
   /** The address of its node. */
   readonly address: string;
+  /** Its own address on the cluster network. */
+  readonly taskAddress?: string | undefined;
   readonly ports: readonly LinkPort[];
   /** false: Consul misses the node's Consul agent. The instance itself may well answer. */
   readonly isNodeSeen: boolean;

@@ -15,6 +15,7 @@ import type { BeginFrameworks } from "../ports/framework";
 import type { Log } from "../ports/log";
 import type { AgentGate, MasterDialer, MasterMessage } from "../ports/master-link";
 import type { MeshTransport } from "../ports/mesh-transport";
+import type { TaskAddresses } from "../ports/network";
 import type { Notifier } from "../ports/notifier";
 import type { Prober } from "../ports/prober";
 import type { Random } from "../ports/random";
@@ -53,6 +54,7 @@ export interface NodeWorld {
   readonly store: Store;
   readonly volumes?: TaskVolumes;
   readonly firewall?: TaskFirewall | undefined;
+  readonly addresses?: TaskAddresses | undefined;
   readonly frameworks: BeginFrameworks;
   readonly gate: AgentGate;
   readonly dialer: MasterDialer;
@@ -209,6 +211,11 @@ export class CoveyNode {
   /** The addresses or DNS names through which the node finds its cluster. */
   seedHosts(): readonly string[] {
     return this.voterRole.seedHosts();
+  }
+
+  /** As `Worker.fail`. */
+  failTask(taskId: string, message: string): void {
+    this.worker.fail(taskId, message);
   }
 
   preload(image: string): Promise<void> {

@@ -282,7 +282,7 @@ function namelessVolume(target: string): NonNullable<HostConfig["Mounts"]>[numbe
 }
 
 function bridged(spec: TaskSpec): TaskSpec["ports"] {
-  return spec.network === "bridge" ? spec.ports : [];
+  return spec.network === "host" ? [] : spec.ports;
 }
 
 function exposed(port: TaskSpec["ports"][number]): string {

@@ -26,6 +26,7 @@ import type { Log } from "../../ports/log";
 import { ArtifactFiles } from "./artifacts/artifact-files";
 import { containerName, createOptions } from "./create-options";
 import type { Given } from "./create-options";
+import { setHairpins } from "./network/bridge-flags";
 import type { NodePlace } from "./network/node-place";
 import { fine, statusCodeOf } from "./engine/docker-fault";
 import { connectEngine } from "./engine/engine-calls";
@@ -201,6 +202,7 @@ class DockerContainers implements Containers {
       await this.engine.call(`starting container ${short(id)}`, (abortSignal) =>
         this.docker.getContainer(id).start({ abortSignal }).catch(fine(304)),
       );
+      setHairpins();
     });
   }
 

@@ -60,6 +60,7 @@ export function decodeSpec(text: string, environment: readonly string[]): TaskSp
     diskMiB,
     ports,
     catalogName,
+    ...(typeof raw.address === "string" && { address: raw.address }),
     ...(portions === undefined ? {} : { portions: readPortions(portions, "portions") }),
     ...(sets === undefined ? {} : { sets: readSets(sets, "sets") }),
   };

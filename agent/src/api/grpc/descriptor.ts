@@ -84,6 +84,7 @@ function agentMessages(): Messages {
       protocol: ["string", 2],
       port: ["uint32", 3],
       client: ["string", 4, "optional"],
+      isolation: ["string", 5, "optional"],
     }),
     FailedCheck: message({ check: ["string", 1], status: ["string", 2], message: ["string", 3] }),
     Kept: message({ tasks: ["string", 1, "repeated"] }),

@@ -101,6 +101,9 @@ function decodeRefusedLinks(health: WireMessage): Pick<NodeInfo, "refusedLinks">
     protocol: one.text("protocol"),
     port: one.integer("port"),
     client: one.optional("client", (field) => one.text(field)),
+    ...(one.has("isolation") && {
+      isolation: one.oneOf("isolation", ["report", "enforce"] as const),
+    }),
   }));
   return refusedLinks.length === 0 ? {} : { refusedLinks };
 }

@@ -49,6 +49,7 @@ export function taskMessages(): Messages {
       exitCode: ["sint32", 8, "optional"],
       atMs: ["double", 9],
       uuid: ["string", 10],
+      address: ["string", 11, "optional"],
     }),
   };
 }
@@ -113,6 +114,7 @@ export function decodeTaskStatus(wire: WireMessage): TaskStatus {
     exitCode: wire.optional("exitCode", (field) => wire.integer(field)),
     atMs: wire.amount("atMs"),
     uuid: wire.text("uuid"),
+    ...(wire.has("address") && { address: wire.text("address") }),
   };
 }
 

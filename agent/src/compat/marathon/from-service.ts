@@ -33,7 +33,7 @@ export function fromService(spec: Spec, id: string): PostedApp {
     ]),
     fetch: [],
     networks: [{ mode: network === "host" ? "host" : "container/bridge" }],
-    container: { docker, volumes, ...(network === "bridge" && { portMappings: ports }) },
+    container: { docker, volumes, ...(network !== "host" && { portMappings: ports }) },
     ...(network === "host" && definedPorts(spec)),
     healthChecks: [
       ...(health ? [{ ...checkOf(health, spec), maxConsecutiveFailures: health.maxFailures }] : []),

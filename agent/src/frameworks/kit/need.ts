@@ -1,4 +1,5 @@
 import type { Constraint, ServicePort } from "../../model/service";
+import type { TaskSpec } from "../../model/task/task";
 
 /** The needs of one task, whichever framework launches it. */
 export interface Need {
@@ -8,6 +9,6 @@ export interface Need {
   readonly gpus?: number | undefined;
   readonly ports: readonly ServicePort[];
   readonly sharedPorts?: readonly number[] | undefined;
-  readonly network: "bridge" | "host";
+  readonly network: TaskSpec["network"];
   readonly constraints: readonly Constraint[];
 }

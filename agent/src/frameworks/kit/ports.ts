@@ -75,7 +75,7 @@ const dnsPort = 53;
  * port of the range, and packet rules lead its clients there.
  */
 export function isFronted(port: number, network: Need["network"]): boolean {
-  return port === dnsPort && network === "bridge";
+  return port === dnsPort && network !== "host";
 }
 
 const rangesTold = 4;

@@ -126,6 +126,7 @@ export function taskViews(kernel: Kernel): TaskView[] {
     healthy: status.healthy,
     message: status.message,
     containerId: status.containerId,
+    ...(status.address !== undefined && { networkAddress: status.address }),
     ports: spec.ports,
     atMs: status.atMs,
   }));

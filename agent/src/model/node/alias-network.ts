@@ -14,6 +14,11 @@ export function aliasNetwork({ cluster, node }: Place): string {
   return `covey-${cluster}-${node}_aliases`;
 }
 
+/** The node's subnet of the cluster network, as a network of Docker. */
+export function subnetNetwork({ cluster, node }: Place): string {
+  return `covey-${cluster}-${node}_tasks`;
+}
+
 export function hasAliases({ container }: TaskSpec): boolean {
   return (container?.aliases?.length ?? 0) > 0;
 }
@@ -24,6 +29,7 @@ export function dockerNetworkOf(
   place: Place & { readonly network: string | undefined },
 ): string {
   if (spec.network === "host") return "host";
+  if (spec.network === "cluster") return subnetNetwork(place);
   const usual = spec.container?.network ?? place.network ?? "bridge";
   return usual === "bridge" && hasAliases(spec) ? aliasNetwork(place) : usual;
 }

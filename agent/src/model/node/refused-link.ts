@@ -1,11 +1,21 @@
-/** A container has lately used a link with a port to which no healthy instance belonged. */
+import type { Isolation } from "./cluster-network";
+
+/**
+ * A container has lately used a link with a port to which no healthy instance belonged. Or, with
+ * `isolation`, it has connected to something to which it has no link.
+ */
 export interface RefusedLink {
-  /** The name in the catalog. */
+  /** The name in the catalog. With `isolation`, it may be the address that the client tried. */
   readonly target: string;
   readonly protocol: string;
   readonly port: number;
-  /** The service, or else the task, that tried first. undefined: the node could not tell. */
+  /**
+   * The service, or else the task, that tried first. undefined: the node could not tell. With
+   * `isolation`, it is the client's `addressOwnerOf`.
+   */
   readonly client?: string | undefined;
+  /** The node's mode. With `report`, the node has let the connection pass. */
+  readonly isolation?: Exclude<Isolation, "off"> | undefined;
 }
 
 /** A node reports a refusal for this long after the last attempt. */

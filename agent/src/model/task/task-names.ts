@@ -47,7 +47,7 @@ export function mesosContainerStatus(
   readonly container_id: { readonly value: string };
   readonly network_infos?: readonly MesosNetwork[];
 } {
-  const name = network === "bridge" ? { name: container?.network ?? "bridge" } : {};
+  const name = network === "host" ? {} : { name: container?.network ?? network };
   return {
     container_id: { value: id },
     ...(address !== undefined && {

@@ -186,9 +186,16 @@ export const templateFields = {
   }),
   network: choice({
     wire: 10,
-    words: ["bridge", "host"],
+    words: ["bridge", "host", "cluster"],
     default: "bridge",
-    says: '`"bridge"`: ports are published on the node. `"host"`: the container uses the node\'s own network.',
+    says: '`"bridge"`: ports are published on the node. `"cluster"`: the same, and the container has an address on the cluster network, so links reach all its ports. `"host"`: the container uses the node\'s own network.',
+  }),
+  isolated: flag({
+    optional: true,
+    unless: true,
+    wire: 54,
+    since: "0.5.0",
+    says: '`false`: the containers reach everything in the cluster, whatever its `isolation`. Only containers with the network `"cluster"` are ever isolated.',
   }),
   links: map({
     optional: true,
@@ -354,6 +361,8 @@ export interface TaskSpec extends Template {
   readonly ports: readonly TaskPort[];
   /** The task's name in the catalog. undefined: it has no entry. */
   readonly catalogName: string | undefined;
+  /** On the cluster network. The node chooses it, and tells the master in the task's status. */
+  readonly address?: string | undefined;
 }
 
 /**
@@ -377,6 +386,8 @@ export interface TaskStatus {
   readonly healthy: boolean | undefined;
   readonly node: string;
   readonly containerId: string | undefined;
+  /** The task's address on the cluster network. */
+  readonly address?: string | undefined;
   readonly exitCode: number | undefined;
   /** Wall clock. */
   readonly atMs: number;

@@ -1,5 +1,6 @@
 import { errorMessage } from "../../model/error-message";
 import type { Member } from "../../model/mesh/member";
+import { clusterNetwork } from "../../model/node/cluster-network";
 import { sharedRuns } from "../../model/shared-runs";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import { type Clock, every, type Timer, withinMs } from "../../ports/clock";
@@ -35,8 +36,8 @@ export interface FirewallOptions extends FirewallTerms {
   readonly voters: readonly string[];
   /** The Docker network of tasks that name none. */
   readonly network: string;
-  /** The network of tasks with aliases, which the agent makes for the first of them. */
-  readonly aliasNetwork?: string;
+  /** The networks that the agent makes: for tasks with aliases, and for the cluster network. */
+  readonly ownNetworks?: readonly string[];
   /**
    * How long a node that gets its first firewall learns the members before it closes its ports.
    * The other nodes may have no firewall yet, and so they do not knock. 0: the node is new.
@@ -137,13 +138,16 @@ export class Firewall implements TaskFirewall {
     if (!this.facts.nodes.includes(address)) void this.update();
   }
 
-  async beforeStart({ network, container }: TaskSpec): Promise<void> {
+  async beforeStart({
+    network,
+    container,
+  }: Pick<TaskSpec, "network" | "container">): Promise<void> {
     // The task's own network may be new, or made anew with another interface.
-    if (
-      network === "bridge" &&
-      (!this.bridges || (container?.network ?? container?.aliases) !== undefined)
-    )
-      await this.listBridges();
+    const mayBeNew =
+      network === "cluster"
+        ? !this.facts.taskBridges.includes(clusterNetwork.bridge)
+        : !this.bridges || (container?.network ?? container?.aliases) !== undefined;
+    if (network !== "host" && mayBeNew) await this.listBridges();
     await this.update();
     await this.opened;
     if (this.fault !== undefined) throw new ContainerError("refused", this.fault);
@@ -218,7 +222,7 @@ export class Firewall implements TaskFirewall {
     const nodes = this.trusted.addresses(node?.members() ?? []);
     const tasks = node?.tasks();
     const used = new Set(tasks?.map(({ spec }) => spec.container?.network));
-    used.add(this.options.network).add(this.options.aliasNetwork);
+    for (const one of [this.options.network, ...(this.options.ownNetworks ?? [])]) used.add(one);
     const ofTasks = bridges?.filter(({ network, id }) => used.has(network) || used.has(id));
     const areKnown = tasks !== undefined || facts.taskBridges.length === 0;
     return {

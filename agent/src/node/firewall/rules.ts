@@ -1,5 +1,7 @@
 import { linkRange } from "../../model/link-address";
+import { clusterNetwork } from "../../model/node/cluster-network";
 import { devices, intervals, isIpv4, set } from "../../model/node/packet-rules";
+import { wireguard } from "../../model/node/wireguard";
 import { ephemeral } from "./chosen-ports";
 import type { TaskPorts } from "./task-ports";
 
@@ -72,7 +74,7 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
     set("public_ports", "inet_service", open),
     intervals("task_ports", "inet_service", atAddress),
     set("host_ports", "inet_service", hosted),
-    membersOnly,
+    membersOnly(facts.bridges),
     forgeryGuard(facts.bridges),
     chains(address, fronts),
     frontGuard(fronts),
@@ -80,16 +82,22 @@ export function rulesOf(terms: FirewallTerms, facts: FirewallFacts): string {
   ].join("");
 }
 
-const membersOnly = `chain members_only {
+/** The tasks of other nodes come through the tunnel with their own addresses. */
+function membersOnly(bridges: readonly string[]): string {
+  const tunnel = bridges.includes(clusterNetwork.bridge)
+    ? `  iifname "${wireguard.device}" accept\n`
+    : "";
+  return `chain members_only {
   ct direction reply accept
   iifname "lo" accept
-  iifname @bridges accept
+${tunnel}  iifname @bridges accept
   ip saddr @nodes accept
   ip saddr @allow4 accept
   ip6 saddr @allow6 accept
   counter drop
 }
 `;
+}
 
 /**
  * Docker gives the node's address to every packet whose source lies in a bridge's subnet, wherever

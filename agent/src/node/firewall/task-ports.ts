@@ -44,7 +44,7 @@ export function taskPortsOf(tasks: readonly TaskRecord[], closesPlugins = false)
   );
   return {
     open: sorted(live.flatMap(portsOf).filter((port) => !closed.has(port))),
-    published: sorted([...on("bridge"), ...fronts.map(({ port }) => port)]),
+    published: sorted([...on("bridge"), ...on("cluster"), ...fronts.map(({ port }) => port)]),
     hosted: on("host"),
     ...(chosen.length > 0 && { chosen: [...new Set(chosen)].sort() }),
     ...(openFronts.length > 0 && { openFronts }),

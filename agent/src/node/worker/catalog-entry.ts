@@ -1,4 +1,4 @@
-import { metaOfPorts } from "../../model/link-ports";
+import { metaOfAddress, metaOfPorts } from "../../model/link-ports";
 import { isTerminal, type TaskSpec } from "../../model/task/task";
 import { sharedPortsOf, tagsOf } from "../../model/task/task-labels";
 import type { CatalogEntry } from "../../ports/catalog";
@@ -15,7 +15,7 @@ export interface CatalogPlace {
 /**
  * A task's catalog entries: one under its name, and one for each further port as `NAME--PORT`.
  * Under a single name DNS would return all ports to clients that ask for none. Empty if the task
- * has no name or no port.
+ * has no name, or neither a port nor an address.
  */
 export function catalogEntriesOf(spec: TaskSpec, place: CatalogPlace): CatalogEntry[] {
   const common = {
@@ -67,13 +67,9 @@ export function isStrayEntry(id: string, onNode: ReadonlyMap<string, Task>): boo
   return task === undefined || isTerminal(task.reported);
 }
 
-function shownPorts({
-  id,
-  catalogName: name,
-  ports,
-  labels,
-}: TaskSpec): Pick<CatalogEntry, "id" | "service" | "port">[] {
-  const first = foundAt({ ports, labels });
+function shownPorts(spec: TaskSpec): Pick<CatalogEntry, "id" | "service" | "port">[] {
+  const { id, catalogName: name, ports } = spec;
+  const first = foundAt(spec);
   if (name === undefined || first === undefined) return [];
   // Task ids have no colon before their first dot, and port names have no dot, so these ids are
   // unique.
@@ -128,8 +124,9 @@ function isServing({ spec, healthy }: Task): boolean {
   return healthy ?? (spec.health === undefined && spec.readiness === undefined);
 }
 
-function foundAt(spec: Pick<TaskSpec, "labels" | "ports">): number | undefined {
-  return sharedPortsOf(spec.labels)[0] ?? spec.ports[0]?.hostPort;
+/** Links find a task on the cluster network by its entry, so it has one even without a port. */
+function foundAt({ labels, ports, network }: TaskSpec): number | undefined {
+  return sharedPortsOf(labels)[0] ?? ports[0]?.hostPort ?? (network === "cluster" ? 0 : undefined);
 }
 
 /**
@@ -144,7 +141,7 @@ function metaOf(spec: TaskSpec): Record<string, string> {
     ([name, value]) => [name.replaceAll(".", "-"), value] as const,
   );
   return Object.fromEntries(
-    [...metaOfPorts(spec), ...ports, ...labels]
+    [...metaOfAddress(spec), ...metaOfPorts(spec), ...ports, ...labels]
       .filter(([key, value]) => limits.key.test(key) && value.length <= limits.valueLength)
       .slice(0, limits.pairs),
   );

@@ -6,6 +6,7 @@ import type { Clock } from "../../ports/clock";
 import { ContainerError } from "../../ports/containers";
 import type { Containers, ImageWant, Mount, PulledImage } from "../../ports/containers";
 import type { TaskFirewall } from "../../ports/firewall";
+import type { TaskAddresses } from "../../ports/network";
 import type { TaskVolumes } from "../../ports/volumes";
 import type { StepName, StepOf, TaskReport } from "../reconcile/step";
 import { isSentRequests } from "./catalog-entry";
@@ -17,6 +18,7 @@ export interface TaskWorld {
   readonly containers: Containers;
   readonly volumes: TaskVolumes | undefined;
   readonly firewall: TaskFirewall | undefined;
+  readonly addresses: TaskAddresses | undefined;
   readonly catalog: Pick<Catalog, "grantKeys">;
   readonly clock: Clock;
   /**
@@ -63,7 +65,8 @@ const executors: Executors = {
   create: async (step, task, world) => {
     const { containers } = world;
     await released(task, world);
-    const spec = step.spec.consulToken ? await withConsulToken(step.spec, world) : step.spec;
+    if (!(await hasAddress(task, world))) return;
+    const spec = task.spec.consulToken ? await withConsulToken(task.spec, world) : task.spec;
     task.createUnknown = true;
     const created = withMounts(task, world, (mounts) => containers.create(spec, mounts));
     await endingOn(task, "container-create-failed", created, async (error) => {
@@ -112,6 +115,17 @@ async function makePresent(task: Task, { containers, ...world }: TaskWorld): Pro
   if (artifacts.length > 0)
     for (const one of await containers.ensureArtifacts(artifacts, told)) world.pulled(one);
   task.imageReady = true;
+}
+
+/** Only a task on the cluster network needs one. false: the task ends without it. */
+async function hasAddress(task: Task, { addresses }: TaskWorld): Promise<boolean> {
+  const lacksOne = (): boolean => task.spec.network === "cluster" && !task.spec.address;
+  if (!lacksOne()) return true;
+  const assigned =
+    addresses?.assign(task.spec.id, (address) => (task.spec = { ...task.spec, address })) ??
+    Promise.reject(new ContainerError("refused", "this node has no cluster network"));
+  await endingOn(task, "container-create-failed", Promise.race([assigned, task.endAsked]));
+  return !lacksOne();
 }
 
 /** Calls the engine, once the task's volumes are mounted. */

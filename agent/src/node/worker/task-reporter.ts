@@ -92,6 +92,7 @@ export class TaskReporter {
       healthy: report.state === "TASK_RUNNING" ? task?.healthy : undefined,
       node: this.options.node,
       containerId: task?.containerId,
+      ...(spec.address !== undefined && { address: spec.address }),
       atMs: this.deps.clock.wallMs(),
       uuid: silent ? "" : this.deps.random.hex(16),
     };

@@ -11,6 +11,7 @@ import type { Disk } from "../../ports/disk";
 import type { TaskFirewall } from "../../ports/firewall";
 import type { Log } from "../../ports/log";
 import type { AgentMessage, WorkerCommand } from "../../ports/master-link";
+import type { TaskAddresses } from "../../ports/network";
 import type { Prober } from "../../ports/prober";
 import type { Random } from "../../ports/random";
 import type { TaskVolumes } from "../../ports/volumes";
@@ -39,6 +40,8 @@ export interface WorkerDependencies {
   readonly volumes?: TaskVolumes | undefined;
   /** The rules of the firewall and of links. Absent: this node sets no packet rules. */
   readonly firewall?: TaskFirewall | undefined;
+  /** Absent: this node has no cluster network. */
+  readonly addresses?: TaskAddresses | undefined;
   readonly log: Log;
 }
 
@@ -92,6 +95,7 @@ export class Worker {
         containers,
         volumes: deps.volumes,
         firewall: deps.firewall,
+        addresses: deps.addresses,
         catalog: deps.catalog,
         clock,
         log,
@@ -198,6 +202,14 @@ export class Worker {
     if (this.fullDiskPercent !== undefined) return;
     const id = await this.deps.containers.ensureImage({ image, always: false });
     if (id !== undefined) this.housekeeping.pulled({ image, id });
+  }
+
+  /** Stops a task that cannot work on this node any more, so that its framework replaces it. */
+  fail(taskId: string, message: string): void {
+    const task = this.tasks.get(taskId);
+    if (!task || task.ending) return;
+    task.end({ state: "TASK_FAILED", reason: undefined, message, exitCode: undefined });
+    this.loop.kick(task);
   }
 
   records(): TaskRecord[] {

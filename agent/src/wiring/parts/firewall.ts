@@ -10,7 +10,7 @@ import { systemClock } from "../../adapters/system/clock";
 import { taskPorts } from "../../adapters/system/machine";
 import { membershipPresets } from "../../cluster/membership/options";
 import type { AgentConfig } from "../../contract/index";
-import { aliasNetwork } from "../../model/node/alias-network";
+import { aliasNetwork, subnetNetwork } from "../../model/node/alias-network";
 import { firewallTable, usualSshPort } from "../../model/node/firewall";
 import { Firewall, type FirewallOptions } from "../../node/firewall/firewall";
 import { HostOpenings } from "../../node/firewall/host-openings";
@@ -62,7 +62,7 @@ function optionsOf(config: AgentConfig, hasRunBefore: boolean): FirewallOptions 
     ephemeralPorts: readEphemeralPorts(),
     voters: Object.values(config.voters).filter((host) => isIPv4(host)),
     network: docker.network ?? "bridge",
-    aliasNetwork: aliasNetwork(config),
+    ownNetworks: [aliasNetwork(config), subnetNetwork(config)],
     // One member finds the node in the first interval, and tells of all others in the second.
     learnMs: hasRunBefore ? 2 * membershipPresets[config.preset].stateIntervalMs : 0,
   };

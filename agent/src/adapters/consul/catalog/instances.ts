@@ -1,4 +1,4 @@
-import { portsInMeta } from "../../../model/link-ports";
+import { addressInMeta, portsInMeta } from "../../../model/link-ports";
 import type { LinkInstance, WatchInstances } from "../../../ports/links";
 import { type ConsulAnswer, createConsulCall, parseAnswer } from "../http";
 import type { ConsulStoreOptions } from "../store/store";
@@ -45,6 +45,7 @@ export function instancesIn(answer: ConsulAnswer, cluster: string): LinkInstance
     if (Service.Meta?.["cluster"] !== cluster) return [];
     if (failing.some(({ CheckID }) => CheckID !== "serfHealth")) return [];
     const ports = portsInMeta(Service.Meta);
-    return [{ address: Service.Address, ports, isNodeSeen: failing.length === 0 }];
+    const taskAddress = addressInMeta(Service.Meta);
+    return [{ address: Service.Address, taskAddress, ports, isNodeSeen: failing.length === 0 }];
   });
 }

@@ -4,7 +4,7 @@ import { fine } from "../engine/docker-fault";
 import { connectEngine, type EngineOptions } from "../engine/engine-calls";
 import { label } from "../spec-label";
 
-const mtuOption = "com.docker.network.driver.mtu";
+export const mtuOption = "com.docker.network.driver.mtu";
 
 /**
  * Returns a function that makes the node's network for aliases if it is missing, as it is after a

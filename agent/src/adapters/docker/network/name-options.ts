@@ -15,7 +15,7 @@ const noContainer = "_link";
  */
 export function resolverOf(spec: TaskSpec, place: NodePlace): HostConfig {
   const { dnsSearch = [] } = spec.container ?? {};
-  const dns = spec.network === "bridge" && place.dns?.startsWith("127.") ? undefined : place.dns;
+  const dns = spec.network !== "host" && place.dns?.startsWith("127.") ? undefined : place.dns;
   const search = [...dnsSearch, ...(dns === undefined ? [] : place.dnsSearch)];
   return {
     ...(dns === undefined ? {} : { Dns: [dns] }),
@@ -51,26 +51,33 @@ export function hostsOf(spec: TaskSpec, place: NodePlace): HostConfig {
   return hosts.length === 0 ? {} : { ExtraHosts: hosts };
 }
 
-/**
- * Unlike Docker's `Aliases`, its `Links` hold for one container alone. A link to no container makes
- * Docker pass the question on, even if a neighbour has that host name (moby, libnetwork/sandbox.go,
- * resolveName). Docker compares these names with their case.
- */
 export function endpointOf(
   spec: TaskSpec,
   place: NodePlace,
   container: string,
 ): ContainerCreateOptions {
-  if (!hasAliasesInDns(spec)) return {};
+  const endpoint = {
+    ...(hasAliasesInDns(spec) && { Links: dockerLinksOf(spec, container) }),
+    ...(spec.address !== undefined && { IPAMConfig: { IPv4Address: spec.address } }),
+  };
+  if (Object.keys(endpoint).length === 0) return {};
+  return { NetworkingConfig: { EndpointsConfig: { [dockerNetworkOf(spec, place)]: endpoint } } };
+}
+
+/**
+ * Unlike Docker's `Aliases`, its `Links` hold for one container alone. A link to no container makes
+ * Docker pass the question on, even if a neighbour has that host name (moby, libnetwork/sandbox.go,
+ * resolveName). Docker compares these names with their case.
+ */
+function dockerLinksOf(spec: TaskSpec, container: string): string[] {
   const leading = (to: string, names: readonly string[] = []): string[] =>
     [...new Set([...names, ...names.map((name) => name.toLowerCase())])].map(
       (name) => `${to}:${name}`,
     );
-  const Links = [
+  return [
     ...leading(container, spec.container?.aliases),
     ...leading(noContainer, Object.keys(spec.links ?? {})),
   ];
-  return { NetworkingConfig: { EndpointsConfig: { [dockerNetworkOf(spec, place)]: { Links } } } };
 }
 
 /** undefined: the name server has nothing to answer, or cannot tell this container from its node. */
@@ -92,7 +99,7 @@ function linksOf({ links = {} }: TaskSpec, { cluster, node }: NodePlace): [strin
   return Object.entries(links).map(([name, to]) => [name, linkAddress(cluster, node, to)]);
 }
 
-/** Behind a bridge, the container's address is unknown until it starts, so `/etc/hosts` cannot have it. */
+/** On Docker's own bridges, a container's address is unknown until it starts, so `/etc/hosts` cannot have it. */
 function hasAliasesInDns(spec: TaskSpec): boolean {
-  return spec.network === "bridge" && hasAliases(spec);
+  return spec.network !== "host" && hasAliases(spec);
 }

@@ -39,7 +39,7 @@ export function toTaskInfo(spec: TaskSpec, { node, role }: LaunchPlace): TaskInf
       docker: {
         image,
         network: network === "host" ? "HOST" : "BRIDGE",
-        ...(network === "bridge" && {
+        ...(network !== "host" && {
           port_mappings: ports.map(({ hostPort, containerPort, protocol }) => ({
             host_port: hostPort,
             container_port: containerPort,
