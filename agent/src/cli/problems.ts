@@ -2,7 +2,7 @@ import { ApiError, UnreachableError } from "../contract/index";
 import type { ApiClient, CallOptions, StandingProblem, StatusView } from "../contract/index";
 import { backupRow } from "./backup/commands";
 import type { Question } from "./question";
-import { showStatus } from "./show";
+import { notIsolatedRows, showStatus } from "./show";
 import { cell, table } from "./table";
 import { neededRows } from "./volumes/needed-nodes";
 
@@ -22,14 +22,19 @@ export function statusQuestion({ check }: { readonly check?: true }): Question<S
   return {
     ask: (client, call) => client.status(call),
     show: showStatus,
-    add: async (_status, client, call) => {
+    add: async ({ network }, client, call) => {
       // Without a master, with an older one or without the right, a row is left out.
       const backup = client.backup(call).then(
         (view) => backupRow(view, Date.now()),
         () => "",
       );
       const needs = client.volumes(call).then(neededRows, () => "");
-      return (await Promise.all([backup, needs, problemsBelowStatus(list(client, call))])).join("");
+      const isIsolating = network !== undefined && network.isolation !== "off";
+      const open = isIsolating
+        ? client.network(call).then(notIsolatedRows, () => "")
+        : Promise.resolve("");
+      const problems = problemsBelowStatus(list(client, call));
+      return (await Promise.all([backup, needs, open, problems])).join("");
     },
     ...(check && {
       exitCode: async (client, call) =>

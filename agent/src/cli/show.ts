@@ -1,4 +1,5 @@
 import {
+  type ClusterNetworkView,
   shortName,
   type CanaryView,
   type MemberView,
@@ -31,8 +32,26 @@ export function showStatus(status: StatusView): string {
       ["CONSUL", status.consul ?? "ok"],
       ["DOCKER", status.docker ?? "ok"],
       ...(status.encryption ? [["NETWORK", showEncryption(status.encryption)]] : []),
+      ...(status.network ? [["RANGE", showNetwork(status.network)]] : []),
     ],
   );
+}
+
+function showNetwork(network: NonNullable<StatusView["network"]>): string {
+  const { range, subnet, isolation, isEnding } = network;
+  if (isEnding) return `${range}; switching off when the node's last task has left it`;
+  return `${range}, isolation ${isolation}; this node ${subnet ? `has ${subnet}` : "waits for a subnet"}`;
+}
+
+/** The rows of `covey status` for the tasks that the isolation does not restrict. */
+export function notIsolatedRows({ notIsolated }: ClusterNetworkView): string {
+  return notIsolated
+    .map(({ framework, name, network, tasks }) => {
+      const owner = name ? `${framework.replace(/s$/, "")} ${name}` : `framework ${framework}`;
+      const why = network === "cluster" ? "isolated: false" : `network: "${network}"`;
+      return `OPEN     ${owner} is not isolated (${why}, ${tasks} ${tasks === 1 ? "task" : "tasks"})\n`;
+    })
+    .join("");
 }
 
 function showEncryption({ state, waitsFor }: NonNullable<StatusView["encryption"]>): string {

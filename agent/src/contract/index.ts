@@ -20,6 +20,10 @@ export {
   wireguard,
   wireguardOwner,
 } from "../model/node/wireguard";
+export { clusterNetwork, isolations, networkRange } from "../model/node/cluster-network";
+export { setDockerOpenings } from "../model/node/docker-openings";
+export { contains, overlaps } from "../model/node/ipv4-block";
+export type { ClusterNetworkView } from "./network";
 export { fingerprint } from "../model/fingerprint";
 export { isPublicAddress } from "../model/private-address";
 export { aliasBridgePrefix } from "../model/node/alias-network";

@@ -48,6 +48,14 @@ function selfTest(meaning: string): ProblemRow<never> {
   return { meaning, remedy, page: "operations/doctor" };
 }
 
+const notLinked: ProblemRow<never> = {
+  meaning:
+    'Its tasks connect to something in the cluster without a link. Isolation `"enforce"` refuses that.',
+  remedy: `Add the line that the message names. If you correct the client instead, the problem ends after ${refusalMinutes} minutes.`,
+  page: "guides/network",
+  alert: { ofLostNode: "never" },
+};
+
 const rows = {
   cluster: {
     "certificate-ends": {
@@ -130,6 +138,12 @@ const rows = {
       remedy:
         "Open UDP port 7443, lower the MTU, repair the device or finish the deploy, as the message says.",
       page: "operations/encryption",
+    },
+    "self-test-network": {
+      meaning:
+        "Tasks on the cluster network cannot start on the node, or cannot be reached there, or are not isolated.",
+      remedy: "Apply the remedy in the message. `covey doctor NODE` tests again at once.",
+      page: "guides/network",
     },
     "self-test-consul": {
       meaning: "Consul's data files are not in the form that Covey expects.",
@@ -281,6 +295,7 @@ const rows = {
       page: "guides/links",
       alert: { ofLostNode: "never" },
     },
+    "not-linked": notLinked,
     retired: {
       meaning:
         "A deploy removed the service over ten minutes ago, but it keeps running because others use it.",
@@ -327,6 +342,7 @@ const rows = {
       page: "guides/jobs",
       alert: { sameAs: "failed", ofLostNode: "always" },
     },
+    "not-linked": notLinked,
     "notices-refused": {
       meaning: "The job's webhook does not accept its notices.",
       remedy: "Check the URL in the job's `notify`.",

@@ -30,6 +30,8 @@ export const leaveSchema = z.strictObject({ stopTasks: z.boolean().default(false
 export const callBackSchema = z.strictObject({
   node: nameSchema,
   ports: z.array(z.int().min(1).max(65_535)).max(16),
+  /** Tries the node's test container on the cluster network, not the node itself. */
+  onNetwork: z.boolean().optional(),
 });
 
 export const renewalSchema = z.strictObject({ publicKey: z.string().max(1024) });

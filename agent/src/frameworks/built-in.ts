@@ -17,6 +17,7 @@ import { eitherOwner } from "./kit/job-owner";
 import { factsOf } from "./kit/node-facts";
 import { maintenanceFramework } from "./maintenance/commands";
 import { MaintenanceFramework } from "./maintenance/maintenance";
+import { NetworkFramework, networkFramework } from "./network/network";
 import { OwnersFramework, ownersFramework } from "./owners/owners";
 import { ServicesFramework, servicesFramework } from "./services/services";
 import { refuseRemoval } from "./volumes/storages";
@@ -32,6 +33,7 @@ export const builtInFrameworks: readonly BuiltInFramework[] = [
   backupsFramework,
   maintenanceFramework,
   ownersFramework,
+  networkFramework,
 ];
 
 /** The adapters that the frameworks use. The master does not know them. */
@@ -92,6 +94,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
     const backups = new BackupsFramework(hostOf(backupsFramework.name), adapters.backups, others);
     const owner = eitherOwner(volumes.backups, backups.repository);
     const { name: maintenance } = maintenanceFramework;
+    const { name: network } = networkFramework;
     return new Map<string, Framework>([
       [servicesFramework.name, services],
       [jobsFramework.name, jobs],
@@ -102,6 +105,7 @@ export function frameworksWith(adapters: FrameworkAdapters): BeginFrameworks {
       [backupsFramework.name, backups],
       [maintenance, new MaintenanceFramework(hostOf(maintenance), adapters.askMember)],
       [ownersFramework.name, new OwnersFramework(hostOf(ownersFramework.name))],
+      [network, new NetworkFramework(hostOf(network), () => jobs.definitions())],
     ]);
   };
 }

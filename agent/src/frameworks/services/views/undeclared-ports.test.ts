@@ -1,7 +1,7 @@
 import { undeclaredPortProblems } from "./undeclared-ports";
 
 const ports = [{ name: "main", containerPort: 80, protocol: "tcp" } as const];
-const services = [{ spec: { name: "db", ports, sharedPorts: [90] } }];
+const services = [{ spec: { name: "db", ports, sharedPorts: [90], network: "bridge" as const } }];
 
 it.each([
   ["a declared port", {}, 0],
@@ -9,6 +9,7 @@ it.each([
   ["another port", { port: 81 }, 1],
   ["another protocol", { protocol: "udp" }, 1],
   ["another port of a further name", { target: "db--primary", port: 81 }, 1],
+  ["a port to which the client has no link", { port: 81, isolation: "enforce" as const }, 0],
   ["an unknown service", { target: "other", port: 81 }, 0],
 ])("judges links that two nodes have refused at %s", (_, changes, count) => {
   const node = {
@@ -17,4 +18,13 @@ it.each([
   };
   expect(undeclaredPortProblems(services, [node, node])).toHaveLength(count);
   expect(undeclaredPortProblems(services, [{ ...node, attached: false }])).toEqual([]);
+});
+
+it("asks for a port on the cluster network only for a client on the bridge", () => {
+  const all = [...services, { spec: { name: "api", ports: [], network: "cluster" as const } }];
+  const from = (client: string) => [
+    { attached: true, refusedLinks: [{ target: "api", protocol: "tcp", port: 81, client }] },
+  ];
+  expect(undeclaredPortProblems(all, from("db"))).toHaveLength(1);
+  expect(undeclaredPortProblems(all, from("api"))).toEqual([]);
 });

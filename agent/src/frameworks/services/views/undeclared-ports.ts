@@ -2,7 +2,7 @@ import type { NodeView, RaisedProblem, ServiceView } from "../../../contract/ind
 import { serviceBehind } from "../../../model/leads-to";
 import type { RefusedLink } from "../../../model/node/refused-link";
 
-type Target = Pick<ServiceView["spec"], "name" | "ports" | "sharedPorts">;
+type Target = Pick<ServiceView["spec"], "name" | "ports" | "sharedPorts" | "network">;
 
 const mostListed = 5;
 
@@ -16,13 +16,20 @@ export function undeclaredPortProblems(
   // The last report of a lost node would never end.
   for (const one of nodes.flatMap((node) => (node.attached ? (node.refusedLinks ?? []) : []))) {
     const name = serviceBehind(one.target, (name) => names.has(name));
-    if (name === undefined) continue;
+    if (name === undefined || one.isolation !== undefined) continue;
     const refused = byService.get(name) ?? [];
     byService.set(name, refused);
     refused.push(one);
   }
+  const bridged = new Set(
+    services.flatMap(({ spec }) => (spec.network === "bridge" ? spec.name : [])),
+  );
   return services.flatMap(({ spec }) => {
-    const refused = byService.get(spec.name)?.filter((one) => !declares(spec, one)) ?? [];
+    // Other clients reach all ports on the cluster network, so no instance was healthy for them.
+    const needsPort = ({ client = "" }: RefusedLink): boolean =>
+      spec.network !== "cluster" || bridged.has(client);
+    const refused =
+      byService.get(spec.name)?.filter((one) => needsPort(one) && !declares(spec, one)) ?? [];
     return refused.length === 0
       ? []
       : [

@@ -1,0 +1,118 @@
+import { taskSpec, taskStatus } from "../../../test/samples/specs";
+import { emptyDesiredState } from "../../model/desired-state";
+import type { RefusedLink } from "../../model/node/refused-link";
+import type { FrameworkHost } from "../../ports/framework";
+import { NetworkFramework } from "./network";
+import { type Client, notLinkedProblems } from "./not-linked";
+import { afterClaim, type Subnets } from "./subnets";
+
+describe("a claim for a subnet", () => {
+  const range = "10.216.0.0/20";
+  const [first, second, third, fourth] = [0, 4, 8, 12].map((one) => `10.216.${one}.0/22`);
+  const claim = (before: Subnets, has?: string, announced = {}) =>
+    afterClaim(before, "new", { range, has }, { isNode: (name) => name !== "gone", announced });
+
+  it.each<[string, Subnets, string | undefined, string]>([
+    ["the first one at first", { held: {} }, undefined, first],
+    [
+      "the next one, though an earlier one is free",
+      { held: { a: second }, last: second },
+      undefined,
+      third,
+    ],
+    ["a removed node's after the end", { held: { gone: first }, last: fourth }, undefined, first],
+    ["its stored one again", { held: { new: third } }, undefined, third],
+    ["the free one that it has", { held: { new: third } }, fourth, fourth],
+    ["another one than a peer's", { held: { a: first } }, first, second],
+    ["one of the new range", { held: { new: "10.120.0.0/22" } }, "10.120.0.0/22", first],
+  ])("gets %s", (_, before, has, subnet) => {
+    expect(claim(before, has)?.held["new"]).toBe(subnet);
+  });
+
+  it("spares a subnet that a node has announced and the store lacks", () => {
+    expect(claim({ held: {} }, undefined, { a: first })?.held).toEqual({ new: second });
+  });
+
+  it("gets none of a range that is used up", () => {
+    expect(claim({ held: { a: first, b: second, c: third, d: fourth } })).toBeUndefined();
+  });
+
+  it("stores nothing while an older agent is in the cluster", async () => {
+    const commit = jest.fn();
+    const nodes = { n1: { name: "n1", address: "10.0.0.1", voter: true, draining: false } };
+    const host: Partial<FrameworkHost> = {
+      commit,
+      settled: () => Promise.resolve(),
+      desired: () => ({ ...emptyDesiredState, nodes }),
+      agents: () => new Map([["n2", "0.4.0"]]),
+    };
+    const { commands } = new NetworkFramework(host as FrameworkHost, () => []);
+    await expect(commands.claim("n1", { range }, {})).rejects.toThrow("agents of n2 (0.4.0)");
+    expect(commit).not.toHaveBeenCalled();
+  });
+});
+
+describe("a connection without a link", () => {
+  const ports = [{ name: "main", protocol: "tcp", containerPort: 5432, hostPort: 31_005 } as const];
+  const db = {
+    spec: taskSpec("db.1", { catalogName: "shop-db", ports }),
+    status: { ...taskStatus("db.1", "n2", "TASK_RUNNING"), address: "10.216.4.3" },
+  };
+  const node = {
+    name: "n2",
+    address: "10.0.0.2",
+    offers: (port: number) => port > 31_000,
+    tasks: () => [db],
+  };
+  const messages = (attempt: Partial<RefusedLink>, client: Partial<Client> = {}): string[] =>
+    notLinkedProblems(
+      [
+        {
+          target: node.address,
+          protocol: "tcp",
+          port: 31_005,
+          client: "jobs/report",
+          isolation: "enforce",
+          ...attempt,
+        },
+      ],
+      {
+        nodes: [node],
+        isService: (name) => name === "shop-db",
+        clientOf: () => ({ network: "cluster", ...client }),
+      },
+    ).map(({ kind, name, message }) => `${kind} ${name}: ${message}`);
+
+  it("names client, target and the line to add", () => {
+    expect(messages({})).toEqual([
+      `job report: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. To allow them, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
+    ]);
+    expect(messages({ isolation: "report" }).join()).toContain("would be refused");
+  });
+
+  it.each<[string, Partial<RefusedLink>, string, Partial<Client>]>([
+    [
+      "a task's address",
+      { target: "10.216.4.3", port: 9 },
+      '"shop-db" }',
+      { links: { db: "shop-db" } },
+    ],
+    ["a container's port at its node", { port: 5432 }, '"shop-db" }', { links: { db: "shop-db" } }],
+    [
+      "a neighbour's link",
+      { target: "shop-db--primary" },
+      '"shop-db": "shop-db--primary"',
+      { links: { db: "shop-db--primary" } },
+    ],
+    ["Consul", { port: 8500 }, "consulToken: true", { consulToken: true }],
+    ["a program of the machine", { port: 25 }, "25/tcp of node 'n2'", { isolated: false }],
+  ])("to %s ends when the client follows the advice", (_, attempt, advice, mended) => {
+    expect(messages(attempt).join()).toContain(advice);
+    expect(messages(attempt, mended)).toEqual([]);
+  });
+
+  it("is no problem at the host port of a task that has ended, or for a plain refusal", () => {
+    expect(messages({ port: 31_006 })).toEqual([]);
+    expect(messages({ isolation: undefined })).toEqual([]);
+  });
+});

@@ -1,0 +1,149 @@
+/** The master's part of the cluster network: it gives out the subnets, and explains the isolation. */
+import { olderAgents, type RaisedProblem } from "../../contract/index";
+import type { ClusterNetworkView, NotIsolatedView } from "../../contract/network";
+import { serve } from "../../contract/route";
+import { api } from "../../contract/routes";
+import { grouped } from "../../model/groups";
+import type { JobSpec } from "../../model/job";
+import { networkRange, type SubnetClaim } from "../../model/node/cluster-network";
+import { isRecord } from "../../model/option-readers";
+import { everyRole } from "../../model/principal";
+import { Semaphore } from "../../model/semaphore";
+import { holdsPort } from "../../model/sharing/resources";
+import type { SchedulerCall } from "../../model/sharing/scheduler";
+import { workloadOf } from "../../model/task/task-labels";
+import { isIsolated } from "../../model/task/task-network";
+import { ControlError } from "../../ports/control";
+import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
+import { StoredCollection } from "../kit/stored-items";
+import { type NodeTasks, notLinkedProblems } from "./not-linked";
+import { afterClaim, type Subnets } from "./subnets";
+
+interface NetworkCommands {
+  /**
+   * Resolves to the node's subnet once that is stored. Throws ControlError.
+   * @param announced the subnets that the master's own node has heard of
+   */
+  claim(node: string, claim: SubnetClaim, announced: Subnets["held"]): Promise<string>;
+  view(): ClusterNetworkView;
+  problems(): RaisedProblem[];
+}
+
+export const networkFramework: BuiltInFramework<NetworkCommands> = {
+  name: "network",
+  rules: {
+    claim: { right: "operate", role: everyRole, doing: () => "give a subnet to a node" },
+    view: { right: "read", role: everyRole, doing: () => "see the cluster network" },
+    problems: {
+      right: "read",
+      role: "services",
+      doing: () => "see missing links",
+      unseen: () => [],
+    },
+  },
+  routes: [serve(api.network, (commands) => commands.view())],
+  problems: (commands) => commands.problems(),
+};
+
+/** One item has all subnets, so a restore cannot mix those of two times. */
+const item = "subnets";
+
+function readSubnets(value: unknown): Subnets {
+  const { held, last } = isRecord(value) ? value : {};
+  if (!isRecord(held) || Object.values(held).some((one) => typeof one !== "string"))
+    throw new Error("held is not a subnet for each node");
+  return { held: held as Subnets["held"], last: typeof last === "string" ? last : undefined };
+}
+
+export class NetworkFramework implements Framework<NetworkCommands> {
+  readonly commands: NetworkCommands = {
+    claim: (...given) => this.claims.run(() => this.claim(...given)),
+    view: () => ({ subnets: this.subnets().held, notIsolated: this.notIsolated() }),
+    problems: () => this.problems(),
+  };
+  private readonly stored = new StoredCollection(networkFramework.name, readSubnets);
+  private readonly claims = new Semaphore(1);
+
+  constructor(
+    private readonly host: FrameworkHost,
+    private readonly jobs: () => readonly JobSpec[],
+  ) {
+    this.stored.reportUnread(host, "the nodes report their subnets again within five minutes");
+  }
+
+  desired(): SchedulerCall[] {
+    return [];
+  }
+
+  private subnets(): Subnets {
+    return this.stored.in(this.host.desired()).items.get(item) ?? { held: {} };
+  }
+
+  private async claim(
+    node: string,
+    claim: SubnetClaim,
+    announced: Subnets["held"],
+  ): Promise<string> {
+    if (!networkRange.test(claim.range))
+      throw new ControlError("invalid", `the range must be ${networkRange.rule}`);
+    await this.host.settled();
+    const { nodes, gone = {} } = this.host.desired();
+    const isNode = (name: string): boolean => Object.hasOwn(nodes, name);
+    if (!isNode(node)) throw new ControlError("conflict", `node '${node}' has not attached yet`);
+    const agents = [...(this.host.agents?.() ?? [])].map(([name, version]) => ({ name, version }));
+    const part = { part: "network", since: "0.5.0" };
+    const older = olderAgents(
+      part,
+      agents.filter(({ name }) => !gone[name]),
+    );
+    if (older !== undefined) throw new ControlError("conflict", older);
+    const before = this.subnets();
+    const next = afterClaim(before, node, claim, { isNode, announced });
+    const subnet = next?.held[node];
+    if (!next || subnet === undefined)
+      throw new ControlError(
+        "conflict",
+        `other nodes have all subnets of ${claim.range}: remove a node that is gone for good by 'covey forget', or switch the network off, and on again with a larger range`,
+      );
+    if (subnet !== before.held[node]) await this.host.commit([this.stored.put(item, next)]);
+    return subnet;
+  }
+
+  private notIsolated(): NotIsolatedView[] {
+    const { master } = this.host;
+    const open = Object.keys(this.host.desired().nodes)
+      .flatMap((node) => master?.tasksOn(node) ?? [])
+      .filter((spec) => !isIsolated(spec) && spec.container?.network !== "none")
+      .map(({ framework, labels, network }) => ({
+        framework,
+        name: workloadOf(labels) || undefined,
+        network,
+      }));
+    return [...grouped(open, (one) => JSON.stringify(one))]
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .flatMap(([, [first, ...more]]) => (first ? [{ ...first, tasks: 1 + more.length }] : []));
+  }
+
+  private problems(): RaisedProblem[] {
+    const { master } = this.host;
+    const { nodes, services } = this.host.desired();
+    // The last report of a lost node would never end.
+    const refused = Object.keys(nodes).flatMap((node) =>
+      master?.isAttached(node) ? (master.infoOf(node)?.refusedLinks ?? []) : [],
+    );
+    if (!master || refused.length === 0) return [];
+    const tasksOf = ({ name, address }: { name: string; address: string }): NodeTasks => ({
+      name,
+      address: this.host.addressOf(name) ?? address,
+      offers: (port) => holdsPort(master.infoOf(name)?.resources.ports ?? [], port),
+      tasks: () => master.tasksOn(name).flatMap(({ id }) => master.task(id) ?? []),
+    });
+    const isService = (name: string): boolean => Object.hasOwn(services, name);
+    return notLinkedProblems(refused, {
+      isService,
+      nodes: Object.values(nodes).map(tasksOf),
+      clientOf: (framework, name) =>
+        framework === "jobs" ? this.jobs().find((job) => job.name === name) : services[name],
+    });
+  }
+}

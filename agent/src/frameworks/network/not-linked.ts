@@ -1,0 +1,117 @@
+/** Turns the connections that isolated tasks have tried without a link into standing problems. */
+import type { RaisedProblem } from "../../contract/index";
+import { grouped } from "../../model/groups";
+import { serviceBehind } from "../../model/leads-to";
+import { isIpv4 } from "../../model/node/packet-rules";
+import type { RefusedLink } from "../../model/node/refused-link";
+import type { TaskRecord, TaskSpec } from "../../model/task/task";
+import { sharedPortsOf } from "../../model/task/task-labels";
+import { isIsolated } from "../../model/task/task-network";
+
+export type Client = Pick<TaskSpec, "network" | "isolated" | "links" | "consulToken">;
+
+export interface Surroundings {
+  /** The present definition of a service or job, by the name of its framework. */
+  readonly clientOf: (framework: string, name: string) => Client | undefined;
+  readonly isService: (name: string) => boolean;
+  readonly nodes: readonly NodeTasks[];
+}
+
+export interface NodeTasks {
+  readonly name: string;
+  readonly address: string;
+  /** Whether the node offers this port to tasks. */
+  readonly offers: (port: number) => boolean;
+  readonly tasks: () => readonly TaskRecord[];
+}
+
+/** One thing that a client has tried to reach, and the change of its props that allows it. */
+interface Lack {
+  readonly target: string;
+  readonly remedy: string;
+}
+
+const kinds: Readonly<Record<string, "service" | "job">> = { services: "service", jobs: "job" };
+const consulPorts = [8500, 8501];
+const notIsolated = "set 'isolated: false'";
+const mostListed = 5;
+
+/** One problem for each client. It ends as soon as the client's definition has what was missing. */
+export function notLinkedProblems(
+  refused: readonly RefusedLink[],
+  around: Surroundings,
+): RaisedProblem[] {
+  const attempts = refused.filter(({ isolation }) => isolation !== undefined);
+  return [...grouped(attempts, ({ client = "" }) => client)].flatMap(([owner, own]) => {
+    const [framework = "", name = ""] = owner.split("/");
+    const [kind, client] = [kinds[framework], around.clientOf(framework, name)];
+    if (!kind || !client || !isIsolated(client)) return [];
+    const lacks = own.flatMap((attempt) => lackOf(attempt, client, around) ?? []);
+    if (lacks.length === 0) return [];
+    const isRefused = own.some(({ isolation }) => isolation === "enforce");
+    const targets = listed(
+      lacks.map(({ target }) => target),
+      ", ",
+    );
+    const effect = isRefused ? "are refused" : `would be refused with isolation "enforce"`;
+    return {
+      kind,
+      name,
+      cause: "not-linked",
+      severity: "warning",
+      message: `connections from '${name}' to ${targets} ${effect}, because it has no link there. To allow them, change the props of '${name}': ${listed(
+        lacks.map(({ remedy }) => remedy),
+        "; ",
+      )}`,
+      brief: `it connects to ${targets} without a link`,
+    };
+  });
+}
+
+/** undefined: the client may reach the target, or nothing would have answered. */
+function lackOf(attempt: RefusedLink, client: Client, around: Surroundings): Lack | undefined {
+  const { target, port, protocol } = attempt;
+  const linkTo = (name: string): Lack | undefined => {
+    if (Object.values(client.links ?? {}).includes(name)) return undefined;
+    const host = serviceBehind(name, around.isService) ?? name;
+    const key = /^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`;
+    const remedy = `add 'links: { ${key}: "${name}" }'`;
+    return { target: `'${name}' (${port}/${protocol})`, remedy };
+  };
+  if (!isIpv4(target)) return linkTo(target);
+  const node = around.nodes.find(({ address }) => address === target);
+  const task = node ? taskAtPort(node, attempt) : taskAtAddress(around, target);
+  if (task?.catalogName !== undefined) return linkTo(task.catalogName);
+  if (task) return { target: `task '${task.id}' (${port}/${protocol})`, remedy: notIsolated };
+  if (node?.offers(port)) return undefined;
+  if (consulPorts.includes(port) && protocol === "tcp")
+    return client.consulToken
+      ? undefined
+      : { target: "Consul's API", remedy: "set 'consulToken: true'" };
+  const place = `${port}/${protocol} of ${node ? `node '${node.name}'` : target}`;
+  return { target: place, remedy: `add a link if it means a service, or else ${notIsolated}` };
+}
+
+function taskAtAddress({ nodes }: Surroundings, address: string): TaskSpec | undefined {
+  return nodes.flatMap(({ tasks }) => tasks()).find(({ status }) => status.address === address)
+    ?.spec;
+}
+
+/** A bare name such as `db` resolves to the node's address, and the client then tries the container's port. */
+function taskAtPort(node: NodeTasks, { port, protocol }: RefusedLink): TaskSpec | undefined {
+  const specs = node.tasks().map(({ spec }) => spec);
+  const having = (which: "hostPort" | "containerPort") =>
+    specs.find(({ ports }) =>
+      ports.some((one) => one.protocol === protocol && one[which] === port),
+    );
+  return (
+    having("hostPort") ??
+    specs.find(({ labels }) => sharedPortsOf(labels).includes(port)) ??
+    having("containerPort")
+  );
+}
+
+function listed(words: readonly string[], separator: string): string {
+  const all = [...new Set(words)].sort();
+  return all.slice(0, mostListed).join(separator) + (all.length > mostListed ? " and more" : "");
+}
