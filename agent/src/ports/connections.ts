@@ -27,7 +27,7 @@ export type Peers = readonly string[] | undefined;
 
 /** The TCP connections of this machine and its containers. Each call rejects with the reason. */
 export interface Connections {
-  /** The open connections whose destination the packet rules have rewritten. */
+  /** The open connections whose destination the packet rules have rewritten. A peer may be a subnet. */
   forwarded(peers: Peers): Promise<readonly LedConnection[]>;
   /** The connections that these containers have on the host's network. */
   ofContainers(ids: readonly string[], peers: Peers): Promise<readonly Connection[]>;

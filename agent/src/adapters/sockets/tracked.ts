@@ -1,5 +1,6 @@
 /** Reads the kernel's connection tracking, which alone knows where a link has led a connection. */
 import { createInterface } from "node:readline";
+import { contains } from "../../model/node/ipv4-block";
 import type { End, LedConnection, Peers } from "../../ports/connections";
 import { runProgram } from "../system/run-program";
 import scripts from "./generated.json";
@@ -8,11 +9,12 @@ const deadlineMs = 30_000;
 
 /** The list can have some 100,000 lines, so only the wanted ones are kept. */
 export async function forwarded(peers: Peers): Promise<LedConnection[]> {
-  const wanted = peers && new Set(peers);
+  const isWanted = ({ peer }: LedConnection): boolean =>
+    peers?.some((one) => contains(one, peer.address)) ?? true;
   const found: LedConnection[] = [];
   const hear = (line: string): void => {
     const one = forwardedIn(line);
-    if (one && wanted?.has(one.peer.address) !== false) found.push(one);
+    if (one && isWanted(one)) found.push(one);
   };
   const { code, errors } = await runProgram(
     ["sh", "-c", scripts.tracked, "sh", "/proc/net/nf_conntrack"],

@@ -21,7 +21,8 @@ export type NodeCheck =
   | "peers"
   | "clock"
   | "consul"
-  | "encryption";
+  | "encryption"
+  | "network";
 
 /** A result of this agent's own self-test. The table of problems has a row for each check. */
 export interface NodeCheckResult extends CheckResult {
@@ -68,6 +69,9 @@ export function selfTestName(cluster: string, node: string): string {
   return `covey_self-test__${cluster}_${node}`;
 }
 
+/** The targets of the test container's links. No service can have such a name. */
+export const selfTestTarget = { onBridge: "_self-test", onNetwork: "_self-test-network" } as const;
+
 /** These fields decide whether a failed check concerns a task. */
 export interface TaskNeeds {
   readonly network: string;
@@ -82,6 +86,7 @@ export function concerns(
   if (status !== "error") return false;
   if (check === "start" || check === "mount") return true;
   if (network === "host") return false;
+  if (check === "network") return network === "cluster";
   return check === "link"
     ? Object.keys(links).length > 0
     : ["port", "dns", "outbound"].includes(check);

@@ -1,8 +1,8 @@
-/** The part of the table in which the kernel notes the connections that no route has taken. */
+/** The part of the table in which the kernel notes the connections that no route has taken, or that lack a link. */
 import { set } from "../../model/node/packet-rules";
 
 export interface Attempt {
-  /** The addresses of the client and of the link. */
+  /** The addresses of the client, and the one that it tried. */
   readonly from: string;
   readonly to: string;
   readonly protocol: string;
@@ -21,10 +21,12 @@ export const attemptSets = protocols.map((protocol) =>
   ),
 );
 
-export const attemptRules = protocols.map(
-  (protocol) =>
-    `ip daddr @addresses meta l4proto ${protocol} update @refused_${protocol} { ip saddr . ip daddr . ${protocol} dport }`,
-);
+export function notingAttempts(match: string): string[] {
+  return protocols.map(
+    (protocol) =>
+      `${match} meta l4proto ${protocol} update @refused_${protocol} { ip saddr . ip daddr . ${protocol} dport }`,
+  );
+}
 
 const listedSet = /set refused_(\w+) \{[^{}]*(?:\{([^}]*)\}\s*)?\}/g;
 

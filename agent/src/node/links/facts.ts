@@ -3,9 +3,11 @@ import type { LinkPort } from "../../model/link-ports";
 import { linksFile } from "../../model/node/firewall";
 import { isIpv4 } from "../../model/node/packet-rules";
 import type { TaskSpec } from "../../model/task/task";
+import { addressOwnerOf, isIsolated } from "../../model/task/task-network";
 import type { Disk } from "../../ports/disk";
 import type { LinkInstance } from "../../ports/links";
 import type { Log } from "../../ports/log";
+import type { NetworkPlace } from "../../ports/network";
 
 /** One port of one instance, at its node's address. */
 export interface Backend extends LinkPort {
@@ -17,18 +19,42 @@ export interface Front extends Pick<LinkPort, "protocol" | "hostPort"> {
   readonly front: number;
 }
 
+export interface LinkTarget {
+  readonly name: string;
+  readonly backends: readonly Backend[];
+  /** Of its instances on the cluster network. Absent: it has none there. */
+  readonly addresses?: readonly string[];
+  /** It has other instances too. */
+  readonly isMixed?: true;
+}
+
+/** A task of this node on the cluster network. */
+export interface PlacedTask {
+  readonly address: string;
+  readonly owner: string;
+  readonly isIsolated: boolean;
+  readonly targets: readonly string[];
+  readonly usesConsul: boolean;
+}
+
+export interface NetworkFacts extends NetworkPlace {
+  readonly tasks: readonly PlacedTask[];
+}
+
 /** The rules depend on these facts and on the node's configuration. */
 export interface LinkFacts {
-  readonly targets: readonly { readonly name: string; readonly backends: readonly Backend[] }[];
+  readonly targets: readonly LinkTarget[];
   readonly fronts: readonly Front[];
   /** The interfaces of Docker's networks. Only fronts need them. */
   readonly bridges: readonly string[];
+  /** Absent: the node has no subnet. */
+  readonly network?: NetworkFacts | undefined;
 }
 
 export const noFacts: LinkFacts = { targets: [], fronts: [], bridges: [] };
 
-export function isEmpty({ targets, fronts }: LinkFacts): boolean {
-  return targets.length === 0 && fronts.length === 0;
+export function isEmpty({ targets, fronts, network }: LinkFacts): boolean {
+  return targets.length === 0 && fronts.length === 0 && !network;
 }
 
 export function targetsOf({ links = {} }: TaskSpec): string[] {
@@ -41,13 +67,37 @@ export function frontsOf({ ports }: TaskSpec): Front[] {
   );
 }
 
+export function placedTaskOf(spec: TaskSpec): PlacedTask[] {
+  const { address, consulToken: usesConsul = false } = spec;
+  if (address === undefined) return [];
+  const owner = addressOwnerOf(spec);
+  return [{ address, owner, isIsolated: isIsolated(spec), targets: targetsOf(spec), usesConsul }];
+}
+
 /**
  * An instance whose node has lost only its Consul still answers, so such instances serve if no other
  * is left. The order is fixed, so that the same instances give the same rules.
  */
-export function backendsOf(instances: readonly LinkInstance[]): Backend[] {
+export function targetOf(name: string, instances: readonly LinkInstance[]): LinkTarget {
   const seen = instances.filter(({ isNodeSeen }) => isNodeSeen);
-  const all = (seen.length > 0 ? seen : instances)
+  const serving = seen.length > 0 ? seen : instances;
+  const addresses = serving.flatMap(({ taskAddress }) => taskAddress ?? []).filter(isIpv4);
+  return {
+    name,
+    backends: backendsOf(serving),
+    ...(addresses.length > 0 && {
+      addresses: [...new Set(addresses)].sort(),
+      ...(addresses.length < serving.length && { isMixed: true }),
+    }),
+  };
+}
+
+export function hasInstances({ backends, addresses = [] }: LinkTarget): boolean {
+  return backends.length + addresses.length > 0;
+}
+
+function backendsOf(instances: readonly LinkInstance[]): Backend[] {
+  const all = instances
     .flatMap(({ address, ports }) => ports.map((port) => ({ address, ...port })))
     .filter(isBackend);
   const byText = new Map(all.map((one) => [JSON.stringify(one), one]));
@@ -83,9 +133,11 @@ export function keepFacts({ disk, log }: World, facts: LinkFacts | null): void {
 }
 
 /** Throws if a list is missing. */
-function isSound({ targets, fronts, bridges }: LinkFacts): boolean {
+function isSound({ targets, fronts, bridges, network }: LinkFacts): boolean {
   return (
     targets.every(({ name, backends }) => typeof name === "string" && backends.every(isBackend)) &&
+    targets.every(({ addresses = [] }) => addresses.every(isIpv4)) &&
+    (network?.tasks ?? []).every((one) => isIpv4(one.address) && Array.isArray(one.targets)) &&
     fronts.every((one) => isForwarded({ ...one, containerPort: one.front })) &&
     bridges.every((one) => typeof one === "string")
   );

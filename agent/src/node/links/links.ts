@@ -8,9 +8,11 @@ import type { Disk } from "../../ports/disk";
 import type { Bridge, PacketTable, TaskFirewall } from "../../ports/firewall";
 import type { WatchInstances } from "../../ports/links";
 import type { Log } from "../../ports/log";
+import type { NetworkPlace } from "../../ports/network";
 import { type Attempt, readListing } from "./attempts";
-import type { Backend, LinkFacts } from "./facts";
-import { backendsOf, frontsOf, isEmpty, keepFacts, noFacts, readFacts, targetsOf } from "./facts";
+import type { LinkFacts, LinkTarget } from "./facts";
+import { frontsOf, hasInstances, isEmpty, keepFacts, noFacts, readFacts } from "./facts";
+import { placedTaskOf, targetOf, targetsOf } from "./facts";
 import { type LinkPlace, rulesOf } from "./rules";
 
 /** How often the rules are compared with the kernel's and with the node's tasks. */
@@ -29,10 +31,12 @@ export interface LinksWorld {
   readonly bridges: () => Promise<readonly Bridge[]>;
   /** undefined: the node has not found its containers yet. */
   readonly tasks: () => readonly TaskRecord[] | undefined;
+  /** undefined: the node has no subnet of the cluster network. */
+  readonly network?: () => NetworkPlace | undefined;
 }
 
 interface Target {
-  backends: readonly Backend[];
+  facts: LinkTarget;
   /** Resolves when the backends are known. */
   readonly heard: Promise<void>;
   readonly unwatch: () => void;
@@ -41,7 +45,8 @@ interface Target {
 /**
  * Keeps the packet rules that lead the links of the node's tasks to healthy instances, and their
  * fronts to their ports. The rules outlive the agent, and the next agent begins with the same facts.
- * A node whose tasks have neither runs no timer and never calls the packet filter.
+ * On the cluster network they also isolate the tasks. A node without any of this runs no timer and
+ * never calls the packet filter.
  */
 export class Links implements TaskFirewall {
   /** The facts on the disk. undefined: the node has no table. */
@@ -82,7 +87,7 @@ export class Links implements TaskFirewall {
     const hasFront = frontsOf(spec).length > 0;
     // A task on a new network must reach the name server behind another task's front.
     if (hasFront || this.hasFronts) await this.listBridges().then(() => this.update());
-    if (names.length === 0 && !hasFront) return;
+    if (names.length === 0 && !hasFront && spec.address === undefined) return;
     await this.update();
     const heard = names.map((name) => this.targets.get(name)?.heard ?? Promise.resolve());
     if (this.fault === undefined)
@@ -90,6 +95,11 @@ export class Links implements TaskFirewall {
     await this.update();
     const fault = this.fault ?? names.map((name) => this.clashOf(name)).find(Boolean);
     if (fault !== undefined) throw new ContainerError("refused", fault);
+  }
+
+  /** The cluster network has changed, or the tasks on it. */
+  networkChanged(): void {
+    if (this.facts ?? this.world.network?.()) void this.update();
   }
 
   private get hasFronts(): boolean {
@@ -169,10 +179,14 @@ export class Links implements TaskFirewall {
       .map(({ spec }) => spec);
     this.follow(live?.flatMap(targetsOf) ?? kept.targets.map(({ name }) => name));
     const fronts = live?.flatMap(frontsOf) ?? kept.fronts;
+    const place = this.world.network?.();
+    const tasks = live?.flatMap(placedTaskOf) ?? kept.network?.tasks;
     return {
-      targets: [...this.targets].map(([name, { backends }]) => ({ name, backends })),
+      targets: [...this.targets.values()].map(({ facts }) => facts),
       fronts,
       bridges: fronts.length > 0 ? this.bridges : [],
+      // If the network's file is lost, its tasks stay isolated until the master names the subnet.
+      network: place && tasks ? { ...place, tasks } : tasks?.length ? kept.network : undefined,
     };
   }
 
@@ -188,13 +202,13 @@ export class Links implements TaskFirewall {
   }
 
   private watch(name: string): Target {
-    const kept = this.facts?.targets.find((one) => one.name === name)?.backends ?? [];
+    const kept = this.facts?.targets.find((one) => one.name === name) ?? targetOf(name, []);
     let hear = (): void => undefined;
     const target: Target = {
-      backends: kept,
-      heard: kept.length > 0 ? Promise.resolve() : new Promise((resolve) => (hear = resolve)),
+      facts: kept,
+      heard: hasInstances(kept) ? Promise.resolve() : new Promise((resolve) => (hear = resolve)),
       unwatch: this.world.watch(name, (instances) => {
-        target.backends = backendsOf(instances);
+        target.facts = targetOf(name, instances);
         hear();
         void this.update();
       }),

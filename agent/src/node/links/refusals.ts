@@ -9,7 +9,7 @@ import { type LinkFacts, targetsOf } from "./facts";
 import type { LinkPlace } from "./rules";
 
 /** A port scan fills neither the memory nor the message to the master. */
-const most = { ofTarget: 16, ofNode: 256 };
+const most = { ofGroup: 16, ofNode: 256 };
 
 export interface RefusalsWorld {
   readonly clock: Clock;
@@ -30,8 +30,8 @@ interface Entry {
 }
 
 /**
- * Remembers the ports at which links were refused. The catalog has only running instances with
- * ports, so the master decides whether the target declares a port.
+ * Remembers the ports at which links were refused, and the connections that isolated tasks tried
+ * without a link. Only the master knows which ports a target declares, and who has an address.
  */
 export class Refusals {
   private readonly entries = new Map<string, Entry>();
@@ -46,16 +46,20 @@ export class Refusals {
     private readonly place: LinkPlace,
   ) {}
 
-  /** `targets`: those of the rules that have noted the attempts. */
-  saw(attempts: readonly Attempt[], { targets }: LinkFacts): void {
+  /** `facts`: those of the rules that have noted the attempts. */
+  saw(attempts: readonly Attempt[], facts: LinkFacts): void {
     if (this.stopped || attempts.length + this.entries.size === 0) return;
-    for (const { name: target, backends } of targets) {
-      const address = linkAddress(this.place.cluster, this.place.node, target);
-      for (const { from, to, protocol, port } of attempts)
-        if (to === address) this.remember({ target, protocol, port }, from);
-      for (const { protocol, containerPort: port } of backends)
-        this.forget(keyOf({ target, protocol, port }));
+    const { cluster, node } = this.place;
+    const names = new Map(
+      facts.targets.map(({ name }) => [linkAddress(cluster, node, name), name]),
+    );
+    for (const { from, to, protocol, port } of attempts) {
+      const target = names.get(to);
+      const unlinked = unlinkedClient(facts, from, target);
+      if (unlinked) this.remember({ target: target ?? to, protocol, port, ...unlinked }, undefined);
+      else if (target !== undefined) this.remember({ target, protocol, port }, from);
     }
+    for (const [key, { link }] of this.entries) if (isMended(link, facts)) this.forget(key);
   }
 
   stop(): void {
@@ -63,12 +67,14 @@ export class Refusals {
     for (const { expiry } of this.entries.values()) expiry?.cancel();
   }
 
-  private remember(link: RefusedLink, from: string): void {
+  private remember(link: RefusedLink, from: string | undefined): void {
     const key = keyOf(link);
     const entry = this.entries.get(key) ?? { link, from };
     if (!this.entries.has(key)) {
-      const ofTarget = [...this.entries.values()].filter((one) => one.link.target === link.target);
-      if (ofTarget.length >= most.ofTarget || this.entries.size >= most.ofNode) return;
+      const ofGroup = [...this.entries.values()].filter(
+        (one) => groupOf(one.link) === groupOf(link),
+      );
+      if (ofGroup.length >= most.ofGroup || this.entries.size >= most.ofNode) return;
       this.entries.set(key, entry);
       void this.report();
     }
@@ -100,6 +106,41 @@ export class Refusals {
   }
 }
 
-function keyOf({ target, port, protocol }: RefusedLink): string {
-  return `${target} ${port}/${protocol}`;
+/** undefined: the client is not isolated, or has a link to the target. */
+function unlinkedClient(
+  { network }: LinkFacts,
+  from: string,
+  target: string | undefined,
+): Pick<RefusedLink, "client" | "isolation"> | undefined {
+  if (!network || network.isolation === "off") return undefined;
+  const task = network.tasks.find(({ address }) => address === from);
+  if (!task?.isIsolated || task.targets.includes(target ?? "")) return undefined;
+  return { client: task.owner, isolation: network.isolation };
+}
+
+/** DNS may name a new instance a moment before the rules allow it. */
+function isMended(link: RefusedLink, { targets, network }: LinkFacts): boolean {
+  const { target, protocol, port, client, isolation } = link;
+  if (isolation === undefined) {
+    const backends = targets.find(({ name }) => name === target)?.backends ?? [];
+    return backends.some((one) => one.protocol === protocol && one.containerPort === port);
+  }
+  if (isolation !== network?.isolation) return true;
+  const linked = network.tasks.flatMap((task) => (task.owner === client ? task.targets : []));
+  return targets
+    .filter(({ name }) => linked.includes(name))
+    .some(
+      ({ addresses = [], backends }) =>
+        addresses.includes(target) ||
+        backends.some((one) => one.address === target && one.hostPort === port),
+    );
+}
+
+/** Each group has its own limit. */
+function groupOf({ target, client, isolation }: RefusedLink): string {
+  return isolation === undefined ? target : `from ${client}`;
+}
+
+function keyOf(link: RefusedLink): string {
+  return `${groupOf(link)} ${link.target} ${link.port}/${link.protocol}`;
 }

@@ -79,9 +79,10 @@ export class Resets {
       this.start();
       return;
     }
-    for (const { peer } of await this.connections.find(tasks, undefined))
-      if (!this.living.has(peer.address))
-        this.watch(peer.address, { apiPort: this.place.apiPort, sinceMs: undefined });
+    const found = await this.connections.find(tasks, undefined);
+    for (const address of found.map((one) => this.connections.nodeOf(one)))
+      if (!this.living.has(address))
+        this.watch(address, { apiPort: this.place.apiPort, sinceMs: undefined });
   }
 
   private watch(address: string, node: DeadNode): void {
@@ -109,7 +110,7 @@ export class Resets {
     if (tasks === undefined || nodes.size === 0) return;
     const found = await this.connections.find(tasks, [...nodes.keys()]);
     for (const [address, node] of nodes) {
-      const own = found.filter(({ peer }) => peer.address === address);
+      const own = found.filter((one) => this.connections.nodeOf(one) === address);
       if (node.isBeingAsked !== true) void this.settle(address, node, own);
     }
   }
@@ -147,8 +148,10 @@ export class Resets {
   ): Promise<boolean> {
     const { connections } = this.world;
     if (!(await connections.isSilent({ address, port: apiPort }, silentForMs.api))) return false;
-    const ports = [...new Set(found.map(({ peer }) => peer.port))].slice(0, mostPortsAsked);
-    const asked = ports.map((port) => connections.isSilent({ address, port }, silentForMs.tasks));
+    const ends = new Map(found.map(({ peer }) => [`${peer.address}:${peer.port}`, peer]));
+    const asked = [...ends.values()]
+      .slice(0, mostPortsAsked)
+      .map((end) => connections.isSilent(end, silentForMs.tasks));
     return (await Promise.all(asked)).every(Boolean);
   }
 

@@ -1,20 +1,26 @@
 import { hashOf } from "../../model/hash";
 import { linkAddress } from "../../model/link-address";
-import { devices, set } from "../../model/node/packet-rules";
-import { attemptRules, attemptSets } from "./attempts";
-import type { LinkFacts } from "./facts";
+import { selfTestAddressOf } from "../../model/node/cluster-network";
+import { contains } from "../../model/node/ipv4-block";
+import { chain, devices, refusing, set } from "../../model/node/packet-rules";
+import { selfTestTarget } from "../../model/node/self-test";
+import { attemptSets, notingAttempts } from "./attempts";
+import { hasInstances, type LinkFacts, type LinkTarget, type NetworkFacts } from "./facts";
+import { invalidRules, isolationRules, networkSets, type NodeServers } from "./network-rules";
+import { sourceRules, unusedRules } from "./network-rules";
 
-export interface LinkPlace {
+export interface LinkPlace extends NodeServers {
   readonly cluster: string;
   readonly node: string;
   /** The node's IPv4 address. */
   readonly address: string;
 }
 
-/** The packets that `match` go to one of the addresses and ports in `to`. */
+/** The packets that fit one of the `matches` go to one of the ends in `to`. */
 interface Route {
-  readonly match: string;
-  readonly protocol: string;
+  readonly matches: readonly string[];
+  /** undefined: the ends are addresses, and keep the port of TCP and UDP. */
+  readonly protocol: string | undefined;
   readonly to: readonly string[];
 }
 
@@ -22,6 +28,8 @@ interface Route {
 const beforeTracking = -300;
 /** After the firewall (-110), and before Docker's DNAT (-100). */
 const beforeDocker = -105;
+/** Docker masquerades at 100, and the first rule that sets a source wins. */
+const masquerading = { withDocker: 100, beforeDocker: 99 };
 
 /**
  * The content of the node's table of links, in the language of nftables.
@@ -31,63 +39,97 @@ const beforeDocker = -105;
  * - A packet that still has a link's address after them has no backend. It is refused at once, and
  *   never leaves the machine.
  */
-export function rulesOf(place: LinkPlace, facts: LinkFacts): string {
-  const addressOf = (name: string): string => linkAddress(place.cluster, place.node, name);
-  const routes = [...linkRoutes(facts, addressOf), ...frontRoutes(facts, place.address)];
-  const refusals = [
-    "ip daddr @addresses meta l4proto tcp reject with tcp reset",
-    "ip daddr @addresses reject",
+export function rulesOf(place: LinkPlace, given: LinkFacts): string {
+  const facts = withSelfTest(given);
+  const { network } = facts;
+  const targets = facts.targets.map((one) => ({
+    ...one,
+    link: linkAddress(place.cluster, place.node, one.name),
+  }));
+  const routes = [
+    ...targets.flatMap((one) => linkRoutes(one, one.link, network)),
+    ...frontRoutes(facts, place.address),
   ];
+  const refusals = [...refusing("ip daddr @addresses"), ...(network ? unusedRules(network) : [])];
   const masquerade = 'oifname != "lo" ct status dnat ct original ip daddr @addresses masquerade';
   return [
     set(
       "addresses",
       "ipv4_addr",
-      facts.targets.map(({ name }) => addressOf(name)),
+      targets.map(({ link }) => link),
     ),
     set("bridges", "ifname", devices(["lo", ...facts.bridges])),
     ...attemptSets,
+    network ? networkSets(network) + isolationRules(network, targets, place) : "",
     ...routes.map((route, index) => chain(`to_${index}`, choice(route))),
     chain("routes", [
-      ...routes.map(({ match }, index) => `${match} goto to_${index}`),
-      ...pingRules(facts, addressOf, place.address),
-      ...attemptRules,
+      ...routes.flatMap(({ matches }, index) => matches.map((one) => `${one} goto to_${index}`)),
+      ...targets.filter(hasInstances).map(({ link }) => pingRule(link, place.address)),
+      ...notingAttempts("ip daddr @addresses"),
     ]),
     hooked("nat", "prerouting", beforeDocker, ["jump routes"]),
     hooked("nat", "output", beforeDocker, ["ip daddr @addresses jump routes"]),
-    hooked("nat", "postrouting", 100, [masquerade]),
-    hooked("filter", "forward", -1, refusals),
+    network
+      ? hooked("nat", "postrouting", masquerading.beforeDocker, [
+          ...sourceRules(network),
+          masquerade,
+        ])
+      : hooked("nat", "postrouting", masquerading.withDocker, [masquerade]),
+    hooked("filter", "forward", -1, [...refusals, ...(network ? invalidRules : [])]),
     hooked("filter", "output", -1, refusals),
-    zones(routes.filter(({ protocol }) => protocol === "udp")),
+    zones(routes.filter(({ protocol }) => protocol !== "tcp")),
   ].join("");
 }
 
-function linkRoutes({ targets }: LinkFacts, addressOf: (name: string) => string): Route[] {
-  const routes = new Map<string, Route>();
-  for (const { name, backends } of targets)
-    for (const { address, protocol, containerPort, hostPort } of backends) {
-      const match = `ip daddr ${addressOf(name)} ${protocol} dport ${containerPort}`;
-      const to = [...(routes.get(match)?.to ?? []), `${address}:${hostPort}`];
-      routes.set(match, { match, protocol, to });
-    }
-  return [...routes.values()];
+/** The self-test's container has a fixed address, and a link to itself. */
+function withSelfTest(facts: LinkFacts): LinkFacts {
+  const { network, targets } = facts;
+  if (!network) return facts;
+  const [name, address] = [selfTestTarget.onNetwork, selfTestAddressOf(network.subnet)];
+  const task = { address, owner: name, isIsolated: true, targets: [name], usesConsul: false };
+  return {
+    ...facts,
+    targets: [...targets, { name, backends: [], addresses: [address] }],
+    network: { ...network, tasks: [...network.tasks, task] },
+  };
+}
+
+/** While some instances have no address, the declared ports come first, so that all get their share. */
+function linkRoutes(target: LinkTarget, link: string, network: NetworkFacts | undefined): Route[] {
+  const declared = new Map<string, Route>();
+  for (const { address, protocol, containerPort, hostPort } of target.backends) {
+    const match = `ip daddr ${link} ${protocol} dport ${containerPort}`;
+    const to = [...(declared.get(match)?.to ?? []), `${address}:${hostPort}`];
+    declared.set(match, { matches: [match], protocol, to });
+  }
+  const direct = network ? routeForAllPorts(target, link, network) : [];
+  return target.isMixed ? [...declared.values(), ...direct] : [...direct, ...declared.values()];
+}
+
+/** Docker keeps its other bridges apart from the subnet, so their containers use only declared ports. */
+function routeForAllPorts(
+  { addresses = [] }: LinkTarget,
+  link: string,
+  { subnet, tasks }: NetworkFacts,
+): Route[] {
+  const to = addresses.filter(
+    (one) => !contains(subnet, one) || tasks.some(({ address }) => address === one),
+  );
+  const matches = [`ip saddr ${subnet}`, "fib saddr type local"].map(
+    (client) => `ip daddr ${link} meta l4proto { tcp, udp } ${client}`,
+  );
+  return to.length === 0 ? [] : [{ matches, protocol: undefined, to }];
 }
 
 /** Start scripts wait with `until ping db`. The client's node answers, as the network may drop ICMP. */
-function pingRules(
-  { targets }: LinkFacts,
-  addressOf: (name: string) => string,
-  node: string,
-): string[] {
-  return targets
-    .filter(({ backends }) => backends.length > 0)
-    .map(({ name }) => `ip daddr ${addressOf(name)} icmp type echo-request dnat ip to ${node}`);
+function pingRule(link: string, node: string): string {
+  return `ip daddr ${link} icmp type echo-request dnat ip to ${node}`;
 }
 
 /** The machine and its containers still reach the node's name server. */
 function frontRoutes({ fronts }: LinkFacts, address: string): Route[] {
   return fronts.map(({ front, protocol, hostPort }) => ({
-    match: `ip daddr ${address} ${protocol} dport ${front} iifname != @bridges`,
+    matches: [`ip daddr ${address} ${protocol} dport ${front} iifname != @bridges`],
     protocol,
     to: [`${address}:${hostPort}`],
   }));
@@ -98,7 +140,7 @@ function choice({ protocol, to }: Route): string[] {
   return to.map((one, index) => {
     const left = to.length - index;
     const draw = left === 1 ? "" : `numgen random mod ${left} == 0 `;
-    return `meta l4proto ${protocol} ${draw}dnat ip to ${one}`;
+    return `${protocol === undefined ? "" : `meta l4proto ${protocol} `}${draw}dnat ip to ${one}`;
   });
 }
 
@@ -112,7 +154,9 @@ function zones(routes: readonly Route[]): string {
   return [
     chain(
       "zones",
-      routes.map((one) => `${one.match} ct original zone set ${zoneOf(one)}`),
+      routes.flatMap((one) =>
+        one.matches.map((match) => `${match} ct original zone set ${zoneOf(one)}`),
+      ),
     ),
     hooked("filter", "prerouting", beforeTracking, ["meta l4proto udp jump zones"]),
     hooked("filter", "output", beforeTracking, ["meta l4proto udp ip daddr @addresses jump zones"]),
@@ -122,8 +166,4 @@ function zones(routes: readonly Route[]): string {
 function hooked(type: string, hook: string, priority: number, rules: readonly string[]): string {
   const name = `${priority === beforeTracking ? "raw" : type}_${hook}`;
   return chain(name, [`type ${type} hook ${hook} priority ${priority}; policy accept;`, ...rules]);
-}
-
-function chain(name: string, rules: readonly string[]): string {
-  return `chain ${name} {\n${rules.map((rule) => `  ${rule}\n`).join("")}}\n`;
 }

@@ -1,6 +1,7 @@
 import { errorMessage } from "../../model/error-message";
 import { linkAddress } from "../../model/link-address";
 import { balancerAttributesVariable } from "../../model/node/firewall";
+import { contains } from "../../model/node/ipv4-block";
 import type { TaskSpec } from "../../model/task/task";
 import { sharedPortsOf } from "../../model/task/task-labels";
 import type { Connections, LedConnection, Peers, TaskContainer } from "../../ports/connections";
@@ -13,6 +14,8 @@ export interface ConnectionsWorld {
   readonly connections: Connections;
   /** undefined: the task's container does not run. */
   readonly containerOf: (taskId: string) => Promise<TaskContainer | undefined>;
+  /** The subnets of the cluster network, by the addresses of their nodes. */
+  readonly subnets?: () => ReadonlyMap<string, string>;
 }
 
 /**
@@ -43,6 +46,17 @@ export class TaskConnections {
     return counts.flat().reduce((sum, count) => sum + count, 0);
   }
 
+  /** The address of the node to which the connection leads. */
+  nodeOf({ peer }: LedConnection): string {
+    const subnets = [...(this.world.subnets?.() ?? [])];
+    return subnets.find(([, subnet]) => contains(subnet, peer.address))?.[0] ?? peer.address;
+  }
+
+  private withSubnets(nodes: Peers): Peers {
+    const subnets = this.world.subnets?.();
+    return nodes && [...nodes, ...nodes.flatMap((node) => subnets?.get(node) ?? [])];
+  }
+
   forgetFaults(): void {
     this.faults.clear();
   }
@@ -50,7 +64,7 @@ export class TaskConnections {
   private ofLinks(tasks: readonly TaskSpec[], peers: Peers): Promise<LedConnection[]> {
     return this.orElse([], async () =>
       tasks.some((spec) => targetsOf(spec).length > 0)
-        ? this.through(tasks, await this.world.connections.forwarded(peers))
+        ? this.through(tasks, await this.world.connections.forwarded(this.withSubnets(peers)))
         : [],
     );
   }
