@@ -4,8 +4,16 @@ import type { CallBackView, SelfTestView } from "../model/node/self-test";
 export interface SelfTestControl {
   /** Tests if the machine has changed since the last test, or if `always`. Waits for a moment only. */
   ask(options: { readonly always: boolean }): Promise<SelfTestView>;
-  /** Tries ports of another node. undefined: there is no such node. */
-  callBack(node: string, ports: readonly number[]): Promise<CallBackView | undefined>;
+  /** undefined: there is no such node. */
+  callBack(order: CallBackOrder): Promise<CallBackView | undefined>;
+}
+
+/** Asks an agent to try ports of another node. */
+export interface CallBackOrder {
+  readonly node: string;
+  readonly ports: readonly number[];
+  /** The ports are those of the node's test container on the cluster network. */
+  readonly onNetwork?: boolean | undefined;
 }
 
 export interface TcpTarget {
@@ -38,7 +46,8 @@ export type ContainerOutcome =
   | { readonly kind: "ran"; readonly faults: ProbeFaults };
 
 export interface ContainerOrder extends Pick<ProbeOrder, "name" | "outbound"> {
-  readonly hostPort: number;
+  /** The container is published on Docker's bridge, or has an address on the cluster network. */
+  readonly at: { readonly hostPort: number } | { readonly address: string };
   readonly hasLink: boolean;
   /** Called when the program listens. The container stays until this has resolved. */
   readonly meanwhile: (patienceMs: number) => Promise<void>;
@@ -65,6 +74,8 @@ export interface TestedNetwork {
 }
 
 export interface TestedMachine extends TestedNetwork {
+  /** As `askCallBack`, for the test container on the cluster network. */
+  askNetworkCall(api: TcpTarget): Promise<CallBackView>;
   /** Runs the test container and removes it. Rejects if Docker is down, or too slow for a verdict. */
   runContainer(order: ContainerOrder): Promise<ContainerOutcome>;
   /** Leads the container's link to this port of the node. Rejects if packet rules cannot be set. */

@@ -8,7 +8,7 @@ import { addAbortSignal, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import type Docker from "dockerode";
 import { errorMessage } from "../../model/error-message";
-import { selfTestName } from "../../model/node/self-test";
+import { selfTestName, selfTestTarget } from "../../model/node/self-test";
 import type { TaskSpec } from "../../model/task/task";
 import { ContainerError } from "../../ports/containers";
 import type { ContainerOrder, ContainerOutcome, ProbeOrder } from "../../ports/self-test";
@@ -17,12 +17,12 @@ import type { DockerOptions } from "../docker/docker";
 import { fine } from "../docker/engine/docker-fault";
 import { connectEngine, type EngineCalls } from "../docker/engine/engine-calls";
 import { readFrames } from "../docker/engine/frames";
+import { setHairpins } from "../docker/network/bridge-flags";
 import { greeting } from "./attempts";
 import { filesOfNodeJs } from "./machine";
 import type { ProbeLine } from "./probe";
 
-/** No service can have the target's name. */
-export const testLink = { name: "self-test", target: "_self-test", port: 8080 } as const;
+export const testLink = { name: "self-test", port: 8080 } as const;
 const reportsWithinMs = 120_000;
 const emptyTarBytes = 1024;
 const inside = { node: "/covey/node", program: "/covey/covey.js", folder: "/covey/mount" } as const;
@@ -89,6 +89,7 @@ export class TestContainer {
     await engine.call("starting the test container", (abortSignal) =>
       container.start({ abortSignal }),
     );
+    setHairpins();
     return output;
   }
 
@@ -120,7 +121,7 @@ export class TestContainer {
 }
 
 function specOf(image: string, order: ContainerOrder, libraries: readonly string[]): TaskSpec {
-  const { name, outbound, hostPort, hasLink } = order;
+  const { name, outbound, at, hasLink } = order;
   const { port } = testLink;
   const link = hasLink ? testLink.name : undefined;
   const asked: ProbeOrder = { port, file: `${inside.folder}/file`, name, link, outbound };
@@ -135,13 +136,21 @@ function specOf(image: string, order: ContainerOrder, libraries: readonly string
     memMiB: 128,
     // The kernel refuses a limit above that of a node which is itself a container.
     container: { cpuHardLimit: false },
-    network: "bridge",
-    ports: [{ name: "test", protocol: "tcp", containerPort: port, hostPort }],
-    links: { [testLink.name]: testLink.target },
+    ...placeOf(at),
     health: undefined,
     killGraceMs: 0,
     catalogName: undefined,
   };
+}
+
+function placeOf(
+  at: ContainerOrder["at"],
+): Pick<TaskSpec, "network" | "address" | "ports" | "links"> {
+  const { name, port: containerPort } = testLink;
+  if ("address" in at)
+    return { ...at, network: "cluster", ports: [], links: { [name]: selfTestTarget.onNetwork } };
+  const ports = [{ ...at, name: "test", protocol: "tcp", containerPort }] as const;
+  return { network: "bridge", ports, links: { [name]: selfTestTarget.onBridge } };
 }
 
 async function hear(output: Readable, { meanwhile }: ContainerOrder): Promise<ContainerOutcome> {

@@ -3,7 +3,7 @@ import { pingPath, recoverSchema } from "../../contract/index";
 import { leaveSchema } from "../../contract/requests";
 import { type Route, serve } from "../../contract/route";
 import { api } from "../../contract/routes";
-import type { EncryptionView } from "../../model/node/encryption";
+import type { StatusView } from "../../contract/views";
 import type { AgentControl } from "../../ports/control";
 import { parseBody } from "./input";
 
@@ -52,11 +52,16 @@ function leaveOptions(request: FastifyRequest): { readonly stopTasks: boolean } 
   return parseBody(leaveSchema, request, "the leave request");
 }
 
-export type ViewEncryption = () => EncryptionView | undefined;
+/** The parts of the status that other parts of the node know. */
+export interface StatusParts {
+  readonly encryption?: () => StatusView["encryption"];
+  readonly network?: () => StatusView["network"];
+}
 
-export function statusRoute(encryption: ViewEncryption | undefined): AgentRoute {
+export function statusRoute({ encryption, network }: StatusParts): AgentRoute {
   return serve(api.status, (agent: AgentControl) => ({
     ...agent.status(),
     encryption: encryption?.(),
+    network: network?.(),
   }));
 }

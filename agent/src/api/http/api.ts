@@ -28,7 +28,7 @@ import { doerOf } from "../../ports/control/watch";
 import { audited, type KeepReport } from "../access/audited";
 import { ofNode } from "../access/recorded-master";
 import { addMasterRoute } from "./add-master-route";
-import { type AgentRoute, agentRoutes, statusRoute, type ViewEncryption } from "./agent-routes";
+import { type AgentRoute, agentRoutes, statusRoute, type StatusParts } from "./agent-routes";
 import { AgentAsker } from "./ask-agent";
 import { auditRoutes, openOutbox, type OutboxParts } from "./audit-routes";
 import { answerBrokenRequest } from "./broken-request";
@@ -51,7 +51,7 @@ import type { TaskWorld } from "./send-output";
 import { outputRoutes, type TaskRoute, taskRoutes } from "./task-routes";
 import { TaskSockets } from "./task-sockets";
 
-export interface ApiOptions {
+export interface ApiOptions extends StatusParts {
   /** Read for every request, because the master may change. */
   readonly control: () => Control;
   readonly token: string;
@@ -65,7 +65,6 @@ export interface ApiOptions {
   /** undefined: this agent lacks the authority's key. */
   readonly sign?: SignRenewal | undefined;
   readonly selfTest?: SelfTestControl;
-  readonly encryption?: ViewEncryption;
   readonly log: Log;
   readonly clock: Clock;
   /** undefined: this agent has no tasks. */
@@ -134,7 +133,7 @@ export function createApi(options: ApiOptions): Api {
   const guard = new Guard(options.token, principals, log, () => secrets?.nextToken());
   const ofAgent = [
     ...agentRoutes,
-    statusRoute(options.encryption),
+    statusRoute(options),
     renewalRoute(options.sign),
     ...selfTestRoutes(options.selfTest),
     digestKeyRoute(options.token, secrets),

@@ -22,9 +22,9 @@ export function selfTestRoutes(selfTest: SelfTestControl | undefined): AgentRout
     { ...serve(api.runSelfTest, () => own().ask({ always: true })), operates: "test a node" },
     {
       ...serve(api.callBack, async (_agent, request) => {
-        const { node, ports } = parseBody(callBackSchema, request, "the call-back");
-        const view = await own().callBack(node, ports);
-        if (!view) throw refuse(404, "not-found", `this agent knows no node '${node}'`);
+        const order = parseBody(callBackSchema, request, "the call-back");
+        const view = await own().callBack(order);
+        if (!view) throw refuse(404, "not-found", `this agent knows no node '${order.node}'`);
         return view;
       }),
       operates: "try a node's ports",

@@ -53,6 +53,7 @@ beforeEach(() => {
     setLink: works,
     removeLink: works,
     askCallBack: () => Promise.resolve({ closed: [], wallMs: clock.wallMs() }),
+    askNetworkCall: () => Promise.resolve({ closed: [], wallMs: clock.wallMs() }),
     freePort: ([first = 40_000]) => Promise.resolve(first),
     ownAddresses: () => (one) => one === address,
     settings: () => Promise.resolve(settings),

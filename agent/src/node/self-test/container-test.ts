@@ -9,7 +9,7 @@ import { type ContainerCheck, diagnose, isMountFault, lacksWayOut } from "./diag
 import { apiOf, witnesses } from "./peer-checks";
 
 /** Each agent registers itself under this name. */
-const testedName = "covey.service.consul";
+export const testedName = "covey.service.consul";
 /** The name server was reached, and said no. */
 const dnsRefusals = ["ENOTFOUND", "ENODATA", "ESERVFAIL", "EREFUSED"];
 const portCandidates = 8;
@@ -101,7 +101,7 @@ export class ContainerTest implements TaskFirewall {
     const skipped: ByCheck = { dns: this.whyNoDns(), link: await this.setLink(hostPort) };
     const found: Findings = { faults: {}, skipped };
     const outcome = await machine.runContainer({
-      hostPort,
+      at: { hostPort },
       hasLink: skipped.link === undefined,
       name: skipped.dns === undefined ? testedName : undefined,
       outbound: outbound.map(addressOf),

@@ -6,31 +6,44 @@ import { deviceOwner } from "../../adapters/wireguard/device";
 import { wireguardMachine } from "../../adapters/wireguard/machine";
 import { encryptionService } from "../../api/grpc/encryption-service";
 import { serve } from "../../api/grpc/peer-server";
-import type { Announcement, Roster } from "../../model/node/encryption";
+import { networkFramework } from "../../frameworks/network/network";
+import type { Announcement, Roster, Tunnel } from "../../model/node/encryption";
 import { usualSshPort } from "../../model/node/firewall";
 import { encryptionTable, wireguard } from "../../model/node/wireguard";
 import { Encryption, type EncryptionOptions } from "../../node/encryption/encryption";
 import { readStored } from "../../node/encryption/stored";
+import type { ClusterNetwork } from "../../node/network/network";
+import type { MasterControl } from "../../ports/control";
 import type { NodePart, PartContext } from "../part";
 
-interface EncryptionPart extends NodePart {
+export interface EncryptionPart extends NodePart {
   /** undefined: the node has no encryption. */
   readonly core?: Encryption;
+  readonly tunnel: () => Tunnel;
 }
 
-export function encryptionPart(context: PartContext): EncryptionPart {
-  const core = coreOf(context);
+export function encryptionPart(context: PartContext, network: ClusterNetwork): EncryptionPart {
+  const core = coreOf(context, network);
   const off: Announcement = { address: context.config.address, stage: "off" };
+  const tunnel = (): Tunnel =>
+    core?.tunnel() ?? { mtu: wireguard.mtu.usual, own: off, peers: {}, isReady: false, untold: [] };
   // A node without encryption answers too, because it may be the master during a switch.
   const services = [
     serve(encryptionService, {
       Exchange: async (said, from) => core?.exchange(from, said) ?? off,
       Roster: () => Promise.resolve(rosterOf(context)),
+      Subnet: async (claim, from) => {
+        const { own, peers } = tunnel();
+        const announced = subnetsIn({ ...peers, [context.config.node]: own });
+        const commands = masterOf(context).commandsOf(networkFramework);
+        return { subnet: await commands.claim(from, claim, announced) };
+      },
     }),
   ];
-  if (!core) return { services };
+  if (!core) return { services, tunnel };
   return {
     core,
+    tunnel,
     services,
     api: { encryption: () => core.view() },
     start: () => core.start(),
@@ -40,7 +53,7 @@ export function encryptionPart(context: PartContext): EncryptionPart {
   };
 }
 
-function coreOf(context: PartContext): Encryption | undefined {
+function coreOf(context: PartContext, network: ClusterNetwork): Encryption | undefined {
   const { config, disk, log, peers, node } = context;
   const owner = encryptionTable(config.cluster, config.node);
   const stored = readStored(disk, log, deviceOwner() === owner);
@@ -59,6 +72,8 @@ function coreOf(context: PartContext): Encryption | undefined {
         if (!master) throw new Error("no master is known");
         return client.call(master.view.name, "Roster", {});
       },
+      subnet: () => network.subnet,
+      stepped: () => void network.update(),
       lacks: (reason) => node().lacks("encryption", reason),
     },
     optionsOf(context),
@@ -84,9 +99,23 @@ function optionsOf({ config, hasRunBefore }: PartContext): EncryptionOptions {
   };
 }
 
-function rosterOf({ node }: PartContext): Roster {
+function subnetsIn(nodes: Tunnel["peers"]): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(nodes).flatMap(([name, { network }]) =>
+      network ? [[name, network.subnet]] : [],
+    ),
+  );
+}
+
+function masterOf({ node }: PartContext): MasterControl {
   const { master } = node().control();
   if (!master) throw new Error("it is not the master");
-  const nodes = master.nodes().filter(({ gone, status }) => !gone && status !== "left");
+  return master;
+}
+
+function rosterOf(context: PartContext): Roster {
+  const nodes = masterOf(context)
+    .nodes()
+    .filter(({ gone, status }) => !gone && status !== "left");
   return Object.fromEntries(nodes.map(({ name, address }) => [name, address]));
 }

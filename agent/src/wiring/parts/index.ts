@@ -7,12 +7,13 @@ import { NodeBackups } from "./backups";
 import { compatPart } from "./compat";
 import { consolePart } from "./console";
 import { consulPart } from "./consul";
-import { encryptionPart } from "./encryption";
+import { type EncryptionPart, encryptionPart } from "./encryption";
 import { historyPart } from "./history";
 import { imagesPart } from "./images";
-import { linksPart } from "./links";
+import { type LinksPart, linksPart } from "./links";
 import { metricsPart } from "./metrics";
 import { namesPart } from "./names";
+import { networkPart } from "./network";
 import { type NodePart, type PartContext, combine } from "../part";
 import { principalsPart } from "./principals";
 import { renewalPart } from "./renewal";
@@ -23,7 +24,7 @@ import { volumesPart } from "./volumes";
 export interface Parts {
   readonly all: Required<NodePart>;
   /** The core and the built-in frameworks get these members from single parts. */
-  readonly world: Pick<NodeWorld, "containers" | "volumes">;
+  readonly world: Pick<NodeWorld, "containers" | "volumes" | "addresses">;
   readonly options: Pick<NodeOptions, "certificateEnds" | "recoverConsul" | "consulVersion">;
   readonly adapters: Omit<FrameworkAdapters, "catalog" | "authority" | "resolver" | "alerts">;
 }
@@ -34,7 +35,15 @@ export interface Parts {
  */
 export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const consul = consulPart(context);
-  const encryption = encryptionPart(context);
+  const network = networkPart(context, {
+    tunnel: () => encryption.tunnel(),
+    changed: () => {
+      void encryption.core?.update();
+      links.networkChanged();
+    },
+  });
+  const encryption: EncryptionPart = encryptionPart(context, network.core);
+  const links: LinksPart = linksPart(context, network.core, encryption.tunnel);
   const images = imagesPart(context);
   const containers = connectDocker({
     ...context.docker,
@@ -43,7 +52,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
   });
   const volumes = volumesPart(context, containers, images.open);
   const backups = new NodeBackups(context, images);
-  const selfTest = new NodeSelfTest(context, consul.managed, encryption.core);
+  const selfTest = new NodeSelfTest(context, consul.managed, encryption.core, network.core);
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
   return {
@@ -59,7 +68,8 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       // It may make the task's network, which the firewall must then know.
       namesPart(context, consul.managed),
       firewall,
-      linksPart(context),
+      network,
+      links,
       // Consul can join only after the firewall has asked the voters to let this node in.
       consul,
       principalsPart(context),
@@ -69,7 +79,7 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       consolePart(context),
       compatPart(context, taskAccess.output),
     ]),
-    world: { containers, volumes: backups.around(volumes.tasks) },
+    world: { containers, volumes: backups.around(volumes.tasks), addresses: network.core },
     options: {
       certificateEnds: renewal.ends,
       recoverConsul: consul.recover,

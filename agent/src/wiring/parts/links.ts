@@ -5,13 +5,25 @@ import { runningContainers } from "../../adapters/docker/tasks/task-container";
 import { nftTableWithState } from "../../adapters/firewall/nftables";
 import { systemConnections } from "../../adapters/sockets/connections";
 import { systemClock } from "../../adapters/system/clock";
+import type { Tunnel } from "../../model/node/encryption";
 import { linksTable } from "../../model/node/firewall";
+import { subnetsByNode } from "../../model/node/subnet-holders";
+import { isTerminal } from "../../model/task/task";
 import { Links } from "../../node/links/links";
 import { Refusals } from "../../node/links/refusals";
 import { Resets } from "../../node/links/resets";
+import type { ClusterNetwork } from "../../node/network/network";
 import type { NodePart, PartContext } from "../part";
 
-export function linksPart(context: PartContext): NodePart {
+export interface LinksPart extends NodePart {
+  readonly networkChanged: () => void;
+}
+
+export function linksPart(
+  context: PartContext,
+  network: ClusterNetwork,
+  tunnel: () => Tunnel,
+): LinksPart {
   const { config, log, disk, store } = context;
   const { cluster, node, address, docker, ports } = config;
   const common = { clock: systemClock, log, tasks: () => context.node().tasks() };
@@ -29,11 +41,13 @@ export function linksPart(context: PartContext): NodePart {
       watch: instanceWatcher(store),
       refused: (attempts, facts) => refusals.saw(attempts, facts),
       bridges: bridgesOf(engine),
+      network: () => network.place(),
     },
-    { cluster, node, address },
+    { cluster, node, address, dns: context.docker.dns, consulPort: portOf(store.address) },
   );
+  const subnets = () => subnetsByNode([tunnel().own, ...Object.values(tunnel().peers)]);
   const resets = new Resets(
-    { ...common, connections: systemConnections, containerOf },
+    { ...common, connections: systemConnections, containerOf, subnets },
     { cluster, node, address, apiPort: ports.api },
   );
   return {
@@ -46,5 +60,14 @@ export function linksPart(context: PartContext): NodePart {
     },
     beforeTaskStarts: (spec) => links.beforeStart(spec),
     memberChanged: (member, status) => resets.seen(member, status),
+    taskChanged: ({ spec, status }) => {
+      if (spec.address !== undefined && isTerminal(status.state)) links.networkChanged();
+    },
+    networkChanged: () => links.networkChanged(),
   };
+}
+
+/** undefined: the URL has port 80 or 443, which every task reaches. */
+function portOf(url: string): number | undefined {
+  return Number(new URL(url).port) || undefined;
 }

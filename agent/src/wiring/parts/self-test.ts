@@ -17,18 +17,27 @@ import { askRoute } from "../../api/http/self-test-routes";
 import type { Route } from "../../contract/route";
 import { api } from "../../contract/routes";
 import type { MemberRecord } from "../../model/mesh/member";
-import { type CallBackView, selfTestName, type SelfTestView } from "../../model/node/self-test";
+import { selfTestAddressOf } from "../../model/node/cluster-network";
+import type { CallBackView, SelfTestView } from "../../model/node/self-test";
+import { selfTestName, selfTestTarget } from "../../model/node/self-test";
 import { isOlder } from "../../model/node/version-order";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Encryption } from "../../node/encryption/encryption";
 import { noFacts } from "../../node/links/facts";
 import { rulesOf } from "../../node/links/rules";
+import type { ClusterNetwork } from "../../node/network/network";
 import { ContainerTest } from "../../node/self-test/container-test";
 import { lastingRules } from "../../node/self-test/lasting-rules";
+import { andNetwork, NetworkTest } from "../../node/self-test/network-test";
 import { apiOf, PeerChecks } from "../../node/self-test/peer-checks";
 import { SelfTest } from "../../node/self-test/self-test";
 import { withinMs } from "../../ports/clock";
-import type { SelfTestControl, TcpTarget, TestedMachine } from "../../ports/self-test";
+import type {
+  CallBackOrder,
+  SelfTestControl,
+  TcpTarget,
+  TestedMachine,
+} from "../../ports/self-test";
 import type { CoveyNode } from "../../runtime/node";
 import type { NodePart, PartContext } from "../part";
 import type { PlacedConfig } from "../settings";
@@ -54,7 +63,8 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
   constructor(
     { config, docker, node }: PartContext,
     managed: { readonly mismatch: string | undefined } | undefined,
-    encryption: Encryption | undefined,
+    private readonly encryption: Encryption | undefined,
+    network: ClusterNetwork,
   ) {
     const { address, resources, consul } = config;
     this.config = config;
@@ -72,6 +82,10 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       },
       { address, dns: docker.dns, ranges: resources.ports ?? [taskPorts] },
     );
+    const networkTest = new NetworkTest(
+      { clock, machine, peers, network },
+      { address, apiPort: config.ports.api },
+    );
     const ports = [
       ...Object.values(config.ports),
       ...(consul.mode === "managed" ? consulPeerPorts.tcp : []),
@@ -81,10 +95,11 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       log: docker.log,
       fingerprint: () => this.fingerprint().catch(() => "Docker does not answer"),
       otherNetworks: () => this.seen?.networks.otherBridges.toSorted().join() ?? "",
-      container: this.container,
+      container: andNetwork(this.container, networkTest),
       peers: new PeerChecks({ clock, network: machine, peers }, { address, ports }),
       others: () => [
         ...(encryption?.checks() ?? []),
+        ...networkTest.obstacles(),
         ...(managed?.mismatch
           ? [{ check: "consul", status: "warning", message: managed.mismatch } as const]
           : []),
@@ -124,13 +139,22 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     return peer && this.askPeer(apiOf(peer), api.selfTest);
   }
 
-  async callBack(name: string, ports: readonly number[]): Promise<CallBackView | undefined> {
+  async callBack({ node, ports, onNetwork }: CallBackOrder): Promise<CallBackView | undefined> {
     const wallMs = clock.wallMs();
-    const members = this.node().members();
-    const address = members.find(({ record }) => record.name === name)?.record.mesh.address;
+    const address = onNetwork ? this.testAddressOf(node) : this.addressOf(node);
     if (address === undefined) return undefined;
     const faults = await Promise.all(ports.map((port) => connect({ address, port })));
     return { wallMs, closed: ports.filter((_, index) => faults[index] !== undefined) };
+  }
+
+  private addressOf(name: string): string | undefined {
+    const members = this.node().members();
+    return members.find(({ record }) => record.name === name)?.record.mesh.address;
+  }
+
+  private testAddressOf(name: string): string | undefined {
+    const subnet = this.encryption?.tunnel().peers[name]?.network?.subnet;
+    return subnet === undefined ? undefined : selfTestAddressOf(subnet);
   }
 
   private peers(): MemberRecord[] {
@@ -170,6 +194,8 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
       ownAddresses: host.ownAddresses,
       freePort: (candidates) => host.freePort(address, candidates),
       askCallBack: (peer, ports) => this.askPeer(peer, api.callBack, { node, ports }),
+      askNetworkCall: (peer) =>
+        this.askPeer(peer, api.callBack, { node, ports: [testLink.port], onNetwork: true }),
       runContainer: (order) => container.run(order),
       setLink: (hostPort) => {
         const backend = {
@@ -178,7 +204,7 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
           containerPort: testLink.port,
           hostPort,
         } as const;
-        const targets = [{ name: testLink.target, backends: [backend] }];
+        const targets = [{ name: selfTestTarget.onBridge, backends: [backend] }];
         return table.replace(rulesOf(this.config, { ...noFacts, targets }));
       },
       removeLink: () => table.remove().catch(() => undefined),
