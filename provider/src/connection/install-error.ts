@@ -9,6 +9,7 @@ export type InstallField =
   | "docker"
   | "docker_socket"
   | "local"
+  | "network"
   | "prepare"
   | "runtime"
   | "ssh";

@@ -50,6 +50,7 @@ async function deploy({ prepare = true, isNew = true, user = "root" } = {}): Pro
     docker_socket: "/run/docker.sock",
     ssh: {},
     encryption: null,
+    network: null,
     data_dir: "/srv/node",
     prepare,
   };

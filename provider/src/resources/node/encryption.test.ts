@@ -17,6 +17,7 @@ const usual = {
   docker: null,
   firewall: {},
   encryption: {},
+  network: null,
   status: "alive",
   data_dir: "/data",
 };

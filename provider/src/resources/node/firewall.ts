@@ -1,4 +1,5 @@
 import {
+  clusterNetwork,
   encryptionTable,
   firewall,
   firewallTable,
@@ -6,6 +7,7 @@ import {
   linksTable,
   removeWireguard,
   selfTestName,
+  setDockerOpenings,
   wireguard,
 } from "@covey/agent/contract";
 import type { Connection, FirewallPlace, NodePaths } from "../../connection";
@@ -37,7 +39,11 @@ export async function rulesLeftBy(
     selfTestName(cluster, node),
   ].map((table) => ({ table, path: firewall.path }));
   const run = programsOn(connection, "remove the node's WireGuard", "destroy");
-  return { tables, ...(hasTunnel && { removeTunnel: () => removeWireguard(run, owner) }) };
+  const removeTunnel = async (): Promise<void> => {
+    if (await has(clusterNetwork.file)) await setDockerOpenings(run);
+    await removeWireguard(run, owner);
+  };
+  return { tables, ...(hasTunnel && { removeTunnel }) };
 }
 
 /** Only a machine that is reached over SSH can have a firewall. */

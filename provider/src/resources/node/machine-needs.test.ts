@@ -10,6 +10,7 @@ const node = {
   docker: null,
   firewall: null,
   encryption: null,
+  network: null,
   docker_socket: "/run/docker.sock",
   config_hash: "a",
 };

@@ -23,6 +23,7 @@ import type { Context } from "./engine-of";
 import { explained, operationOf } from "./explained";
 import { openingCommands } from "./host-firewall";
 import { refuseMissingAddress } from "./install/missing-address";
+import { checkNetwork } from "./network";
 import { leaveFormerAddress } from "./new-address";
 import type { NodeModel, NodePlan } from "./schema/schema";
 import { isOnSameMachine, targetOf } from "./target";
@@ -61,6 +62,8 @@ export async function checkMachine(
     const installs = prepare === true;
     if (gets("encryption", plan, before))
       await checkEncryption(context, connection, plan, { survey, installs });
+    if (plan.network !== null && allKnown(plan.network))
+      await checkNetwork(connection, plan.network, before?.network ?? undefined);
     if (isKnownIpv4(address) && address !== before?.address)
       await refuseMissingAddress(connection, address);
     if (gets("firewall", plan, before) && !(installs && survey.missing.includes("nft")))
@@ -71,7 +74,7 @@ export async function checkMachine(
       .use(targetOf({ ssh }), operationOf(context), look)
       .catch((error: unknown) => {
         if (!(error instanceof InstallError)) throw error;
-        if (["address", "encryption", "firewall", "prepare"].includes(error.field ?? ""))
+        if (["address", "encryption", "firewall", "network", "prepare"].includes(error.field ?? ""))
           throw error;
       }),
   );
@@ -102,7 +105,23 @@ export async function prepareMachine(
   isNew: boolean,
 ): Promise<void> {
   if (!isNew) await leaveFormerAddress(context, connection, plan);
-  const getsEncryption = hasEncryption(plan) && !(await hasEncryptedAgent(connection, plan));
+  await installNeeds(context, connection, plan, isNew);
+  if (plan.network)
+    await checkNetwork(
+      connection,
+      plan.network,
+      (await hasAgentWith("network", connection, plan)) ? plan.network : undefined,
+    );
+}
+
+async function installNeeds(
+  context: Context,
+  connection: Connection,
+  plan: NodeModel,
+  isNew: boolean,
+): Promise<void> {
+  const getsEncryption =
+    hasEncryption(plan) && !(await hasAgentWith("encryption", connection, plan));
   const look = async (installs: boolean): Promise<Survey> => {
     const survey = await judged(context, connection, { ...plan, isNew });
     if (getsEncryption) await checkEncryption(context, connection, plan, { survey, installs });
@@ -122,13 +141,14 @@ export async function prepareMachine(
   await look(false);
 }
 
-/** Such an agent holds the ports itself, and reports its own faults. */
-async function hasEncryptedAgent(
+/** Such an agent holds the ports and the routes itself, and reports its own faults. */
+async function hasAgentWith(
+  part: "encryption" | "network",
   connection: Connection,
   { data_dir }: NodeModel,
 ): Promise<boolean> {
   const config = await connection.readFile(nodePaths(present(data_dir, "data_dir")).config);
-  return /"encryption":\s*\{/.test(config ?? "");
+  return new RegExp(`"${part}":\\s*\\{`).test(config ?? "");
 }
 
 /**

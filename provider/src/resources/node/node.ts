@@ -22,6 +22,7 @@ import { awaitVote } from "./install/await-vote";
 import type { Outcome } from "./install/await-node";
 import { inContainer } from "./container";
 import type { ContainerOptions, Machine } from "./container";
+import { planNetwork } from "./network";
 import { destroyNode } from "./remove/destroy-node";
 import { explained, operationOf } from "./explained";
 import { importNode } from "./read/import-node";
@@ -88,6 +89,7 @@ export const nodeResource = withProviderData<ProviderData>().resource({
     if (prior?.status === "refused") await checkLogin(context, plan, prior);
     if (prior) await refuseHarmfulMove(context, plan, prior);
     planEncryption(context, plan, prior);
+    planNetwork(context, plan, prior);
     refuseImpossibleFirewall(plan);
     await checkMachine(context, plan, prior);
     return plan;
@@ -343,6 +345,7 @@ function factsOf(plan: NodeModel): NodeFacts {
     key: decodeJoinKey(plan.cluster),
     firewall: firewallOf(plan.firewall, plan.ssh?.port),
     encryption: plan.encryption,
+    network: plan.network,
     prepare: plan.prepare,
   };
 }

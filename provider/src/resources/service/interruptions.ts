@@ -69,9 +69,10 @@ function isKeptService(one: Declared): one is KeptService {
   return one.type === "covey_service" && one.prior !== undefined;
 }
 
-function closedPorts({ ports, shared_ports }: ServicePlan, prior: ServiceModel): number[] {
+/** On the cluster network, a link also carries the ports that its target does not declare. */
+function closedPorts({ ports, shared_ports, network }: ServicePlan, prior: ServiceModel): number[] {
   const next = { ports, shared_ports };
-  if (!allKnown(next)) return [];
+  if (!allKnown(next) || network === "cluster") return [];
   return linkedPorts(prior).filter((port) => !linkedPorts(next).includes(port));
 }
 

@@ -20,7 +20,8 @@ export async function awaitOldInstances(
   signal: AbortSignal,
   withinMs = servesAtMostMs,
 ): Promise<void> {
-  if (put.healthy <= put.updated || put.spec.ports.length === 0) return;
+  const { ports, network } = put.spec;
+  if (put.healthy <= put.updated || (ports.length === 0 && network !== "cluster")) return;
   const deadline = deadlineIn(withinMs, signal);
   const isOld = ({ version, state }: TaskView): boolean =>
     version !== undefined &&

@@ -1,4 +1,4 @@
-import type { RawAgentConfig } from "@covey/agent/contract";
+import { isolations, type RawAgentConfig } from "@covey/agent/contract";
 import { digestOf } from "../../../connection";
 import type { KeyPair, NodeCertificateRequest } from "../../../connection";
 import { inputOf } from "../../defined/convert";
@@ -23,6 +23,7 @@ export interface NodeFacts {
   /** undefined: the node has no firewall. */
   readonly firewall?: RawAgentConfig["firewall"];
   readonly encryption?: NodeModel["encryption"];
+  readonly network?: NodeModel["network"];
   readonly prepare?: NodeModel["prepare"];
 }
 
@@ -71,6 +72,7 @@ export function agentConfig(facts: NodeFacts, machine: MachineFacts): RawAgentCo
     ...(key.commandImage !== undefined && { mesos: { commandImage: key.commandImage } }),
     ...(facts.firewall && { firewall: facts.firewall }),
     ...encryptionConfig(facts),
+    ...networkConfig(facts),
     ...(facts.prepare === true && { opensHostFirewall: true }),
     preset: key.mesh,
   };
@@ -137,6 +139,17 @@ function without(value: unknown, ...names: readonly string[]): unknown {
 function encryptionConfig({ encryption }: NodeFacts): Pick<RawAgentConfig, "encryption"> {
   if (!encryption) return {};
   return { encryption: encryption.mtu === null ? {} : { mtu: encryption.mtu } };
+}
+
+function networkConfig({ network }: NodeFacts): Pick<RawAgentConfig, "network"> {
+  if (!network) return {};
+  const isolation = isolations.find((one) => one === network.isolation);
+  return {
+    network: {
+      ...(network.range !== null && { range: network.range }),
+      ...(isolation && { isolation }),
+    },
+  };
 }
 
 function resourcesOf(resources: NodeModel["resources"]): NonNullable<RawAgentConfig["resources"]> {

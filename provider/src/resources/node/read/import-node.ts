@@ -84,6 +84,7 @@ async function nodeModel(
     attributes: isEmpty(config.attributes ?? {}) ? null : (config.attributes ?? null),
     firewall: firewallModel(config),
     encryption: encryptionModel(config),
+    network: networkModel(config),
     prepare: config.opensHostFirewall ?? null,
     api: apiOf(config.address),
   };
@@ -97,6 +98,10 @@ function firewallModel({ firewall }: RawAgentConfig): NodeModel["firewall"] {
 
 function encryptionModel({ encryption }: RawAgentConfig): NodeModel["encryption"] {
   return encryption ? { mtu: encryption.mtu ?? null } : null;
+}
+
+function networkModel({ network }: RawAgentConfig): NodeModel["network"] {
+  return network ? { range: network.range ?? null, isolation: network.isolation ?? null } : null;
 }
 
 interface Place {

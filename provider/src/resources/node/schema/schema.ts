@@ -3,6 +3,7 @@ import {
   custom,
   eachElement,
   exactlyOneOf,
+  oneOf,
   present,
   requiresReplace,
   sizeBetween,
@@ -11,6 +12,7 @@ import {
 } from "../../../plugin";
 import type { Model, PlanModel } from "../../../plugin";
 import { allowedNetwork, containerPatterns, limits, wireguard } from "@covey/agent/contract";
+import { clusterNetwork, isolations, networkRange } from "@covey/agent/contract";
 import type { Fields } from "@covey/agent/contract";
 import type { NodeName } from "../../../connection";
 import { attributesOf } from "../../defined/attributes";
@@ -27,6 +29,10 @@ const { gpu } = containerPatterns;
 
 const network = custom<string>(allowedNetwork.rule, (text) =>
   allowedNetwork.test(text) ? undefined : `${JSON.stringify(text)} is not ${allowedNetwork.rule}`,
+);
+
+const ofRange = custom<string>(networkRange.rule, (text) =>
+  networkRange.test(text) ? undefined : `${JSON.stringify(text)} is not ${networkRange.rule}`,
 );
 
 const mebibytes = { kind: "whole", optional: true, min: 16, max: 1_000_000_000 } as const;
@@ -130,6 +136,26 @@ export const nodeSchema = {
       {
         optional: true,
         description: `Sends the traffic between nodes through WireGuard, on UDP port ${wireguard.port}. Set it on all nodes of a cluster. It needs \`firewall\`, one node per machine, and WireGuard's tools, which \`prepare\` installs.`,
+      },
+    ),
+    network: single(
+      {
+        range: string({
+          optional: true,
+          validators: [ofRange],
+          description: `The addresses of all tasks. Each node gets a /${clusterNetwork.subnetPrefix} of it. Default: \`${clusterNetwork.defaultRange}\`.`,
+        }),
+        isolation: string({
+          optional: true,
+          validators: [oneOf<string>(...isolations)],
+          description:
+            '`"enforce"`: a task on the network reaches only what it links to. `"report"` only names the connections that would be refused. Default: `"off"`.',
+        }),
+      },
+      {
+        optional: true,
+        description:
+          'Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. It needs `encryption`.',
       },
     ),
     prepare: bool({
