@@ -11,7 +11,7 @@ import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import { Node } from "./node";
-import type { Encryption, Firewall, NodeOptions } from "./node";
+import type { Encryption, Firewall, Network, NodeOptions } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
@@ -100,6 +100,12 @@ export interface ClusterProps {
    */
   readonly encryption?: boolean | Encryption;
   /**
+   * Gives each container of services and jobs an address of its own, so that links carry every
+   * port. With `isolation`, it reaches only what it links to. It needs `encryption`.
+   * @default false: links carry the declared ports, and every container reaches all others
+   */
+  readonly network?: boolean | Network;
+  /**
    * Prepares each machine that is reached by `Host.ssh`: installs Docker, nftables and rsync if they
    * are missing, and opens an active ufw or firewalld for the cluster and its listeners. It needs
    * root, and never upgrades or restarts a running Docker.
@@ -139,6 +145,7 @@ export class Cluster extends DeployTarget {
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly firewall: Firewall | undefined;
   private readonly encryption: Encryption | undefined;
+  private readonly network: Network | undefined;
   private readonly prepare: ClusterProps["prepare"];
   private readonly isNetworkTrusted: boolean;
   private readonly allRoles: Role[] = [];
@@ -146,10 +153,11 @@ export class Cluster extends DeployTarget {
 
   /** @throws Error if the number of voters is not 1, 3, 5 or 7 */
   constructor(scope: Construct, id: string, props: ClusterProps) {
-    super(scope, id, props.name ?? id, props.movedFrom);
+    super(scope, id, props);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
     this.encryption = encryptionOf(this.name, props);
+    this.network = networkOf(this.name, props);
     this.firewall = firewallOf(this.name, props.firewall ?? this.encryption !== undefined);
     this.prepare = props.prepare;
     this.isNetworkTrusted = props.trustedNetwork === true;
@@ -209,6 +217,7 @@ export class Cluster extends DeployTarget {
       joinKey: this.resource.joinKey,
       ...(this.firewall && { firewall: this.firewall }),
       ...(this.encryption && { encryption: this.encryption }),
+      ...(this.network && { network: this.network }),
     });
     // A node can join only once the voters have elected a master.
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
@@ -396,6 +405,15 @@ function encryptionOf(cluster: string, props: ClusterProps): Encryption | undefi
       `cluster '${cluster}' has 'trustedNetwork', but encryption needs the firewall, which closes the tasks' ports to trusted machines too: name those that need them, as in 'firewall: { allow: ["10.0.0.0/16"] }', or set 'firewall: true' if none does`,
     );
   return encryption === true ? {} : given(encryption, "mtu");
+}
+
+function networkOf(cluster: string, { network, encryption }: ClusterProps): Network | undefined {
+  if (!network) return undefined;
+  if (!encryption)
+    throw new Error(
+      `cluster '${cluster}' has 'network', whose packets travel through the tunnel of 'encryption': set 'encryption: true', or remove 'network'`,
+    );
+  return network === true ? {} : given(network, "range", "isolation");
 }
 
 function checkedVoters(cluster: string, voters: number): number {

@@ -14,10 +14,19 @@ import { declareProvider } from "./provider";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
 import { DataVolume, type DataVolumeProps } from "./volume";
+import type { WorkloadProps } from "./workload";
+
+interface TargetProps {
+  readonly name?: string;
+  readonly movedFrom?: string;
+  readonly network?: boolean | object;
+}
 
 /** A cluster as the place of services, jobs and their volumes, whichever program owns its nodes. */
 export abstract class DeployTarget extends Construct {
   readonly name: string;
+  /** Whether services and jobs run on the cluster network, unless they choose another. */
+  readonly hasNetwork: boolean;
   protected readonly allNodes: Node[] = [];
   private readonly allServices: Service[] = [];
   private readonly allVolumes: DataVolume[] = [];
@@ -25,9 +34,14 @@ export abstract class DeployTarget extends Construct {
   private readonly allJobs: Job[] = [];
   private readonly allLoadBalancers: LoadBalancer[] = [];
 
-  protected constructor(scope: Construct, id: string, name: string, movedFrom?: string) {
+  protected constructor(scope: Construct, id: string, { name, movedFrom, network }: TargetProps) {
     super(scope, id);
-    this.name = checkedName("cluster", name);
+    this.name = checkedName("cluster", name ?? id);
+    if (isLate(network))
+      throw new Error(
+        `cluster '${this.name}': network is known only at the deploy, but must be true, false or an object; its 'range' and 'isolation' may be known later`,
+      );
+    this.hasNetwork = Boolean(network);
     declareProvider(this);
     followMoves(this, { name: this.name, movedFrom });
   }
@@ -54,6 +68,7 @@ export abstract class DeployTarget extends Construct {
     this.checkNewService(name);
     const service = new Service(this, idOf("service", name, this.allServices), {
       ...props,
+      ...this.networkFor(`service '${name}'`, props),
       name,
       accessKey: this.reference,
     });
@@ -72,6 +87,7 @@ export abstract class DeployTarget extends Construct {
       throw new Error(`cluster '${this.name}' already has a job '${name}'; names must differ`);
     const job = new Job(this, idOf("job", name, this.allJobs), {
       ...props,
+      ...this.networkFor(`job '${name}'`, props),
       name,
       accessKey: this.reference,
     });
@@ -134,6 +150,18 @@ export abstract class DeployTarget extends Construct {
     for (const one of [...allServices, ...allJobs, ...allVolumes, ...allLoadBalancers])
       one.dependOn(node);
     for (const { resource } of this.images.values()) dependOn(resource, node);
+  }
+
+  private networkFor(
+    title: string,
+    { network, container }: WorkloadProps,
+  ): Pick<WorkloadProps, "network"> {
+    if (network === "cluster" && !this.hasNetwork)
+      throw new Error(
+        `${title} has 'network: "cluster"', but cluster '${this.name}' has no network: set 'network: true' on the cluster, or remove this prop`,
+      );
+    const isOpen = network === undefined && container?.network === undefined;
+    return isOpen && this.hasNetwork ? { network: "cluster" } : {};
   }
 
   /** A load balancer is a service, too, so their names must differ. */

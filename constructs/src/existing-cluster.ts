@@ -10,6 +10,12 @@ export interface ExistingClusterProps {
    * @default a local state tells the former path
    */
   readonly movedFrom?: string;
+  /**
+   * The cluster has a `network`, and this program's services and jobs shall use it. Only then does
+   * its isolation restrict them.
+   * @default false
+   */
+  readonly network?: boolean;
 }
 
 /**
@@ -18,7 +24,7 @@ export interface ExistingClusterProps {
  */
 export class ExistingCluster extends DeployTarget {
   constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
-    super(scope, id, props.name ?? id, props.movedFrom);
+    super(scope, id, props);
   }
 
   protected get reference(): string {

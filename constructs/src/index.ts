@@ -32,7 +32,7 @@ export type {
 } from "./listener";
 export { LoadBalancer } from "./load-balancer";
 export type { Https, LoadBalancerProps, Stats } from "./load-balancer";
-export type { Encryption, Firewall } from "./node";
+export type { Encryption, Firewall, Network } from "./node";
 export { Node } from "./node";
 export type { NodeOptions, NodeReservation, NodeResources } from "./node";
 export type { Notify, Receiver } from "./notify";

@@ -108,7 +108,12 @@ export class Job extends Workload {
       );
     this.retries = atLeast(this.title, "retries", config.retries ?? 0, 0);
     this.parallel = atLeast(this.title, "parallel", config.parallel ?? 1, 1);
-    const job = { ...this.commonConfig(config.accessKey), ...this.times(), ...optional(config) };
+    const job = {
+      ...this.commonConfig(config.accessKey),
+      ...this.times(),
+      ...optional(config),
+      ...given(config, "isolated"),
+    };
     this.resource = new JobResource(this, "resource", readable(this.title, job));
     for (const one of [...(isLate(after) ? [] : after), ...(config.dependsOn ?? [])])
       if (typeof one === "object") dependOn(this.resource, one);

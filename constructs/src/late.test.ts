@@ -203,6 +203,7 @@ describe("whatever Terraform knows only later", () => {
       consul,
       firewall: { allow: ["10.1.0.0/16"] },
       encryption: { mtu: 1370 },
+      network: { range: "10.216.0.0/16", isolation: "enforce" },
       prepare: true,
     };
     expectAllMayBeLate(sample, (scope, props) => {
@@ -277,6 +278,7 @@ describe("whatever Terraform knows only later", () => {
       memory: MiB,
       gpus: 1,
       network: "host",
+      isolated: false,
       env: { A: "b" },
       ports: [{ name: "http", port: 80, hostPort: 8080, protocol: "udp", public: true }],
       command: ["a", "b"],

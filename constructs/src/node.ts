@@ -65,6 +65,20 @@ export interface Encryption {
   readonly mtu?: number;
 }
 
+export interface Network {
+  /**
+   * The addresses of all tasks. Each node gets a /22 of it. No node may route it elsewhere.
+   * @default "10.216.0.0/14", which has room for 256 nodes
+   */
+  readonly range?: string;
+  /**
+   * `enforce`: inside the cluster, a task reaches only what it links to. `report` refuses nothing,
+   * and makes a standing problem of each connection that `enforce` would refuse.
+   * @default "off"
+   */
+  readonly isolation?: "off" | "report" | "enforce";
+}
+
 export interface NodeOptions {
   /** Resources that the node offers to tasks. @default all of the machine's */
   readonly resources?: NodeResources;
@@ -101,6 +115,8 @@ export interface NodeProps extends NodeOptions {
   readonly firewall?: Firewall;
   /** The cluster's encryption. @default none */
   readonly encryption?: Encryption;
+  /** The cluster's network. @default none */
+  readonly network?: Network;
 }
 
 /** One machine of a cluster. Made by `Cluster.addNode`. */
@@ -129,7 +145,7 @@ export class Node extends Construct {
       ...props.host.connection,
       ...(holdsAny(this.attributes) && { attributes: this.attributes }),
       ...firewallConfig(props),
-      ...given(props, "encryption"),
+      ...given(props, "encryption", "network"),
       ...(dataDir === undefined ? {} : { dataDir }),
       ...(dockerSocket === undefined ? {} : { dockerSocket }),
       ...(consulBinary === undefined ? {} : { consulBinary }),

@@ -218,7 +218,7 @@ export class Service extends Workload implements Linkable {
   readonly resource: ServiceResource;
   /** `image`, or the one of `formerImages` that it keeps. For parts that must have the same version. */
   readonly runningImage: string;
-  readonly #hasPorts: boolean;
+  readonly #isReached: boolean;
 
   constructor(scope: Construct, id: string, config: ServiceProps & InCluster) {
     super(scope, id, "service", config);
@@ -234,11 +234,12 @@ export class Service extends Workload implements Linkable {
     this.beforeUpdate = typeof job === "object" ? job.name : job;
     this.rollback = (config.rollback ?? true) as boolean;
     this.revision = config.revision;
-    this.#hasPorts = holdsAny(this.ports) || holdsAny(config.sharedPorts ?? []);
+    this.#isReached =
+      this.network === "cluster" || holdsAny(this.ports) || holdsAny(config.sharedPorts ?? []);
     const service = {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
-      ...given(config, "rollback", "update", "rebalance", "consulToken", "last"),
+      ...given(config, "rollback", "update", "rebalance", "consulToken", "last", "isolated"),
       ...given(config, "sharedPorts", "publicSharedPorts", "formerImages"),
       ...this.ofSystems(config),
       ...this.optional(),
@@ -251,10 +252,10 @@ export class Service extends Workload implements Linkable {
 
   /**
    * For `links` of a client, which Terraform then deploys when this service is ready.
-   * @throws Error if the service has no port
+   * @throws Error if the service has no port, and is not on the cluster network
    */
   get link(): string {
-    if (this.#hasPorts) return this.resource.name;
+    if (this.#isReached) return this.resource.name;
     throw new Error(
       `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
     );

@@ -83,8 +83,18 @@ export interface WorkloadProps {
   readonly port?: number;
   /** Several ports, or one with a name. Cannot be combined with `port`. @default none */
   readonly ports?: readonly ServicePort[];
-  /** `host`: the containers use the node's own network and addresses. @default "bridge" */
-  readonly network?: "bridge" | "host";
+  /**
+   * `cluster`: each container has an address on the cluster's `network`. `bridge`: it is reached
+   * only at its declared ports. `host`: it uses the node's own network and addresses.
+   * @default "cluster" if the cluster has a `network`, else "bridge"
+   */
+  readonly network?: "bridge" | "host" | "cluster";
+  /**
+   * `false`: the containers reach everything in the cluster, whatever its `isolation`. Those on the
+   * networks `bridge` and `host` always do.
+   * @default true
+   */
+  readonly isolated?: boolean | Late;
   /**
    * Services by the host's name under which the containers reach them: with `{ redis: cache }`,
    * `redis:6379` leads to a healthy instance of `cache`. A service's name in place of the object
@@ -194,7 +204,7 @@ export abstract class Workload extends Construct {
   readonly secretEnv: Readonly<Record<string, string>>;
   readonly gpus: number;
   readonly ports: readonly ServicePort[];
-  readonly network: "bridge" | "host";
+  readonly network: "bridge" | "host" | "cluster";
   readonly env: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   readonly command: readonly string[] | undefined;

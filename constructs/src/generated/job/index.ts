@@ -57,6 +57,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly image: string;
   /**
+  * `false`: the containers reach everything in the cluster, whatever its `isolation`. Only containers with the network `"cluster"` are ever isolated.
+  */
+  readonly isolated?: boolean | cdktf.IResolvable;
+  /**
   * How much is remembered of ended runs.
   */
   readonly keep?: JobKeep;
@@ -97,7 +101,7 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
-  * `"bridge"`: ports are published on the node. `"host"`: the container uses the node's own network.
+  * `"bridge"`: ports are published on the node. `"cluster"`: the same, and the container has an address on the cluster network, so links reach all its ports. `"host"`: the container uses the node's own network.
   */
   readonly network?: string;
   /**
@@ -3631,6 +3635,7 @@ export class Job extends cdktf.TerraformResource {
     this._files.internalValue = config.files;
     this._gpus = config.gpus;
     this._image = config.image;
+    this._isolated = config.isolated;
     this._keep.internalValue = config.keep;
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
@@ -3856,6 +3861,22 @@ export class Job extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get imageInput() {
     return this._image;
+  }
+
+  // isolated - computed: false, optional: true, required: false
+  private _isolated?: boolean | cdktf.IResolvable;
+  public get isolated() {
+    return this.getBooleanAttribute('isolated');
+  }
+  public set isolated(value: boolean | cdktf.IResolvable) {
+    this._isolated = value;
+  }
+  public resetIsolated() {
+    this._isolated = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get isolatedInput() {
+    return this._isolated;
   }
 
   // keep - computed: false, optional: true, required: false
@@ -4363,6 +4384,7 @@ export class Job extends cdktf.TerraformResource {
       files: cdktf.listMapper(jobFilesToTerraform, false)(this._files.internalValue),
       gpus: cdktf.numberToTerraform(this._gpus),
       image: cdktf.stringToTerraform(this._image),
+      isolated: cdktf.booleanToTerraform(this._isolated),
       keep: jobKeepToTerraform(this._keep.internalValue),
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
@@ -4469,6 +4491,12 @@ export class Job extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      isolated: {
+        value: cdktf.booleanToHclTerraform(this._isolated),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       keep: {
         value: jobKeepToHclTerraform(this._keep.internalValue),

@@ -53,6 +53,10 @@ export interface NodeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly name: string;
   /**
+  * Gives an address to each task of a service or job with `network = "cluster"`, so that links carry all its ports. Set it alike on all nodes of a cluster. It needs `encryption`.
+  */
+  readonly network?: NodeNetwork;
+  /**
   * Installs Docker, nftables and rsync if the machine lacks them, by apt or dnf, and opens an active ufw or firewalld for the cluster and its listeners. A destroy closes them again, and leaves the packages. A running Docker is never upgraded or restarted. It needs `ssh` and root.
   */
   readonly prepare?: boolean | cdktf.IResolvable;
@@ -1416,6 +1420,133 @@ export class NodeLocalOutputReference extends cdktf.ComplexObject {
       this.isEmptyObject = Object.keys(value).length === 0;
       this.resolvableValue = undefined;
     }
+  }
+}
+export interface NodeNetwork {
+  /**
+  * `"enforce"`: a task on the network reaches only what it links to. `"report"` only names the connections that would be refused. Default: `"off"`.
+  */
+  readonly isolation?: string;
+  /**
+  * The addresses of all tasks. Each node gets a /22 of it. Default: `10.216.0.0/14`.
+  */
+  readonly range?: string;
+}
+
+export function nodeNetworkToTerraform(struct?: NodeNetwork | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  return {
+    isolation: cdktf.stringToTerraform(struct!.isolation),
+    range: cdktf.stringToTerraform(struct!.range),
+  }
+}
+
+
+export function nodeNetworkToHclTerraform(struct?: NodeNetwork | cdktf.IResolvable): any {
+  if (!cdktf.canInspect(struct) || cdktf.Tokenization.isResolvable(struct)) { return struct; }
+  if (cdktf.isComplexElement(struct)) {
+    throw new Error("A complex element was used as configuration, this is not supported: https://cdk.tf/complex-object-as-configuration");
+  }
+  const attrs = {
+    isolation: {
+      value: cdktf.stringToHclTerraform(struct!.isolation),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+    range: {
+      value: cdktf.stringToHclTerraform(struct!.range),
+      isBlock: false,
+      type: "simple",
+      storageClassType: "string",
+    },
+  };
+
+  // remove undefined attributes
+  return Object.fromEntries(Object.entries(attrs).filter(([_, value]) => value !== undefined && value.value !== undefined));
+}
+
+export class NodeNetworkOutputReference extends cdktf.ComplexObject {
+  private isEmptyObject = false;
+  private resolvableValue?: cdktf.IResolvable;
+
+  /**
+  * @param terraformResource The parent resource
+  * @param terraformAttribute The attribute on the parent resource this class is referencing
+  */
+  public constructor(terraformResource: cdktf.IInterpolatingParent, terraformAttribute: string) {
+    super(terraformResource, terraformAttribute, false);
+  }
+
+  public get internalValue(): NodeNetwork | cdktf.IResolvable | undefined {
+    if (this.resolvableValue) {
+      return this.resolvableValue;
+    }
+    let hasAnyValues = this.isEmptyObject;
+    const internalValueResult: any = {};
+    if (this._isolation !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.isolation = this._isolation;
+    }
+    if (this._range !== undefined) {
+      hasAnyValues = true;
+      internalValueResult.range = this._range;
+    }
+    return hasAnyValues ? internalValueResult : undefined;
+  }
+
+  public set internalValue(value: NodeNetwork | cdktf.IResolvable | undefined) {
+    if (value === undefined) {
+      this.isEmptyObject = false;
+      this.resolvableValue = undefined;
+      this._isolation = undefined;
+      this._range = undefined;
+    }
+    else if (cdktf.Tokenization.isResolvable(value)) {
+      this.isEmptyObject = false;
+      this.resolvableValue = value;
+    }
+    else {
+      this.isEmptyObject = Object.keys(value).length === 0;
+      this.resolvableValue = undefined;
+      this._isolation = value.isolation;
+      this._range = value.range;
+    }
+  }
+
+  // isolation - computed: false, optional: true, required: false
+  private _isolation?: string;
+  public get isolation() {
+    return this.getStringAttribute('isolation');
+  }
+  public set isolation(value: string) {
+    this._isolation = value;
+  }
+  public resetIsolation() {
+    this._isolation = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get isolationInput() {
+    return this._isolation;
+  }
+
+  // range - computed: false, optional: true, required: false
+  private _range?: string;
+  public get range() {
+    return this.getStringAttribute('range');
+  }
+  public set range(value: string) {
+    this._range = value;
+  }
+  public resetRange() {
+    this._range = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get rangeInput() {
+    return this._range;
   }
 }
 export interface NodeResourcesReserved {
@@ -2910,6 +3041,7 @@ export class Node extends cdktf.TerraformResource {
     this._firewall.internalValue = config.firewall;
     this._local.internalValue = config.local;
     this._name = config.name;
+    this._network.internalValue = config.network;
     this._prepare = config.prepare;
     this._resources.internalValue = config.resources;
     this._runtime = config.runtime;
@@ -3111,6 +3243,22 @@ export class Node extends cdktf.TerraformResource {
     return this._name;
   }
 
+  // network - computed: false, optional: true, required: false
+  private _network = new NodeNetworkOutputReference(this, "network");
+  public get network() {
+    return this._network;
+  }
+  public putNetwork(value: NodeNetwork) {
+    this._network.internalValue = value;
+  }
+  public resetNetwork() {
+    this._network.internalValue = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get networkInput() {
+    return this._network.internalValue;
+  }
+
   // prepare - computed: false, optional: true, required: false
   private _prepare?: boolean | cdktf.IResolvable;
   public get prepare() {
@@ -3218,6 +3366,7 @@ export class Node extends cdktf.TerraformResource {
       firewall: nodeFirewallToTerraform(this._firewall.internalValue),
       local: nodeLocalToTerraform(this._local.internalValue),
       name: cdktf.stringToTerraform(this._name),
+      network: nodeNetworkToTerraform(this._network.internalValue),
       prepare: cdktf.booleanToTerraform(this._prepare),
       resources: nodeResourcesToTerraform(this._resources.internalValue),
       runtime: cdktf.stringToTerraform(this._runtime),
@@ -3293,6 +3442,12 @@ export class Node extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "string",
+      },
+      network: {
+        value: nodeNetworkToHclTerraform(this._network.internalValue),
+        isBlock: true,
+        type: "struct",
+        storageClassType: "NodeNetwork",
       },
       prepare: {
         value: cdktf.booleanToHclTerraform(this._prepare),

@@ -89,6 +89,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly instances?: number;
   /**
+  * `false`: the containers reach everything in the cluster, whatever its `isolation`. Only containers with the network `"cluster"` are ever isolated.
+  */
+  readonly isolated?: boolean | cdktf.IResolvable;
+  /**
   * Time between the signal to end (TERM) and the one that kills (KILL).
   */
   readonly killGraceMs?: number;
@@ -129,7 +133,7 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly near?: string;
   /**
-  * `"bridge"`: ports are published on the node. `"host"`: the container uses the node's own network.
+  * `"bridge"`: ports are published on the node. `"cluster"`: the same, and the container has an address on the cluster network, so links reach all its ports. `"host"`: the container uses the node's own network.
   */
   readonly network?: string;
   /**
@@ -6789,6 +6793,7 @@ export class Service extends cdktf.TerraformResource {
     this._health.internalValue = config.health;
     this._image = config.image;
     this._instances = config.instances;
+    this._isolated = config.isolated;
     this._killGraceMs = config.killGraceMs;
     this._labels = config.labels;
     this._last = config.last;
@@ -7154,6 +7159,22 @@ export class Service extends cdktf.TerraformResource {
   // Temporarily expose input value. Use with caution.
   public get instancesInput() {
     return this._instances;
+  }
+
+  // isolated - computed: false, optional: true, required: false
+  private _isolated?: boolean | cdktf.IResolvable;
+  public get isolated() {
+    return this.getBooleanAttribute('isolated');
+  }
+  public set isolated(value: boolean | cdktf.IResolvable) {
+    this._isolated = value;
+  }
+  public resetIsolated() {
+    this._isolated = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get isolatedInput() {
+    return this._isolated;
   }
 
   // kill_grace_ms - computed: true, optional: true, required: false
@@ -7696,6 +7717,7 @@ export class Service extends cdktf.TerraformResource {
       health: serviceHealthToTerraform(this._health.internalValue),
       image: cdktf.stringToTerraform(this._image),
       instances: cdktf.numberToTerraform(this._instances),
+      isolated: cdktf.booleanToTerraform(this._isolated),
       kill_grace_ms: cdktf.numberToTerraform(this._killGraceMs),
       labels: cdktf.hashMapper(cdktf.stringToTerraform)(this._labels),
       last: cdktf.stringToTerraform(this._last),
@@ -7852,6 +7874,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: false,
         type: "simple",
         storageClassType: "number",
+      },
+      isolated: {
+        value: cdktf.booleanToHclTerraform(this._isolated),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "boolean",
       },
       kill_grace_ms: {
         value: cdktf.numberToHclTerraform(this._killGraceMs),

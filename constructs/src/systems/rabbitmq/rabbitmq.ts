@@ -107,7 +107,10 @@ export class RabbitMQ {
     this.management = `${name}--management`;
     this.metrics = brokers.hostOf("metrics");
     const coordinator = coordinatorOf(erlang, brokers.members, props);
-    this.coordinator = cluster.addService(`${name}-coordinator`, coordinator);
+    this.coordinator = cluster.addService(`${name}-coordinator`, {
+      network: "bridge",
+      ...coordinator,
+    });
     // The service follows its volume, so surplus members have left before either shrinks.
     dependOn(this.volume.resource, this.coordinator);
   }

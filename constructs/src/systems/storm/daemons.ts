@@ -130,6 +130,7 @@ function numberOfSupervisors({ name, title, props, slots }: Installation): Parti
 export function addKeeper(cluster: Ground, storm: Installation, names: () => string[]): Service {
   const keeper = storm.container("keeper.py");
   const service = cluster.addService(`${storm.name}-keeper`, {
+    network: "bridge",
     ...keeper,
     ...given(storm.props, "constraints"),
     memory: Size.mebibytes(96),
@@ -151,6 +152,7 @@ export function problemCheck(file: string, ...args: string[]): Health {
 export function addUi(cluster: Ground, storm: Installation, password: string): Service {
   const ui = storm.container("ui.py", ["login.py"]);
   return cluster.addService(`${storm.name}-ui`, {
+    network: "bridge",
     ...ui,
     ...given(storm.props, "constraints"),
     memory: Size.mebibytes(640),

@@ -35,6 +35,7 @@ export function topologyService(
     ...(workers !== undefined && { "topology.workers": atLeast(where, "workers", workers, 1) }),
   };
   return {
+    network: "bridge",
     ...own,
     memory: Size.mebibytes(384),
     constraints: storm.props.constraints ?? [],

@@ -138,6 +138,7 @@ export class ZooKeeper {
 
   #addResizeJob(): Job {
     return this.#cluster.addJob(`${this.#name}-resize`, {
+      network: "bridge",
       // It is only a client, and is deployed before the members.
       image: this.#props.image ?? defaultImages.zookeeper.image,
       ...given(this.#props, "registryAuth"),

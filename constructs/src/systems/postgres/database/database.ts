@@ -93,6 +93,7 @@ function addKeeper(
   password: string,
 ): Service {
   return cluster.addService(name, {
+    network: "bridge",
     image: members.service.runningImage,
     ...given(props, "registryAuth", "constraints"),
     // The members' nodes have the image already.
