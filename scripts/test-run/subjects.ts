@@ -139,6 +139,12 @@ export const subjects: readonly Subject[] = [
   },
   {
     sources: agent(
+      "node/network/ node/links/ node/encryption/ frameworks/network/ adapters/docker/network/ adapters/wireguard/",
+    ),
+    tests: "network",
+  },
+  {
+    sources: agent(
       "node/self-test/ adapters/self-test/ wiring/parts/self-test.ts cli/doctor/ frameworks/services/reconcile/holds/broken-nodes.ts frameworks/services/requests/self-tests.ts",
     ),
     tests: "broken-hosts",

@@ -1,13 +1,11 @@
 /** `prepare` with the real ufw (h1, and h3, which joins later) and firewalld (h2) on hosts of the lab. */
-import { mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describeWith } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage, haproxyImage } from "../../scripts/paths";
-import { inScratch } from "../../scripts/setup-steps/debian-package";
 import { waitToPass } from "../../scripts/wait";
+import { installOnHosts } from "./host-packages";
 import { LabCluster, type Program } from "./lab-cluster";
 import { accepts } from "./open-ports";
 import { expectDone } from "./terraform-project";
@@ -41,36 +39,9 @@ const program: Program = (on, { Size }) => {
     });
 };
 
-function on(name: string, script: string, input = Buffer.alloc(0)): Promise<string> {
+function on(name: string, script: string): Promise<string> {
   const [first, ...words] = host(name).enterCommand(["sh", "-ec", script]);
-  return run(first, words, { ...patiently, input });
-}
-
-/** Only the hosts' own files and packet rules change. */
-async function install(name: string, hosts: readonly string[]): Promise<void> {
-  await inScratch(name, async (folder) => {
-    mkdirSync(join(folder, "partial"));
-    const only = ["--download-only", "--reinstall", "--no-install-recommends", "--yes"];
-    const settings = [
-      `Dir::Cache::archives=${folder}`,
-      "APT::Sandbox::User=root",
-      "Debug::NoLocking=1",
-    ];
-    await run(
-      "apt-get",
-      ["install", ...only, ...settings.map((one) => `-o${one}`), name],
-      patiently,
-    );
-    const files = readdirSync(folder).filter((file) => file.endsWith(".deb"));
-    for (const one of hosts) {
-      for (const file of files)
-        await on(one, `cat >/tmp/${file}`, readFileSync(join(folder, file)));
-      await on(
-        one,
-        "DEBIAN_FRONTEND=noninteractive dpkg -i --no-triggers --force-unsafe-io /tmp/*.deb >/tmp/dpkg.log",
-      );
-    }
-  });
+  return run(first, words, patiently);
 }
 
 function rulesOf(name: string): Promise<string> {
@@ -107,8 +78,8 @@ describeWith(
     beforeAll(async () => {
       await ensureHaproxyImage(() => undefined);
       await cluster.up(3, [demoImage, haproxyImage]);
-      await install("ufw", ["h1", "h3"]);
-      await install("firewalld", ["h2"]);
+      await installOnHosts("ufw", [host("h1"), host("h3")]);
+      await installOnHosts("firewalld", [host("h2")]);
       for (const name of ["h1", "h3"])
         await on(name, "ufw allow 22/tcp; ufw logging off; ufw --force enable");
       await on("h1", "ufw allow 8080 comment mine; ufw deny log 8081");

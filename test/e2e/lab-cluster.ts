@@ -32,6 +32,8 @@ export interface LabClusterOptions {
   readonly firewall?: ClusterProps["firewall"];
   /** @default none */
   readonly encryption?: ClusterProps["encryption"];
+  /** @default none */
+  readonly network?: ClusterProps["network"];
   /** @default false */
   readonly prepare?: boolean;
   /** @default none */
@@ -102,6 +104,7 @@ export class LabCluster {
       ...(this.options.notify !== undefined && { notify: this.options.notify }),
       ...(firewall && { firewall }),
       ...(this.options.encryption && { encryption: this.options.encryption }),
+      ...(this.options.network && { network: this.options.network }),
       prepare: this.options.prepare === true,
     });
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
