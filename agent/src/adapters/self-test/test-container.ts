@@ -38,6 +38,8 @@ export class TestContainer {
     /** In the node's data directory, like the files of tasks. */
     private readonly folder: string,
     private readonly stopped: AbortSignal,
+    /** Sets the node's packet rules, which may not know the cluster network's bridge yet. */
+    private readonly setRules: (spec: TaskSpec) => Promise<void>,
   ) {
     ({ docker: this.docker, engine: this.engine } = connectEngine(options));
     this.name = selfTestName(options.cluster, options.node);
@@ -102,6 +104,7 @@ export class TestContainer {
       ...this.libraries.map((path) => ({ source: path, target: path })),
     ].map((mount) => ({ ...mount, readOnly: true }));
     const spec = specOf(this.name, order, this.libraries);
+    if (spec.network === "cluster") await this.setRules(spec);
     const { HostConfig, ...ofTask } = createOptions(spec, this.options, { files });
     return { ...ofTask, Labels: {}, HostConfig: { ...HostConfig, AutoRemove: true } };
   }

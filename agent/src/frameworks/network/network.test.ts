@@ -81,11 +81,11 @@ describe("a connection without a link", () => {
         isService: (name) => name === "shop-db",
         clientOf: () => ({ network: "cluster", ...client }),
       },
-    ).map(({ kind, name, message }) => `${kind} ${name}: ${message}`);
+    ).map(({ kind, name, role, message }) => `${kind} ${name} in ${role}: ${message}`);
 
   it("names client, target and the line to add", () => {
     expect(messages({})).toEqual([
-      `job report: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. To allow them, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
+      `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. To allow them, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
     ]);
     expect(messages({ isolation: "report" }).join()).toContain("would be refused");
   });

@@ -31,7 +31,10 @@ interface Lack {
   readonly remedy: string;
 }
 
-const kinds: Readonly<Record<string, "service" | "job">> = { services: "service", jobs: "job" };
+const kinds = new Map<string, "service" | "job">([
+  ["services", "service"],
+  ["jobs", "job"],
+]);
 const consulPorts = [8500, 8501];
 const notIsolated = "set 'isolated: false'";
 const mostListed = 5;
@@ -44,7 +47,7 @@ export function notLinkedProblems(
   const attempts = refused.filter(({ isolation }) => isolation !== undefined);
   return [...grouped(attempts, ({ client = "" }) => client)].flatMap(([owner, own]) => {
     const [framework = "", name = ""] = owner.split("/");
-    const [kind, client] = [kinds[framework], around.clientOf(framework, name)];
+    const [kind, client] = [kinds.get(framework), around.clientOf(framework, name)];
     if (!kind || !client || !isIsolated(client)) return [];
     const lacks = own.flatMap((attempt) => lackOf(attempt, client, around) ?? []);
     if (lacks.length === 0) return [];
@@ -57,6 +60,8 @@ export function notLinkedProblems(
     return {
       kind,
       name,
+      // Whoever may see the client may see this.
+      role: framework,
       cause: "not-linked",
       severity: "warning",
       message: `connections from '${name}' to ${targets} ${effect}, because it has no link there. To allow them, change the props of '${name}': ${listed(

@@ -42,7 +42,7 @@ export function* standingProblems({ master, frameworks, consul }: Sources): Step
       yield;
       for (const problem of framework.problems?.(master.commandsOf(framework), nodes) ?? []) {
         // V8 is slow at a spread that a new field follows.
-        ofFrameworks.push(Object.assign({}, problem, { role: framework.name }));
+        ofFrameworks.push(Object.assign({}, problem, { role: problem.role ?? framework.name }));
         yield;
       }
     } catch (error) {

@@ -138,10 +138,7 @@ export class Firewall implements TaskFirewall {
     if (!this.facts.nodes.includes(address)) void this.update();
   }
 
-  async beforeStart({
-    network,
-    container,
-  }: Pick<TaskSpec, "network" | "container">): Promise<void> {
+  async beforeStart({ network, container }: TaskSpec): Promise<void> {
     // The task's own network may be new, or made anew with another interface.
     const mayBeNew =
       network === "cluster"

@@ -6,6 +6,7 @@ import { linkAddress } from "../../model/link-address";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Bridge, PacketTable } from "../../ports/firewall";
 import type { LinkInstance } from "../../ports/links";
+import type { NetworkPlace } from "../../ports/network";
 import { Links } from "./links";
 
 const place = { cluster: "prod", node: "n1", address: "10.0.0.1" };
@@ -20,6 +21,7 @@ class Machine implements PacketTable {
   tasks: TaskRecord[] | undefined = [];
   rules: string | undefined;
   fault: string | undefined;
+  network: NetworkPlace | undefined;
   calls = 0;
   looks = 0;
   agent = this.boot();
@@ -37,7 +39,17 @@ class Machine implements PacketTable {
     const bridges = () => Promise.resolve(this.bridges);
     const refused = (attempts: readonly object[]) => void this.refused.push(...attempts);
     const agent = new Links(
-      { clock, disk, log: silentLog, table: this, watch, tasks, bridges, refused },
+      {
+        clock,
+        disk,
+        log: silentLog,
+        table: this,
+        watch,
+        tasks,
+        bridges,
+        refused,
+        network: () => this.network,
+      },
       place,
     );
     agent.start();
@@ -279,5 +291,69 @@ describe("the rules", () => {
     machine.bridges.push({ network: "backend", id: "b2", device: "br-b2" });
     await machine.launch({});
     expect(machine.rules).toContain('{ "lo", "br-b2", "docker0" }');
+  });
+});
+
+describe("on the cluster network", () => {
+  const link = linkAddress("prod", "n1", "cache");
+  const placed = (taskAddress: string) => at("10.0.0.2", { taskAddress });
+  const client = { network: "cluster", address: "10.216.0.3", links: { db: "cache" } } as const;
+  const linesOf = (chain: string): string[] =>
+    new RegExp(`chain ${chain} \\{\n(.*?)\n\\}`, "s").exec(machine.rules ?? "")?.[1].split("\n") ??
+    [];
+  const firstRoute = (): string | undefined => linesOf("routes").find((one) => one.includes(link));
+
+  beforeEach(async () => {
+    const ranges = ["10.216.0.0/14"];
+    machine.network = {
+      subnet: "10.216.0.0/22",
+      ranges,
+      nodes: ["10.0.0.1"],
+      isolation: "enforce",
+    };
+    await machine.launch(client);
+  });
+
+  it("tries the declared ports first only while some instances have no address", async () => {
+    await machine.lists("cache", placed("10.216.4.3"), at("10.0.0.3"));
+    expect(firstRoute()).toContain("tcp dport 6379");
+    await machine.lists("cache", placed("10.216.4.3"));
+    expect(firstRoute()).toContain("{ tcp, udp } ip saddr 10.216.0.0/22");
+  });
+
+  it("leads to no address of its own node whose task has ended, nor to a malformed one", async () => {
+    await machine.lists("cache", placed("10.216.0.9"), placed("10.216.4.3"), placed("x; flush"));
+    expect(machine.rules?.match(/(?<=dnat ip to )10\.216\.\S+/g)).toEqual([
+      "10.216.4.3",
+      "10.216.0.2",
+    ]);
+    expect(machine.rules).not.toContain("flush");
+  });
+
+  it("starts a task without links only when the rules know its address", async () => {
+    machine.fault = "nft is missing";
+    const outcome = await machine.launch({ network: "cluster", address: "10.216.0.4" });
+    expect(outcome()).toContain("nft is missing");
+  });
+
+  it.each([
+    ["has not found its tasks", () => (machine.tasks = undefined)],
+    ["has lost the file of its subnet", () => (machine.network = undefined)],
+  ])("keeps its tasks isolated and linked while a new agent %s", async (_, happen) => {
+    await machine.lists("cache", placed("10.216.4.3"));
+    const before = machine.rules;
+    expect(linesOf("isolated").join()).toContain(
+      `ip saddr { 10.216.0.3 } ip daddr { ${link}, 10.216.4.3 } accept`,
+    );
+    happen();
+    machine.rules = undefined;
+    await machine.restart();
+    expect(machine.rules).toBe(before);
+  });
+
+  it("removes its table when the network and the last task are gone", async () => {
+    [machine.network, machine.tasks] = [undefined, []];
+    await machine.pass(5000);
+    expect(machine.rules).toBeUndefined();
   });
 });

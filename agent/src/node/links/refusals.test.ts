@@ -3,7 +3,7 @@ import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { linkAddress } from "../../model/link-address";
 import type { RefusedLink } from "../../model/node/refused-link";
 import { readListing } from "./attempts";
-import { type Backend, noFacts } from "./facts";
+import { type Backend, type LinkFacts, noFacts } from "./facts";
 import { Refusals } from "./refusals";
 
 function bench() {
@@ -30,7 +30,7 @@ function bench() {
     );
     return clock.advanceSettled(240_000);
   };
-  return { reports, see };
+  return { clock, reports, refusals, see };
 }
 
 describe("a refused port", () => {
@@ -72,5 +72,51 @@ describe("a refused port", () => {
     expect(attempts).toEqual(
       [53, 54].map((port) => ({ from: "10.0.0.2", to: "241.0.0.1", protocol: "udp", port })),
     );
+  });
+});
+
+describe("a connection without a link", () => {
+  const task = {
+    address: "10.216.0.3",
+    owner: "jobs/report",
+    isIsolated: true,
+    targets: ["db"],
+    usesConsul: false,
+  };
+  const factsWith = (addresses: string[]): LinkFacts => ({
+    ...noFacts,
+    targets: [
+      { name: "db", backends: [], addresses },
+      { name: "other", backends: [] },
+    ],
+    network: { subnet: "", ranges: [], nodes: [], isolation: "report", tasks: [task] },
+  });
+  const attempt = (to: string, port = 80) => ({ from: task.address, to, protocol: "tcp", port });
+
+  it("names the owner of the client's address, and ends when the target turns out to be linked", async () => {
+    const { clock, reports, refusals } = bench();
+    refusals.saw(
+      [attempt("10.216.4.3"), attempt(linkAddress("prod", "n1", "other"))],
+      factsWith([]),
+    );
+    await clock.advanceSettled(0);
+    const common = { protocol: "tcp", port: 80, client: "jobs/report", isolation: "report" };
+    expect(reports.at(-1)).toEqual([
+      { ...common, target: "10.216.4.3" },
+      { ...common, target: "other" },
+    ]);
+    refusals.saw([], factsWith(["10.216.4.3"]));
+    await clock.advanceSettled(0);
+    expect(reports.at(-1)).toEqual([{ ...common, target: "other" }]);
+  });
+
+  it("reports only a part of a scan", async () => {
+    const { clock, reports, refusals } = bench();
+    refusals.saw(
+      Array.from({ length: 1000 }, (_, index) => attempt(`10.216.4.${index % 250}`, index)),
+      factsWith([]),
+    );
+    await clock.advanceSettled(0);
+    expect(reports.at(-1)).toHaveLength(16);
   });
 });

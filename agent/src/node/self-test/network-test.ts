@@ -92,7 +92,7 @@ export class NetworkTest {
     const fault =
       outcome.kind === "ran"
         ? faultOf(outcome.faults, { ...inbound, address, isEnforced: isolation === "enforce" })
-        : `Docker starts no container on it (${outcome.said})`;
+        : `no container starts on it (${outcome.said})`;
     const message = `a container at ${address} reached a link${this.world.peers().length > 0 ? ", and another machine reached it" : ""}`;
     return [
       fault === undefined

@@ -52,7 +52,10 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
   });
   const volumes = volumesPart(context, containers, images.open);
   const backups = new NodeBackups(context, images);
-  const selfTest = new NodeSelfTest(context, consul.managed, encryption.core, network.core);
+  const selfTest = new NodeSelfTest(context, consul.managed, encryption.core, {
+    network: network.core,
+    setRules: combine([firewall, links]).beforeTaskStarts,
+  });
   const renewal = renewalPart(context);
   const taskAccess = taskAccessPart(context);
   return {

@@ -40,7 +40,7 @@ export function networkPart(context: PartContext, dependants: Dependants): Netwo
   return {
     core,
     api: { network: () => core.view() },
-    afterStart: () => core.start(),
+    start: () => core.start(),
     stop: () => core.stop(),
   };
 }

@@ -46,6 +46,12 @@ const firstVersion = "0.4.0";
 /** A supervisor kills an agent that takes 10 s to stop. */
 const cleansUpWithinMs = 4000;
 
+interface NetworkToTest {
+  readonly network: ClusterNetwork;
+  /** Resolves when the packet rules are set as for such a task. */
+  readonly setRules: (spec: TaskSpec) => Promise<void>;
+}
+
 /** The self-test as one part of the agent. */
 export class NodeSelfTest implements NodePart, SelfTestControl {
   readonly api: Partial<ApiOptions> = { selfTest: this };
@@ -64,14 +70,14 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     { config, docker, node }: PartContext,
     managed: { readonly mismatch: string | undefined } | undefined,
     private readonly encryption: Encryption | undefined,
-    network: ClusterNetwork,
+    { network, setRules }: NetworkToTest,
   ) {
     const { address, resources, consul } = config;
     this.config = config;
     this.node = node;
     this.asker = new AgentAsker(config.tls);
     this.settings = new DockerSettings(docker);
-    const machine = this.machineOf(docker);
+    const machine = this.machineOf(docker, setRules);
     const peers = (): MemberRecord[] => this.peers();
     this.container = new ContainerTest(
       {
@@ -183,9 +189,10 @@ export class NodeSelfTest implements NodePart, SelfTestControl {
     return `${this.seen.lasting} ${host.kernelSwitches(this.seen.networks.bridge)}`;
   }
 
-  private machineOf(docker: DockerOptions): TestedMachine {
+  private machineOf(docker: DockerOptions, setRules: NetworkToTest["setRules"]): TestedMachine {
     const { cluster, node, address, dataDir } = this.config;
-    const container = new TestContainer(docker, absolute(dataDir, "self-test"), this.over.signal);
+    const folder = absolute(dataDir, "self-test");
+    const container = new TestContainer(docker, folder, this.over.signal, setRules);
     const table = nftTable(selfTestName(cluster, node));
     return {
       connect,
