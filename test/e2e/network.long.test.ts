@@ -221,9 +221,12 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       const connect = async (address: string, port: number): Promise<boolean> =>
         !(await site.talk("h2", "stranger", `ask tcp ${address} ${port}`))[0].includes("refused");
       const gateway = (await site.addressOf("h2", "stranger")).replace(/\d+$/, "1");
+      expect(await wire.take()).toEqual([]);
       expect(
         await connect(site.lab.plan.registry, Number(site.lab.state.registry.split(":")[1])),
       ).toBe(true);
+      // The text to the outside proves that the capture can find it.
+      expect(await wire.take()).toEqual(["link"]);
       expect(
         await site.talk("h2", "client", `ask tcp hosted.service.consul ${hostedPort}`),
       ).toEqual([`hosted h1 ${nodeAddress("h2")}`]);

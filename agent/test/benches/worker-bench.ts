@@ -1,6 +1,7 @@
 /** One worker on fakes, with the master's end of its stream, for tests of the worker alone. */
 import type { TaskSpec, TaskStatus } from "../../src/model/task/task";
 import type { AgentMessage } from "../../src/ports/master-link";
+import type { TaskAddresses } from "../../src/ports/network";
 import { Worker } from "../../src/node/worker/worker";
 import { MemoryCatalog } from "../fakes/memory-catalog";
 import { MemoryContainers } from "../fakes/memory-containers";
@@ -21,6 +22,8 @@ export class WorkerBench {
   readonly heard: AgentMessage[] = [];
   /** Whether statuses are acknowledged as they arrive. */
   acknowledging = true;
+  /** Set it before `restart`. */
+  addresses: TaskAddresses | undefined;
   worker: Worker;
   private term = 1;
   private drawn = 0;
@@ -95,7 +98,16 @@ export class WorkerBench {
       hex: (bytes: number) => (++this.drawn).toString(16).padStart(bytes * 2, "0"),
     };
     const worker = new Worker(
-      { containers, catalog, disk, prober, clock, random, log: this.log },
+      {
+        containers,
+        catalog,
+        disk,
+        prober,
+        clock,
+        random,
+        log: this.log,
+        addresses: this.addresses,
+      },
       { ...benchNode, removeAfterMs: this.removeAfterMs, drainMs: this.drainMs },
     );
     worker.onMessage((message) => {

@@ -4,12 +4,18 @@ import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { linkAddress } from "../../model/link-address";
 import type { MemberStatus } from "../../model/mesh/member";
 import { balancerAttributesVariable } from "../../model/node/firewall";
+import { contains } from "../../model/node/ipv4-block";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
 import type { Connection, Connections, End, LedConnection, Peers } from "../../ports/connections";
 import { Resets } from "./resets";
 
 const place = { cluster: "prod", node: "n1", address: "10.0.0.1", apiPort: 7440 };
 const [n2, n3] = ["10.0.0.2", "10.0.0.3"];
+const subnets = () =>
+  new Map([
+    [n2, "10.216.4.0/22"],
+    [n3, "10.216.8.0/22"],
+  ]);
 const statusPort = 31_999;
 
 interface Socket extends LedConnection {
@@ -43,7 +49,7 @@ class Machine implements Connections {
     const log = { ...silentLog, warn: (_: string, why?: unknown) => void this.warnings.push(why) };
     const containerOf = (id: string) =>
       Promise.resolve({ id, namespace: `/netns/${id}`, addresses: ["172.17.0.2"] });
-    const world = { clock: this.clock, log, connections: this, containerOf };
+    const world = { clock: this.clock, log, connections: this, containerOf, subnets };
     const agent = new Resets({ ...world, tasks: () => this.tasks }, place);
     agent.start();
     return agent;
@@ -99,7 +105,9 @@ class Machine implements Connections {
 
   private search(peers: Peers): Socket[] {
     this.searches++;
-    return this.sockets.filter(({ peer }) => peers?.includes(peer.address) ?? true);
+    return this.sockets.filter(
+      ({ peer }) => peers?.some((one) => contains(one, peer.address)) ?? true,
+    );
   }
 }
 
@@ -220,4 +228,23 @@ it("searches nothing on a node without links and load balancers", async () => {
   machine.hear(n2, "dead");
   await machine.after(60_000);
   expect(machine.searches).toBe(0);
+});
+
+describe("a link to a task's own address", () => {
+  beforeEach(() => {
+    for (const node of [n2, n3]) machine.hear(node, "alive");
+    for (const address of ["10.216.4.3", "10.216.8.3"]) machine.open("bridged", address);
+  });
+
+  it("is reset when the node of its subnet dies", async () => {
+    expect(await machine.after(20_000)).toHaveLength(2);
+    machine.hear(n2, "dead");
+    expect(await machine.after(10_000)).toEqual(["bridged 10.216.8.3"]);
+  });
+
+  it("stays if the task still answers", async () => {
+    machine.answering.add("10.216.4.3");
+    machine.hear(n2, "dead");
+    expect(await machine.after(60_000)).toHaveLength(2);
+  });
 });
