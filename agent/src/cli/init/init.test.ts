@@ -22,9 +22,10 @@ const stack = new TerraformStack(app, "my-shop");
 
 // 3 nodes elect the master: 1 of them may fail.
 // \`encryption\` needs UDP port 7443 open between the nodes.
+// \`network\` gives each container an address in 10.216.0.0/14, so a link carries every port.
 // Other machines reach only SSH, the API, load balancers and ports with \`public: true\`.
 // \`prepare\` installs missing Docker, nftables, rsync and WireGuard, and opens an active ufw or firewalld.
-const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan", firewall: true, encryption: true, prepare: true });
+const cluster = new Cluster(stack, "my-shop", { voters: 3, mesh: "lan", firewall: true, encryption: true, network: true, prepare: true });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
   1: Host.ssh("root@10.0.0.1"),

@@ -24,6 +24,8 @@ export interface Wish {
 
 const localNodes = 3;
 const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes.`;
+const networkRemark =
+  "`network` gives each container an address in 10.216.0.0/14, so a link carries every port.";
 const firewallRemark =
   "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
 const prepareRemark =
@@ -75,8 +77,8 @@ function clusterOf(wish: Wish): string {
   const ofLocal = wish.isCompose ? ", trustedNetwork: true" : "";
   const ofMachines = isLocal
     ? ofLocal
-    : ', mesh: "lan", firewall: true, encryption: true, prepare: true';
-  return `// ${survival(voters)}${isLocal ? "" : `\n// ${encryptionRemark}\n// ${firewallRemark}\n// ${prepareRemark}`}
+    : ', mesh: "lan", firewall: true, encryption: true, network: true, prepare: true';
+  return `// ${survival(voters)}${isLocal ? "" : `\n// ${encryptionRemark}\n// ${networkRemark}\n// ${firewallRemark}\n// ${prepareRemark}`}
 const cluster = new Cluster(stack, ${JSON.stringify(wish.name)}, { voters: ${voters}${ofMachines} });
 // The numbers name the nodes. When you take a host out, leave the others their numbers.
 cluster.addNodes("node", {
