@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { stringify } from "yaml";
 import { processTerminal } from "../../src/cli/terminal";
 import {
+  type ComposeOptions,
   importCompose,
   type ImportedCompose,
 } from "../../src/compat/import/compose/import-compose";
@@ -15,11 +16,13 @@ export const machine = {
   folder: "",
   images: {} as Record<string, object>,
   answers: {} as Record<string, string>,
+  /** As `--network` and `--no-network`. */
+  options: {} as ComposeOptions,
 };
 
 beforeEach(() => {
   const folder = mkdtempSync(join(tmpdir(), "covey-compose-"));
-  Object.assign(machine, { folder, images: {}, answers: {} });
+  Object.assign(machine, { folder, images: {}, answers: {}, options: {} });
 });
 afterEach(() => rmSync(machine.folder, { recursive: true }));
 
@@ -47,7 +50,12 @@ export function imported(
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  const result = importCompose([], {}, { ...processTerminal, env: {}, folder, outputOf });
+  const result = importCompose([], machine.options, {
+    ...processTerminal,
+    env: {},
+    folder,
+    outputOf,
+  });
   const flat = result.program.replaceAll(/\n\s*(?:\/\/ )?/g, " ");
   /** The statement that adds the service or job, on one line. */
   const of = (name: string): string =>

@@ -3,7 +3,10 @@ import { ProjectFolder } from "../../../test/benches/project-folder";
 jest.mock(
   "../../compat/import/compose/import-compose.js",
   () => ({
-    importCompose: ([from]: string[]) => ({ program: `services of ${from}`, builds: [from] }),
+    importCompose: ([from]: string[], { network }: { network: boolean }) => ({
+      program: `services of ${from}${network ? " on a network" : ""}`,
+      builds: [from],
+    }),
     offerSecrets: () => ({ summary: ["web: a remark"] }),
   }),
   { virtual: true },
@@ -43,6 +46,26 @@ test("--compose finds the parent's project, and leaves existing programs alone",
   expect(folder.text("compose.ts")).toBe("mine");
   expect(folder.text("../.dockerignore")).toContain("/My Shop");
 });
+
+test("--compose imports for the network of the cluster that it writes for machines", async () => {
+  folder.put("compose.yaml", "");
+  await folder.init("--compose", "root@10.0.0.1");
+  expect(folder.text("main.ts")).toContain("network: true");
+  expect(folder.text("compose.ts")).toBe("services of . on a network");
+});
+
+test.each([
+  ["{ voters: 1 }", ["root@10.0.0.1"], "services of ."],
+  ["{ voters: 1, network: true }", [], "services of . on a network"],
+])(
+  "--compose follows an existing cluster with %s, not the hosts %j",
+  async (props, hosts, text) => {
+    folder.put("compose.yaml", "");
+    folder.put("main.ts", `import { Cluster } from "covey";\nnew Cluster(stack, "a", ${props});`);
+    await folder.init("--compose", ...hosts);
+    expect(folder.text("compose.ts")).toBe(text);
+  },
+);
 
 test("--compose without a compose file changes nothing", async () => {
   expect((await folder.init("--compose")).error).toContain(

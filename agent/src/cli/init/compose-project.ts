@@ -12,6 +12,7 @@ export interface ComposeProject {
 /** Throws UsageError. `saveSecrets` writes the project's secrets, and returns the import's summary. */
 export type ImportCompose = (
   folder: string,
+  hasNetwork: boolean,
 ) => Promise<ComposeProject & { saveSecrets(): readonly string[] }>;
 
 /** The files that Compose looks for, in its order. */

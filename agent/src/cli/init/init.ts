@@ -10,6 +10,7 @@ import { composeFolderOf, type ImportCompose } from "./compose-project";
 import { findMachine } from "./find-machine";
 import { refuseTwins } from "./machine";
 import { planProject, type Plan } from "./plan";
+import { networkInProgram } from "./plan-program";
 import type { Surroundings } from "./surroundings";
 import type { Engine } from "./toolchain";
 import type { Workbench } from "./workbench";
@@ -72,7 +73,13 @@ async function init(
   const { machines, lines } = await findAddresses(logins, asking);
   refuseTwins(machines);
   const around = lookAround(terminal, workbench);
-  const imported = compose === true ? await importCompose(composeFolderOf(around)) : undefined;
+  const imported =
+    compose === true
+      ? await importCompose(
+          composeFolderOf(around),
+          networkInProgram(around) ?? machines.length > 0,
+        )
+      : undefined;
   const plan = planProject(around, {
     compose: imported,
     machines,

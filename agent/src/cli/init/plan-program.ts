@@ -14,6 +14,8 @@ import {
   type Wish,
 } from "./program";
 
+type Folder = Pick<Surroundings, "folder" | "read">;
+
 const usual = "main.ts";
 /** Used where main.ts is another program. */
 const instead = "cluster.ts";
@@ -96,6 +98,18 @@ export function willBuild({ read }: Surroundings, file: string): boolean {
   return !imports(text, "covey") || text.includes("Image.build(");
 }
 
+/**
+ * Whether the folder's program sets `network` on a cluster. The prop of a service is a string, so it
+ * does not match. undefined: no program here uses Covey yet. Throws UsageError.
+ */
+export function networkInProgram(around: Folder): boolean | undefined {
+  const file = fileOf(around);
+  const text = file === undefined ? undefined : around.read(file);
+  if (text === undefined || !imports(text, "covey")) return undefined;
+  const code = text.replace(/(?<=^|\s)(?:\/\/.*|\/\*[^]*?(?:\*\/|$))/g, "");
+  return /\bnetwork:\s*(?:true\b|\{)/.test(code);
+}
+
 function advise(where: string, wish: Wish): Step {
   const code = additionOf(wish)
     .trimEnd()
@@ -105,7 +119,7 @@ function advise(where: string, wish: Wish): Step {
 }
 
 /** The program that cdktf.json runs; undefined: it does not run a single TypeScript file. */
-function fileOf({ folder, read }: Surroundings): string | undefined {
+function fileOf({ folder, read }: Folder): string | undefined {
   const settings = read("cdktf.json");
   if (settings === undefined) {
     const free = [usual, instead].find((name) => {

@@ -56,6 +56,11 @@ function registerCompose(command: Command, { terminal, fail }: Omit<World, "scre
       "--project-name <name>",
       "the project's name, which begins the names of all that it declares",
     )
+    .option(
+      "--network",
+      "the cluster has a network, so links need no ports; default: as the program in this folder says",
+    )
+    .option("--no-network", "the cluster has no network, so find the ports that links need")
     .option("--save-secrets", "write the passwords to secrets.auto.tfvars.json")
     .action(async (files: string[], options: ComposeOptions) => {
       try {
@@ -71,9 +76,9 @@ function registerCompose(command: Command, { terminal, fail }: Omit<World, "scre
 
 /** For `covey init --compose`. */
 export function composeImporter(terminal: Terminal): ImportCompose {
-  return async (folder) => {
+  return async (folder, network) => {
     const { importCompose, offerSecrets } = await import("./compose/import-compose.js");
-    const imported = importCompose([folder], {}, terminal);
+    const imported = importCompose([folder], { network }, terminal);
     return {
       ...imported,
       saveSecrets: () => offerSecrets(imported, true, terminal.folder).summary,

@@ -14,6 +14,8 @@ export interface Context {
   readonly texts: Texts;
   /** The folder in which the program will run. */
   readonly folder: string;
+  /** The cluster gives each task an address, so a link carries every port. */
+  readonly hasNetwork: boolean;
 }
 
 /** A path as the program names it. */

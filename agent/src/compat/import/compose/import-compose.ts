@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { networkInProgram } from "../../../cli/init/plan-program";
 import type { Terminal } from "../../../cli/terminal";
 import { replaceFileSync } from "../../../lib/files/index";
 import type { Imported } from "../program";
@@ -16,6 +17,8 @@ export interface ComposeOptions {
   readonly profile?: readonly string[];
   readonly projectName?: string;
   readonly saveSecrets?: boolean;
+  /** Whether the cluster has a network. undefined: the program in the working folder shows it. */
+  readonly network?: boolean;
 }
 
 export interface ImportedCompose extends WithValues {
@@ -36,11 +39,24 @@ export function importCompose(
   const { envFile: envFiles, profile: profiles, projectName } = options;
   const project = loadProject({ cwd, files, envFiles, profiles, projectName, env }, diskFiles);
   const docker = new LocalDocker(terminal, project.name);
-  const imported = composeProgram({ project, survey: diskSurvey(), docker, folder: cwd });
+  const hasNetwork = options.network ?? programHasNetwork(terminal);
+  const survey = diskSurvey();
+  const imported = composeProgram({ project, survey, docker, folder: cwd, hasNetwork });
   const builds = [...project.services.values()].flatMap(({ build }) =>
     build ? pathFrom(cwd, build.context.text) : [],
   );
   return { ...imported, builds: [...new Set(builds)] };
+}
+
+/** The import needs no program, so one that cannot be found or read counts as one without a network. */
+function programHasNetwork({ folder, readFile }: Terminal): boolean {
+  const read = (name: string): string | undefined =>
+    existsSync(join(folder, name)) ? readFile(join(folder, name)) : undefined;
+  try {
+    return networkInProgram({ folder, read }) ?? false;
+  } catch {
+    return false;
+  }
 }
 
 /** Saves the values of the variables, or says how to. */

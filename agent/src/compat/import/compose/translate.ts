@@ -1,5 +1,11 @@
 /** Turns a compose project into a program. */
-import { call, type Expression, type Fields, filled } from "../../../contract/text/typescript";
+import {
+  call,
+  type Expression,
+  type Fields,
+  filled,
+  named,
+} from "../../../contract/text/typescript";
 import { taskLimits } from "../../../model/task/limits";
 import { containerFields } from "./container";
 import type { Member } from "./member";
@@ -25,6 +31,10 @@ interface Parts extends Context {
   /** The variables of the services so far, by their names in the compose file. */
   readonly declared: ReadonlyMap<string, Expression>;
 }
+
+/** Without the network, the links would deploy and then refuse every connection. */
+const networkCheck = `if (!cluster.hasNetwork)
+    throw new Error("the imported links need 'network: true': set it, or import with --no-network")`;
 
 /** @throws UsageError if the project cannot run as it is */
 export function composeProgram(given: Omit<Context, "program" | "texts">): WithValues {
@@ -53,6 +63,11 @@ export function composeProgram(given: Omit<Context, "program" | "texts">): WithV
   const published = new PublishedPorts(context);
   const declared = new Map<string, Expression>();
   const parts = { ...context, images, network, storage, published, declared };
+  if (given.hasNetwork && network.hasLinks) {
+    const about = "links carry every port, because the cluster has a network";
+    program.remark(`project ${project.name}`, `ports: ${about}; otherwise use --no-network`);
+    program.add("network", named(networkCheck));
+  }
   if (members.some((one) => PublishedPorts.hasPrivate(one, network.portsOf(one)))) {
     const words = [`project '${project.name}'`, "has ports that Compose keeps private"];
     program.add("firewall", call("cluster.requireFirewall", ...words));
@@ -138,7 +153,8 @@ function modeOf({ service: { networkMode = "bridge" }, notes }: Member): string 
   return undefined;
 }
 
-function noteProject({ project, program, docker }: Context): void {
+function noteProject(context: Context): void {
+  const { project, program, docker, hasNetwork } = context;
   for (const [name, { profiles }] of project.inactive)
     program.remark(name, `profiles: left out without --profile ${profiles[0] ?? ""}`);
   const notes = new Notes(program, `project ${project.name}`);
@@ -147,9 +163,27 @@ function noteProject({ project, program, docker }: Context): void {
       ({ image, build }) => !build && !docker.image(image?.text ?? ""),
     )
   )
-    notes.add("images", "an import knows more ports and volumes while docker compose up runs");
-  if (project.networks.size > 1)
-    notes.add("networks", "they decide who gets links, but do not keep services apart");
+    notes.add(
+      "images",
+      `an import knows more ${hasNetwork ? "checks" : "ports"} and volumes while docker compose up runs`,
+    );
+  noteNetworks(context, notes);
+  for (const { name, other } of [...project.secrets.values(), ...project.configs.values()])
+    noteOtherKeys(
+      notes,
+      other.map((one) => ({ ...one, key: `${name}.${one.key}` })),
+      "add",
+    );
+  noteOtherKeys(notes, project.other, "todo");
+  const comments = notes.take();
+  if (comments.length > 0) program.add("notes", undefined, comments);
+}
+
+function noteNetworks({ project, hasNetwork }: Context, notes: Notes): void {
+  const apart = hasNetwork
+    ? 'and isolation: "enforce" on the cluster keeps the other services apart'
+    : "but do not keep services apart";
+  if (project.networks.size > 1) notes.add("networks", `they decide who gets links, ${apart}`);
   for (const {
     name,
     external,
@@ -162,20 +196,14 @@ function noteProject({ project, program, docker }: Context): void {
     if (!["bridge", "overlay"].includes(driver))
       notes.todo(key, `links take the place of ${driver}`);
     if (driverOptions.size > 0)
-      notes.add(`${key}.driver_opts`, "they have no effect; links are not encrypted");
+      notes.add(
+        `${key}.driver_opts`,
+        `they have no effect${hasNetwork ? "" : "; links are not encrypted"}`,
+      );
     noteOtherKeys(
       notes,
       other.map((one) => ({ ...one, key: `${key}.${one.key}` })),
       "add",
     );
   }
-  for (const { name, other } of [...project.secrets.values(), ...project.configs.values()])
-    noteOtherKeys(
-      notes,
-      other.map((one) => ({ ...one, key: `${name}.${one.key}` })),
-      "add",
-    );
-  noteOtherKeys(notes, project.other, "todo");
-  const comments = notes.take();
-  if (comments.length > 0) program.add("notes", undefined, comments);
 }

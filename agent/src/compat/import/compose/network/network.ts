@@ -6,7 +6,7 @@ import { containerLimits, taskLimits } from "../../../../model/task/limits";
 import type { Context } from "../context";
 import { grouped } from "../../grouped";
 import type { Images } from "../images";
-import { isStore, runsStore } from "../known-images";
+import { isStore, runsStore, usualPorts } from "../known-images";
 import type { Member } from "../member";
 import { Directory, type Entry, namesIn } from "./directory";
 import { listeningPorts } from "./listening-ports";
@@ -45,7 +45,12 @@ export class Network {
     this.usesOf = grouped(used, ({ client }) => [client]);
     this.usersOf = grouped(used, ({ target }) => [target]);
     this.inNetwork = grouped(members, (one) => this.directory.networksOf(one));
-    this.ports = new Map(members.map((one) => [one, listeningPorts(one, this.portsForLinks(one))]));
+    const { hasNetwork } = context;
+    const unnamed = (one: Member): ExposedPort[] =>
+      hasNetwork ? this.portForReadiness(one) : this.portsForLinks(one);
+    this.ports = new Map(
+      members.map((one) => [one, listeningPorts(one, unnamed(one), hasNetwork)]),
+    );
     const hasPorts = (one: Member): number => Math.sign(this.portsOf(one).length);
     for (const [network, all] of this.inNetwork) {
       const targets = all.filter(({ isJob }) => !isJob).sort((a, b) => hasPorts(b) - hasPorts(a));
@@ -54,7 +59,12 @@ export class Network {
     }
   }
 
-  /** The ports on which it listens, as far as the file publishes them or others may use them. */
+  /** Whether any service has a link to another. */
+  get hasLinks(): boolean {
+    return [...this.ports.keys()].some((one) => this.isTarget(one));
+  }
+
+  /** The ports that it declares. */
   portsOf(member: Member): readonly ExposedPort[] {
     return this.ports.get(member) ?? [];
   }
@@ -73,7 +83,9 @@ export class Network {
 
   /** A program may call another by a default that no file shows. */
   noteUnknownPorts(member: Member): void {
-    if (!this.isTarget(member) || this.context.docker.container(member.service.name)?.ports) return;
+    const { hasNetwork, docker } = this.context;
+    if (hasNetwork || !this.isTarget(member) || docker.container(member.service.name)?.ports)
+      return;
     const ports = this.portsOf(member).map(({ port }) => port);
     const users = (this.usersOf.get(member) ?? []).filter(({ client }) => client !== member);
     const precise = new Set(users.filter(namesPort).map(({ client }) => client));
@@ -138,7 +150,7 @@ export class Network {
       (!!client && (client.isJob || runsStore(service)) && declared.has(service.name));
     const ordering = new Set(
       links
-        .filter((link) => waits(link) && this.portsOf(link.target).length > 0)
+        .filter((link) => waits(link) && this.isReachable(link.target))
         .map(({ target }) => target.service.name),
     );
     const entries = links.map(
@@ -174,8 +186,8 @@ export class Network {
         notes.todo("links", `${name} has one address, not one for each instance`);
     }
     const all = [...chosen.values()];
-    // A service without a port has a TODO of its own.
-    if (all.splice(taskLimits.links).some(({ target }) => this.portsOf(target).length > 0))
+    // A service that no link reaches has a TODO of its own.
+    if (all.splice(taskLimits.links).some(({ target }) => this.isReachable(target)))
       notes.todo(
         "links",
         `only ${taskLimits.links} names fit: check that it calls no other service`,
@@ -198,18 +210,45 @@ export class Network {
     return !member.isJob && (isLinked || this.directory.networksOf(member).some(hasNeighbour));
   }
 
-  private portsForLinks(member: Member): ExposedPort[] {
-    if (!this.isTarget(member)) return [];
+  /** Whether a link to it leads to any port. */
+  private isReachable(member: Member): boolean {
+    const hasAddress = this.context.hasNetwork && member.service.networkMode !== "host";
+    return hasAddress || this.portsOf(member).length > 0;
+  }
+
+  /** A database without a check is ready when its usual port accepts, unless it has moved that. */
+  private portForReadiness(member: Member): ExposedPort[] {
+    const { service } = member;
+    if (!isStoreWithoutCheckOrPort(service) || !this.isTarget(member)) return [];
+    const usual = usualPorts(service.image?.text ?? "");
+    const isUsual = (port: number): boolean => usual.some((one) => one.port === port);
+    const seen = this.context.docker.container(service.name)?.ports;
+    return (seen?.some(isUsual) ?? this.namedPorts(member).every(isUsual)) ? usual.slice(0, 1) : [];
+  }
+
+  /** The ports that its own settings and those of its clients name. */
+  private namedPorts(member: Member): number[] {
     const called = (this.usersOf.get(member) ?? []).flatMap(({ client, name }) => [
       ...(client.mentions.get(name) ?? []),
     ]);
+    return [...called, ...ownPorts(this.context, member.service)];
+  }
+
+  private portsForLinks(member: Member): ExposedPort[] {
+    if (!this.isTarget(member)) return [];
     const seen = this.context.docker.container(member.service.name)?.ports ?? [];
-    const guessed = [...called, ...ownPorts(this.context, member.service), ...seen];
+    const guessed = [...this.namedPorts(member), ...seen];
     return [
       ...guessed.flatMap((port) => protocolsOf(port).map((protocol) => ({ port, protocol }))),
       ...this.images.factsOf(member.service).ports,
     ];
   }
+}
+
+function isStoreWithoutCheckOrPort(service: Member["service"]): boolean {
+  const { healthcheck, ports, expose } = service;
+  const hasCheck = healthcheck?.test !== undefined || healthcheck?.disabled === true;
+  return runsStore(service) && !hasCheck && ports.length + expose.length === 0;
 }
 
 /** An app's worker depends on the app's server because that migrates the database. */
