@@ -10,7 +10,11 @@ import { errorMessage } from "../../../agent/src/model/error-message";
 import type { LabState } from "../../../scripts/lab/lab-state";
 
 const [folder = "", lab = "", ...projects] = process.argv.slice(2);
-const { hosts, keyFile: privateKeyFile } = JSON.parse(lab) as LabState;
+const {
+  hosts,
+  keyFile: privateKeyFile,
+  hasNetwork,
+} = JSON.parse(lab) as LabState & { hasNetwork: boolean };
 const load = createRequire(join(folder, "main.js"));
 const resources = { cpus: 16, memory: Size.gibibytes(32), disk: Size.gibibytes(1024) };
 
@@ -23,6 +27,8 @@ function synthesize(names: readonly string[]): void {
     mesh: "lan",
     firewall: true,
     prepare: false,
+    // Isolation shows that the imported links are all that a project needs.
+    ...(hasNetwork && { encryption: true, network: { isolation: "enforce" as const } }),
   });
   for (const { name, address, hostKey } of hosts)
     cluster.addNode(name, Host.ssh(`root@${address}`, { privateKeyFile, hostKey }), { resources });

@@ -29,6 +29,7 @@ export class CoveySide implements Side {
     private readonly lab: Lab,
     old: LabHost,
     private readonly folder: string,
+    private readonly hasNetwork: boolean,
   ) {
     this.hosts = lab.hosts.filter(({ name }) => name !== old.name);
     this.#env = { DOCKER_HOST: dockerHostOf(old) };
@@ -47,6 +48,7 @@ export class CoveySide implements Side {
       "import",
       "compose",
       "--save-secrets",
+      this.hasNetwork ? "--network" : "--no-network",
       `projects/${name}/compose.yaml`,
     );
     if (result.code !== 0) throw new CommandFailed("covey import compose", result);
@@ -74,7 +76,7 @@ export class CoveySide implements Side {
     const words = [
       join(__dirname, "cluster-program.ts"),
       this.folder,
-      JSON.stringify({ keyFile, hosts }),
+      JSON.stringify({ keyFile, hosts, hasNetwork: this.hasNetwork }),
       ...names,
     ];
     const said = await run("node", ["--import", "tsx", ...words], {

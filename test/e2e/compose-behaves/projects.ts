@@ -19,9 +19,11 @@ export interface Project {
   readonly first?: readonly Step[];
   /** These run after `first`, and again in new containers. */
   readonly always?: readonly Step[];
-  /** The probes that differ on Covey, with their answers there. Each needs a TODO. */
+  /** No file names its ports. It runs only on a cluster with a network, and must have no TODO. */
+  readonly needsNetwork?: boolean;
+  /** The probes that differ on a cluster without a network, with their answers. Each needs a TODO. */
   readonly excused?: Readonly<Record<string, string>>;
-  /** Words of the standing problem that the probes cause. */
+  /** Words of the standing problem that the probes cause on such a cluster. */
   readonly problem?: readonly string[];
 }
 
@@ -30,9 +32,12 @@ export const projectsFolder = join(__dirname, "projects");
 export const passwordMark = "hunter2";
 
 /** `names` are separated by commas. undefined: all projects. */
-export function readProjects(names: string | undefined): Project[] {
-  return (names?.split(",") ?? readdirSync(projectsFolder)).map((name) => {
+export function readProjects(names: string | undefined, hasNetwork: boolean): Project[] {
+  const all = (names?.split(",") ?? readdirSync(projectsFolder)).map((name) => {
     const text = readFileSync(join(projectsFolder, name, "probes.yaml"), "utf8");
     return { ...(parse(text) as Omit<Project, "name">), name };
   });
+  return hasNetwork
+    ? all.map(({ excused, problem, ...project }) => project)
+    : all.filter(({ needsNetwork }) => !needsNetwork);
 }

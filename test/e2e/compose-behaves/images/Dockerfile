@@ -31,6 +31,15 @@ EXPOSE 6379
 FROM tools AS unexposed
 ENV LISTEN=9100
 
+FROM app AS thumbnails
+ENV LISTEN="8080 7000"
+
+FROM tools AS index
+ENV LISTEN="7700 7701" JOURNAL=/tmp/journal
+
+FROM tools AS loader
+CMD ["tell", "http://index:7701", "loaded"]
+
 FROM app AS cms
 RUN mkdir -p /var/www/html && echo welcome >/var/www/html/index.php \
   && chown -R 33:33 /var/www/html && chmod 750 /var/www/html
@@ -46,3 +55,9 @@ RUN busybox --install -s /usr/local/bin
 ENV PATH=/usr/local/bin:/usr/bin
 STOPSIGNAL SIGTERM
 CMD ["serve"]
+
+FROM udp AS collector
+ENV LISTEN="8125/udp 8126"
+
+FROM udp AS relay
+ENV LISTEN="3478 3478/udp 49160/udp"
