@@ -41,4 +41,6 @@ export interface WireguardMachine {
   echo(address: string, bytes: number): Promise<boolean>;
   /** Whether the kernel has the packet rules of a sealed node. Starts no program. */
   isSealed(): Promise<boolean>;
+  /** Whether the ranges that were last set still lead into the device. Starts no program. */
+  hasRanges(): boolean;
 }
