@@ -124,6 +124,7 @@ export class Host {
   private machine(clock: Clock): WireguardMachine {
     const { world } = this;
     const work = (): Promise<void> => sleep(clock, world.random.between(10, 150));
+    let ranges = 0;
     return {
       newKeys: () => ({ privateKey: `${"K".repeat(43)}=`, publicKey: `${world.random.hex(21)}A=` }),
       uplinkMtu: () => {
@@ -131,11 +132,13 @@ export class Host {
         return Promise.resolve(1500);
       },
       isSealed: () => Promise.resolve(seals(this.kernel)),
+      hasRanges: () => (this.kernel?.ranges.length ?? 0) >= ranges,
       set: async (settings) => {
         await work();
         const isNewDevice = !this.kernel;
         world.beforeSet(this, settings);
         this.kernel = settings;
+        ranges = settings.ranges.length;
         this.sets++;
         await work();
         if (this.faults.has("device")) throw new Error("no such device");

@@ -55,6 +55,7 @@ const usualTroubles: Story[] = [
     host.powerOff();
     cluster.of(host).tasks = [];
   },
+  (_, host) => (host.kernel &&= { ...host.kernel, ranges: [] }),
   (cluster) => cluster.elect(),
   (cluster) => (cluster.hasMaster = !cluster.hasMaster),
   (cluster) => (cluster.loss = 0.3),

@@ -5,7 +5,7 @@ import { nftTable } from "../firewall/nftables";
 import { explainTakenPort, listLinks, setDevice } from "./device";
 import { Echo } from "./echo";
 import { run } from "./programs";
-import { checkRoutes, setRoutes } from "./routes";
+import { checkRoutes, countRangeRoutes, setRoutes } from "./routes";
 
 const keyBytes = 32;
 
@@ -13,8 +13,10 @@ const keyBytes = 32;
 export function wireguardMachine(owner: string, address: string): WireguardMachine {
   const table = nftTable(owner);
   const echo = new Echo(address);
+  let ranges = 0;
   return {
     newKeys,
+    hasRanges: () => ranges === 0 || countRangeRoutes() >= ranges,
     echo: (peer, bytes) => echo.ask(peer, bytes),
     isSealed: () =>
       echo.open().then(
@@ -35,6 +37,7 @@ export function wireguardMachine(owner: string, address: string): WireguardMachi
         throw new Error(
           `the device ${wireguard.device} belongs to '${other}'; a machine can have only one node with encryption`,
         );
+      ranges = settings.ranges.length;
       const faults: unknown[] = [];
       const note = (error: unknown): void => void faults.push(error);
       await setDevice({ owner, address }, settings.device, found)

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import {
   listRoutedRanges,
   listRoutingRules,
@@ -33,6 +34,12 @@ export async function setRoutes(
     ...stale.map(([route]) => `route del ${route} ${table}`),
     ...rangeRoutes(address, ranges, await listRoutedRanges(run)),
   ]);
+}
+
+/** The number of the main table's routes into the device, which are those of ranges. */
+export function countRangeRoutes(): number {
+  const lines = readFileSync("/proc/net/route", "utf8").split("\n");
+  return lines.filter((line) => line.startsWith(`${device}\t`)).length;
 }
 
 /** These are in the main table, because packets to a port that bypasses the tunnel skip the other. */

@@ -183,6 +183,8 @@ export class Encryption {
     const peers = this.peers.list();
     const isAlone = peers.length > 0 && !peers.some(({ isUp }) => isUp);
     if (isAlone || (this.machineFault ?? this.stepFault) !== undefined) return this.repair();
+    // Probes go to nodes, so they do not need the routes of the cluster network.
+    if (!machine.hasRanges()) return this.repair();
     if (this.diskFault !== undefined) await this.update();
     if (this.own.stage !== "sealed" || (await machine.isSealed())) return;
     log.warn("somebody has removed the encryption's packet rules: setting them again");
