@@ -19,11 +19,13 @@ class LabCluster extends TerraformStack {
   constructor(scope: Construct, id: string) {
     super(scope, id);
     const allowed = process.env["LAB_ALLOW"];
+    const isolation = process.env["LAB_ISOLATION"] as "off" | "report" | "enforce" | undefined;
     const cluster = new Cluster(this, "lab", {
       voters: 3,
       mesh: "lan",
       ...(allowed !== undefined && { firewall: { allow: [allowed] } }),
       ...(process.env["LAB_ENCRYPTION"] !== undefined && { encryption: true }),
+      ...(isolation && { encryption: true, network: { isolation } }),
     });
     const hosts = lab.hosts.map(({ address, hostKey }) =>
       Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),

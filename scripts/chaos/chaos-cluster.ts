@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { ApiClient } from "../../agent/src/contract/index";
+import type { Isolation } from "../../agent/src/model/node/cluster-network";
 import { coveyApi, coveyText } from "../covey";
 import { Lab } from "../lab/lab";
 import { synthesizeExample, terraform } from "../lab/lab-example";
@@ -32,10 +33,12 @@ export class ChaosCluster {
   /**
    * @param folder for the lab and Terraform's state
    * @param protection encryption implies the firewall, which admits this machine
+   * @param isolation of the cluster network, which needs encryption; undefined: there is none
    */
   constructor(
     folder: string,
     readonly protection: "none" | "firewall" | "encryption" = "none",
+    readonly isolation?: Isolation,
   ) {
     this.#project = join(folder, "chaos-terraform");
     this.lab = new Lab(join(folder, "lab"));
@@ -49,6 +52,7 @@ export class ChaosCluster {
     await synthesizeExample(this.#project, this.lab.folder, webInstances, {
       ...(this.protection !== "none" && { LAB_ALLOW: this.lab.plan.machine }),
       ...(this.protection === "encryption" && { LAB_ENCRYPTION: "1" }),
+      ...(this.isolation && { LAB_ISOLATION: this.isolation }),
     });
     await terraform(this.#project, signal, "init");
     await terraform(this.#project, signal, "apply", "-auto-approve");
@@ -77,6 +81,11 @@ export class ChaosCluster {
   /** The example's image in the lab's registry. */
   get image(): string {
     return `${this.lab.state.registry}/covey-demo-web:1`;
+  }
+
+  /** For services and jobs that go to the API, where no construct chooses their network. */
+  get network(): "cluster" | "bridge" {
+    return this.isolation ? "cluster" : "bridge";
   }
 
   async withClient<T>(work: (client: ApiClient) => Promise<T>): Promise<T> {

@@ -1,12 +1,13 @@
 /**
  * `npm run chaos -- [--minutes N] [--seed S] [--round R] [--hosts 5] [--folder DIR] [--json]
- * [--verbose] [--encryption]`: applies random faults to a cluster in a lab under load and checks its
- * invariants. Exits with 0 only if none was broken. See docs/internals/lab.md
+ * [--verbose] [--encryption] [--isolation MODE]`: applies random faults to a cluster in a lab under
+ * load and checks its invariants. Exits with 0 only if none was broken. See docs/internals/lab.md
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { isolations, type Isolation } from "../../agent/src/model/node/cluster-network";
 import { withScratch } from "../bench/scratch";
 import { missingForLab } from "../lab/lab-programs";
 import { coveyDir } from "../paths";
@@ -28,6 +29,7 @@ interface Options {
   readonly hosts: number;
   readonly folder: string | undefined;
   readonly encryption: boolean;
+  readonly isolation: Isolation | undefined;
   readonly json: boolean;
   readonly verbose: boolean;
 }
@@ -42,6 +44,7 @@ function parseOptions(): Options {
       hosts: text,
       folder: text,
       encryption: { type: "boolean", default: false },
+      isolation: text,
       json: { type: "boolean", default: false },
       verbose: { type: "boolean", default: false },
     },
@@ -59,10 +62,17 @@ function parseOptions(): Options {
     round: whole("round", 1, 1),
     hosts: whole("hosts", 5, 4),
     folder: values.folder === undefined ? undefined : resolve(values.folder),
-    encryption: values.encryption,
+    encryption: values.encryption || values.isolation !== undefined,
+    isolation: isolationOf(values.isolation),
     json: values.json,
     verbose: values.verbose,
   };
+}
+
+function isolationOf(given: string | undefined): Isolation | undefined {
+  const found = isolations.find((one) => one === given);
+  if (found === given) return found;
+  throw new Error(`--isolation '${given ?? ""}' must be one of ${isolations.join(", ")}`);
 }
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -71,7 +81,11 @@ async function chaos(options: Options, signal: AbortSignal): Promise<number> {
   const { seed, round, hosts, minutes } = options;
   const folder = options.folder ?? join(process.env["TMPDIR"] ?? "/tmp", "chaos");
   const story = new Story(say, options.verbose);
-  const cluster = new ChaosCluster(folder, options.encryption ? "encryption" : "none");
+  const cluster = new ChaosCluster(
+    folder,
+    options.encryption ? "encryption" : "none",
+    options.isolation,
+  );
   cluster.lab.refuseWhereThere();
   try {
     story.tell(`seed ${seed}: ${hosts} hosts, ${minutes} min of faults`);
@@ -104,7 +118,8 @@ async function tell(
   writeFileSync(file, `${story.last(Infinity).join("\n")}\n\n${error.message}\n\n${logs}`);
   say(["", ...story.last(linesOfStory), "", `violated: ${error.message}`].join("\n"));
   say(`the whole story, with the agents' logs: ${file}`);
-  const flag = options.encryption ? " --encryption" : "";
+  const encrypted = options.encryption ? " --encryption" : "";
+  const flag = options.isolation ? ` --isolation ${options.isolation}` : encrypted;
   say(`again: npm run chaos -- --minutes ${minutes} --seed ${seed} --hosts ${hosts}${flag}`);
 }
 

@@ -80,6 +80,7 @@ export class Workloads {
     return {
       ...small,
       image: this.cluster.image,
+      network: this.cluster.network,
       command: ["sh", "-c", readFileSync(join(__dirname, `programs/${program}.sh`), "utf8")],
       env: { WITNESS: this.#url, [revisionVariable]: String(revision) },
     };

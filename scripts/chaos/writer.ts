@@ -112,9 +112,9 @@ export class Writer {
 
   #input(name: Written, { revision, instances }: Wanted): ServiceInput {
     if (name === "journal") return this.options.workloads.journal(revision);
-    const { image } = this.options.cluster;
+    const { image, network } = this.options.cluster;
     const env = { [revisionVariable]: String(revision) };
-    const service = { name, image, instances, env, ...small };
+    const service = { name, image, network, instances, env, ...small };
     if (name === "brief") return { ...service, command: ["sleep", "100000"] };
     const health = { kind: "http", port: "http" } as const;
     return { ...service, ports: [{ name: "http", containerPort: 80 }], health };
