@@ -22,6 +22,7 @@ import { runMasterKillBench } from "./master-kill";
 import { measureInProcess } from "./measure-in-process";
 import { runFalsePositivesBench } from "./mesh/false-positives";
 import { runScaleBench } from "./mesh/scale";
+import { runNetworkBench } from "./network/network";
 import { runNodeKillBench } from "./node-kill";
 import { runNodesBench } from "./nodes/nodes";
 import { runOwnCodeBench } from "./own-code/own-code";
@@ -166,6 +167,13 @@ const benches: readonly Bench[] = [
     about: "labs: the tunnel's throughput beside WireGuard by hand, and its cost for an idle agent",
     defaultRounds: 19,
     run: runEncryptionBench,
+  },
+  {
+    name: "network",
+    about:
+      "a lab of three hosts: a task's start and a link's throughput on the cluster network, beside the bridge",
+    defaultRounds: 20,
+    run: runNetworkBench,
   },
   {
     name: "edit",

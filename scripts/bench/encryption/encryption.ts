@@ -16,6 +16,7 @@ import {
   pidOn,
   streamMbits,
   tunnelByHand,
+  untilEncrypted,
   wireguardGo,
   type Tunnel,
 } from "./tunnel";
@@ -48,14 +49,6 @@ export async function runEncryptionBench(rounds: number): Promise<Figure[]> {
     } finally {
       await settled([encrypted.down(), plain.down()]);
     }
-  });
-}
-
-function untilEncrypted(cluster: ChaosCluster, signal: AbortSignal): Promise<boolean> {
-  const patience = { deadlineMs: 120_000, everyMs: 500, signal, explain: () => cluster.logs(20) };
-  return waitFor("the state 'encrypted'", patience, async () => {
-    const { encryption } = await cluster.withClient((client) => client.status());
-    return encryption?.state === "encrypted";
   });
 }
 

@@ -1,10 +1,12 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { getPriority, setPriority } from "node:os";
 import { wireguard } from "../../../agent/src/model/node/wireguard";
+import type { ChaosCluster } from "../../chaos/chaos-cluster";
 import { processes } from "../../demo/processes";
 import type { Lab } from "../../lab/lab";
 import type { LabHost } from "../../lab/lab-host";
 import { receivedInTunnel } from "../../lab/tunnel-bytes";
+import { waitFor } from "../../wait";
 
 export interface Tunnel {
   readonly sender: LabHost;
@@ -12,11 +14,13 @@ export interface Tunnel {
   readonly device: string;
   /** The receiver's address inside the tunnel. */
   readonly address: string;
+  /** A command that runs the sender's iperf3, for example in a task's network. */
+  readonly within?: string;
 }
 
 export const wireguardGo = /^\S*wireguard-go /;
 /** The bench's own temporary folder does not exist in a host. */
-export const iperf = "TMPDIR=/tmp iperf3";
+export const iperf = "env TMPDIR=/tmp iperf3";
 const streamSeconds = 2;
 const byHand = { device: "wg0", port: 51_820, keyFile: "/run/wg0.key" };
 const inner = { sender: "192.168.77.1", receiver: "192.168.77.2" };
@@ -25,6 +29,14 @@ const inner = { sender: "192.168.77.1", receiver: "192.168.77.2" };
 export function pidOn(host: LabHost, command: RegExp): number | undefined {
   const own = host.processes.all();
   return processes().find((one) => own.includes(one.pid) && command.test(one.command))?.pid;
+}
+
+export function untilEncrypted(cluster: ChaosCluster, signal: AbortSignal): Promise<boolean> {
+  const patience = { deadlineMs: 120_000, everyMs: 500, signal, explain: () => cluster.logs(20) };
+  return waitFor("the state 'encrypted'", patience, async () => {
+    const { encryption } = await cluster.withClient((client) => client.status());
+    return encryption?.state === "encrypted";
+  });
 }
 
 export function coveysTunnel(lab: Lab): Tunnel {
@@ -77,9 +89,12 @@ async function createDevice(host: LabHost, modelPid: number | undefined): Promis
  * Sends one TCP stream to the receiver's iperf3.
  * @throws Error if the stream takes another way than the tunnel
  */
-export async function streamMbits({ sender, receiver, device, address }: Tunnel): Promise<number> {
+export async function streamMbits(tunnel: Tunnel): Promise<number> {
+  const { sender, receiver, device, address, within = "" } = tunnel;
   const before = await receivedInTunnel(receiver, device);
-  const said = await sender.shell(`${iperf} --client ${address} --time ${streamSeconds} --json`);
+  const said = await sender.shell(
+    `${within} ${iperf} --client ${address} --time ${streamSeconds} --json`,
+  );
   const { end, error = "no result" } = JSON.parse(said) as {
     error?: string;
     end: { sum_received?: { bytes: number; bits_per_second: number } };
