@@ -53,8 +53,10 @@ it("the hosts are as strict as rented servers", async () => {
   expect(bySocket.stderr).toContain("Not a regular file");
 });
 
-it("the tutorial leads from an empty folder to a restored database", async () => {
-  await reader.build();
+it("the tutorial leads from an empty folder to a restored database, with isolation", async () => {
+  const enforce = { from: "network: true", to: 'network: { isolation: "enforce" }' };
+  await reader.build([{ kind: "edit", file: "main.ts", ...enforce }]);
+  expect((await reader.covey.json("status")).network).toMatchObject({ isolation: "enforce" });
   const program = await reader.type("cat main.ts");
   for (const { address } of reader.lab.hosts) expect(program).toContain(`address: "${address}"`);
 });

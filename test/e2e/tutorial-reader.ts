@@ -119,9 +119,14 @@ export class TutorialReader {
     this.user.leave();
   }
 
-  /** Takes all steps but the last, which removes the cluster. */
-  async build(): Promise<void> {
-    await this.take(this.stepsIn(page).slice(0, -1));
+  /**
+   * Takes all steps but the last, which removes the cluster.
+   * @param ownSteps they follow `covey init`
+   */
+  async build(ownSteps: readonly PageStep[] = []): Promise<void> {
+    const steps = this.stepsIn(page).slice(0, -1);
+    const init = steps.findIndex((one) => one.kind === "run" && one.command.includes("covey init"));
+    await this.take(steps.toSpliced(init + 1, 0, ...ownSteps));
     await this.type("npx tsc --noEmit");
   }
 

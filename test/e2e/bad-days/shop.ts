@@ -41,6 +41,8 @@ export interface Settings {
   readonly stage: Stage;
   readonly shop: Shop;
   readonly addresses: Readonly<Record<string, string>>;
+  /** The address from which the test asks each instance at its host port. */
+  readonly witness: string;
   /** `client` is an image of the machine that builds, and the others are in the lab's registry. */
   readonly images: Readonly<Record<"client" | "postgres" | "haproxy", string>>;
 }

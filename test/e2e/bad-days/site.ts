@@ -70,7 +70,7 @@ export class Site implements World {
     };
     const addresses = Object.fromEntries(this.lab.hosts.map((one) => [one.name, one.address]));
     const { release } = (stage === "staging" && shop.staging) || shop;
-    project.write({ shop, addresses, images }, release);
+    project.write({ shop, addresses, witness: this.lab.plan.machine, images }, release);
     return project;
   }
 
