@@ -1,4 +1,4 @@
-/** A Debian 13 with ufw exchanges its tasks' traffic with a lab's host by its kernel's WireGuard. */
+/** A Debian 13 with ufw exchanges its tasks' traffic with a lab's host by its kernel's WireGuard, and isolates them. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,7 +17,8 @@ import { expectDone, TerraformProject } from "./terraform-project";
 jest.setTimeout(3_600_000);
 
 const fileBytes = 1_000_000;
-const serve = `busybox head -c ${fileBytes} /dev/zero >/www/file && exec httpd -f -p 80 -h /www`;
+const undeclaredPort = 81;
+const serve = `busybox head -c ${fileBytes} /dev/zero >/www/file && httpd -p ${undeclaredPort} -h /www && exec httpd -f -p 80 -h /www`;
 const folder = mkdtempSync(join(tmpdir(), "covey-guest-"));
 const lab = new Lab(join(folder, "lab"));
 /** libfaketime's first process removes its files. Terraform loads no library, so `timeout` is that one. */
@@ -36,7 +37,12 @@ async function explain(): Promise<string> {
 
 function describeCluster(stack: TerraformStack): void {
   // The guest answers late and its clock is slow, so it does not vote, and counts as far away.
-  const cluster = new Cluster(stack, "lab", { voters: 1, mesh: "wan", encryption: true });
+  const cluster = new Cluster(stack, "lab", {
+    voters: 1,
+    mesh: "wan",
+    encryption: true,
+    network: { isolation: "enforce" },
+  });
   const { hosts, keyFile: privateKeyFile, registry } = lab.state;
   const resources = { cpus: 4 };
   for (const { name, address, hostKey } of hosts)
@@ -46,15 +52,31 @@ function describeCluster(stack: TerraformStack): void {
   for (const [node, other, image] of [
     ["h1", "guest", `${registry}/${demoImage}`],
     ["guest", "h1", demoImage],
-  ] as const)
+  ] as const) {
+    const placed = { image, cpus: 1, constraints: [Constraint.cluster("node", node)] };
     cluster.addService(`on-${node}`, {
-      image,
-      cpus: 1,
+      ...placed,
       port: 80,
       command: ["sh", "-c", serve],
-      constraints: [Constraint.cluster("node", node)],
       links: { other: `on-${other}` },
     });
+    cluster.addService(`unlinked-${node}`, { ...placed, command: ["sleep", "1d"] });
+  }
+}
+
+const machineOf = (node: string) => (node === "guest" ? guest : lab.host(node));
+
+/** Runs a command in the node's instance of `on-NODE` or `unlinked-NODE`. */
+function inTask(kind: "on" | "unlinked", node: string, command: string): Promise<string> {
+  const container = `$(docker ps -q --filter name=^covey-${kind}-${node})`;
+  return machineOf(node).shell(`docker exec ${container} ${command}`);
+}
+
+/** Resolves to the complaint of a client without a link. */
+async function fetchUnlinked(from: string, to: string): Promise<string> {
+  const address = (await inTask("on", to, "hostname -i")).trim();
+  const fetch = `busybox timeout 50 wget -qO /dev/null http://${address}/file 2>&1 || true`;
+  return inTask("unlinked", from, fetch);
 }
 
 beforeAll(async () => {
@@ -95,18 +117,33 @@ it("the guest uses its kernel's WireGuard", async () => {
   expect(await guest.shell("pgrep -ax wireguard-go || true")).toBe("");
 });
 
-it.each(["guest", "h1"])(
-  "a task on %s fetches the other's file through the tunnel",
-  async (node) => {
-    const machine = node === "guest" ? guest : lab.host(node);
-    const task = `docker exec $(docker ps -q --filter name=^covey-on-${node})`;
-    await waitToPass("the file", patiently, async () => {
-      const before = await receivedInTunnel(machine);
-      const got = await machine.shell(
-        `${task} busybox timeout 50 wget -qO- http://other/file | wc -c`,
-      );
-      expect(Number(got)).toBe(fileBytes);
-      expect((await receivedInTunnel(machine)) - before).toBeGreaterThan(fileBytes);
-    });
-  },
-);
+it.each([
+  ["guest", 80],
+  ["h1", 80],
+  ["guest", undeclaredPort],
+  ["h1", undeclaredPort],
+])("a task on %s fetches the other's file from port %i through the tunnel", async (node, port) => {
+  const fetch = `busybox timeout 50 wget -qO- http://other:${port}/file | wc -c`;
+  await waitToPass("the file", patiently, async () => {
+    const before = await receivedInTunnel(machineOf(node));
+    expect(Number(await inTask("on", node, fetch))).toBe(fileBytes);
+    expect((await receivedInTunnel(machineOf(node))) - before).toBeGreaterThan(fileBytes);
+  });
+});
+
+it.each([
+  ["guest", "h1"],
+  ["h1", "guest"],
+  ["guest", "guest"],
+])("a task without a link on %s is refused by the one on %s", async (from, to) => {
+  expect(await fetchUnlinked(from, to)).toContain("Connection refused");
+});
+
+// The guest's Docker loads the module at its start, which Docker 27.3 and later do not.
+it("the agent loads br_netfilter, and filters only its own bridge with it", async () => {
+  await guest.shell("modprobe -r br_netfilter");
+  await waitToPass("the module", patiently, async () => {
+    expect(await guest.shell("cat /proc/sys/net/bridge/bridge-nf-call-iptables")).toMatch(/^0/);
+    expect(await fetchUnlinked("guest", "guest")).toContain("Connection refused");
+  });
+});
