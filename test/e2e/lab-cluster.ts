@@ -94,19 +94,8 @@ export class LabCluster {
   write(program: Program, without: readonly string[] = []): void {
     const { Cluster, Host, Size } = this.#constructs;
     const stack = new TerraformStack(new App({ outdir: join(this.#folder, "out") }), "lab");
-    const { voters = 3, memory = Size.gibibytes(2), firewall, attributes } = this.options;
-    const cluster = new Cluster(stack, "c", {
-      name: "lab",
-      ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
-      voters,
-      mesh: "lan",
-      ...(this.options.backup && { backup: this.options.backup }),
-      ...(this.options.notify !== undefined && { notify: this.options.notify }),
-      ...(firewall && { firewall }),
-      ...(this.options.encryption && { encryption: this.options.encryption }),
-      ...(this.options.network && { network: this.options.network }),
-      prepare: this.options.prepare === true,
-    });
+    const { memory = Size.gibibytes(2), attributes } = this.options;
+    const cluster = new Cluster(stack, "c", this.#clusterProps());
     const { hosts, keyFile: privateKeyFile } = this.lab.state;
     const resources = { cpus: this.options.cpus ?? 4, memory };
     for (const { name, address, hostKey } of hosts.filter((one) => !without.includes(one.name)))
@@ -117,6 +106,22 @@ export class LabCluster {
     program(cluster, this.#constructs);
     const { resource } = JSON.parse(Testing.synth(stack)) as { resource: Record<string, unknown> };
     this.project.write(resource);
+  }
+
+  #clusterProps(): ClusterProps {
+    const { voters = 3, firewall } = this.options;
+    return {
+      name: "lab",
+      ...(this.options.secretsVersion && { secretsVersion: this.options.secretsVersion }),
+      voters,
+      mesh: "lan",
+      ...(this.options.backup && { backup: this.options.backup }),
+      ...(this.options.notify !== undefined && { notify: this.options.notify }),
+      ...(firewall && { firewall }),
+      ...(this.options.encryption && { encryption: this.options.encryption }),
+      ...(this.options.network && { network: this.options.network }),
+      prepare: this.options.prepare === true,
+    };
   }
 
   deploy(program: Program, without: readonly string[] = []): Promise<Outcome> {
