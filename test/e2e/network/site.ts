@@ -31,13 +31,15 @@ export class Site extends LabCluster {
     await this.up(3, [talkImage]);
     await upgradeDocker(this.lab, "h2");
     await installOnHosts("ufw", [this.lab.host("h3")]);
-    await this.on("h3", "ufw allow 22/tcp; ufw logging off; ufw --force enable");
+    await this.on("h3", "ufw allow 22/tcp; ufw logging off");
     for (const name of hosts) await this.makeStrict(name);
     this.project.deadlineMs = 600_000;
     await this.change(undefined);
   }
 
+  /** A host of the lab loses all of this when it boots. */
   async makeStrict(name: string): Promise<void> {
+    if (name === "h3") await this.on(name, "ufw --force enable");
     const filter = "for one in /proc/sys/net/ipv4/conf/*/rp_filter; do echo 1 >$one; done";
     // Docker omits this from version 27.3 on. A link on the host's network needs the route.
     const bridges = "echo 0 >/proc/sys/net/bridge/bridge-nf-call-iptables";
