@@ -175,7 +175,11 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("reports missing links without a restart, and lets those connections pass", async () => {
       const before = await site.onEach(containers);
+      // The kernel's keep-alive of this connection is all that `early` sends afterwards.
+      const held = `talk hold tcp ${await site.addressOf("h2", "api")} ${ports.undeclared}`;
+      await site.inBackground("h1", "early", held);
       await site.change({ isolation: "report" });
+      await problem(/early not-linked: .* to 'api'/);
       expect(await site.onEach(containers)).toBe(before);
       const ways = await waysToApi("h2", "h3");
       expect(await outcomes("h2", "stranger", ways)).toEqual([
@@ -249,7 +253,9 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       expect(await outcomes("h2", "stranger", [`tcp ${nodeAddress("h2")} 8500`])).toEqual([
         "HTTP/1.1",
       ]);
-      expect(await site.problems()).not.toMatch(/not-linked.*(links: |consulToken)/);
+      await eventually("no problem", async () =>
+        expect(await site.problems()).not.toContain("not-linked"),
+      );
       site.more = {};
       await site.change({ isolation: "enforce" });
     });
@@ -297,6 +303,15 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       const answers = await site.talk("h2", "client", `ask tcp api ${ports.bypassing} 20`);
       expect(answers.filter((one) => !one.startsWith("api "))).toEqual([]);
       expect(await wire.take()).toEqual([]);
+    });
+
+    it("makes a deleted bridge again, and replaces the tasks that were on it", async () => {
+      await site.on("h2", "ip link del br-covey-tasks");
+      await eventually("new tasks", async () => {
+        expect(await site.on("h2", "ls /sys/class/net/br-covey-tasks/brif | wc -l")).toBe("3\n");
+      });
+      await site.carriesAllPorts();
+      await eventually("the isolation", () => expectIsolated("h2"));
     });
 
     it("resets the connections to a dead node", async () => {

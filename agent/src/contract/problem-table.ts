@@ -117,6 +117,13 @@ const rows = {
       remedy: "Check the node's clock, and look for `cannot renew` in its agent's log.",
       page: "operations/nodes",
     },
+    "network-differs": {
+      meaning:
+        "The node has another `network` or `isolation` than the others, because a deploy has left it out or is under way.",
+      remedy: "Deploy the program of the nodes again.",
+      page: "guides/network",
+      alert: { beginsAfterMs: 600_000 },
+    },
     "self-test-start": selfTest(
       "Docker does not start containers, or the self-test gets no result.",
     ),

@@ -12,6 +12,8 @@ export interface SubnetSettings {
 export interface NetworkMachine {
   /** Makes Docker's network, and repairs the bridge's flags and the rules in Docker's chains. */
   set(settings: SubnetSettings): Promise<void>;
+  /** Starts no program. */
+  hasBridge(): boolean;
   /** Whether the bridge exists and filters its packets. Starts no program. */
   isSet(): boolean;
   /** Succeeds if there is nothing to remove. */

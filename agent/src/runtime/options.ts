@@ -26,6 +26,8 @@ export interface NodeOptions {
   readonly attributes: Readonly<Record<string, string>>;
   /** As Docker names it: `linux/amd64`. */
   readonly platform?: string;
+  /** As in `NodeInfo`. */
+  readonly isolation?: string | undefined;
   /** The ports on which the agent and its Consul listen. No task gets them. */
   readonly ownPorts?: readonly number[];
   readonly membership: MembershipOptions;

@@ -7,7 +7,10 @@ import type { NodeInfo } from "../model/node/node-info";
  * offered.
  */
 export function nodeInfoOf(
-  options: Pick<NodeInfo, "resources" | "reserved" | "attributes" | "platform" | "ownPorts"> & {
+  options: Pick<
+    NodeInfo,
+    "resources" | "reserved" | "attributes" | "platform" | "isolation" | "ownPorts"
+  > & {
     readonly record: MemberRecord;
   },
   state: Pick<
@@ -21,10 +24,21 @@ export function nodeInfoOf(
     | "certificateEnds"
   >,
 ): NodeInfo {
-  const { record, resources, reserved, attributes, platform, ownPorts } = options;
+  const { record, resources, reserved, attributes, platform, isolation, ownPorts } = options;
   const { name, version } = record;
   const { address } = record.mesh;
-  return { name, address, resources, reserved, attributes, version, platform, ownPorts, ...state };
+  return {
+    name,
+    address,
+    resources,
+    reserved,
+    attributes,
+    version,
+    platform,
+    isolation,
+    ownPorts,
+    ...state,
+  };
 }
 
 /** The master record that gossip spreads after this node won the term. */

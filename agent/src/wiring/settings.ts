@@ -74,6 +74,7 @@ export function nodeOptions(
     reserved: reservedByNode(resources, offered),
     attributes: config.attributes,
     platform: platformOfMachine(process.arch),
+    isolation: config.network?.isolation,
     membership: membershipPresets[config.preset],
     election: defaultElection,
     garbage: config.garbage,

@@ -59,6 +59,7 @@ export class SubnetCluster extends EncryptedCluster {
     machine.tasks.push(task);
     machine.core
       .assign(id, (address) => (task.spec = { ...task.spec, address }))
+      .then(() => (task.status = taskStatus(id, host.name, "TASK_RUNNING")))
       .catch(() => this.end(host, id));
   }
 
@@ -136,6 +137,7 @@ function dockerOf(machine: NetworkHost, clock: Clock): NetworkMachine {
     machine.bridge = subnet;
   };
   return {
+    hasBridge: () => machine.bridge !== undefined,
     isSet: () => machine.bridge !== undefined,
     set: ({ subnet }) => change(subnet),
     remove: () => change(undefined),

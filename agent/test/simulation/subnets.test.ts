@@ -56,6 +56,7 @@ const usualTroubles: Story[] = [
     cluster.of(host).tasks = [];
   },
   (_, host) => (host.kernel &&= { ...host.kernel, ranges: [] }),
+  (cluster, host) => (cluster.of(host).bridge = undefined),
   (cluster) => cluster.elect(),
   (cluster) => (cluster.hasMaster = !cluster.hasMaster),
   (cluster) => (cluster.loss = 0.3),

@@ -143,6 +143,7 @@ export class Site extends LabCluster {
     add("client", { ...watching(7100), everywhere: true, links });
     add("legacy", { ...watching(7100), ...at("h2"), network: "bridge" });
     add("stranger", { everywhere: true });
+    add("early", at("h1"));
     add("free", { ...at("h1"), isolated: false });
     const job = { ...small, cpus: 0.5, parallel: jobsOfEachKind };
     const expecting = (word: string) => ["sh", "-c", `talk expect ${word} $TO ${ports.undeclared}`];

@@ -148,6 +148,7 @@ function nodeMessages(): Messages {
       platform: ["string", 10, "optional"],
       ownPorts: ["uint32", 11, "repeated"],
       certificateEnds: ["CertificateEnds", 12, "optional"],
+      isolation: ["string", 13, "optional"],
     }),
     CertificateEnds: message({ nodeMs: ["double", 1], authorityMs: ["double", 2] }),
     Resources: message({

@@ -211,6 +211,7 @@ function decodeNodeInfo(wire: WireMessage): NodeInfo {
     unhealthy: wire.optional("unhealthy", (field) => wire.text(field)),
     startedAtMs: wire.optional("startedAtMs", (field) => wire.amount(field)),
     platform: wire.optional("platform", (field) => wire.text(field)),
+    isolation: wire.optional("isolation", (field) => wire.text(field)),
     ownPorts: decodeOwnPorts(wire),
     ...decodeCertificateEnds(wire),
   };

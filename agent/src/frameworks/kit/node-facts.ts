@@ -16,7 +16,7 @@ export interface NodeFacts {
   readonly explainOlder: () => string | undefined;
   /** Why the image cannot run on the node. undefined: nothing is known against it. */
   readonly explainImage: (image: string, node: string) => string | undefined;
-  /** Whether the node fails a check that concerns such a task. */
+  /** Whether the node fails a check that concerns such a task, or lacks the task's network. */
   readonly failsSelfTest: (node: string, task: TaskNeeds) => boolean;
   /** The nodes of the cluster whose agents the master has given up waiting for, by name. */
   readonly lostNodes: () => readonly string[];
@@ -61,8 +61,11 @@ export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): 
     tasksOn: (node) => [...master.tasksOn(node), ...heldOn(node)],
     explainOlder: () => olderAgents(outsidePart, agents()),
     explainImage,
-    failsSelfTest: (node, task) =>
-      master.infoOf(node)?.failedChecks?.some((one) => concerns(one, task)) ?? false,
+    failsSelfTest: (node, task) => {
+      const { failedChecks = [], isolation } = master.infoOf(node) ?? {};
+      const lacksNetwork = task.network === "cluster" && isolation === undefined;
+      return lacksNetwork || failedChecks.some((one) => concerns(one, task));
+    },
     lostNodes: () =>
       Object.keys(host.desired().nodes)
         .filter((node) => master.isLost(node))

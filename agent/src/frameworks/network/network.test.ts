@@ -2,6 +2,7 @@ import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { emptyDesiredState } from "../../model/desired-state";
 import type { RefusedLink } from "../../model/node/refused-link";
 import type { FrameworkHost } from "../../ports/framework";
+import { differingNodeProblems } from "./differing-nodes";
 import { NetworkFramework } from "./network";
 import { type Client, notLinkedProblems } from "./not-linked";
 import { afterClaim, type Subnets } from "./subnets";
@@ -85,7 +86,7 @@ describe("a connection without a link", () => {
 
   it("names client, target and the line to add", () => {
     expect(messages({})).toEqual([
-      `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. To allow them, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
+      `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. If they are meant, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
     ]);
     expect(messages({ isolation: "report" }).join()).toContain("would be refused");
   });
@@ -97,7 +98,6 @@ describe("a connection without a link", () => {
       '"shop-db" }',
       { links: { db: "shop-db" } },
     ],
-    ["a container's port at its node", { port: 5432 }, '"shop-db" }', { links: { db: "shop-db" } }],
     [
       "a neighbour's link",
       { target: "shop-db--primary" },
@@ -111,8 +111,28 @@ describe("a connection without a link", () => {
     expect(messages(attempt, mended)).toEqual([]);
   });
 
+  it("names no service for a container's port, on which any may listen", () => {
+    expect(messages({ port: 5432 }).join()).toMatch(/5432\/tcp of node 'n2'.*bare name/);
+    expect(messages({ port: 5432 }).join()).not.toContain("shop-db");
+  });
+
   it("is no problem at the host port of a task that has ended, or for a plain refusal", () => {
     expect(messages({ port: 31_006 })).toEqual([]);
     expect(messages({ isolation: undefined })).toEqual([]);
   });
+});
+
+it.each([
+  [["enforce", "enforce", "enforce"], []],
+  [[undefined, undefined], []],
+  [["enforce", "report", "enforce"], ['n1 has isolation "report"']],
+  [[undefined, "off"], ["n0 has no cluster network"]],
+  [[undefined, undefined, "enforce"], ['n2 has isolation "enforce"']],
+])("names the nodes that a deploy has left out among %j", (modes, named) => {
+  const problems = differingNodeProblems(
+    modes.map((isolation, index) => ({ name: `n${index}`, isolation })),
+  );
+  expect(
+    problems.map(({ name, message }) => name + message.slice(2, message.indexOf(","))),
+  ).toEqual(named);
 });

@@ -6,6 +6,7 @@ import { api } from "../../contract/routes";
 import { grouped } from "../../model/groups";
 import type { JobSpec } from "../../model/job";
 import { networkRange, type SubnetClaim } from "../../model/node/cluster-network";
+import type { NodeInfo } from "../../model/node/node-info";
 import { isRecord } from "../../model/option-readers";
 import { everyRole } from "../../model/principal";
 import { Semaphore } from "../../model/semaphore";
@@ -16,6 +17,7 @@ import { isIsolated } from "../../model/task/task-network";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
+import { differingNodeProblems } from "./differing-nodes";
 import { type NodeTasks, notLinkedProblems } from "./not-linked";
 import { afterClaim, type Subnets } from "./subnets";
 
@@ -59,7 +61,7 @@ export class NetworkFramework implements Framework<NetworkCommands> {
   readonly commands: NetworkCommands = {
     claim: (...given) => this.claims.run(() => this.claim(...given)),
     view: () => ({ subnets: this.subnets().held, notIsolated: this.notIsolated() }),
-    problems: () => this.problems(),
+    problems: () => [...differingNodeProblems(this.attachedNodes()), ...this.notLinked()],
   };
   private readonly stored = new StoredCollection(networkFramework.name, readSubnets);
   private readonly claims = new Semaphore(1);
@@ -124,13 +126,18 @@ export class NetworkFramework implements Framework<NetworkCommands> {
       .flatMap(([, [first, ...more]]) => (first ? [{ ...first, tasks: 1 + more.length }] : []));
   }
 
-  private problems(): RaisedProblem[] {
+  /** The last report of a lost node would never end. */
+  private attachedNodes(): NodeInfo[] {
+    const { master } = this.host;
+    return Object.keys(this.host.desired().nodes).flatMap((node) =>
+      master?.isAttached(node) ? (master.infoOf(node) ?? []) : [],
+    );
+  }
+
+  private notLinked(): RaisedProblem[] {
     const { master } = this.host;
     const { nodes, services } = this.host.desired();
-    // The last report of a lost node would never end.
-    const refused = Object.keys(nodes).flatMap((node) =>
-      master?.isAttached(node) ? (master.infoOf(node)?.refusedLinks ?? []) : [],
-    );
+    const refused = this.attachedNodes().flatMap(({ refusedLinks = [] }) => refusedLinks);
     if (!master || refused.length === 0) return [];
     const tasksOf = ({ name, address }: { name: string; address: string }): NodeTasks => ({
       name,

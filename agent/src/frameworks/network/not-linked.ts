@@ -64,7 +64,7 @@ export function notLinkedProblems(
       role: framework,
       cause: "not-linked",
       severity: "warning",
-      message: `connections from '${name}' to ${targets} ${effect}, because it has no link there. To allow them, change the props of '${name}': ${listed(
+      message: `connections from '${name}' to ${targets} ${effect}, because it has no link there. If they are meant, change the props of '${name}': ${listed(
         lacks.map(({ remedy }) => remedy),
         "; ",
       )}`,
@@ -78,23 +78,38 @@ function lackOf(attempt: RefusedLink, client: Client, around: Surroundings): Lac
   const { target, port, protocol } = attempt;
   const linkTo = (name: string): Lack | undefined => {
     if (Object.values(client.links ?? {}).includes(name)) return undefined;
-    const host = serviceBehind(name, around.isService) ?? name;
-    const key = /^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`;
-    const remedy = `add 'links: { ${key}: "${name}" }'`;
-    return { target: `'${name}' (${port}/${protocol})`, remedy };
+    return { target: `'${name}' (${port}/${protocol})`, remedy: `add ${lineFor(name, around)}` };
   };
   if (!isIpv4(target)) return linkTo(target);
   const node = around.nodes.find(({ address }) => address === target);
   const task = node ? taskAtPort(node, attempt) : taskAtAddress(around, target);
   if (task?.catalogName !== undefined) return linkTo(task.catalogName);
   if (task) return { target: `task '${task.id}' (${port}/${protocol})`, remedy: notIsolated };
-  if (node?.offers(port)) return undefined;
+  return node?.offers(port) ? undefined : lackOfPort(attempt, client, node);
+}
+
+function lineFor(name: string, { isService }: Surroundings): string {
+  const host = serviceBehind(name, isService) ?? name;
+  return `'links: { ${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${name}" }'`;
+}
+
+/**
+ * No task has the port. A bare name such as `db` resolves to the node's address, and the client
+ * then tries a container's port. Many services listen on the same, so the packet cannot tell which.
+ */
+function lackOfPort(
+  { target, port, protocol }: RefusedLink,
+  client: Client,
+  node: NodeTasks | undefined,
+): Lack | undefined {
   if (consulPorts.includes(port) && protocol === "tcp")
     return client.consulToken
       ? undefined
       : { target: "Consul's API", remedy: "set 'consulToken: true'" };
-  const place = `${port}/${protocol} of ${node ? `node '${node.name}'` : target}`;
-  return { target: place, remedy: `add a link if it means a service, or else ${notIsolated}` };
+  return {
+    target: `${port}/${protocol} of ${node ? `node '${node.name}'` : target}`,
+    remedy: `if it calls a service by its bare name, add 'links: { NAME: "NAME" }', and for a program of the machine ${notIsolated}`,
+  };
 }
 
 function taskAtAddress({ nodes }: Surroundings, address: string): TaskSpec | undefined {
@@ -102,18 +117,11 @@ function taskAtAddress({ nodes }: Surroundings, address: string): TaskSpec | und
     ?.spec;
 }
 
-/** A bare name such as `db` resolves to the node's address, and the client then tries the container's port. */
 function taskAtPort(node: NodeTasks, { port, protocol }: RefusedLink): TaskSpec | undefined {
-  const specs = node.tasks().map(({ spec }) => spec);
-  const having = (which: "hostPort" | "containerPort") =>
-    specs.find(({ ports }) =>
-      ports.some((one) => one.protocol === protocol && one[which] === port),
-    );
-  return (
-    having("hostPort") ??
-    specs.find(({ labels }) => sharedPortsOf(labels).includes(port)) ??
-    having("containerPort")
-  );
+  const hasPort = ({ ports, labels }: TaskSpec): boolean =>
+    ports.some((one) => one.protocol === protocol && one.hostPort === port) ||
+    sharedPortsOf(labels).includes(port);
+  return node.tasks().find(({ spec }) => hasPort(spec))?.spec;
 }
 
 function listed(words: readonly string[], separator: string): string {

@@ -34,6 +34,8 @@ export interface NodeInfo {
   readonly startedAtMs?: number | undefined;
   /** As Docker names it: `linux/amd64`. undefined: the agent is too old to say. */
   readonly platform?: string | undefined;
+  /** The mode of its cluster network. undefined: it is configured without one. */
+  readonly isolation?: string | undefined;
   /** undefined: the agent is too old to say. */
   readonly certificateEnds?: CertificateEnds | undefined;
 }

@@ -70,6 +70,8 @@ export function isolationRules(
   const addressesOf = (some: typeof tasks): string[] => some.map(({ address }) => address);
   const isolated = tasks.filter(({ isIsolated }) => isIsolated);
   const clientsOf = ({ name }: LinkTarget) => isolated.filter((one) => one.targets.includes(name));
+  // A report must also name a pool's old connections, which would fail when they are opened again.
+  const judged = isolation === "enforce" ? "ct state new" : "ct direction original";
   const enforced = (rules: readonly string[]) => (isolation === "enforce" ? rules : []);
   return [
     set("nodes", "ipv4_addr", nodes),
@@ -95,7 +97,7 @@ export function isolationRules(
     ]),
     chain("isolation", [
       `type filter hook prerouting priority ${beforeDnat}; policy accept;`,
-      `iifname ${bridge} ct state new ip saddr != @not_isolated goto isolated`,
+      `iifname ${bridge} ${judged} ip saddr != @not_isolated goto isolated`,
     ]),
   ].join("");
 }

@@ -110,6 +110,17 @@ describe("a connection without a link", () => {
     expect(reports.at(-1)).toEqual([{ ...common, target: "other" }]);
   });
 
+  it("ends when the client runs with other links", async () => {
+    const { clock, reports, refusals } = bench();
+    const facts = factsWith([]);
+    refusals.saw([attempt("10.0.0.2")], facts);
+    await clock.advanceSettled(0);
+    const tasks = [{ ...task, targets: ["db", "api"] }];
+    refusals.saw([], { ...facts, network: facts.network && { ...facts.network, tasks } });
+    await clock.advanceSettled(0);
+    expect(reports.map(({ length }) => length)).toEqual([1, 0]);
+  });
+
   it("reports only a part of a scan", async () => {
     const { clock, reports, refusals } = bench();
     refusals.saw(

@@ -26,6 +26,8 @@ interface Entry {
   link: RefusedLink;
   /** The client's address. undefined: its task was looked for. */
   from: string | undefined;
+  /** The links that an isolated client had at its attempt. */
+  readonly links?: string | undefined;
   expiry?: Timer;
 }
 
@@ -56,10 +58,13 @@ export class Refusals {
     for (const { from, to, protocol, port } of attempts) {
       const target = names.get(to);
       const unlinked = unlinkedClient(facts, from, target);
-      if (unlinked) this.remember({ target: target ?? to, protocol, port, ...unlinked }, undefined);
-      else if (target !== undefined) this.remember({ target, protocol, port }, from);
+      const links = facts.network?.tasks.find(({ address }) => address === from)?.targets.join();
+      const link = { target: target ?? to, protocol, port, ...unlinked };
+      if (unlinked) this.remember({ link, from: undefined, links });
+      else if (target !== undefined) this.remember({ link, from });
     }
-    for (const [key, { link }] of this.entries) if (isMended(link, facts)) this.forget(key);
+    for (const [key, entry] of this.entries)
+      if (isMended(entry.link, facts) || hasOtherLinks(entry, facts)) this.forget(key);
   }
 
   stop(): void {
@@ -67,9 +72,10 @@ export class Refusals {
     for (const { expiry } of this.entries.values()) expiry?.cancel();
   }
 
-  private remember(link: RefusedLink, from: string | undefined): void {
+  private remember(fresh: Entry): void {
+    const { link } = fresh;
     const key = keyOf(link);
-    const entry = this.entries.get(key) ?? { link, from };
+    const entry = this.entries.get(key) ?? fresh;
     if (!this.entries.has(key)) {
       const ofGroup = [...this.entries.values()].filter(
         (one) => groupOf(one.link) === groupOf(link),
@@ -134,6 +140,14 @@ function isMended(link: RefusedLink, { targets, network }: LinkFacts): boolean {
         addresses.includes(target) ||
         backends.some((one) => one.address === target && one.hostPort === port),
     );
+}
+
+/** A deploy has changed the client's links. If one is still missing, the next attempt tells. */
+function hasOtherLinks({ link, links }: Entry, { network }: LinkFacts): boolean {
+  const own = network?.tasks.filter(({ owner }) => owner === link.client) ?? [];
+  return (
+    links !== undefined && own.length > 0 && own.every(({ targets }) => targets.join() !== links)
+  );
 }
 
 /** Each group has its own limit. */

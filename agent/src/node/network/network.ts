@@ -1,4 +1,5 @@
 import { errorMessage } from "../../model/error-message";
+import { clusterNetwork } from "../../model/node/cluster-network";
 import type { Isolation, NetworkView, NodeSubnet } from "../../model/node/cluster-network";
 import { contains } from "../../model/node/ipv4-block";
 import { rangesIn } from "../../model/node/subnet-holders";
@@ -13,7 +14,7 @@ import { OwnSubnet, type SubnetWorld } from "./own-subnet";
 
 const checkEveryMs = 5000;
 /** A deploy that switches the network on restarts the agents one by one, and may switch encryption on too. */
-export const startPatienceMs = 120_000;
+const startPatienceMs = 120_000;
 const lookEveryMs = 250;
 
 export interface NetworkWorld extends SubnetWorld {
@@ -115,7 +116,7 @@ export class ClusterNetwork implements TaskAddresses {
       if (!spec) return;
       if (!this.timer)
         throw this.refusal(
-          "it has none. Set 'network' on the cluster, or 'network: \"bridge\"' on the service or job",
+          "it has none. Set 'network' on the cluster and deploy its nodes again, or set 'network: \"bridge\"' on the service or job",
         );
       const { obstacle, subnet } = this;
       if (obstacle === undefined && subnet) return this.give(spec, subnet.subnet, take);
@@ -150,15 +151,25 @@ export class ClusterNetwork implements TaskAddresses {
     if (subnet === undefined || tasks === undefined) return;
     if (!wanted && tasks.length === 0) return this.switchOff();
     this.book.note(this.heldAddresses());
-    const placed = tasks.flatMap(({ id, address }) =>
-      address === undefined ? [] : [{ id, address }],
+    this.failUnplugged(subnet);
+    await this.setMachine(
+      subnet,
+      tasks.every(({ address }) => address === undefined),
     );
-    for (const { id, address } of placed.filter((one) => !contains(subnet, one.address)))
-      this.world.failTask(
-        id,
-        `its address ${address} is not in ${subnet}, the new subnet of its node`,
-      );
-    await this.setMachine(subnet, placed.length === 0);
+  }
+
+  /** Docker can make its network again only when no container is on it. */
+  private failUnplugged(subnet: string): void {
+    const { machine, failTask } = this.world;
+    const hasBridge = machine.hasBridge();
+    for (const { spec, status } of this.world.tasks() ?? []) {
+      const { id, address } = spec;
+      if (address === undefined || isTerminal(status.state)) continue;
+      if (!contains(subnet, address))
+        failTask(id, `its address ${address} is not in ${subnet}, the new subnet of its node`);
+      else if (!hasBridge && status.state === "TASK_RUNNING")
+        failTask(id, `somebody has deleted the bridge ${clusterNetwork.bridge} of its node`);
+    }
   }
 
   private async setMachine(subnet: string, isUnused: boolean): Promise<void> {

@@ -25,6 +25,8 @@ interface Found {
 
 /** The node's subnet as a bridge network of Docker, through Docker, `iptables` and /sys. */
 export class SubnetMachine implements NetworkMachine {
+  readonly hasBridge = hasBridge;
+  readonly isSet = isFiltering;
   private readonly client: ReturnType<typeof connectEngine>;
   private readonly name: string;
   private compared = { settings: "", untilMs: 0 };
@@ -35,10 +37,6 @@ export class SubnetMachine implements NetworkMachine {
   ) {
     this.client = connectEngine(options);
     this.name = subnetNetwork(options);
-  }
-
-  isSet(): boolean {
-    return isFiltering();
   }
 
   async set(settings: SubnetSettings): Promise<void> {
@@ -76,7 +74,8 @@ export class SubnetMachine implements NetworkMachine {
     };
     const found = (await engine.dial(`/networks/${this.name}`, signal).catch(fine(404))) as
       Found | undefined;
-    if (found?.IPAM.Config?.[0]?.Subnet === subnet) {
+    // Docker does not notice that somebody has deleted the bridge.
+    if (found?.IPAM.Config?.[0]?.Subnet === subnet && hasBridge()) {
       const isCurrent = Object.entries(Options).every(([key, one]) => found.Options?.[key] === one);
       if (isCurrent || !isUnused || Object.keys(found.Containers ?? {}).length > 0) return;
     }
