@@ -7,7 +7,9 @@ services:
       load: { condition: service_completed_successfully }
   load:
     image: stand-in/loader:1
+    deploy: { placement: { constraints: [node.hostname == h1] } }
     depends_on: [index]
   index:
     image: stand-in/index:1
+    deploy: { placement: { constraints: [node.hostname == h2] } }
     restart: always

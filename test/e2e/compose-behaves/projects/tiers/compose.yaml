@@ -7,10 +7,12 @@ services:
     networks: [front]
   app:
     image: stand-in/unexposed:1
+    deploy: { placement: { constraints: [node.hostname == h1] } }
     restart: always
     networks: [front, back]
   index:
     image: stand-in/index:1
+    deploy: { placement: { constraints: [node.hostname == h2] } }
     restart: always
     networks: [back]
 networks:
