@@ -35,10 +35,7 @@ function problem(...patterns: RegExp[]): Promise<void> {
 
 /** Each way by which a client on one host could try `api` on another, or on the same. */
 async function waysToApi(from: string, to: string): Promise<string[]> {
-  const {
-    networkAddress,
-    ports: [{ hostPort }],
-  } = await site.taskOn(to, "api");
+  const { networkAddress, ports: published } = await site.taskOn(to, "api");
   const link = await site.on(
     from,
     "docker inspect $(docker ps -q --filter name=^covey-client) | grep -o '\"api:[0-9.]*' | cut -d: -f2",
@@ -47,18 +44,18 @@ async function waysToApi(from: string, to: string): Promise<string[]> {
     `tcp ${link.trim()} ${ports.undeclared}`,
     `tcp ${networkAddress} ${ports.undeclared}`,
     `udp ${networkAddress} ${ports.undeclared}`,
-    `tcp ${nodeAddress(to)} ${hostPort}`,
+    `tcp ${nodeAddress(to)} ${published[0]?.hostPort}`,
     `tcp ${nodeAddress("h1")} ${hostedPort}`,
   ];
 }
 
 async function outcomes(from: string, service: string, ways: string[]): Promise<string[]> {
   const said = await Promise.all(ways.map((way) => site.talk(from, service, `ask ${way}`)));
-  return said.map(([line]) => (line.startsWith("failed") ? line : line.split(" ")[0]));
+  return said.map(([line = ""]) => (line.startsWith("failed") ? line : line.replace(/ .*/, "")));
 }
 
 async function expectIsolated(from: string): Promise<void> {
-  for (const to of [from, hosts[(hosts.indexOf(from) + 1) % hosts.length]]) {
+  for (const to of [from, from === "h2" ? "h3" : "h2"]) {
     const ways = await waysToApi(from, to);
     expect(await outcomes(from, "stranger", ways)).toEqual(ways.map(() => "refused"));
     expect(await outcomes(from, "client", ways)).toEqual(["api", "api", "api", "api", "hosted"]);
@@ -104,7 +101,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       site.edit(true);
       const text = await planText();
       expect(text).toContain("10.216.0.0/14 overlaps its route to 10.217.5.0/24 on eth0");
-      site.edit({ range: /range: "(\S+)"/.exec(text)?.[1] });
+      site.edit({ range: /range: "(\S+)"/.exec(text)?.[1] ?? "" });
       expect((await site.project.plan()).code).toBe(2);
       await site.on("h3", "ip route del 10.217.5.0/24");
     });
@@ -159,7 +156,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       for (const name of ["h1", "h3"])
         expect(await outcomes(name, "client", [`tcp ${unused} 7000`])).toEqual(["refused"]);
       const { network } = site.lab.lan;
-      for (const [via, to] of [
+      for (const [via = "", to = ""] of [
         ["h1", "h1"],
         ["h2", "h2"],
         ["h1", "h2"],
@@ -223,7 +220,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("lets an isolated task reach DNS and the outside, but not Consul or the agent", async () => {
       const connect = async (address: string, port: number): Promise<boolean> =>
-        !(await site.talk("h2", "stranger", `ask tcp ${address} ${port}`))[0].includes("refused");
+        !(await site.talk("h2", "stranger", `ask tcp ${address} ${port}`)).includes("refused");
       const gateway = (await site.addressOf("h2", "stranger")).replace(/\d+$/, "1");
       expect(await wire.take()).toEqual([]);
       expect(

@@ -1,5 +1,7 @@
+import { benchHealth } from "../../../test/benches/worker-bench";
 import { taskSpec, taskStatus } from "../../../test/samples/specs";
 import { emptyDesiredState } from "../../model/desired-state";
+import { subnetsOf } from "../../model/node/cluster-network";
 import type { RefusedLink } from "../../model/node/refused-link";
 import type { FrameworkHost } from "../../ports/framework";
 import { differingNodeProblems } from "./differing-nodes";
@@ -9,7 +11,7 @@ import { afterClaim, type Subnets } from "./subnets";
 
 describe("a claim for a subnet", () => {
   const range = "10.216.0.0/20";
-  const [first, second, third, fourth] = [0, 4, 8, 12].map((one) => `10.216.${one}.0/22`);
+  const [first = "", second = "", third = "", fourth = ""] = subnetsOf(range);
   const claim = (before: Subnets, has?: string, announced = {}) =>
     afterClaim(before, "new", { range, has }, { isNode: (name) => name !== "gone", announced });
 
@@ -65,7 +67,11 @@ describe("a connection without a link", () => {
     offers: (port: number) => port > 31_000,
     tasks: () => [db],
   };
-  const messages = (attempt: Partial<RefusedLink>, client: Partial<Client> = {}): string[] =>
+  const messages = (
+    attempt: Partial<RefusedLink>,
+    client: Partial<Client> = {},
+    at = node,
+  ): string[] =>
     notLinkedProblems(
       [
         {
@@ -78,8 +84,7 @@ describe("a connection without a link", () => {
         },
       ],
       {
-        nodes: [node],
-        isService: (name) => name === "shop-db",
+        nodes: [at],
         clientOf: () => ({ network: "cluster", ...client }),
       },
     ).map(({ kind, name, role, message }) => `${kind} ${name} in ${role}: ${message}`);
@@ -101,7 +106,7 @@ describe("a connection without a link", () => {
     [
       "a neighbour's link",
       { target: "shop-db--primary" },
-      '"shop-db": "shop-db--primary"',
+      '"shop-db--primary": "shop-db--primary"',
       { links: { db: "shop-db--primary" } },
     ],
     ["Consul", { port: 8500 }, "consulToken: true", { consulToken: true }],
@@ -109,6 +114,21 @@ describe("a connection without a link", () => {
   ])("to %s ends when the client follows the advice", (_, attempt, advice, mended) => {
     expect(messages(attempt).join()).toContain(advice);
     expect(messages(attempt, mended)).toEqual([]);
+  });
+
+  it("advises a database's roles, and never a host name that the client has", () => {
+    const check = { ...benchHealth, kind: "command" } as const;
+    const dnsNames = ["primary", "replica"].map((name) => ({ name, check }));
+    const tasks = () => [{ ...db, spec: { ...db.spec, dnsNames } }];
+    const lines = (client: Partial<Client>, at = node) =>
+      messages({}, client, at)
+        .join()
+        .match(/(?<=links: { ).*?(?= })/g);
+    expect(lines({ links: { db: "shop-db--primary" } }, { ...node, tasks })).toEqual([
+      '"shop-db--replica": "shop-db--replica"',
+    ]);
+    expect(lines({}, { ...node, tasks })).toHaveLength(2);
+    expect(lines({ links: { "shop-db": "cache" } })).toEqual(['"other-shop-db": "shop-db"']);
   });
 
   it("names no service for a container's port, on which any may listen", () => {

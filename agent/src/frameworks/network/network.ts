@@ -145,9 +145,7 @@ export class NetworkFramework implements Framework<NetworkCommands> {
       offers: (port) => holdsPort(master.infoOf(name)?.resources.ports ?? [], port),
       tasks: () => master.tasksOn(name).flatMap(({ id }) => master.task(id) ?? []),
     });
-    const isService = (name: string): boolean => Object.hasOwn(services, name);
     return notLinkedProblems(refused, {
-      isService,
       nodes: Object.values(nodes).map(tasksOf),
       clientOf: (framework, name) =>
         framework === "jobs" ? this.jobs().find((job) => job.name === name) : services[name],

@@ -1,7 +1,6 @@
 /** Turns the connections that isolated tasks have tried without a link into standing problems. */
 import type { RaisedProblem } from "../../contract/index";
 import { grouped } from "../../model/groups";
-import { serviceBehind } from "../../model/leads-to";
 import { isIpv4 } from "../../model/node/packet-rules";
 import type { RefusedLink } from "../../model/node/refused-link";
 import type { TaskRecord, TaskSpec } from "../../model/task/task";
@@ -13,7 +12,6 @@ export type Client = Pick<TaskSpec, "network" | "isolated" | "links" | "consulTo
 export interface Surroundings {
   /** The present definition of a service or job, by the name of its framework. */
   readonly clientOf: (framework: string, name: string) => Client | undefined;
-  readonly isService: (name: string) => boolean;
   readonly nodes: readonly NodeTasks[];
 }
 
@@ -76,21 +74,30 @@ export function notLinkedProblems(
 /** undefined: the client may reach the target, or nothing would have answered. */
 function lackOf(attempt: RefusedLink, client: Client, around: Surroundings): Lack | undefined {
   const { target, port, protocol } = attempt;
-  const linkTo = (name: string): Lack | undefined => {
-    if (Object.values(client.links ?? {}).includes(name)) return undefined;
-    return { target: `'${name}' (${port}/${protocol})`, remedy: `add ${lineFor(name, around)}` };
-  };
-  if (!isIpv4(target)) return linkTo(target);
+  if (!isIpv4(target)) return lackOfLink(attempt, client, target, []);
   const node = around.nodes.find(({ address }) => address === target);
   const task = node ? taskAtPort(node, attempt) : taskAtAddress(around, target);
-  if (task?.catalogName !== undefined) return linkTo(task.catalogName);
+  if (task?.catalogName !== undefined)
+    return lackOfLink(attempt, client, task.catalogName, task.dnsNames ?? []);
   if (task) return { target: `task '${task.id}' (${port}/${protocol})`, remedy: notIsolated };
   return node?.offers(port) ? undefined : lackOfPort(attempt, client, node);
 }
 
-function lineFor(name: string, { isService }: Surroundings): string {
-  const host = serviceBehind(name, isService) ?? name;
-  return `'links: { ${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${name}" }'`;
+/** A link to a whole database would lead writes to its replicas, so the advice names its roles. */
+function lackOfLink(
+  { port, protocol }: RefusedLink,
+  { links = {} }: Client,
+  name: string,
+  roles: readonly { readonly name: string }[],
+): Lack | undefined {
+  const isLinked = (one: string): boolean => Object.values(links).includes(one);
+  if (isLinked(name)) return undefined;
+  const ofRoles = roles.map((role) => `${name}--${role.name}`).filter((one) => !isLinked(one));
+  const lines = (ofRoles.length > 0 ? ofRoles : [name]).map((one) => {
+    const host = Object.hasOwn(links, one) ? `other-${one}` : one;
+    return `'links: { ${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${one}" }'`;
+  });
+  return { target: `'${name}' (${port}/${protocol})`, remedy: `add ${lines.join(" or ")}` };
 }
 
 /**

@@ -23,7 +23,7 @@ it.each([
 it("divides the default range into 256 subnets with over a thousand addresses", () => {
   const all = subnetsOf("10.216.0.0/14");
   expect([all.length, all[1], all.at(-1)]).toEqual([256, "10.216.4.0/22", "10.219.252.0/22"]);
-  expect(taskAddressesOf(all[1])).toHaveLength(1014);
+  expect(taskAddressesOf("10.216.4.0/22")).toHaveLength(1014);
 });
 
 it("takes from a peer only a subnet of its range, because the text goes into commands", () => {
@@ -61,7 +61,9 @@ it("replaces and removes its rules in Docker's chains, and leaves the others", a
     ["DOCKER-USER", [mine]],
     ["PREROUTING", []],
   ]);
-  const iptables = (...[, , , , action, chain, ...words]: readonly string[]): Promise<string> => {
+  const iptables = (
+    ...[, , , , action, chain = "", ...words]: readonly string[]
+  ): Promise<string> => {
     const [rules = [], rule] = [chains.get(chain), words.join(" ")];
     if (action === "-I") rules.unshift(rule);
     if (action === "-D") rules.splice(rules.indexOf(rule), 1);

@@ -299,7 +299,7 @@ describe("on the cluster network", () => {
   const placed = (taskAddress: string) => at("10.0.0.2", { taskAddress });
   const client = { network: "cluster", address: "10.216.0.3", links: { db: "cache" } } as const;
   const linesOf = (chain: string): string[] =>
-    new RegExp(`chain ${chain} \\{\n(.*?)\n\\}`, "s").exec(machine.rules ?? "")?.[1].split("\n") ??
+    new RegExp(`chain ${chain} \\{\n(.*?)\n\\}`, "s").exec(machine.rules ?? "")?.[1]?.split("\n") ??
     [];
   const firstRoute = (): string | undefined => linesOf("routes").find((one) => one.includes(link));
 

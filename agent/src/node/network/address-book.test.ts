@@ -44,11 +44,11 @@ it("gives the longest unused address to another service only when the subnet is 
   const all = taskAddressesOf(subnet);
   expect(all.map((_, index) => take(`old-${index}`))).toEqual(all);
   expect(take("web")).toBeUndefined();
-  held.delete(all[7]);
+  held.delete(all[7] ?? "");
   take("old-0");
-  held.delete(all[9]);
+  held.delete(all[9] ?? "");
   await clock.advanceSettled(1000);
-  held.delete(all[3]);
+  held.delete(all[3] ?? "");
   expect([take("old-3"), take("web")]).toEqual([all[3], all[9]]);
 });
 

@@ -46,8 +46,8 @@ it.each<[string, string, ContainerOutcome, number[]]>([
   ["error", "(no such network)", { kind: "refused", said: "no such network" }, []],
 ])("says %s, '%s'", async (status, words, outcome, closed) => {
   const [result] = await bench(outcome, closed).test.run(["start", "dns"]);
-  expect(result.status).toBe(status);
-  expect(result.message).toContain(words);
+  expect(result?.status).toBe(status);
+  expect(result?.message).toContain(words);
 });
 
 it("says nothing on a node without the network, and asks for no further test", async () => {

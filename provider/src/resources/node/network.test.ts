@@ -8,7 +8,8 @@ const lan = "default via 10.0.0.1 dev eth0\n10.0.0.0/24 dev eth0 proto 2 scope 2
 
 function machine(answers: Partial<Record<"ip" | "ss" | "uname", string>>): Connection {
   const all: Record<string, string> = { ip: lan, ss: "", uname: "6.1.0-18-amd64\n", ...answers };
-  const run = (_: string, words: string[]) => Promise.resolve({ code: 0, stdout: all[words[2]] });
+  const run = (_: string, words: string[]) =>
+    Promise.resolve({ code: 0, stdout: all[words[2] ?? ""] });
   return { description: "root@n1", run } as unknown as Connection;
 }
 

@@ -35,7 +35,7 @@ export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefi
     keeps: new Set(spec.volumes ? old : [...broken, ...untested]),
     againMs: at.nowMs + checkMs,
     requests: untested.map((instance) => ({ kind: "self-test", instance, version })),
-    explain: first && (() => ({ problem: brokenSentence(first) })),
+    explain: first && (() => ({ problem: brokenSentence(first, spec) })),
   };
 }
 
@@ -43,6 +43,7 @@ function wantsNone({ instances, everywhere, scale }: ServiceSpec): boolean {
   return instances === 0 && !everywhere && !scale;
 }
 
-function brokenSentence({ taskId, node }: Instance): string {
-  return `the update does not stop task ${taskId}, because node '${node}' fails its self-test: 'covey doctor ${node}' shows the remedy, and 'covey kill ${taskId}' stops the task anyway`;
+function brokenSentence({ taskId, node }: Instance, { network }: ServiceSpec): string {
+  const lacks = network === "cluster" ? " or was deployed without the cluster network" : "";
+  return `the update does not stop task ${taskId}, because node '${node}' fails its self-test${lacks}: 'covey doctor ${node}' shows the remedy, and 'covey kill ${taskId}' stops the task anyway`;
 }
