@@ -7,7 +7,7 @@ import type {
   TaskView,
   WhyView,
 } from "../contract/index";
-import { isMissing, lastWords } from "../contract/index";
+import { isMissing, lastWords, missingLinks } from "../contract/index";
 import type { Question } from "./question";
 import { showRollout } from "./rollout";
 import { showWhy, stateWord } from "./show";
@@ -47,7 +47,8 @@ async function showLastRun(
   call: CallOptions,
 ): Promise<string> {
   const named = id === undefined ? undefined : await client.findRun(job, id, call);
-  const run = named ?? (await client.findJob(job, call))?.last;
+  const found = await client.findJob(job, call);
+  const run = named ?? found?.last;
   if (!run || run.attempts.length === 0) return "";
   const rows = run.attempts.map(({ task, node, state, message }) => [
     task,
@@ -61,7 +62,8 @@ async function showLastRun(
       : [],
   );
   const said = await showLastWords({ failures }, client, call);
-  return `\n${table(["TASK", "NODE", "STATE", "HOW"], rows)}${said}`;
+  const links = found?.spec.network === "cluster" ? await showMissingLinks(job, client, call) : "";
+  return `\n${table(["TASK", "NODE", "STATE", "HOW"], rows)}${said}${links}`;
 }
 
 async function showInstances(why: WhyView, client: ApiClient, call: CallOptions): Promise<string> {
@@ -77,7 +79,9 @@ async function showInstances(why: WhyView, client: ApiClient, call: CallOptions)
   const instances =
     rows.length === 0 ? "" : `\n${table(["TASK", "NODE", "STATE", "IN DNS", "SAID LAST"], rows)}`;
   const rollout = service ? showRollout(service) : "";
-  return rollout + instances + (await showLastWords(why, client, call));
+  const links =
+    service?.spec.network === "cluster" ? await showMissingLinks(why.service, client, call) : "";
+  return rollout + instances + (await showLastWords(why, client, call)) + links;
 }
 
 /** Follows the rules by which the node registers a task (worker/catalog-entry.ts). */
@@ -90,6 +94,15 @@ function inDns(
   if (healthy === false) return "no: its check fails";
   if (healthy === undefined && (health || readiness)) return "no: its check has not passed yet";
   return "yes";
+}
+
+async function showMissingLinks(
+  name: string,
+  client: ApiClient,
+  call: CallOptions,
+): Promise<string> {
+  const said = await missingLinks([name], client, call);
+  return said && `${said.slice(1)}\n`;
 }
 
 async function showLastWords(

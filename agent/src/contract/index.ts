@@ -55,6 +55,7 @@ export {
   provisionLimits,
 } from "../model/task/limits";
 export { lastWords } from "./client/last-words";
+export { missingLinks } from "./client/missing-links";
 export type { LastWords } from "./client/last-words";
 export type { Exchange, ExchangeAnswer, ExchangeRequest } from "./client/exchange";
 export { agentPid, agentPort } from "./agent-place";

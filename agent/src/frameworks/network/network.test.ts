@@ -91,7 +91,7 @@ describe("a connection without a link", () => {
 
   it("names client, target and the line to add", () => {
     expect(messages({})).toEqual([
-      `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. If they are meant, change the props of 'report': add 'links: { "shop-db": "shop-db" }'`,
+      `job report in jobs: connections from 'report' to 'shop-db' (31005/tcp) are refused, because it has no link there. If they are meant, change the props of 'report': add '"shop-db": "shop-db"' to links`,
     ]);
     expect(messages({ isolation: "report" }).join()).toContain("would be refused");
   });
@@ -100,7 +100,7 @@ describe("a connection without a link", () => {
     [
       "a task's address",
       { target: "10.216.4.3", port: 9 },
-      '"shop-db" }',
+      ': "shop-db"',
       { links: { db: "shop-db" } },
     ],
     [
@@ -123,7 +123,7 @@ describe("a connection without a link", () => {
     const lines = (client: Partial<Client>, at = node) =>
       messages({}, client, at)
         .join()
-        .match(/(?<=links: { ).*?(?= })/g);
+        .match(/(?<=(add|or) ').*?(?=')/g);
     expect(lines({ links: { db: "shop-db--primary" } }, { ...node, tasks })).toEqual([
       '"shop-db--replica": "shop-db--replica"',
     ]);

@@ -95,9 +95,12 @@ function lackOfLink(
   const ofRoles = roles.map((role) => `${name}--${role.name}`).filter((one) => !isLinked(one));
   const lines = (ofRoles.length > 0 ? ofRoles : [name]).map((one) => {
     const host = Object.hasOwn(links, one) ? `other-${one}` : one;
-    return `'links: { ${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${one}" }'`;
+    return `'${/^[a-z][a-z\d]*$/.test(host) ? host : `"${host}"`}: "${one}"'`;
   });
-  return { target: `'${name}' (${port}/${protocol})`, remedy: `add ${lines.join(" or ")}` };
+  return {
+    target: `'${name}' (${port}/${protocol})`,
+    remedy: `add ${lines.join(" or ")} to links`,
+  };
 }
 
 /**
@@ -115,7 +118,7 @@ function lackOfPort(
       : { target: "Consul's API", remedy: "set 'consulToken: true'" };
   return {
     target: `${port}/${protocol} of ${node ? `node '${node.name}'` : target}`,
-    remedy: `if it calls a service by its bare name, add 'links: { NAME: "NAME" }', and for a program of the machine ${notIsolated}`,
+    remedy: `if it calls a service by its bare name, add 'NAME: "NAME"' to links, and for a program of the machine ${notIsolated}`,
   };
 }
 

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { isDeepStrictEqual } from "node:util";
-import { fingerprint, type JobView, type RunView } from "@covey/agent/contract";
+import { fingerprint, missingLinks, type JobView, type RunView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
 import { accessOf, callsUntil, persist, withCluster } from "../cluster-client";
@@ -56,9 +56,13 @@ export async function runOnDeploy(
           `The run goes on. Deploy again to wait for it, or end it with 'covey stop ${name} ${run.id}'. If the job needs more time, raise its 'timeout'.`,
         ]
       : ["has ended", "The next deploy runs the job again."];
+    const links =
+      job.network === "cluster"
+        ? await missingLinks([name], client, { signal: context.signal })
+        : "";
     throw new PluginError(
       `Job '${name}' did not succeed`,
-      `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}\n\n${next}`,
+      `Run ${run.id} ${end} (${run.state}): ${run.message}${await lastOutput(client, run)}${links}\n\n${next}`,
     );
   });
   return job;

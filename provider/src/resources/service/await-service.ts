@@ -1,6 +1,6 @@
 import { leastOf } from "@covey/agent/contract";
 import { isDeepStrictEqual } from "node:util";
-import { lastWords } from "@covey/agent/contract";
+import { lastWords, missingLinks } from "@covey/agent/contract";
 import type { LastWords, RolledBack, ServiceView, WhyView } from "@covey/agent/contract";
 import type { CoveyClient } from "../../client";
 import { PluginError } from "../../plugin";
@@ -285,7 +285,7 @@ async function rolledBack(
       ];
   return new PluginError(
     summary,
-    `The new version does not work: ${back.why}.${await details(client, spec, back)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the cause and deploy again.${await wayBack(client, put)}`,
+    `The new version does not work: ${back.why}.${await details(client, spec, back)}${await isolation(client, spec)}\n\n${state}${await leftBehind(client, spec, good.spec)} Correct the cause and deploy again.${await wayBack(client, put)}`,
   );
 }
 
@@ -325,13 +325,22 @@ async function failed(
   const oldServes = (view.fallback ?? view.step) !== undefined && !isDown(view);
   return new PluginError(
     `Service '${view.spec.name}' ${oldServes ? "was not updated" : "does not run"}`,
-    `${sentence(reason)}${problem}${await details(client, view.spec)}\n\n${next}${await wayBack(client, view)}`,
+    `${sentence(reason)}${problem}${await details(client, view.spec)}${await isolation(client, view.spec)}\n\n${next}${await wayBack(client, view)}`,
   );
 }
 
 function indented({ said, hint }: LastWords): string {
   const lines = said.replaceAll(/^/gm, "  ");
   return hint === undefined ? lines : `${lines}\n\n${hint}`;
+}
+
+async function isolation(
+  client: CoveyClient,
+  { name, beforeUpdate, network }: ServiceView["spec"],
+): Promise<string> {
+  if (network !== "cluster") return "";
+  const call = { signal: AbortSignal.timeout(logWithinMs) };
+  return missingLinks([name, beforeUpdate], client, call);
 }
 
 /** The reasons by node and the recent failures. Empty if the cluster does not answer. */
