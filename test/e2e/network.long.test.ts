@@ -187,7 +187,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         "hosted",
       ]);
       await problem(
-        /stranger not-linked: .* would be refused .*links: { api: "api" }.*links: { hosted: "hosted" }/,
+        /stranger not-linked: .* would be refused .*add 'api: "api"' to links.*add 'hosted: "hosted"' to links/,
       );
       expect(await site.problems()).not.toContain("client not-linked");
     });
@@ -236,6 +236,18 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       await problem(/stranger not-linked: .*set 'consulToken: true'/);
     });
 
+    it("names the missing link in the error of a deploy that fails by it", async () => {
+      const needsApi = `talk expect api ${await site.addressOf("h2", "api")} ${ports.undeclared}`;
+      site.more["early"] = { command: ["sh", "-c", `${needsApi} && sleep 1d`] };
+      site.edit({ isolation: "enforce" });
+      const advice = /isolation: connections from 'early' .* add 'api: "api"' to links/;
+      expect((await site.project.apply()).text.replace(/\s+/g, " ")).toMatch(advice);
+      expect(await site.covey("why", "early")).toMatch(advice);
+      site.more["early"] = { ...site.more["early"], links: { api: "api" } };
+      await site.change({ isolation: "enforce" });
+      site.more["early"] = { links: { api: "api" } };
+    });
+
     it("allows what the problem's lines say, and ends the problem", async () => {
       site.more["stranger"] = { links: { api: "api", hosted: "hosted" }, consulToken: true };
       await site.change({ isolation: "enforce" });
@@ -260,7 +272,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
     it("refuses none of 100 short jobs with a link, and lets none of 100 without one through", async () => {
       await site.covey("run", "linked", "--env", "TO=api");
       await site.covey("run", "unlinked", "--env", `TO=${await site.addressOf("h2", "api")}`);
-      await problem(/unlinked not-linked: .*links: { api: "api" }/);
+      await problem(/unlinked not-linked: .*add 'api: "api"' to links/);
     });
 
     it("lets no other service answer a client whose agent is down while its targets change", async () => {
@@ -357,6 +369,8 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("is switched off by one deploy, which loses no request and leaves nothing", async () => {
       const before = await site.failures();
+      site.edit(undefined);
+      expect(await planText()).toContain("A service leaves the cluster network");
       await site.change(undefined);
       expect((await site.failures()).split("\n").filter((line) => !before.includes(line))).toEqual(
         [],

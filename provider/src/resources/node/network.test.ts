@@ -78,6 +78,13 @@ describe("the plan", () => {
     expect(warningsOf(node({ ...usual, range: "10.216.0.0/14" }), node(usual))).toEqual([]);
   });
 
+  it("warns of a switch off, which concerns other stacks too", () => {
+    expect(warningsOf(node(null), node(usual))).toEqual([
+      "The deploy switches the cluster network off",
+    ]);
+    expect(warningsOf(node(null), node(null))).toEqual([]);
+  });
+
   it("warns of enforcing without a report", () => {
     const enforced = node({ ...usual, isolation: "enforce" });
     expect(warningsOf(enforced, node(usual))).toHaveLength(1);

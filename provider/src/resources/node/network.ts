@@ -40,9 +40,14 @@ export function planNetwork(context: Context, plan: NodePlan, prior: NodeModel |
   if (network && before && rangeOf(network) !== rangeOf(before))
     throw refusal(
       plan,
-      `Its tasks have addresses from ${rangeOf(before)}, and cannot move to ${rangeOf(network)} while they run. Remove 'network' and deploy. Then set it with the new range, and deploy again.`,
+      `Its tasks have addresses from ${rangeOf(before)}, and cannot move to ${rangeOf(network)} while they run. Remove 'network' and deploy, in other stacks of this cluster first. Then set it with the new range, and deploy again.`,
     );
   // The summary names no node, so that Terraform folds the warnings of many nodes into one.
+  if (before && !network)
+    context.diagnostics.warn(
+      "The deploy switches the cluster network off",
+      "Links then carry only declared ports, and no task is isolated. The nodes soon refuse new tasks of other stacks that still use the network, so remove 'network' from those first.",
+    );
   if (network?.isolation === "enforce" && (before?.isolation ?? "off") === "off")
     context.diagnostics.warn(
       "The deploy enforces isolation without a report",
