@@ -11,7 +11,7 @@ import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
 import { Node } from "./node";
-import type { Encryption, Firewall, Network, NodeOptions } from "./node";
+import type { Encryption, Firewall, Network, NodeOptions, NodeProps } from "./node";
 import { declareNotify, type Notify } from "./notify";
 import { numbered } from "./numbered-hosts";
 import type { NumberedHosts } from "./numbered-hosts";
@@ -215,9 +215,7 @@ export class Cluster extends DeployTarget {
       name,
       host,
       joinKey: this.resource.joinKey,
-      ...(this.firewall && { firewall: this.firewall }),
-      ...(this.encryption && { encryption: this.encryption }),
-      ...(this.network && { network: this.network }),
+      ...this.ofAllNodes(),
     });
     // A node can join only once the voters have elected a master.
     if (!isLate(this.voters) && this.allNodes.length >= this.voters)
@@ -352,6 +350,15 @@ export class Cluster extends DeployTarget {
 
   protected get reference(): string {
     return this.accessKey;
+  }
+
+  private ofAllNodes(): Pick<NodeProps, "firewall" | "encryption" | "network"> {
+    const { firewall, encryption, network } = this;
+    return {
+      ...(firewall && { firewall }),
+      ...(encryption && { encryption }),
+      ...(network && { network }),
+    };
   }
 
   private defaultsFor({ kind }: Host): NodeOptions {

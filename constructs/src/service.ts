@@ -218,7 +218,7 @@ export class Service extends Workload implements Linkable {
   readonly resource: ServiceResource;
   /** `image`, or the one of `formerImages` that it keeps. For parts that must have the same version. */
   readonly runningImage: string;
-  readonly #isReached: boolean;
+  readonly #hasPorts: boolean;
 
   constructor(scope: Construct, id: string, config: ServiceProps & InCluster) {
     super(scope, id, "service", config);
@@ -234,8 +234,7 @@ export class Service extends Workload implements Linkable {
     this.beforeUpdate = typeof job === "object" ? job.name : job;
     this.rollback = (config.rollback ?? true) as boolean;
     this.revision = config.revision;
-    this.#isReached =
-      this.network === "cluster" || holdsAny(this.ports) || holdsAny(config.sharedPorts ?? []);
+    this.#hasPorts = holdsAny(this.ports) || holdsAny(config.sharedPorts ?? []);
     const service = {
       ...this.commonConfig(config.accessKey),
       ...this.count(config),
@@ -255,7 +254,7 @@ export class Service extends Workload implements Linkable {
    * @throws Error if the service has no port, and is not on the cluster network
    */
   get link(): string {
-    if (this.#isReached) return this.resource.name;
+    if (this.#hasPorts || this.network === "cluster") return this.resource.name;
     throw new Error(
       `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
     );

@@ -22,12 +22,8 @@ const traces =
 const containers = "docker ps --quiet --filter label=covey.task | sort";
 const nodeAddress = (name: string): string => site.lab.host(name).address;
 
-function eventually(what: string, assertion: () => Promise<void>): Promise<void> {
-  return waitToPass(what, patience, assertion);
-}
-
-function problem(...patterns: RegExp[]): Promise<void> {
-  return eventually("a standing problem", async () => {
+function expectProblem(...patterns: RegExp[]): Promise<void> {
+  return waitToPass("a standing problem", patience, async () => {
     const found = await site.problems();
     for (const pattern of patterns) expect(found).toMatch(pattern);
   });
@@ -63,7 +59,7 @@ async function expectIsolated(from: string): Promise<void> {
 }
 
 async function expectSelfTestsPass(): Promise<void> {
-  await eventually("the self-tests", async () => {
+  await waitToPass("the self-tests", patience, async () => {
     const checks = await site.covey.json("doctor");
     expect(checks.filter(({ status }) => status === "error")).toEqual([]);
     expect(checks.filter((one) => one.check === "network" && one.status === "ok")).toHaveLength(3);
@@ -85,10 +81,8 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       wire = await capture(site.lab);
     }, 1_200_000);
     beforeEach(() => void process.stderr.write(`${expect.getState().currentTestName}\n`));
-    afterAll(async () => {
-      await wire?.stop();
-      await site.down();
-    });
+    // The capture ends with the lab's switch.
+    afterAll(() => site.down());
 
     it("is off by default: a link carries only the declared port", async () => {
       expect(await site.onEach(traces)).toBe("");
@@ -148,7 +142,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         new Set(hosts.map((to) => `api ${to}`)),
       );
       expect(await outcomes("h2", "legacy", ways)).toEqual(["api", "refused"]);
-      await problem(/api undeclared-port: .* from legacy .* 7001\/tcp/);
+      await expectProblem(/api undeclared-port: .* from legacy .* 7001\/tcp/);
     });
 
     it("refuses another node's address without a task, and lets no other machine route in", async () => {
@@ -168,7 +162,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       }
     });
 
-    it("passes each node's self-test", expectSelfTestsPass);
+    it("passes each node's self-test", () => expectSelfTestsPass());
 
     it("reports missing links without a restart, and lets those connections pass", async () => {
       const before = await site.onEach(containers);
@@ -176,7 +170,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       const held = `talk hold tcp ${await site.addressOf("h2", "api")} ${ports.undeclared}`;
       await site.inBackground("h1", "early", held);
       await site.change({ isolation: "report" });
-      await problem(/early not-linked: .* to 'api'/);
+      await expectProblem(/early not-linked: .* to 'api'/);
       expect(await site.onEach(containers)).toBe(before);
       const ways = await waysToApi("h2", "h3");
       expect(await outcomes("h2", "stranger", ways)).toEqual([
@@ -186,7 +180,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         "api",
         "hosted",
       ]);
-      await problem(
+      await expectProblem(
         /stranger not-linked: .* would be refused .*add 'api: "api"' to links.*add 'hosted: "hosted"' to links/,
       );
       expect(await site.problems()).not.toContain("client not-linked");
@@ -205,7 +199,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         "hosted",
       ]);
       expect(await site.failures()).toBe("");
-      await problem(/stranger not-linked: .* to 'api' .* are refused/);
+      await expectProblem(/stranger not-linked: .* to 'api' .* are refused/);
       expect(
         (await site.covey("status")).match(/(?<=^OPEN +).*/gm)?.map((one) => one.trim()),
       ).toEqual(
@@ -233,7 +227,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       ).toEqual([`hosted h1 ${nodeAddress("h2")}`]);
       for (const address of [nodeAddress("h2"), nodeAddress("h1"), gateway])
         for (const port of [22, 7440, 8500]) expect(await connect(address, port)).toBe(false);
-      await problem(/stranger not-linked: .*set 'consulToken: true'/);
+      await expectProblem(/stranger not-linked: .*set 'consulToken: true'/);
     });
 
     it("names the missing link in the error of a deploy that fails by it", async () => {
@@ -262,7 +256,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       expect(await outcomes("h2", "stranger", [`tcp ${nodeAddress("h2")} 8500`])).toEqual([
         "HTTP/1.1",
       ]);
-      await eventually("no problem", async () =>
+      await waitToPass("no problem", patience, async () =>
         expect(await site.problems()).not.toContain("not-linked"),
       );
       site.more = {};
@@ -272,7 +266,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
     it("refuses none of 100 short jobs with a link, and lets none of 100 without one through", async () => {
       await site.covey("run", "linked", "--env", "TO=api");
       await site.covey("run", "unlinked", "--env", `TO=${await site.addressOf("h2", "api")}`);
-      await problem(/unlinked not-linked: .*add 'api: "api"' to links/);
+      await expectProblem(/unlinked not-linked: .*add 'api: "api"' to links/);
     });
 
     it("lets no other service answer a client whose agent is down while its targets change", async () => {
@@ -283,7 +277,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         for (const name of ["h2", "h3"]) {
           const old = await Promise.all(["api", "stranger"].map((one) => site.taskOn(name, one)));
           await site.on(name, `docker kill ${old.map(({ containerId }) => containerId).join(" ")}`);
-          await eventually("the successors", async () => {
+          await waitToPass("the successors", patience, async () => {
             for (const { id, service = "" } of old)
               expect((await site.taskOn(name, service)).id).not.toBe(id);
           });
@@ -308,7 +302,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       const atOnce = `bash -c 'echo known-text-link >/dev/udp/${await site.addressOf("h1", "api")}/${ports.bypassing}' || true`;
       await site.on("h2", `set -e; ${script}; ${atOnce}`);
       await site.carriesAllPorts();
-      await eventually("the isolation", () => expectIsolated("h2"));
+      await waitToPass("the isolation", patience, () => expectIsolated("h2"));
       const answers = await site.talk("h2", "client", `ask tcp api ${ports.bypassing} 20`);
       expect(answers.filter((one) => !one.startsWith("api "))).toEqual([]);
       expect(await wire.take()).toEqual([]);
@@ -316,11 +310,11 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
 
     it("makes a deleted bridge again, and replaces the tasks that were on it", async () => {
       await site.on("h2", "ip link del br-covey-tasks");
-      await eventually("new tasks", async () => {
+      await waitToPass("new tasks", patience, async () => {
         expect(await site.on("h2", "ls /sys/class/net/br-covey-tasks/brif | wc -l")).toBe("3\n");
       });
       await site.carriesAllPorts();
-      await eventually("the isolation", () => expectIsolated("h2"));
+      await waitToPass("the isolation", patience, () => expectIsolated("h2"));
     });
 
     it("resets the connections to a dead node", async () => {
@@ -331,11 +325,13 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
         `for n in $(busybox seq 30); do talk hold tcp api ${ports.undeclared} >>/tmp/held & done; wait`,
       );
       const held = () => site.read("h2", "client", "/tmp/held");
-      await eventually("the connections", async () =>
+      await waitToPass("the connections", patience, async () =>
         expect((await held()).match(/connected/g)).toHaveLength(30),
       );
       await site.lab.host("h3").silence();
-      await eventually("a reset", async () => expect(await held()).toMatch(/ended: .*abort/));
+      await waitToPass("a reset", patience, async () =>
+        expect(await held()).toMatch(/ended: .*abort/),
+      );
       expect((await held()).match(/ended/g)?.length).toBeLessThan(30);
     });
 
@@ -358,7 +354,7 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       await upgradeDocker(site.lab, "h1");
       await site.makeStrict("h1");
       await site.carriesAllPorts();
-      await eventually("the isolation", () => expectIsolated("h1"));
+      await waitToPass("the isolation", patience, () => expectIsolated("h1"));
       await expectSelfTestsPass();
     });
 
@@ -375,7 +371,9 @@ describeWith("Docker", dockerProbe, "the cluster network", () => {
       expect((await site.failures()).split("\n").filter((line) => !before.includes(line))).toEqual(
         [],
       );
-      await eventually("no trace", async () => expect(await site.onEach(traces)).toBe(""));
+      await waitToPass("no trace", patience, async () =>
+        expect(await site.onEach(traces)).toBe(""),
+      );
       expect((await site.covey.json("status")).network).toBeUndefined();
     });
 

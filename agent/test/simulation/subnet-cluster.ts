@@ -2,6 +2,7 @@ import { NetworkFramework } from "../../src/frameworks/network/network";
 import { type DesiredState, emptyDesiredState } from "../../src/model/desired-state";
 import type { SubnetClaim } from "../../src/model/node/cluster-network";
 import type { TaskRecord } from "../../src/model/task/task";
+import type { EncryptionWorld } from "../../src/node/encryption/encryption";
 import { ClusterNetwork } from "../../src/node/network/network";
 import { type Clock, sleep } from "../../src/ports/clock";
 import type { FrameworkHost } from "../../src/ports/framework";
@@ -63,7 +64,7 @@ export class SubnetCluster extends EncryptedCluster {
       .catch(() => this.end(host, id));
   }
 
-  networkOf(host: Host, clock: Clock) {
+  networkOf(host: Host, clock: Clock): Pick<EncryptionWorld, "subnet" | "stepped"> {
     const machine = this.of(host);
     // A task without a container ends with its agent.
     machine.tasks = machine.tasks.filter(({ spec }) => spec.address !== undefined);

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import type { ClusterProps, ServiceProps } from "@covey/constructs";
+import type { TaskView } from "../../../agent/src/contract/index";
 import { upgradeDocker } from "../../../scripts/lab/docker-upgrade";
 import { waitToPass } from "../../../scripts/wait";
 import { installOnHosts } from "../host-packages";
@@ -12,7 +13,7 @@ export const patience = { deadlineMs: 180_000, everyMs: 1000 };
 /** `api` declares only the first. The last is one that bypasses the tunnel between hosts. */
 export const ports = { declared: 7000, undeclared: 7001, bypassing: 8300 };
 export const hostedPort = 31_100;
-export const jobsOfEachKind = 100;
+const jobsOfEachKind = 100;
 
 const talkImage = "covey-talk:1";
 const containerOf = (service: string): string =>
@@ -79,7 +80,7 @@ export class Site extends LabCluster {
     return this.on(name, `docker exec ${containerOf(service)} cat ${file}`);
   }
 
-  async taskOn(name: string, service: string) {
+  async taskOn(name: string, service: string): Promise<TaskView> {
     const tasks = await this.covey.json("tasks", service);
     const task = tasks.find(({ node, state }) => node === name && state === "TASK_RUNNING");
     if (!task) throw new Error(`'${service}' has no instance on ${name}`);

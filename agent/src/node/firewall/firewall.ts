@@ -218,8 +218,7 @@ export class Firewall implements TaskFirewall {
     const { facts, bridges, node } = this;
     const nodes = this.trusted.addresses(node?.members() ?? []);
     const tasks = node?.tasks();
-    const used = new Set(tasks?.map(({ spec }) => spec.container?.network));
-    for (const one of [this.options.network, ...(this.options.ownNetworks ?? [])]) used.add(one);
+    const used = this.usedNetworks(tasks);
     const ofTasks = bridges?.filter(({ network, id }) => used.has(network) || used.has(id));
     const areKnown = tasks !== undefined || facts.taskBridges.length === 0;
     return {
@@ -228,6 +227,11 @@ export class Firewall implements TaskFirewall {
       bridges: bridges ? devicesOf(bridges) : facts.bridges,
       taskBridges: areKnown && ofTasks ? devicesOf(ofTasks) : facts.taskBridges,
     };
+  }
+
+  private usedNetworks(tasks: readonly TaskRecord[] = []): Set<string | undefined> {
+    const { network, ownNetworks = [] } = this.options;
+    return new Set([network, ...ownNetworks, ...tasks.map(({ spec }) => spec.container?.network)]);
   }
 
   private reportHost(fault: string | undefined): void {

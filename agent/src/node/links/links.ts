@@ -179,15 +179,20 @@ export class Links implements TaskFirewall {
       .map(({ spec }) => spec);
     this.follow(live?.flatMap(targetsOf) ?? kept.targets.map(({ name }) => name));
     const fronts = live?.flatMap(frontsOf) ?? kept.fronts;
-    const place = this.world.network?.();
-    const tasks = live?.flatMap(placedTaskOf) ?? kept.network?.tasks;
     return {
       targets: [...this.targets.values()].map(({ facts }) => facts),
       fronts,
       bridges: fronts.length > 0 ? this.bridges : [],
-      // If the network's file is lost, its tasks stay isolated until the master names the subnet.
-      network: place && tasks ? { ...place, tasks } : tasks?.length ? kept.network : undefined,
+      network: this.networkNow(live, kept),
     };
+  }
+
+  private networkNow(live: readonly TaskSpec[] | undefined, kept: LinkFacts): LinkFacts["network"] {
+    const place = this.world.network?.();
+    const tasks = live?.flatMap(placedTaskOf) ?? kept.network?.tasks;
+    if (place && tasks) return { ...place, tasks };
+    // If the network's file is lost, its tasks stay isolated until the master names the subnet.
+    return tasks?.length ? kept.network : undefined;
   }
 
   /** If two targets hash to one address, the earlier target keeps it. */

@@ -16,7 +16,7 @@ function bench() {
     clock,
     held,
     restart: () => void (book = new AddressBook(world)),
-    take(owner: string): string | undefined {
+    take: (owner: string): string | undefined => {
       const address = book.take(subnet, owner, held);
       if (address !== undefined) held.set(address, owner);
       return address;

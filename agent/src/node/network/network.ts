@@ -111,7 +111,8 @@ export class ClusterNetwork implements TaskAddresses {
   async assign(taskId: string, take: (address: string) => void): Promise<void> {
     const { clock } = this.world;
     const untilMs = clock.nowMs() + startPatienceMs;
-    for (await this.update(); ; await sleep(clock, lookEveryMs)) {
+    await this.update();
+    for (;;) {
       const spec = this.liveTasks()?.find(({ id }) => id === taskId);
       if (!spec) return;
       if (!this.timer)
@@ -119,8 +120,12 @@ export class ClusterNetwork implements TaskAddresses {
           "it has none. Set 'network' on the cluster and deploy its nodes again, or set 'network: \"bridge\"' on the service or job",
         );
       const { obstacle, subnet } = this;
-      if (obstacle === undefined && subnet) return this.give(spec, subnet.subnet, take);
+      if (obstacle === undefined && subnet) {
+        this.give(spec, subnet.subnet, take);
+        return;
+      }
       if (clock.nowMs() >= untilMs) throw this.refusal(obstacle ?? "");
+      await sleep(clock, lookEveryMs);
     }
   }
 

@@ -65,10 +65,12 @@ export class OwnSubnet {
     const { stored } = this;
     const isTold = own.network?.subnet === stored?.subnet && isReady && untold.length === 0;
     if (stored && !stored.isRouted && isTold) this.keep({ ...stored, isRouted: true });
-    const isDue =
-      this.world.clock.nowMs() >= this.confirmedAtMs + confirmEveryMs ||
-      this.rivalRank() !== undefined;
-    if (range !== undefined && isReady && isDue && !this.isAsking) void this.ask(range);
+    if (range !== undefined && isReady && this.mustAsk()) void this.ask(range);
+  }
+
+  private mustAsk(): boolean {
+    const isOld = this.world.clock.nowMs() >= this.confirmedAtMs + confirmEveryMs;
+    return !this.isAsking && (isOld || this.rivalRank() !== undefined);
   }
 
   /** Throws if the disk fails. */

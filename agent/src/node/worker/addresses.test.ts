@@ -3,6 +3,8 @@ import type { TaskAddresses } from "../../ports/network";
 
 const address = "10.216.0.3";
 
+const assignAtOnce: TaskAddresses["assign"] = (_, take) => Promise.resolve(address).then(take);
+
 async function launched(addresses: TaskAddresses | undefined): Promise<WorkerBench> {
   const bench = new WorkerBench();
   bench.addresses = addresses;
@@ -13,9 +15,7 @@ async function launched(addresses: TaskAddresses | undefined): Promise<WorkerBen
 }
 
 test("a task without ports tells its address to the master and the catalog, also after a restart", async () => {
-  const assign = jest.fn((_: string, take: (address: string) => void) =>
-    Promise.resolve(take(address)),
-  );
+  const assign = jest.fn(assignAtOnce);
   const bench = await launched({ assign });
   await bench.restart();
   await bench.clock.advanceSettled(1000);
@@ -40,7 +40,7 @@ test("a node without the network fails the task, and does not start it on the br
 });
 
 test("a task that its node fails is stopped, and reports why", async () => {
-  const bench = await launched({ assign: (_, take) => Promise.resolve(take(address)) });
+  const bench = await launched({ assign: assignAtOnce });
   bench.worker.fail("a", "its subnet has changed");
   await bench.clock.advanceSettled(10_000);
   expect(bench.last("a")).toMatchObject({

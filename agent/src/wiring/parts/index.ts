@@ -35,15 +35,7 @@ export interface Parts {
  */
 export function partsOf(context: PartContext, firewall: NodePart): Parts {
   const consul = consulPart(context);
-  const network = networkPart(context, {
-    tunnel: () => encryption.tunnel(),
-    changed: () => {
-      void encryption.core?.update();
-      links.networkChanged();
-    },
-  });
-  const encryption: EncryptionPart = encryptionPart(context, network.core);
-  const links: LinksPart = linksPart(context, network.core, encryption.tunnel);
+  const { network, encryption, links } = networkingOf(context);
   const images = imagesPart(context);
   const containers = connectDocker({
     ...context.docker,
@@ -97,4 +89,18 @@ export function partsOf(context: PartContext, firewall: NodePart): Parts {
       askSelfTest: (node) => selfTest.askNode(node),
     },
   };
+}
+
+/** The tunnel carries the cluster network, whose subnet it announces. The links follow both. */
+function networkingOf(context: PartContext) {
+  const network = networkPart(context, {
+    tunnel: () => encryption.tunnel(),
+    changed: () => {
+      void encryption.core?.update();
+      links.networkChanged();
+    },
+  });
+  const encryption: EncryptionPart = encryptionPart(context, network.core);
+  const links: LinksPart = linksPart(context, network.core, encryption.tunnel);
+  return { network, encryption, links };
 }

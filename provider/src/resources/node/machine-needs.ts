@@ -62,8 +62,7 @@ export async function checkMachine(
     const installs = prepare === true;
     if (gets("encryption", plan, before))
       await checkEncryption(context, connection, plan, { survey, installs });
-    if (plan.network !== null && allKnown(plan.network))
-      await checkNetwork(connection, plan.network, before?.network ?? undefined);
+    await checkPlannedNetwork(connection, plan, before);
     if (isKnownIpv4(address) && address !== before?.address)
       await refuseMissingAddress(connection, address);
     if (gets("firewall", plan, before) && !(installs && survey.missing.includes("nft")))
@@ -78,6 +77,15 @@ export async function checkMachine(
           throw error;
       }),
   );
+}
+
+async function checkPlannedNetwork(
+  connection: Connection,
+  { network }: NodePlan,
+  before: NodeModel | undefined,
+): Promise<void> {
+  if (network !== null && allKnown(network))
+    await checkNetwork(connection, network, before?.network ?? undefined);
 }
 
 function isKnownIpv4(address: NodePlan["address"]): address is string {

@@ -23,7 +23,7 @@ const widestPrefix = 8;
 /** The first kernel that can refuse a packet before it is routed (Linux, commit f53b9b0bdc59). */
 const enforcingKernel = { major: 5, minor: 9 };
 
-export function rangeOf({ range }: Network): string {
+function rangeOf({ range }: Network): string {
   return range ?? clusterNetwork.defaultRange;
 }
 
@@ -42,7 +42,11 @@ export function planNetwork(context: Context, plan: NodePlan, prior: NodeModel |
       plan,
       `Its tasks have addresses from ${rangeOf(before)}, and cannot move to ${rangeOf(network)} while they run. Remove 'network' and deploy, in other stacks of this cluster first. Then set it with the new range, and deploy again.`,
     );
-  // The summary names no node, so that Terraform folds the warnings of many nodes into one.
+  warnOfSwitch(context, network, before);
+}
+
+/** A summary names no node, so that Terraform folds the warnings of many nodes into one. */
+function warnOfSwitch(context: Context, network: Network | null, before: Network | null): void {
   if (before && !network)
     context.diagnostics.warn(
       "The deploy switches the cluster network off",
