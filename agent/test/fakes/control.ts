@@ -457,7 +457,11 @@ export class FakeControl
 
   /** The framework's name determines the type of its commands. */
   commandsOf<Commands extends object>({ name }: CommandedFramework<Commands>): Commands {
-    return (name === "jobs" ? this.jobs : this) as unknown as Commands;
+    const own = new Map<string, object>([
+      ["jobs", this.jobs],
+      ["network", { problems: () => [] }],
+    ]);
+    return (own.get(name) ?? this) as Commands;
   }
 
   scaledServices(): ServiceView[] {

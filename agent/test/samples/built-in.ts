@@ -6,7 +6,9 @@ export const builtInNames = builtInFrameworks
   .map(({ name }) => name)
   .filter(
     (name) =>
-      !["alerts", "certificates", "images", "backups", "maintenance", "owners"].includes(name),
+      !["alerts", "certificates", "images", "backups", "maintenance", "owners", "network"].includes(
+        name,
+      ),
   );
 export const builtInIds = builtInNames.map((id) => ({ id }));
 export const builtInRoles = [...builtInNames].sort().map((name) => ({ name }));

@@ -84,6 +84,7 @@ test("each command that needs more than the right to read describes its entry", 
     }),
   );
   expect(silent.sort()).toEqual([
+    "claim",
     "continueImport",
     "download",
     "planRestore",
