@@ -14,7 +14,6 @@ import { declareProvider } from "./provider";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
 import { DataVolume, type DataVolumeProps } from "./volume";
-import type { WorkloadProps } from "./workload";
 
 interface TargetProps {
   readonly name?: string;
@@ -68,7 +67,7 @@ export abstract class DeployTarget extends Construct {
     this.checkNewService(name);
     const service = new Service(this, idOf("service", name, this.allServices), {
       ...props,
-      ...this.networkFor(`service '${name}'`, props),
+      hasNetwork: this.hasNetwork,
       name,
       accessKey: this.reference,
     });
@@ -87,7 +86,7 @@ export abstract class DeployTarget extends Construct {
       throw new Error(`cluster '${this.name}' already has a job '${name}'; names must differ`);
     const job = new Job(this, idOf("job", name, this.allJobs), {
       ...props,
-      ...this.networkFor(`job '${name}'`, props),
+      hasNetwork: this.hasNetwork,
       name,
       accessKey: this.reference,
     });
@@ -150,18 +149,6 @@ export abstract class DeployTarget extends Construct {
     for (const one of [...allServices, ...allJobs, ...allVolumes, ...allLoadBalancers])
       one.dependOn(node);
     for (const { resource } of this.images.values()) dependOn(resource, node);
-  }
-
-  private networkFor(
-    title: string,
-    { network, container }: WorkloadProps,
-  ): Pick<WorkloadProps, "network"> {
-    if (network === "cluster" && !this.hasNetwork)
-      throw new Error(
-        `${title} has 'network: "cluster"', but cluster '${this.name}' has no network: set 'network: true' on the cluster, or remove this prop`,
-      );
-    const isOpen = network === undefined && container?.network === undefined;
-    return isOpen && this.hasNetwork ? { network: "cluster" } : {};
   }
 
   /** A load balancer is a service, too, so their names must differ. */

@@ -22,21 +22,15 @@ it("puts services and jobs on the network, unless they choose another", () => {
 });
 
 it("lets another stack use the network only if it says so", () => {
-  const networkIn = (network: boolean): string =>
+  const networkIn = (network: boolean): boolean =>
     new ExistingCluster(new TerraformStack(new App(), "s"), "prod", { network }).addService("web", {
       image,
-    }).network;
-  expect([networkIn(false), networkIn(true)]).toEqual(["bridge", "cluster"]);
+    }).isOnClusterNetwork;
+  expect([networkIn(false), networkIn(true)]).toEqual([false, true]);
 });
 
-it("refuses a network without encryption, and a service on a network that is missing", () => {
+it("refuses a network without encryption", () => {
   expect(() => synthesized(() => undefined, { network: true })).toThrow("set 'encryption: true'");
-  const declare = (cluster: Cluster) =>
-    void cluster.addService("web", { image, network: "cluster" });
-  expect(() => synthesized(declare, { encryption: true })).toThrow(
-    "set 'network: true' on the cluster",
-  );
-  expect(synthesized(declare, networked)("service", "web")["network"]).toBe("cluster");
 });
 
 it("changes no service or job of Covey's own systems", () => {

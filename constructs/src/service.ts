@@ -254,7 +254,7 @@ export class Service extends Workload implements Linkable {
    * @throws Error if the service has no port, and is not on the cluster network
    */
   get link(): string {
-    if (this.#hasPorts || this.network === "cluster") return this.resource.name;
+    if (this.#hasPorts || this.isOnClusterNetwork) return this.resource.name;
     throw new Error(
       `${this.title}: a link leads to the ports of a service, but this one has none; set port to the one on which its program listens`,
     );

@@ -84,11 +84,11 @@ export interface WorkloadProps {
   /** Several ports, or one with a name. Cannot be combined with `port`. @default none */
   readonly ports?: readonly ServicePort[];
   /**
-   * `cluster`: each container has an address on the cluster's `network`. `bridge`: it is reached
-   * only at its declared ports. `host`: it uses the node's own network and addresses.
-   * @default "cluster" if the cluster has a `network`, else "bridge"
+   * `bridge`: a container is reached only at its declared ports. `host`: it uses the node's own
+   * network and addresses.
+   * @default the cluster's `network` if it has one, else "bridge"
    */
-  readonly network?: "bridge" | "host" | "cluster";
+  readonly network?: "bridge" | "host";
   /**
    * `false`: the containers reach everything in the cluster, whatever its `isolation`. Those on the
    * networks `bridge` and `host` always do.
@@ -162,6 +162,8 @@ export interface WorkloadProps {
 export interface InCluster {
   readonly name: string;
   readonly accessKey: string;
+  /** The cluster has a network. */
+  readonly hasNetwork?: boolean;
 }
 
 /** Attributes that the resources of services and jobs have in common. */
@@ -204,7 +206,9 @@ export abstract class Workload extends Construct {
   readonly secretEnv: Readonly<Record<string, string>>;
   readonly gpus: number;
   readonly ports: readonly ServicePort[];
-  readonly network: "bridge" | "host" | "cluster";
+  /** The cluster network counts as a bridge. */
+  readonly network: "bridge" | "host";
+  readonly isOnClusterNetwork: boolean;
   readonly env: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   readonly command: readonly string[] | undefined;
@@ -239,6 +243,7 @@ export abstract class Workload extends Construct {
     this.gpus = atLeast(this.title, "gpus", config.gpus ?? 0, 0);
     this.ports = portsOf(this.title, config);
     this.network = config.network ?? "bridge";
+    this.isOnClusterNetwork = usesClusterNetwork(config);
     this.env = mapOf(config.env);
     this.labels = mapOf(config.labels);
     this.command = config.command && listOf(config.command);
@@ -261,7 +266,7 @@ export abstract class Workload extends Construct {
       image: this.image,
       cpus: this.cpus,
       memoryMib: this.memory.toMebibytes(),
-      network: this.network,
+      network: this.networkWord(),
       killGraceMs: this.killGraceMs,
       ...this.limit(),
       ...(holdsAny(this.links) && { links: whenKnown(this.links, targetsOf) }),
@@ -279,6 +284,10 @@ export abstract class Workload extends Construct {
       ...constraintsConfig(this.constraints),
       ...this.provision(),
     };
+  }
+
+  private networkWord(): string {
+    return this.isOnClusterNetwork ? "cluster" : this.network;
   }
 
   private limit(): Pick<Common, "memoryLimitMib"> {
@@ -323,6 +332,14 @@ export abstract class Workload extends Construct {
       ...(holdsAny(this.files) && { files: filesConfig(this.title, this.files) }),
     };
   }
+}
+
+function usesClusterNetwork({
+  hasNetwork,
+  network,
+  container,
+}: WorkloadProps & InCluster): boolean {
+  return hasNetwork === true && network === undefined && container?.network === undefined;
 }
 
 function targetsOf(links: NonNullable<WorkloadProps["links"]>): Record<string, string> {
