@@ -22,9 +22,9 @@ export interface Front extends Pick<LinkPort, "protocol" | "hostPort"> {
 export interface LinkTarget {
   readonly name: string;
   readonly backends: readonly Backend[];
-  /** Of its instances on the cluster network. Absent: it has none there. */
+  /** The addresses of the target's instances on the cluster network. Absent: no instance has one. */
   readonly addresses?: readonly string[];
-  /** It has other instances too. */
+  /** The target also has instances without an address. */
   readonly isMixed?: true;
 }
 

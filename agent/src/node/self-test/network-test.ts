@@ -46,7 +46,7 @@ export function andNetwork(
 
 export class NetworkTest {
   private blockedSinceMs: number | undefined;
-  /** What the last test could try, as a text. */
+  /** The node's subnet at the last test, and whether the node had a peer then. */
   private tried = "";
 
   constructor(
