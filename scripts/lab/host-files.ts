@@ -28,7 +28,7 @@ export function etcFiles(settings: HostSettings): Readonly<Record<string, string
   return {
     hostname: lines(name),
     hosts: lines(...hosts),
-    // Describes what the host's first process does (host-init.ts), in the form of a System V init.
+    // Describes what the host's first process does (host-init.sh), in the form of a System V init.
     inittab: lines("id:2:initdefault:", "l2:2:wait:/etc/init.d/rc 2"),
     // The machine's resolver cannot be reached. Without one, a query fails at once instead of after
     // a timeout.

@@ -30,7 +30,6 @@ import {
 } from "./faults";
 import { HostDisk } from "./host-disk";
 import { etcFiles, hostKeyFile, writeEtc, type HostSettings } from "./host-files";
-import { hostInit } from "./host-init";
 import { HostProcesses } from "./host-processes";
 import type { LabSwitch } from "./lab-switch";
 import { unmountBelow } from "./mounts";
@@ -106,7 +105,7 @@ export class LabHost {
       mkdirSync(this.#path(folder), { recursive: true, mode: 0o700 });
     const { name, cgroup } = this.options;
     writeEtc(this.#path("etc"), etcFiles({ ...settings, name, cgroup }));
-    writeFileSync(this.#path("init.sh"), hostInit);
+    copyFileSync(join(__dirname, "host-init.sh"), this.#path("init.sh"));
     await settled([this.#createKey(), this.disk.create(diskMib)]);
     return this.#publicKey();
   }

@@ -1,12 +1,11 @@
-/**
- * The first process of a host, in its own namespaces. It puts the host's files over the machine's
- * programs, leaves the machine's file tree, and starts sshd, dockerd and the links in /etc/rc2.d,
- * like a System V init. It keeps running, because the kernel ends every process of the host with
- * it, and because a waiting shell also reaps orphans. `$1`: the host's folder; `$2`: the machine's
- * Consul, or empty.
- */
-export const hostInit = `set -eu
-folder=$1 disk=$1/disk root=$1/root consul=\${2:-}
+#!/bin/sh
+# The first process of a host, in its own namespaces. It puts the host's files over the machine's
+# programs, leaves the machine's file tree, and starts sshd, dockerd and the links in /etc/rc2.d,
+# like a System V init. It keeps running, because the kernel ends every process of the host with
+# it, and because a waiting shell also reaps orphans. `$1`: the host's folder; `$2`: the machine's
+# Consul, or empty.
+set -eu
+folder=$1 disk=$1/disk root=$1/root consul=${2:-}
 mount -o loop "$folder/disk.img" "$disk"
 first=
 [ -d "$disk/etc-and-all" ] || first=yes
@@ -27,7 +26,7 @@ chmod 1777 "$root/tmp"
 # The machine's services are not the host's: those are what is linked from now on.
 if [ -n "$first" ]; then
   rm -f "$root"/etc/rc?.d/*
-  mkdir -p "$root/etc/init.d" "$root/etc/rc0.d" "$root/etc/rc1.d" "$root/etc/rc2.d" "$root/etc/rc3.d" \\
+  mkdir -p "$root/etc/init.d" "$root/etc/rc0.d" "$root/etc/rc1.d" "$root/etc/rc2.d" "$root/etc/rc3.d" \
     "$root/etc/rc4.d" "$root/etc/rc5.d" "$root/etc/rc6.d"
   # Nor is what the machine's root has every shell do first, under sshd too: that may take long.
   rm -f "$root/root/.bashrc" "$root/root/.bash_profile" "$root/root/.profile"
@@ -68,4 +67,3 @@ for script in /etc/rc2.d/S*; do
   "$script" start >>/var/log/boot.log 2>&1 || echo "$script: ended with code $?" >>/var/log/boot.log
 done
 while :; do sleep 86400; done
-`;
