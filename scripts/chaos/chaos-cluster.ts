@@ -45,7 +45,13 @@ export class ChaosCluster {
   }
 
   async up(hosts: number, webInstances: number, signal: AbortSignal): Promise<void> {
-    await this.lab.up({ hosts, diskMib: 4096, signal });
+    // A current Docker guards its networks more strictly than the machine's.
+    await this.lab.up({
+      hosts,
+      diskMib: 4096,
+      signal,
+      ...(this.isolation && { docker: "current" }),
+    });
     // Removes the state of an earlier lab, which no longer exists.
     rmSync(this.#project, { recursive: true, force: true });
     mkdirSync(this.#project, { recursive: true });

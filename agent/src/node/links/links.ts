@@ -54,7 +54,7 @@ export class Links implements TaskFirewall {
   private readonly targets = new Map<string, Target>();
   private bridges: readonly string[];
   /** The rules in the kernel, and its listing of them. undefined: they must be set. */
-  private set: { readonly rules: string; readonly listed: string } | undefined;
+  private set: { readonly rules: string; readonly listed: Promise<string | undefined> } | undefined;
   private fault: string | undefined;
   private mustCompare = false;
   private timer: Timer | undefined;
@@ -137,26 +137,32 @@ export class Links implements TaskFirewall {
     this.timer ??= every(clock, checkEveryMs, () => this.check());
     const rules = rulesOf(this.place, facts);
     // New rules begin with empty sets, and a refused client may have ended at once.
-    if (this.set && rules !== this.set.rules) await this.list().catch(() => undefined);
+    const isChange = this.set && rules !== this.set.rules;
+    const noted = Promise.all([this.set?.listed, isChange && this.list()]);
     // After an unreadable file, the rules in the kernel are all that is known.
-    if (isEmpty(facts)) return this.world.tasks() && this.remove();
+    if (isEmpty(facts)) return noted.then(() => this.world.tasks() && this.remove());
     if (JSON.stringify(facts) !== JSON.stringify(this.facts)) keepFacts(this.world, facts);
     this.facts = facts;
+    // `nft` has listed the rules while the disk wrote.
+    await noted;
     if (rules === this.set?.rules) {
       if (!this.mustCompare) return;
       this.mustCompare = false;
-      if ((await this.list().catch(() => undefined)) === this.set.listed) return;
+      const [listed, found] = [await this.set.listed, await this.list()];
+      if (found !== undefined && found === listed) return;
       log.warn("somebody has changed or removed the rules of links: setting them again");
     }
     await table.replace(rules);
-    this.set = { rules, listed: await this.list() };
+    // A task's start need not wait for the listing.
+    this.set = { rules, listed: this.list() };
   }
 
-  /** Returns the rules in the kernel, and passes on the attempts that it has noted. */
-  private async list(): Promise<string> {
-    const { rules, attempts } = readListing(await this.world.table.list());
-    this.world.refused(attempts, this.facts ?? noFacts);
-    return rules;
+  /** Returns the rules in the kernel, if any, and passes on the attempts that it has noted. */
+  private async list(): Promise<string | undefined> {
+    const facts = this.facts ?? noFacts;
+    const listing = await this.world.table.list().then(readListing, () => undefined);
+    if (listing && !this.stopped) this.world.refused(listing.attempts, facts);
+    return listing?.rules;
   }
 
   private async remove(): Promise<void> {
