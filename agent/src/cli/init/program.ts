@@ -1,5 +1,5 @@
 import { consolePaths } from "../../contract/console";
-import { defaultPorts, wireguard } from "../../contract/index";
+import { clusterNetwork, defaultPorts, wireguard } from "../../contract/index";
 import { isPrivateAddress } from "../../model/private-address";
 import type { Machine } from "./machine";
 import type { OwnApp } from "./own-app";
@@ -24,8 +24,7 @@ export interface Wish {
 
 const localNodes = 3;
 const encryptionRemark = `\`encryption\` needs UDP port ${wireguard.port} open between the nodes.`;
-const networkRemark =
-  "`network` gives each container an address in 10.216.0.0/14, so a link carries every port.";
+const networkRemark = `\`network\` gives each container an address in ${clusterNetwork.defaultRange}, so a link carries every port.`;
 const firewallRemark =
   "Other machines reach only SSH, the API, load balancers and ports with `public: true`.";
 const prepareRemark =
