@@ -115,7 +115,7 @@ export { platformPattern, runsOn } from "../model/image/platform";
 export { ownImage, shortName } from "../model/image/reference";
 export { version } from "./version";
 export { decodePrincipalKey, digestKeyIn } from "./principal-key";
-export { newestPart, olderAgents } from "./since";
+export { type NewerPart, newestPart, olderAgents } from "./since";
 export { leastOf } from "../model/scale";
 export { scaleProblems, yieldingJobProblems } from "./scale";
 export type { ScaleView } from "./scale";

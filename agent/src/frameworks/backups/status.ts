@@ -1,4 +1,3 @@
-import { olderAgents } from "../../contract/index";
 import {
   type BackupStatus,
   isRestoring,
@@ -10,6 +9,7 @@ import { readStored } from "../../model/definition/read";
 import { errorMessage } from "../../model/error-message";
 import { ControlError } from "../../ports/control";
 import type { FrameworkHost } from "../../ports/framework";
+import { explainOlderAgents } from "../kit/older-agents";
 
 /** undefined: the store has never been backed up. A damaged value begins a new line, which prunes nothing. */
 export function statusOf(host: FrameworkHost): BackupStatus | undefined {
@@ -22,12 +22,7 @@ export function statusOf(host: FrameworkHost): BackupStatus | undefined {
 
 /** Why the cluster can neither be backed up nor restored. */
 export function olderAgentsOf(host: FrameworkHost): string | undefined {
-  const { gone = {} } = host.desired();
-  const agents = [...(host.agents?.() ?? [])].filter(([name]) => !gone[name]);
-  return olderAgents(
-    { part: "backup", since: "0.3.0" },
-    agents.map(([name, version]) => ({ name, version })),
-  );
+  return explainOlderAgents(host, { part: "backup", since: "0.3.0" });
 }
 
 /** The status, which is stored first if there is none. Throws ControlError if nothing may be changed now. */

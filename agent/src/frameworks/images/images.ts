@@ -1,5 +1,4 @@
 import type { ImageInput, ImageProgress, ImageView } from "../../contract/image";
-import { olderAgents } from "../../contract/index";
 import type { DesiredState } from "../../model/desired-state";
 import type { Blob, LayerUpload } from "../../model/image/blob";
 import { runsOn } from "../../model/image/platform";
@@ -11,6 +10,7 @@ import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import type { ImageUsers, LayerUploads, OrderBlobs, PreloadImage } from "../../ports/images";
 import { tolerate } from "../kit/unexpected";
+import { explainOlderAgents } from "../kit/older-agents";
 import { type ImagesCommands, routes, rules } from "./commands";
 import { Copies } from "./copies";
 import { assemble, readConfigs } from "./manifests";
@@ -161,12 +161,7 @@ export class ImagesFramework implements Framework<ImagesCommands> {
 
   private async beginUpload(): Promise<void> {
     await this.read();
-    const { gone = {} } = this.host.desired();
-    const agents = [...(this.host.agents?.() ?? [])].filter(([name]) => !gone[name]);
-    const older = olderAgents(
-      { part: "images", since: "0.3.0" },
-      agents.map(([name, version]) => ({ name, version })),
-    );
+    const older = explainOlderAgents(this.host, { part: "images", since: "0.3.0" });
     if (older !== undefined) throw new ControlError("conflict", `no image is stored: ${older}`);
     await this.records.noteUse();
     this.roundIn(roundEveryMs);

@@ -78,7 +78,7 @@ export function placingOf(
     tasks: run.parts.flatMap((one) => state.tasks.get(liveAttempt(one)?.task ?? "") ?? []),
     rankOf: (node) => ({
       ...evenRank,
-      failsSelfTest: state.nodes.facts.failsSelfTest(node, spec),
+      isUnfit: state.nodes.facts.isUnfit(node, spec),
       load: loadOn(run, part, node),
     }),
   });

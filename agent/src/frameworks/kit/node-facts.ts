@@ -1,8 +1,8 @@
-import { olderAgents } from "../../contract/index";
 import { concerns, type TaskNeeds } from "../../model/node/self-test";
 import { holdsPort } from "../../model/sharing/resources";
 import type { TaskSpec } from "../../model/task/task";
 import type { FrameworkHost } from "../../ports/framework";
+import { explainOlderAgents } from "./older-agents";
 
 /** The master's facts about nodes, beyond their offers. */
 export interface NodeFacts {
@@ -17,7 +17,7 @@ export interface NodeFacts {
   /** Why the image cannot run on the node. undefined: nothing is known against it. */
   readonly explainImage: (image: string, node: string) => string | undefined;
   /** Whether the node fails a check that concerns such a task, or lacks the task's network. */
-  readonly failsSelfTest: (node: string, task: TaskNeeds) => boolean;
+  readonly isUnfit: (node: string, task: TaskNeeds) => boolean;
   /** The nodes of the cluster whose agents the master has given up waiting for, by name. */
   readonly lostNodes: () => readonly string[];
   /** Also true for a node that has left the cluster. */
@@ -31,7 +31,7 @@ export const noFacts: NodeFacts = {
   tasksOn: () => [],
   explainOlder: () => undefined,
   explainImage: () => undefined,
-  failsSelfTest: () => false,
+  isUnfit: () => false,
   lostNodes: () => [],
   isLost: () => false,
 };
@@ -47,11 +47,6 @@ const outsidePart = { part: "a host port outside the nodes' range", since: "0.3.
 export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): NodeFacts {
   const { master } = host;
   if (!master) return noFacts;
-  const agents = (): { name: string; version: string }[] => {
-    const { gone = {} } = host.desired();
-    const all = [...(host.agents?.() ?? [])].map(([name, version]) => ({ name, version }));
-    return all.filter(({ name }) => !gone[name]);
-  };
   return {
     isInRange: (port) =>
       Object.keys(host.desired().nodes).some((node) =>
@@ -59,9 +54,9 @@ export function factsOf(host: FrameworkHost, { explainImage, heldOn }: Others): 
       ),
     ownPortsOf: (node) => master.infoOf(node)?.ownPorts ?? [],
     tasksOn: (node) => [...master.tasksOn(node), ...heldOn(node)],
-    explainOlder: () => olderAgents(outsidePart, agents()),
+    explainOlder: () => explainOlderAgents(host, outsidePart),
     explainImage,
-    failsSelfTest: (node, task) => {
+    isUnfit: (node, task) => {
       const { failedChecks = [], isolation } = master.infoOf(node) ?? {};
       const lacksNetwork = task.network === "cluster" && isolation === undefined;
       return lacksNetwork || failedChecks.some((one) => concerns(one, task));

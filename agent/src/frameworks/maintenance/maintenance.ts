@@ -1,4 +1,3 @@
-import { olderAgents } from "../../contract/index";
 import { shutdownLeaseMs, type ShutdownView } from "../../contract/maintenance";
 import { grouped } from "../../model/groups";
 import { type NodeShutdown, noMaintenance, shutsDown } from "../../model/node/maintenance";
@@ -10,6 +9,7 @@ import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { AskMember } from "../../ports/volumes";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
 import { RetryLoop } from "../kit/retry-loop";
+import { explainOlderAgents } from "../kit/older-agents";
 import type { MaintenanceCommands } from "./commands";
 import { dependenceOf, serviceTitle, volumeTitle } from "./dependence";
 import { objectionsOf } from "./objections";
@@ -96,12 +96,7 @@ export class MaintenanceFramework implements Framework<MaintenanceCommands> {
     const { host } = this;
     const unread = host.unread() ?? (host.recovering() && stillRecovering());
     if (unread) throw unread;
-    const { gone = {} } = host.desired();
-    const agents = Array.from(host.agents?.() ?? [], ([name, version]) => ({ name, version }));
-    const older = olderAgents(
-      { part: "shutdown", since: "0.4.0" },
-      agents.filter(({ name }) => !gone[name]),
-    );
+    const older = explainOlderAgents(host, { part: "shutdown", since: "0.4.0" });
     if (older !== undefined) throw new ControlError("conflict", older);
   }
 

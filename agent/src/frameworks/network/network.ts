@@ -1,5 +1,5 @@
 /** The master's part of the cluster network: it gives out the subnets, and explains the isolation. */
-import { olderAgents, type RaisedProblem } from "../../contract/index";
+import type { RaisedProblem } from "../../contract/index";
 import type { ClusterNetworkView, NotIsolatedView } from "../../contract/network";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -17,6 +17,7 @@ import { isIsolated } from "../../model/task/task-network";
 import { ControlError } from "../../ports/control";
 import type { BuiltInFramework, Framework, FrameworkHost } from "../../ports/framework";
 import { StoredCollection } from "../kit/stored-items";
+import { explainOlderAgents } from "../kit/older-agents";
 import { differingNodeProblems } from "./differing-nodes";
 import { type NodeTasks, notLinkedProblems } from "./not-linked";
 import { afterClaim, type Subnets } from "./subnets";
@@ -89,15 +90,10 @@ export class NetworkFramework implements Framework<NetworkCommands> {
     if (!networkRange.test(claim.range))
       throw new ControlError("invalid", `the range must be ${networkRange.rule}`);
     await this.host.settled();
-    const { nodes, gone = {} } = this.host.desired();
+    const { nodes } = this.host.desired();
     const isNode = (name: string): boolean => Object.hasOwn(nodes, name);
     if (!isNode(node)) throw new ControlError("conflict", `node '${node}' has not attached yet`);
-    const agents = [...(this.host.agents?.() ?? [])].map(([name, version]) => ({ name, version }));
-    const part = { part: "network", since: "0.5.0" };
-    const older = olderAgents(
-      part,
-      agents.filter(({ name }) => !gone[name]),
-    );
+    const older = explainOlderAgents(this.host, { part: "network", since: "0.5.0" });
     if (older !== undefined) throw new ControlError("conflict", older);
     const before = this.subnets();
     const next = afterClaim(before, node, claim, { isNode, announced });

@@ -2,7 +2,6 @@
  * Remembers which stack has created which thing. The provider writes these records and obeys them.
  * They restrict nobody else: the rights of principals do that.
  */
-import { olderAgents } from "../../contract/index";
 import { type OwnedKind, type Owner, ownerSchema, type OwnersView } from "../../contract/owner";
 import { serve } from "../../contract/route";
 import { api } from "../../contract/routes";
@@ -18,6 +17,7 @@ import type {
   FrameworkRequest,
 } from "../../ports/framework";
 import { type RecordKind, RecordReader } from "../kit/record-reader";
+import { explainOlderAgents } from "../kit/older-agents";
 
 /** undefined removes the record. Throws ControlError. */
 type SetOwner = (kind: OwnedKind, name: string, owner: Owner | undefined) => Promise<void>;
@@ -116,12 +116,7 @@ export class OwnersFramework implements Framework<OwnersCommands> {
   }
 
   private async set(kind: OwnedKind, name: string, owner: Owner | undefined): Promise<void> {
-    const { gone = {} } = this.host.desired();
-    const agents = [...(this.host.agents?.() ?? [])].filter(([node]) => !gone[node]);
-    const older = olderAgents(
-      { part: "owners", since: "0.5.0" },
-      agents.map(([node, version]) => ({ name: node, version })),
-    );
+    const older = explainOlderAgents(this.host, { part: "owners", since: "0.5.0" });
     if (owner && older !== undefined)
       throw new ControlError("conflict", `no owner is stored: ${older}`);
     await this.host.records.write(new Map([[keyOf(kind, name), owner && JSON.stringify(owner)]]));

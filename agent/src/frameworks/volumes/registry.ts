@@ -1,7 +1,6 @@
 import {
   type JobView,
   newestPart,
-  olderAgents,
   type Report,
   type RunRequest,
   type RunView,
@@ -24,6 +23,7 @@ import type { LiveTask, MasterAccess } from "../../ports/master-access";
 import type { ImportCalls, OrderVolume } from "../../ports/volumes";
 import { isReady } from "../kit/known-task";
 import { storedVolumes, type Volumes } from "../kit/volume-places";
+import { explainOlderAgents } from "../kit/older-agents";
 import { checkChange } from "./rules";
 
 const lostCheckMs = 250;
@@ -165,14 +165,7 @@ export class Registry {
   /** Names the agents that could not read this record, or a part of one. undefined: all can. */
   olderAgents(record: Partial<Volume>): string | undefined {
     const part = newestPart("volumes", record);
-    const agents = [...(this.host.agents?.() ?? [])].filter(([name]) => !this.isGone(name));
-    return (
-      part &&
-      olderAgents(
-        part,
-        agents.map(([name, version]) => ({ name, version })),
-      )
-    );
+    return part && explainOlderAgents(this.host, part);
   }
 
   isGone(node: string): boolean {

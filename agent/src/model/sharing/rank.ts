@@ -1,7 +1,7 @@
 /** How well a node suits the next task of a workload. The first criterion that differs decides. */
 export interface Rank {
-  /** A node that fails its self-test comes after all others. */
-  readonly failsSelfTest: boolean;
+  /** A node that fails its self-test, or lacks the network of the task, comes after all others. */
+  readonly isUnfit: boolean;
   /** A node comes first if an old task there waits to hand its shared ports to a successor. */
   readonly hasPredecessor: boolean;
   /** The workload's current tasks on the node, plus its recent failures there. Fewer come first. */
@@ -14,7 +14,7 @@ export interface Rank {
 
 /** The rank of a node of which nothing is known. */
 export const evenRank: Rank = {
-  failsSelfTest: false,
+  isUnfit: false,
   hasPredecessor: false,
   load: 0,
   distance: 0,
@@ -23,7 +23,7 @@ export const evenRank: Rank = {
 
 /** Negative: the node of `a` comes first. */
 export function compareRanks(a: Rank, b: Rank): number {
-  if (a.failsSelfTest !== b.failsSelfTest) return a.failsSelfTest ? 1 : -1;
+  if (a.isUnfit !== b.isUnfit) return a.isUnfit ? 1 : -1;
   if (a.hasPredecessor !== b.hasPredecessor) return a.hasPredecessor ? -1 : 1;
   return a.load - b.load || a.distance - b.distance || a.oldTasks - b.oldTasks;
 }
@@ -31,6 +31,6 @@ export function compareRanks(a: Rank, b: Rank): number {
 /** The rank once the node has got more of the workload's tasks. The first of them is the successor. */
 export function withTasks(rank: Rank, count: number): Rank {
   if (count === 0) return rank;
-  const { failsSelfTest, load, distance, oldTasks } = rank;
-  return { failsSelfTest, hasPredecessor: false, load: load + count, distance, oldTasks };
+  const { isUnfit, load, distance, oldTasks } = rank;
+  return { isUnfit, hasPredecessor: false, load: load + count, distance, oldTasks };
 }

@@ -30,7 +30,7 @@ export function rankerOf(sight: Sight, predecessors: readonly Instance[]): (node
     const isExcused = failures > 0 && holders?.has(node) === true;
     return {
       // Clients know the address of a node with a predecessor, so another node is no substitute.
-      failsSelfTest: waiting === 0 && facts.failsSelfTest(node, spec),
+      isUnfit: waiting === 0 && facts.isUnfit(node, spec),
       hasPredecessor: waiting > 0 && current === 0 && failures < 2,
       load: current + failures - Number(isExcused),
       distance: distanceOf(holders, node, isExcused),

@@ -190,6 +190,6 @@ function hasRoom(state: SchedulerState, need: ServiceSpec, node: string, all: Su
   const supply = { ...all, nodes: all.nodes.filter((one) => one.node === node) };
   const staying = [...state.counts(need.name).instances.values()];
   const { facts } = state.nodes;
-  if (facts.failsSelfTest(node, need)) return false;
+  if (facts.isUnfit(node, need)) return false;
   return forecast({ need, count: 1, supply, facts, staying, going: [] }).placed === 1;
 }

@@ -15,7 +15,7 @@ export function selfTest({ service, counts, cluster, at }: Sight): Hold | undefi
   const { facts, draining } = cluster.nodes;
   if (counts.alive === counts.good || wantsNone(spec)) return undefined;
   const alive = [...counts.instances.values()].filter((one) => counts.isAlive(one));
-  const isBroken = ({ node }: Instance): boolean => facts.failsSelfTest(node, spec);
+  const isBroken = ({ node }: Instance): boolean => facts.isUnfit(node, spec);
   const stopsFirst = [spec.exclusive, spec.volumes, spec.yields, search.unplaced].some(Boolean);
   // A successor that is ready on a sound node is proof enough.
   if (!stopsFirst && !alive.some((one) => one.version === version && isBroken(one)))
