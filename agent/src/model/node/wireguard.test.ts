@@ -1,5 +1,5 @@
 import type { RunProgram } from "./host-firewall";
-import { listRoutingRules, removeWireguard } from "./wireguard";
+import { listRoutedRanges, listRoutingRules, removeWireguard } from "./wireguard";
 
 const listing = `0:\tfrom all lookup local proto kernel
 74:\tfrom all ipproto tcp dport 22 goto 78 [unresolved] proto kernel
@@ -13,6 +13,22 @@ const cleared = [`-4 rule del ${tunnel}`, `-4 rule del ${bypass}`, "-4 route flu
 describe("WireGuard on a machine", () => {
   it("lists only Covey's routing rules, in one spelling", async () => {
     expect(await listRoutingRules(() => Promise.resolve(listing))).toEqual([bypass, tunnel]);
+  });
+
+  it("lists only Covey's routes, also after the device or the route behind it is lost", async () => {
+    const routes = [
+      "10.216.0.0/14 dev covey-wg scope link src 10.0.0.1 metric 1 ",
+      "unreachable 10.216.0.0/14 metric 2 ",
+      "unreachable 10.120.0.0/16 metric 2 ",
+      "10.124.0.0/16 dev covey-wg scope link src 10.0.0.1 metric 1 ",
+      "192.168.7.0/24 via 10.0.0.9 dev eth0 metric 2 ",
+      "unreachable 192.168.8.0/24 metric 20 ",
+    ];
+    expect(await listRoutedRanges(() => Promise.resolve(routes.join("\n")))).toEqual([
+      "10.216.0.0/14",
+      "10.120.0.0/16",
+      "10.124.0.0/16",
+    ]);
   });
 
   it.each([

@@ -42,10 +42,18 @@ export async function listRoutingRules(run: RunProgram): Promise<string[]> {
     );
 }
 
-/** The ranges of the cluster network that the machine routes. */
+/** The ranges of the cluster network that the machine routes. Another program may use the same protocol. */
 export async function listRoutedRanges(run: RunProgram): Promise<string[]> {
   const listing = await run("ip", "-4", "route", "show", "proto", `${wireguard.routeProtocol}`);
-  return [...new Set(listing.match(/[\d.]+\/\d+/g))];
+  const own = new RegExp(
+    `^(?:unreachable (\\S+) metric 2 *$|(\\S+) dev ${wireguard.device} )`,
+    "gm",
+  );
+  const ranges = Array.from(
+    listing.matchAll(own),
+    ([, behind, through]) => behind ?? through ?? "",
+  );
+  return [...new Set(ranges)];
 }
 
 /** The `encryptionTable` of the node that has the machine's device. undefined: no node has it. */
