@@ -42,6 +42,8 @@ export class FakeCluster {
   readonly tasksOf = new Map<string, Json[]>();
   why: Json = { refusals: [], failures: [] };
   nodes: Json[] | undefined;
+  /** The answer to `GET /v1/status`. */
+  status: Json | undefined;
   /** The answer to dry runs, and the dry runs. */
   dryRun: Json | undefined;
   readonly dryRuns: Json[] = [];
@@ -101,7 +103,8 @@ export class FakeCluster {
     if (this.#lacks(asked)) return [404, { code: "not-found", detail: "no such path" }];
     const dryRun = /^\/v1\/services\/([^/]+)\/dry-run$/.exec(asked.url ?? "")?.[1];
     if (dryRun !== undefined) return this.#dryRun(dryRun, body);
-    if (this.nodes && asked.url === "/v1/nodes") return [200, this.nodes];
+    const fixed = { "/v1/nodes": this.nodes, "/v1/status": this.status }[asked.url ?? ""];
+    if (fixed) return [200, fixed];
     const problem = this.problems.shift();
     return problem ? [Number(problem["status"]), problem] : this.#route(asked, body);
   }

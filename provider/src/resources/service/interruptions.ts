@@ -20,7 +20,6 @@ export async function warnOfInterruptions(
 ): Promise<void> {
   if (!prior) return;
   warnOfUnknownEffect(context, plan, prior);
-  warnOfLeftNetwork(context, plan, prior);
   if (replacesOnlyInstance(plan, prior))
     await warnWhereNoSuccessor(context, { ...plan, instances: 1 }, `service '${prior.name}'`);
 }
@@ -41,20 +40,6 @@ function warnOfUnknownEffect({ diagnostics }: Context, plan: ServicePlan, prior:
     diagnostics.warn(
       `Updating service '${prior.name}' may fail requests`,
       "Some of its values, such as a built image, are known only in the apply. If they change, each instance ends first, then starts: the new one needs the old one's volume or port, or the service is exclusive.",
-    );
-}
-
-/** The constructs choose the network, so a lost prop of the cluster moves every service. */
-function warnOfLeftNetwork(
-  { diagnostics }: Context,
-  { network }: ServicePlan,
-  prior: ServiceModel,
-) {
-  // The summary names no service, so that Terraform folds many warnings into one.
-  if (prior.network === "cluster" && !isUnknown(network) && network !== "cluster")
-    diagnostics.warn(
-      "A service leaves the cluster network",
-      `Service '${prior.name}' is then not isolated, and its links carry only declared ports. To keep it there, set 'network: true' on its Cluster or ExistingCluster, and no 'network' on the service.`,
     );
 }
 

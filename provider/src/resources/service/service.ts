@@ -9,6 +9,7 @@ import { nothingRestarts, plannedEffect } from "./effect";
 import { warnWhereNoPlace } from "./foresee";
 import { warnOfIgnoredParameters } from "./ignored-parameters";
 import { warnOfInterruptions } from "./interruptions";
+import { warnOfLostIsolation } from "./isolation";
 import { warnOfEarlierData, withKeptImage } from "./kept-image";
 import { deadlineOf, readService, service, type Settling, settleService } from "./operations";
 import { retire } from "./retire";
@@ -75,6 +76,7 @@ async function planService(
   await warnWhereNoPlace(context, planned, prior);
   const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
   await warnOfInterruptions(context, plan, prior);
+  await warnOfLostIsolation(context, plan, prior);
   if (!prior || !isUnfinished(context)) return plan;
   const effect = plan.effect === null || plan.effect === nothingRestarts ? continues : plan.effect;
   return { ...plan, version: UNKNOWN, healthy: UNKNOWN, effect };
