@@ -28,7 +28,7 @@ const program: Program = (on, { Size }) => {
   const command = ["sh", "-c", "httpd -f -p $PORT_MAIN -h /www"];
   const ports = [{ name: "main", port: 0, hostPort: 31_100 }];
   const web = on.addService("web", { ...small, everywhere: true, network: "host", command, ports });
-  const page = on.addService("page", { ...small, port: 80 });
+  const page = on.addService("page", { ...small, everywhere: true, port: 80 });
   on.addService("client", { ...small, everywhere: true, links: { page }, secrets: { key: "k" } });
   if (hasBalancer)
     on.addLoadBalancer("front", {
@@ -49,6 +49,11 @@ function rulesOf(name: string): Promise<string> {
   return on(name, name === "h2" ? `${zones}; ${zones} --permanent` : "ufw show added");
 }
 
+function fetchFrom(name: string, urls: readonly string[]): Promise<string> {
+  const gets = urls.map((url) => `busybox timeout 5 wget -q -O - http://${url}/`).join(" && ");
+  return on(name, `docker exec $(docker ps -q --filter name=^covey-client) sh -c '${gets}'`);
+}
+
 /** Each node's container resolves a name, follows a link, and reaches a task on every node. */
 function whole(nodes: readonly string[]): Promise<unknown> {
   const urls = [
@@ -56,10 +61,19 @@ function whole(nodes: readonly string[]): Promise<unknown> {
     "web.service.consul:31100",
     ...nodes.map((one) => `${host(one).address}:31100`),
   ];
-  const gets = urls.map((url) => `busybox timeout 5 wget -q -O - http://${url}/`).join(" && ");
   return waitToPass("all nodes to reach each other", patience, async () => {
-    for (const name of nodes)
-      await on(name, `docker exec $(docker ps -q --filter name=^covey-client) sh -c '${gets}'`);
+    for (const name of nodes) await fetchFrom(name, urls);
+    await cluster.covey("status", "--check");
+  });
+}
+
+/** Each node's client reaches each node's `page` at the task's own address. */
+function everyPortIsReached(): Promise<unknown> {
+  return waitToPass("all tasks to reach each other", patience, async () => {
+    const pages = (await cluster.covey.json("tasks")).filter(({ service }) => service === "page");
+    expect(pages).toHaveLength(all.length);
+    const urls = ["page", ...pages.map(({ networkAddress }) => networkAddress ?? "")];
+    for (const name of all) await fetchFrom(name, urls);
     await cluster.covey("status", "--check");
   });
 }
@@ -131,6 +145,17 @@ describeWith(
         "firewall-cmd --query-port=9999/tcp; firewall-cmd --reload; firewall-cmd --add-port=9999/tcp",
       );
       expect(await openToStranger("h2")).toEqual(listeners);
+      await whole(all);
+    });
+
+    it("let the cluster network's packets through, also after a reload", async () => {
+      cluster.options = { ...cluster.options, encryption: true, network: { isolation: "enforce" } };
+      expectDone(await cluster.deploy(program));
+      await everyPortIsReached();
+      await on("h2", "firewall-cmd --reload; firewall-cmd --add-port=9999/tcp");
+      await everyPortIsReached();
+      cluster.options = { voters: 1, prepare: true };
+      expectDone(await cluster.deploy(program));
       await whole(all);
     });
 
