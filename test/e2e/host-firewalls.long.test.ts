@@ -2,9 +2,10 @@
 import { describeWith } from "../../agent/test/needs";
 import { run } from "../../scripts/command";
 import { ensureHaproxyImage } from "../../scripts/images/haproxy-image";
+import { upgradeDocker } from "../../scripts/lab/docker-upgrade";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage, haproxyImage } from "../../scripts/paths";
-import { waitToPass } from "../../scripts/wait";
+import { waitFor, waitToPass } from "../../scripts/wait";
 import { installOnHosts } from "./host-packages";
 import { LabCluster, type Program } from "./lab-cluster";
 import { accepts } from "./open-ports";
@@ -44,6 +45,18 @@ function on(name: string, script: string): Promise<string> {
   return run(first, words, patiently);
 }
 
+/** As at a real boot, Docker starts after firewalld. */
+async function startFirewalld(): Promise<void> {
+  await on(
+    "h2",
+    `pid=$(cat /run/docker.pid); kill $pid; while [ -e /run/docker.pid ]; do sleep 0.2; done
+      service dbus start >/dev/null 2>&1; firewalld`,
+  );
+  await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --state"));
+  await host("h2").startEngine();
+  await waitToPass("Docker", patience, () => on("h2", "docker ps"));
+}
+
 function rulesOf(name: string): Promise<string> {
   const zones = "firewall-cmd --list-all-zones";
   return on(name, name === "h2" ? `${zones}; ${zones} --permanent` : "ufw show added");
@@ -74,7 +87,7 @@ function everyPortIsReached(): Promise<unknown> {
     expect(pages).toHaveLength(all.length);
     const urls = ["page", ...pages.map(({ networkAddress }) => networkAddress ?? "")];
     for (const name of all) await fetchFrom(name, urls);
-    await cluster.covey("status", "--check");
+    await cluster.covey("doctor");
   });
 }
 
@@ -97,15 +110,7 @@ describeWith(
       for (const name of ["h1", "h3"])
         await on(name, "ufw allow 22/tcp; ufw logging off; ufw --force enable");
       await on("h1", "ufw allow 8080 comment mine; ufw deny log 8081");
-      // As at a boot, Docker starts after firewalld.
-      await on(
-        "h2",
-        `pid=$(cat /run/docker.pid); kill $pid; while [ -e /run/docker.pid ]; do sleep 0.2; done
-      service dbus start >/dev/null 2>&1; firewalld`,
-      );
-      await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --state"));
-      await host("h2").startEngine();
-      await waitToPass("Docker", patience, () => on("h2", "docker ps"));
+      await startFirewalld();
       // A reload by Covey would drop this rule.
       await on("h2", "firewall-cmd --add-port=9999/tcp");
       rulesBefore = await Promise.all(all.map(rulesOf));
@@ -148,9 +153,21 @@ describeWith(
       await whole(all);
     });
 
-    it("let the cluster network's packets through, also after a reload", async () => {
+    it("let the cluster network through, with Docker 20.10 after the doctor's advice", async () => {
       cluster.options = { ...cluster.options, encryption: true, network: { isolation: "enforce" } };
       expectDone(await cluster.deploy(program));
+      const advice = await waitFor("the advice", patience, async () => {
+        const said = (await cluster.covey.tries("doctor", "--json")).stdout;
+        return said.match(/(?<=')firewall-cmd [^']+/g) ?? undefined;
+      });
+      await on("h2", advice.join("; "));
+      await everyPortIsReached();
+    });
+
+    it("let the cluster network through with a current Docker, without further rules", async () => {
+      await on("h2", "firewall-cmd --permanent --zone=trusted --remove-interface=covey-wg");
+      await upgradeDocker(cluster.lab, "h2");
+      await startFirewalld();
       await everyPortIsReached();
       await on("h2", "firewall-cmd --reload; firewall-cmd --add-port=9999/tcp");
       await everyPortIsReached();

@@ -17,6 +17,8 @@ import type { SelfTestWorld } from "./self-test";
 const switchWithinMs = 120_000;
 const check = "network";
 const { bridge } = clusterNetwork;
+/** From version 27 on, Docker itself lets firewalld forward to its bridges (moby/moby#47745). */
+const trustTunnel = `firewall-cmd --permanent --zone=trusted --add-interface=${wireguard.device}`;
 
 export interface NetworkTestWorld {
   readonly clock: Clock;
@@ -132,7 +134,7 @@ function faultOf(
   if (dns !== undefined)
     return `a container resolves no name (${dns}): let the machine's firewall accept packets from ${bridge}, as by 'ufw allow in on ${bridge}'`;
   if (isClosed)
-    return `other nodes do not reach a container at ${address}: ${forwarding(wireguard.device)}. If Docker uses nftables, drain the node for five minutes, so that the agent makes its network again`;
+    return `other nodes do not reach a container at ${address}: ${forwarding(wireguard.device)}. With firewalld, run '${trustTunnel}' and 'firewall-cmd --reload'. If Docker uses nftables, drain the node for five minutes, so that the agent makes its network again`;
   if (isEnforced && outbound === undefined)
     return "an isolated container has reached the agent's port: the agent's log says why it cannot set the rules of links";
   return undefined;
