@@ -155,12 +155,15 @@ describeWith(
 
     it("let the cluster network through, with Docker 20.10 after the doctor's advice", async () => {
       cluster.options = { ...cluster.options, encryption: true, network: { isolation: "enforce" } };
-      expectDone(await cluster.deploy(program));
+      cluster.project.deadlineMs = patiently.deadlineMs;
+      // The deploy waits to replace the instances on h2, until that node passes its self-test.
+      const deployed = cluster.deploy(program);
       const advice = await waitFor("the advice", patience, async () => {
         const said = (await cluster.covey.tries("doctor", "--json")).stdout;
         return said.match(/(?<=')firewall-cmd [^']+/g) ?? undefined;
       });
       await on("h2", advice.join("; "));
+      expectDone(await deployed);
       await everyPortIsReached();
     });
 
