@@ -43,7 +43,7 @@ export class FakeCluster {
   why: Json = { refusals: [], failures: [] };
   nodes: Json[] | undefined;
   /** The answer to `GET /v1/status`. */
-  status: Json | undefined;
+  status: Json = {};
   /** The answer to dry runs, and the dry runs. */
   dryRun: Json | undefined;
   readonly dryRuns: Json[] = [];
