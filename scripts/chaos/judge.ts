@@ -138,6 +138,7 @@ function ofDns(picture: Picture, { node, status, dns }: HostPicture): readonly s
   });
 }
 
+/** On the cluster network, a task without ports has an entry too, with the port 0. */
 function expectedInDns(
   picture: Picture,
   name: string,
@@ -147,7 +148,8 @@ function expectedInDns(
   if (name === masterName) return master === undefined ? [] : [master];
   return liveTasks(picture)
     .filter((task) => task.service === name && task.healthy !== false)
-    .flatMap(({ address, ports: [port] }) => (port ? [`${address}:${port.hostPort}`] : []));
+    .filter(({ ports, networkAddress }) => ports.length > 0 || networkAddress !== undefined)
+    .map(({ address, ports: [port] }) => `${address}:${port?.hostPort ?? 0}`);
 }
 
 export function liveTasks({ tasks }: Picture): Picture["tasks"] {
