@@ -50,7 +50,7 @@ async function startFirewalld(): Promise<void> {
   await on(
     "h2",
     `pid=$(cat /run/docker.pid); kill $pid; while [ -e /run/docker.pid ]; do sleep 0.2; done
-      service dbus start >/dev/null 2>&1; firewalld`,
+      [ -S /run/dbus/system_bus_socket ] || service dbus start >/dev/null 2>&1; firewalld`,
   );
   await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --state"));
   await host("h2").startEngine();
@@ -197,8 +197,8 @@ describeWith(
         "pid=$(cat /run/firewalld.pid); kill $pid; while [ -e /proc/$pid ]; do sleep 0.2; done",
       );
       expectDone(await cluster.project.destroy());
-      await on("h2", "firewalld");
-      await waitToPass("firewalld", patience, () => on("h2", "firewall-cmd --add-port=9999/tcp"));
+      await startFirewalld();
+      await on("h2", "firewall-cmd --add-port=9999/tcp");
       expect(await Promise.all(all.map(rulesOf))).toEqual(rulesBefore);
       for (const name of all) await on(name, "test ! -e /run/covey");
     });
