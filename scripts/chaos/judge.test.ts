@@ -95,6 +95,17 @@ describe("the judge of a healed cluster", () => {
     ]);
   });
 
+  it.each([
+    [undefined, []],
+    ["10.216.0.3", ["10.99.0.1:0"]],
+  ])("expects a node's tasks without ports and with the address %s in DNS as %j", (at, listed) => {
+    const tasks = ["a", "b"].map((id) => task(id, "n1", { ports: [], networkAddress: at }));
+    const ofDns = (places: string[]) =>
+      judged({ ...dns("web", ...places), tasks }).filter((one) => one.startsWith("DNS of n3"));
+    expect(ofDns(listed)).toEqual([]);
+    expect(ofDns(["10.99.0.2:0"])).toHaveLength(1);
+  });
+
   it("expects as many instances of a service that scales as it wants", () => {
     const wanting = (wish: number): Picture => {
       const scale = { wish } as ServiceView["scale"];

@@ -146,10 +146,12 @@ function expectedInDns(
 ): readonly string[] {
   if (name === agentsName) return picture.hosts.map(({ address }) => address);
   if (name === masterName) return master === undefined ? [] : [master];
-  return liveTasks(picture)
+  const records = liveTasks(picture)
     .filter((task) => task.service === name && task.healthy !== false)
     .filter(({ ports, networkAddress }) => ports.length > 0 || networkAddress !== undefined)
     .map(({ address, ports: [port] }) => `${address}:${port?.hostPort ?? 0}`);
+  // Consul answers equal records once.
+  return [...new Set(records)];
 }
 
 export function liveTasks({ tasks }: Picture): Picture["tasks"] {
