@@ -242,7 +242,7 @@ describe("whatever Terraform knows only later", () => {
     });
   });
 
-  const workload = (): Omit<Required<WorkloadProps>, "port" | "dependsOn"> => {
+  const workload = (): Omit<Required<WorkloadProps>, "port" | "dependsOn" | "uses"> => {
     const container: Required<ContainerOptions> = {
       user: "1",
       readOnlyRoot: true,
@@ -303,7 +303,15 @@ describe("whatever Terraform knows only later", () => {
     const sample: Named<
       Omit<
         ServiceProps,
-        "port" | "health" | "readiness" | "dnsNames" | "problems" | "scale" | "dependsOn" | "system"
+        | "uses"
+        | "port"
+        | "health"
+        | "readiness"
+        | "dnsNames"
+        | "problems"
+        | "scale"
+        | "dependsOn"
+        | "system"
       >
     > = {
       ...workload(),
@@ -343,7 +351,7 @@ describe("whatever Terraform knows only later", () => {
   });
 
   it("may be in a job", () => {
-    const sample: Named<Omit<JobProps, "port" | "after" | "dependsOn">> = {
+    const sample: Named<Omit<JobProps, "port" | "after" | "dependsOn" | "uses">> = {
       ...workload(),
       name: "nightly",
       schedule: Schedule.cron("@daily"),

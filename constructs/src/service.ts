@@ -17,9 +17,10 @@ import type { Node } from "./node";
 import { namesOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { type Scale, scaleConfig } from "./scale";
+import type { Linkable } from "./uses";
 import type { DataVolume } from "./volume";
 import { atLeast, Workload } from "./workload";
-import type { InCluster, Linkable, WorkloadProps } from "./workload";
+import type { InCluster, WorkloadProps } from "./workload";
 
 /** How a new version takes the place of the old one. */
 export interface Update {

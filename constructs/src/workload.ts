@@ -15,6 +15,7 @@ import { checkedName } from "./names";
 import { portsOf } from "./ports";
 import type { ServicePort } from "./ports";
 import { Size } from "./size";
+import { type Linkable, type Usable, withUses } from "./uses";
 
 /** An entry of `volumes` in a service or job. Made by `DataVolume.at`. */
 export interface VolumeMount {
@@ -53,12 +54,6 @@ export interface Artifact {
   readonly extract?: boolean | Late;
   /** Permissions of a file that is not extracted, octal. @default "644" */
   readonly mode?: string;
-}
-
-/** The target of a link: a service, or a system that has clients. */
-export interface Linkable {
-  /** Its name in the catalog. If the value comes from a resource, the deploy waits for that. */
-  readonly link: string;
 }
 
 /** The props by which services and jobs describe their containers. */
@@ -102,6 +97,12 @@ export interface WorkloadProps {
    * @default none
    */
   readonly links?: Readonly<Record<string, string | Linkable>>;
+  /**
+   * Databases and queues by the variable that gets their URL: `{ DATABASE_URL: database }`. Each entry
+   * adds a link, and the URL through that link as in `secretEnv`. The deploy waits for the target.
+   * @default none
+   */
+  readonly uses?: Readonly<Record<string, Usable>>;
   /**
    * The deploy waits until these services are ready and these jobs are stored, or have run if they
    * have `runOnDeploy`. The order does not apply when the cluster replaces an instance.
@@ -238,8 +239,7 @@ export abstract class Workload extends Construct {
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
     this.memory = config.memory ?? Size.mebibytes(64);
     this.memoryLimit = config.memoryLimit;
-    this.links = mapOf(config.links);
-    this.secretEnv = mapOf(config.secretEnv);
+    ({ links: this.links, secretEnv: this.secretEnv } = withUses(this.title, config));
     this.gpus = atLeast(this.title, "gpus", config.gpus ?? 0, 0);
     this.ports = portsOf(this.title, config);
     this.network = config.network ?? "bridge";

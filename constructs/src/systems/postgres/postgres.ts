@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { Annotations } from "../../engine";
-import { given, Health, MemberSet, Size } from "../../kit";
+import { given, Health, loginInUrl, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
   DataVolumeProps,
@@ -9,6 +9,7 @@ import type {
   MemberDefinition,
   MemberProps,
   Service,
+  Usable,
 } from "../../kit";
 import { defaultImages } from "../default-images";
 import { Database, type DatabaseProps, type DatabaseServer } from "./database/database";
@@ -39,7 +40,7 @@ export interface PostgresProps extends MemberProps, Pick<DataVolumeProps, (typeo
 }
 
 /** PostgreSQL with Patroni and synchronous commit. Made by `Cluster.addPostgres`. */
-export class Postgres {
+export class Postgres implements Usable {
   readonly volume: DataVolume;
   readonly service: Service;
   readonly port: number;
@@ -51,7 +52,7 @@ export class Postgres {
   /** For `links` of a client: the primary. */
   readonly link: string;
   readonly #set: MemberSet;
-  readonly #server: DatabaseServer;
+  readonly #server: DatabaseServer & { readonly props: PostgresProps };
   /** The names of the databases, by those of their services. */
   readonly #databases = new Map<string, string>();
 
@@ -86,6 +87,12 @@ export class Postgres {
       );
     this.#databases.set(keeper, name);
     return new Database(this.#server, name, props);
+  }
+
+  /** The superuser's URL of the database `postgres`, for a client with this name in its `links`. */
+  urlAt(host: string): string {
+    const login = loginInUrl("postgres", this.#server.props.password, this.password);
+    return `postgresql://${login}@${host}:${this.port}/postgres`;
   }
 
   /** For `env` of a client that is the superuser: the variables that libpq reads. */

@@ -7,6 +7,7 @@ import {
   Health,
   isLate,
   Load,
+  loginInUrl,
   MemberSet,
   Size,
 } from "../../kit";
@@ -19,6 +20,7 @@ import type {
   MemberProps,
   Service,
   ServiceProps,
+  Usable,
 } from "../../kit";
 import { chosenImage, defaultImages } from "../default-images";
 import { rabbitmqConf, tickSeconds } from "./settings";
@@ -70,7 +72,7 @@ const user = "999:999";
 const sparingly = { intervalMs: 2000, timeoutMs: 5000 };
 
 /** A cluster of RabbitMQ brokers with quorum queues. Made by `Cluster.addRabbitMQ`. */
-export class RabbitMQ {
+export class RabbitMQ implements Usable {
   readonly volume: DataVolume;
   /** The brokers. */
   readonly service: Service;
@@ -91,6 +93,7 @@ export class RabbitMQ {
   readonly metricsUser = "metrics";
   readonly metricsPassword: string;
   readonly #brokers: MemberSet;
+  readonly #login: string;
 
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
   constructor(cluster: BasicGround, name: string, props: RabbitMQProps) {
@@ -104,6 +107,7 @@ export class RabbitMQ {
     this.host = brokers.hostOf();
     this.link = brokers.service.link;
     this.password = brokers.password();
+    this.#login = loginInUrl(this.user, props.password, this.password);
     this.management = `${name}--management`;
     this.metrics = brokers.hostOf("metrics");
     const coordinator = coordinatorOf(erlang, brokers.members, props);
@@ -113,6 +117,12 @@ export class RabbitMQ {
     });
     // The service follows its volume, so surplus members have left before either shrinks.
     dependOn(this.volume.resource, this.coordinator);
+  }
+
+  /** The URL of the user `admin` and the virtual host `/`, for a client with this name in its `links`. */
+  urlAt(host: string): string {
+    // Clients take a URL without a path for `/`, and some take a lone slash for an empty name.
+    return `amqp://${this.#login}@${host}:${this.port}`;
   }
 
   /** For `env` of a client. */

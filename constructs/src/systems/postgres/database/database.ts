@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { Fn } from "../../../engine";
-import { checked, File, given, Health, isLate, Size } from "../../../kit";
-import type { BasicGround, MemberProps, MemberSet, Service } from "../../../kit";
+import { checked, File, given, Health, isLate, loginInUrl, Size } from "../../../kit";
+import type { BasicGround, MemberProps, MemberSet, Service, Usable } from "../../../kit";
 import { checkedExtension, keeperName } from "./names";
 
 export interface DatabaseProps {
@@ -23,7 +23,7 @@ export interface DatabaseServer {
 }
 
 /** A database with an owner of the same name, closed to other apps. Made by `Postgres.addDatabase`. */
-export class Database {
+export class Database implements Usable {
   /** The owner's password. */
   readonly password: string;
   /** For `secretEnv` of a client: `{ DATABASE_URL: shop.url }`. It leads to the primary's name in DNS. */
@@ -52,8 +52,7 @@ export class Database {
     );
     const env = { DATABASE: name, EXTENSIONS: listed(title, props.extensions ?? []) };
     this.service = addKeeper(server, keeper, env, this.password);
-    // A generated password is hexadecimal, and the engine warns of a function around it.
-    this.#login = `${name}:${props.password === undefined ? this.password : encoded(this.password)}`;
+    this.#login = loginInUrl(name, props.password, this.password);
     this.#port = server.port;
     this.#host = this.#whenReady(members.hostOf("primary"));
     this.link = this.#whenReady(`${members.service.name}--primary`);
@@ -137,11 +136,4 @@ function listed(title: string, extensions: readonly string[]): string {
   if (isLate(extensions)) return Fn.join(",", Fn.sort(extensions as string[]));
   const names = extensions.map((one) => checkedExtension(title, one));
   return [...new Set(names)].sort().join(",");
-}
-
-/** Terraform's `urlencode` writes a space as `+`, which libpq does not read as one. */
-function encoded(password: string): string {
-  if (isLate(password)) return Fn.replace(Fn.urlencode(password), "+", "%20");
-  // Terraform undoes the escapes of `literal` in the password itself, but could not in the URL.
-  return encodeURIComponent(password.replaceAll(/([$%])\1\{/g, "$1{"));
 }
