@@ -10,6 +10,7 @@ import type { Host } from "./host";
 import { checked, isLate, listOf } from "./late";
 import type { Late } from "./late";
 import { readable } from "./literal";
+import type { Ground } from "./members/ground";
 import { Node } from "./node";
 import type { Encryption, Firewall, Network, NodeOptions, NodeProps } from "./node";
 import { declareNotify, type Notify } from "./notify";
@@ -20,20 +21,6 @@ import type { RoleProps } from "./role";
 import { Ceph } from "./systems/ceph/ceph";
 import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
-import { Hdfs } from "./systems/hadoop/hdfs/hdfs";
-import type { HdfsProps } from "./systems/hadoop/hdfs/props";
-import type { YarnProps } from "./systems/hadoop/yarn/props";
-import { Yarn } from "./systems/hadoop/yarn/yarn";
-import { Postgres } from "./systems/postgres/postgres";
-import type { PostgresProps } from "./systems/postgres/postgres";
-import { RabbitMQ } from "./systems/rabbitmq/rabbitmq";
-import type { RabbitMQProps } from "./systems/rabbitmq/rabbitmq";
-import { Spark } from "./systems/spark/spark";
-import type { SparkProps } from "./systems/spark/props";
-import type { StormProps } from "./systems/storm/props";
-import { Storm } from "./systems/storm/storm";
-import { ZooKeeper } from "./systems/zookeeper/zookeeper";
-import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 import { checkNodesFor } from "./too-few-nodes";
 import type { DataVolume, DataVolumeProps } from "./volume";
 
@@ -142,6 +129,7 @@ export class Cluster extends DeployTarget {
   readonly voters: number;
   readonly datacenter: string;
   readonly resource: ClusterResource;
+  protected readonly ground: Ground = this;
   private readonly notify: ReturnType<typeof declareNotify> | undefined;
   private readonly firewall: Firewall | undefined;
   private readonly encryption: Encryption | undefined;
@@ -255,41 +243,6 @@ export class Cluster extends DeployTarget {
   /** Connects the nodes to a Ceph that you run yourself, as the `storage` of volumes. */
   addExternalCeph(name: string, props: ExternalCephProps): CephStorage {
     return CephStorage.external(this, name, props);
-  }
-
-  /** Adds a replicated PostgreSQL: a volume and a service, both with this name. */
-  addPostgres(name: string, props: PostgresProps = {}): Postgres {
-    return new Postgres(this, name, props);
-  }
-
-  /** Adds a cluster of RabbitMQ brokers. */
-  addRabbitMQ(name: string, props: RabbitMQProps = {}): RabbitMQ {
-    return new RabbitMQ(this, name, props);
-  }
-
-  /** Adds Spark's masters and workers. */
-  addSpark(name: string, props: SparkProps = {}): Spark {
-    return new Spark(this, name, props);
-  }
-
-  /** Adds Storm's nimbuses and supervisors. */
-  addStorm(name: string, props: StormProps): Storm {
-    return new Storm(this, name, props);
-  }
-
-  /** Adds Hadoop's file system: NameNodes and DataNodes, and with a ZooKeeper also JournalNodes. */
-  addHdfs(name: string, props: HdfsProps = {}): Hdfs {
-    return new Hdfs(this, name, props);
-  }
-
-  /** Adds Hadoop's ResourceManagers and NodeManagers, which run MapReduce on an HDFS. */
-  addYarn(name: string, props: YarnProps): Yarn {
-    return new Yarn(this, name, props);
-  }
-
-  /** Adds an ensemble of ZooKeeper servers. */
-  addZooKeeper(name: string, props: ZooKeeperProps = {}): ZooKeeper {
-    return new ZooKeeper(this, name, props);
   }
 
   /** A password that is the same in every deploy of this cluster, and tells nothing about its token. */

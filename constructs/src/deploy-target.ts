@@ -1,5 +1,5 @@
 import { dependOn } from "./depend-on";
-import { Construct } from "./engine";
+import type { Construct } from "./engine";
 import { isLate } from "./late";
 import type { Node } from "./node";
 import { BuiltImage, type Image } from "./image";
@@ -8,12 +8,17 @@ import type { JobProps } from "./job";
 import { warnOfDefaultMemory } from "./default-memory";
 import { LoadBalancer } from "./load-balancer";
 import type { LoadBalancerProps } from "./load-balancer";
+import type { Ground } from "./members/ground";
 import { followMoves } from "./moves";
 import { checkedName } from "./names";
 import { declareProvider } from "./provider";
+import { type Membership, membershipOf, Scope } from "./scope";
+import { scopeNameOf } from "./scope-name";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
+import { type SystemClass, SystemTarget } from "./system-target";
 import { DataVolume, type DataVolumeProps } from "./volume";
+import type { InCluster } from "./workload";
 
 interface TargetProps {
   readonly name?: string;
@@ -22,7 +27,7 @@ interface TargetProps {
 }
 
 /** A cluster as the place of services, jobs and their volumes, whichever program owns its nodes. */
-export abstract class DeployTarget extends Construct {
+export abstract class DeployTarget extends SystemTarget {
   readonly name: string;
   /** Whether services and jobs run on the cluster network, unless they choose another. */
   readonly hasNetwork: boolean;
@@ -32,6 +37,9 @@ export abstract class DeployTarget extends Construct {
   private readonly images = new Map<string, BuiltImage>();
   private readonly allJobs: Job[] = [];
   private readonly allLoadBalancers: LoadBalancer[] = [];
+  private readonly allScopes: Scope[] = [];
+  /** Whether other stacks are likely to deploy the same program under other scopes. */
+  protected readonly isShared: boolean = false;
 
   protected constructor(scope: Construct, id: string, { name, movedFrom, network }: TargetProps) {
     super(scope, id);
@@ -48,6 +56,9 @@ export abstract class DeployTarget extends Construct {
   /** The attribute `cluster` of each resource. */
   protected abstract get reference(): string;
 
+  /** What systems are built on. */
+  protected abstract readonly ground: Ground;
+
   /** A copy. `addService` adds to the list. */
   get services(): readonly Service[] {
     return [...this.allServices];
@@ -59,17 +70,38 @@ export abstract class DeployTarget extends Construct {
   }
 
   /**
+   * A stage, an app or a preview: what you add to it gets its name as a prefix. A name such as
+   * `PR/12` becomes `pr-12`, and the same name gives the same scope.
+   * @throws Error if the name is empty, begins with a digit, or has more than 40 characters
+   */
+  scope(name: string): Scope {
+    const own = scopeNameOf(name);
+    const known = this.allScopes.find((one) => one.name === own);
+    if (known) return known;
+    const late = this.allScopes.filter((one) => isLate(one.name));
+    const id = isLate(own) ? `_${late.length + 1}` : own;
+    const home = { cluster: this, ground: this.ground, isShared: this.isShared };
+    const scope = new Scope({ name: own, id }, home);
+    this.allScopes.push(scope);
+    return scope;
+  }
+
+  /** Adds a system of your own: `addSystem(MyStore, "store", props)`. */
+  addSystem<System, Props>(system: SystemClass<System, Props>, name: string, props: Props): System {
+    return new system(this.ground, name, props);
+  }
+
+  /**
    * Adds a program that runs until you remove it, in one or more instances.
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
    */
   addService(name: string, props: ServiceProps): Service {
-    this.checkNewService(name);
-    const service = new Service(this, idOf("service", name, this.allServices), {
+    const scope = membershipOf(props);
+    this.checkNewService(name, scope);
+    const service = new Service(this, idOf("service", plain(name, scope), this.allServices), {
       ...props,
-      hasNetwork: this.hasNetwork,
-      name,
-      accessKey: this.reference,
+      ...this.placeOf(name, scope),
     });
     this.allServices.push(service);
     warnOfDefaultMemory(service, props, this);
@@ -82,13 +114,11 @@ export abstract class DeployTarget extends Construct {
    * @throws Error if the cluster already has a job of this name, or the props contradict each other
    */
   addJob(name: string, props: JobProps): Job {
-    if (this.allJobs.some((one) => one.name === name))
-      throw new Error(`cluster '${this.name}' already has a job '${name}'; names must differ`);
-    const job = new Job(this, idOf("job", name, this.allJobs), {
+    const scope = membershipOf(props);
+    this.checkNew("job", this.allJobs, name, scope);
+    const job = new Job(this, idOf("job", plain(name, scope), this.allJobs), {
       ...props,
-      hasNetwork: this.hasNetwork,
-      name,
-      accessKey: this.reference,
+      ...this.placeOf(name, scope),
     });
     this.allJobs.push(job);
     warnOfDefaultMemory(job, props, this);
@@ -101,10 +131,12 @@ export abstract class DeployTarget extends Construct {
    * @throws Error if the name is taken
    */
   addVolume(name: string, props: DataVolumeProps): DataVolume {
-    if (this.allVolumes.some((one) => one.name === name))
-      throw new Error(`cluster '${this.name}' already has a volume '${name}'; names must differ`);
-    const config = { ...props, name, accessKey: this.reference };
-    const volume = new DataVolume(this, idOf("volume", name, this.allVolumes), config);
+    const scope = membershipOf(props);
+    this.checkNew("volume", this.allVolumes, name, scope);
+    const volume = new DataVolume(this, idOf("volume", plain(name, scope), this.allVolumes), {
+      ...props,
+      ...this.placeOf(name, scope),
+    });
     this.allVolumes.push(volume);
     for (const node of this.allNodes) volume.dependOn(node);
     return volume;
@@ -151,14 +183,39 @@ export abstract class DeployTarget extends Construct {
     for (const { resource } of this.images.values()) dependOn(resource, node);
   }
 
-  /** A load balancer is a service, too, so their names must differ. */
-  private checkNewService(name: string): void {
-    const taken = (all: readonly { readonly name: string }[]) =>
-      all.some((one) => one.name === name);
-    const what = taken(this.allServices) ? "service" : "load balancer";
-    if (taken(this.allServices) || taken(this.allLoadBalancers))
-      throw new Error(`cluster '${this.name}' already has a ${what} '${name}'; names must differ`);
+  private placeOf(name: string, scope: Membership | undefined): InCluster {
+    return { name, scopeName: scope?.name, accessKey: this.reference, hasNetwork: this.hasNetwork };
   }
+
+  /** A load balancer is a service, too, so their names must differ. */
+  private checkNewService(name: string, scope?: Membership): void {
+    this.checkNew("service", this.allServices, name, scope);
+    this.checkNew("load balancer", this.allLoadBalancers, name, scope);
+  }
+
+  private checkNew(
+    kind: string,
+    all: readonly Pick<InCluster, "name" | "scopeName">[],
+    name: string,
+    scope: Membership | undefined,
+  ): void {
+    const other = all.find((one) => one.name === name);
+    if (!other) return;
+    const taken = `cluster '${this.name}' already has a ${kind} '${name}'`;
+    if (other.scopeName === scope?.name) throw new Error(`${taken}; names must differ`);
+    const origin = (within: string | undefined): string =>
+      within === undefined
+        ? `'${name}' outside the scopes`
+        : `'${name.slice(within.length + 1)}' in scope '${within}'`;
+    throw new Error(
+      `${taken}: ${origin(other.scopeName)} and ${origin(scope?.name)} both get this name; rename one of the two`,
+    );
+  }
+}
+
+/** A name without the late name of its scope, so that its construct's id does not depend on the order. */
+function plain(name: string, scope: Membership | undefined): string {
+  return scope ? name.replace(scope.name, () => scope.id) : name;
 }
 
 /**

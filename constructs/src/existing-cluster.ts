@@ -1,5 +1,9 @@
 import { DeployTarget } from "./deploy-target";
-import type { Construct } from "./engine";
+import { type Construct, Fn } from "./engine";
+import { checked } from "./late";
+import type { Ground } from "./members/ground";
+
+const seedLeast = 16;
 
 export interface ExistingClusterProps {
   /** The cluster's name. @default the construct's id */
@@ -16,6 +20,12 @@ export interface ExistingClusterProps {
    * @default false
    */
   readonly network?: boolean;
+  /**
+   * A secret of at least 16 characters that never changes, such as a `secretVariable`. The passwords
+   * of this program's data systems are generated from it.
+   * @default none: the program cannot add data systems
+   */
+  readonly seed?: string;
 }
 
 /**
@@ -23,8 +33,43 @@ export interface ExistingClusterProps {
  * `COVEY_ACCESS_KEY`, which `covey principals key` prints, so program and state hold no token.
  */
 export class ExistingCluster extends DeployTarget {
+  protected override readonly isShared = true;
+  protected readonly ground: Ground = {
+    nodes: [],
+    addService: (name, props) => this.addService(name, props),
+    addJob: (name, props) => this.addJob(name, props),
+    addVolume: (name, props) => this.addVolume(name, props),
+    secretFor: (purpose) => this.secretFor(purpose),
+    requireFirewall: (title) => {
+      throw new Error(
+        `${title} has no passwords, and an ExistingCluster does not know whether cluster '${this.name}' has a firewall; add it in the program that has the Cluster`,
+      );
+    },
+  };
+  readonly #seed: string | undefined;
+
+  /** @throws Error if `seed` is too short */
   constructor(scope: Construct, id: string, props: ExistingClusterProps = {}) {
     super(scope, id, props);
+    this.#seed = checked(
+      props.seed,
+      (known) => known === undefined || known.length >= seedLeast,
+      () =>
+        new Error(
+          `cluster '${this.name}': seed must have at least ${seedLeast} characters; 'openssl rand -hex 16' prints a good one`,
+        ),
+    );
+  }
+
+  /**
+   * A password that is the same in every deploy with this `seed`.
+   * @throws Error without `seed`
+   */
+  secretFor(purpose: string): string {
+    if (this.#seed !== undefined) return Fn.sha256(`${purpose}:${this.#seed}`);
+    throw new Error(
+      `cluster '${this.name}' cannot generate the password '${purpose}', because an ExistingCluster lacks the cluster's seed; give it one of its own, as in { seed: secretVariable(stack, "seed") }, and never change that`,
+    );
   }
 
   protected get reference(): string {

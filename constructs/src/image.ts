@@ -40,6 +40,8 @@ export class Image {
     readonly name: string,
     /** @internal */
     readonly options: ImageOptions,
+    /** Stands for the name in the construct's id, which must be known now. @internal */
+    readonly id = name,
   ) {}
 
   /**
@@ -51,6 +53,14 @@ export class Image {
     const name = options.name ?? nameOf(basename(resolve(folder)), options.target);
     if (isLate(name)) throw new Error(`Image.build("${folder}"): its name cannot be a late value`);
     return new Image(folder, checkedName("image", name), options);
+  }
+
+  /** The same image with a scope's prefix, unless the user has named it. @internal */
+  within(scope: { readonly name: string; readonly id: string }): Image {
+    const { folder, name, options } = this;
+    if (options.name !== undefined) return this;
+    const own = checkedName("image", `${scope.name}-${name}`);
+    return new Image(folder, own, options, `${scope.id}-${name}`);
   }
 }
 
@@ -88,7 +98,7 @@ export class BuiltImage extends Construct {
     readonly image: Image,
     accessKey: string,
   ) {
-    super(scope, `image-${image.name}`);
+    super(scope, `image-${image.id}`);
     const { name, folder, options } = image;
     const { args, secrets, platforms } = options;
     const config = {

@@ -39,6 +39,8 @@ export type { Notify, Receiver } from "./notify";
 export { Role } from "./role";
 export type { RoleAmounts, RoleProps } from "./role";
 export { Schedule } from "./schedule";
+export { Scope } from "./scope";
+export type { SystemClass } from "./system-target";
 export { secretVariable, textVariable } from "./secret-variable";
 export type { ServicePort } from "./ports";
 export type { SshOptions } from "./ssh";

@@ -25,6 +25,7 @@ export { firstNameOf } from "./members/renames";
 export type { FirstNameProps, RenameProps } from "./members/renames";
 export { isRange, Load } from "./scale";
 export type { Range, Scale } from "./scale";
+export { defaultPort } from "./scope-name";
 export { Service } from "./service";
 export type { ServiceProps, StopCommand, SystemPart, Update } from "./service";
 export { Size } from "./size";

@@ -19,10 +19,20 @@ export class Load {
    */
   static from(service: string | { readonly name: string }, path: string, each = 1): Load {
     const name = typeof service === "string" ? service : service.name;
-    return new Load({ kind: "report", service: name, path, each });
+    return new Load({ kind: "report", service: name, path, each }, typeof service === "string");
   }
 
-  private constructor(readonly source: ServiceScaleOn) {}
+  private constructor(
+    readonly source: ServiceScaleOn,
+    private readonly isByName = false,
+  ) {}
+
+  /** For a scope, in which a service's name lacks the prefix. @internal */
+  resolved(wholeName: (name: string) => string): Load {
+    const { service } = this.source;
+    if (!this.isByName || service === undefined) return this;
+    return new Load({ ...this.source, service: wholeName(service) });
+  }
 }
 
 /** The range within which a number autoscales. */

@@ -129,12 +129,15 @@ export interface DataVolumeProps {
 
 /** Storage that outlives the tasks which mount it. Made by `Cluster.addVolume`. */
 export class DataVolume extends Construct {
+  /** With the prefix of its scope. */
   readonly name: string;
+  readonly scopeName: string | undefined;
   readonly resource: VolumeResource;
 
   constructor(scope: Construct, id: string, config: DataVolumeProps & InCluster) {
     super(scope, id);
     this.name = checkedName("volume", config.name);
+    this.scopeName = config.scopeName;
     const {
       size,
       replaceAfter,
@@ -147,6 +150,7 @@ export class DataVolume extends Construct {
     } = config;
     const volume = {
       name: this.name,
+      ...given({ scope: this.scopeName }, "scope"),
       cluster: config.accessKey,
       sizeMib: size.toMebibytes(),
       ...given(config, "form", "access", "members", "adopt", "owner", "onNodeGone", "onDestroy"),

@@ -7,6 +7,7 @@ import { Construct, Fn, Token } from "./engine";
 import { filesConfig } from "./file";
 import type { File } from "./file";
 import type { ServiceConfig as ServiceResourceConfig } from "./generated/service";
+import { given } from "./given";
 import { imageOf } from "./image";
 import type { Image } from "./image";
 import { checked, holdsAny, isLate, itemsOf, listOf, mapOf, whenKnown } from "./late";
@@ -162,6 +163,7 @@ export interface WorkloadProps {
 /** The name, and access to the cluster's API. */
 export interface InCluster {
   readonly name: string;
+  readonly scopeName?: string | undefined;
   readonly accessKey: string;
   /** The cluster has a network. */
   readonly hasNetwork?: boolean;
@@ -171,6 +173,7 @@ export interface InCluster {
 type Common = Pick<
   ServiceResourceConfig,
   | "name"
+  | "scope"
   | "volumes"
   | "cluster"
   | "image"
@@ -198,7 +201,9 @@ type Common = Pick<
 
 /** A program that runs in containers of the cluster: a service or a job. */
 export abstract class Workload extends Construct {
+  /** With the prefix of its scope. */
   readonly name: string;
+  readonly scopeName: string | undefined;
   readonly image: string;
   readonly cpus: number;
   readonly memory: Size;
@@ -234,6 +239,7 @@ export abstract class Workload extends Construct {
   ) {
     super(scope, id);
     this.name = checkedName(kind, config.name);
+    this.scopeName = config.scopeName;
     this.title = `${kind} '${this.name}'`;
     this.image = imageOf(this, config.image);
     this.cpus = atLeast(this.title, "cpus", config.cpus ?? 0.1, 0.01);
@@ -262,6 +268,7 @@ export abstract class Workload extends Construct {
   protected commonConfig(accessKey: string): Common {
     return {
       name: this.name,
+      ...given({ scope: this.scopeName }, "scope"),
       cluster: accessKey,
       image: this.image,
       cpus: this.cpus,

@@ -8,11 +8,11 @@ const topics = [
   {
     page: "cluster.md",
     title: "cluster and nodes",
-    files: /^(cluster|existing-cluster|node|notify|host|ssh|role|framework)\b/,
+    files: /^(cluster|existing-cluster|scope\.ts|node|notify|host|ssh|role|framework)\b/,
   },
   { page: "volumes.md", title: "volumes", files: /^volume/ },
   { page: "load-balancer.md", title: "load balancers", files: /^(load-balancer|listener)/ },
-  { page: "systems.md", title: "data systems", files: /^(systems\/|member)/ },
+  { page: "systems.md", title: "data systems", files: /^(system|member)/ },
 ];
 const rest = { page: "services.md", title: "services, jobs and values" };
 

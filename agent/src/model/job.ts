@@ -74,6 +74,7 @@ export const jobFields = {
     since: "0.2.0",
     says: "The job's name: 1 to 63 of a-z, 0-9 and '-'.",
   }),
+  scope: serviceFields.scope,
   ...container,
   ports: list({ ...serviceFields.ports, says: "Ports that the container publishes." }),
   constraints: list({ ...serviceFields.constraints, says: "Which nodes may run the job." }),

@@ -150,6 +150,13 @@ const marathonFields = {
 /** A long-running program of several instances, as it is stored. */
 export const serviceFields = {
   name: text({ pattern: servicePattern, says: "The service is found as `NAME.service.consul`." }),
+  scope: text({
+    inPlace: true,
+    optional: true,
+    since: "0.5.0",
+    pattern: servicePattern,
+    says: "The stage, app or preview that it belongs to. The command line and the console filter by it.",
+  }),
   /**
    * Part of the names of its containers. Set when the service changed without needing new
    * containers, or when a restart was requested. undefined: the hash that `specVersion` makes of

@@ -5,6 +5,8 @@ import type { DataVolume, DataVolumeProps } from "../volume";
 
 /** The cluster's methods that a system is built with. A user's own system can use them, too. */
 export interface Ground {
+  /** The system's scope, if it has one. The system's name has the prefix already. */
+  readonly scopeName?: string;
   /** The nodes that were added so far. Count them in a validation, when all are there. */
   readonly nodes: readonly Node[];
   addVolume(name: string, props: DataVolumeProps): DataVolume;

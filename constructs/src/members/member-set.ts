@@ -87,6 +87,11 @@ export class MemberSet {
     definition: MemberDefinition,
   ) {
     const { kind, title = kind, members, volume, after = [], partOf = name } = definition;
+    // A system uses its name in many places, so a prefix on only some of them would mix two stages.
+    if ("nameOf" in cluster)
+      throw new Error(
+        `${title} '${name}' was given a scope as its cluster; write scope.addSystem(CLASS, "${name}", props) in place of new CLASS(scope, "${name}", props)`,
+      );
     const part = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
     const { system, formerVolume } = takeOverOf(name, part, definition);
     this.title = `${title} '${name}'`;

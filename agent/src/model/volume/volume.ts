@@ -110,6 +110,7 @@ export const volumeFields = {
     since: "0.2.0",
     says: "Services and jobs mount it by this name.",
   }),
+  scope: serviceFields.scope,
   sizeMiB: whole({
     attribute: "size_mib",
     min: 16,

@@ -145,6 +145,10 @@ export interface JobConfig extends cdktf.TerraformMetaArguments {
   */
   readonly schedule?: string;
   /**
+  * The stage, app or preview that it belongs to. The command line and the console filter by it.
+  */
+  readonly scope?: string;
+  /**
   * Who owns the files of `secrets`, and who in the container may read them. Other containers never can.
   */
   readonly secretAccess?: JobSecretAccess;
@@ -3657,6 +3661,7 @@ export class Job extends cdktf.TerraformResource {
     this._retryDelayMs = config.retryDelayMs;
     this._runOnDeploy = config.runOnDeploy;
     this._schedule = config.schedule;
+    this._scope = config.scope;
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
@@ -4222,6 +4227,22 @@ export class Job extends cdktf.TerraformResource {
     return this.getStringAttribute('schedule_in_words');
   }
 
+  // scope - computed: false, optional: true, required: false
+  private _scope?: string;
+  public get scope() {
+    return this.getStringAttribute('scope');
+  }
+  public set scope(value: string) {
+    this._scope = value;
+  }
+  public resetScope() {
+    this._scope = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scopeInput() {
+    return this._scope;
+  }
+
   // secret_access - computed: false, optional: true, required: false
   private _secretAccess = new JobSecretAccessOutputReference(this, "secret_access");
   public get secretAccess() {
@@ -4406,6 +4427,7 @@ export class Job extends cdktf.TerraformResource {
       retry_delay_ms: cdktf.numberToTerraform(this._retryDelayMs),
       run_on_deploy: cdktf.booleanToTerraform(this._runOnDeploy),
       schedule: cdktf.stringToTerraform(this._schedule),
+      scope: cdktf.stringToTerraform(this._scope),
       secret_access: jobSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
@@ -4620,6 +4642,12 @@ export class Job extends cdktf.TerraformResource {
       },
       schedule: {
         value: cdktf.stringToHclTerraform(this._schedule),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
+      },
+      scope: {
+        value: cdktf.stringToHclTerraform(this._scope),
         isBlock: false,
         type: "simple",
         storageClassType: "string",

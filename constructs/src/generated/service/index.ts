@@ -181,6 +181,10 @@ export interface ServiceConfig extends cdktf.TerraformMetaArguments {
   */
   readonly scale?: ServiceScale;
   /**
+  * The stage, app or preview that it belongs to. The command line and the console filter by it.
+  */
+  readonly scope?: string;
+  /**
   * Who owns the files of `secrets`, and who in the container may read them. Other containers never can.
   */
   readonly secretAccess?: ServiceSecretAccess;
@@ -6816,6 +6820,7 @@ export class Service extends cdktf.TerraformResource {
     this._revision = config.revision;
     this._rollback = config.rollback;
     this._scale.internalValue = config.scale;
+    this._scope = config.scope;
     this._secretAccess.internalValue = config.secretAccess;
     this._secretEnv = config.secretEnv;
     this._secrets = config.secrets;
@@ -7526,6 +7531,22 @@ export class Service extends cdktf.TerraformResource {
     return this._scale.internalValue;
   }
 
+  // scope - computed: false, optional: true, required: false
+  private _scope?: string;
+  public get scope() {
+    return this.getStringAttribute('scope');
+  }
+  public set scope(value: string) {
+    this._scope = value;
+  }
+  public resetScope() {
+    this._scope = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scopeInput() {
+    return this._scope;
+  }
+
   // secret_access - computed: false, optional: true, required: false
   private _secretAccess = new ServiceSecretAccessOutputReference(this, "secret_access");
   public get secretAccess() {
@@ -7740,6 +7761,7 @@ export class Service extends cdktf.TerraformResource {
       revision: cdktf.stringToTerraform(this._revision),
       rollback: cdktf.booleanToTerraform(this._rollback),
       scale: serviceScaleToTerraform(this._scale.internalValue),
+      scope: cdktf.stringToTerraform(this._scope),
       secret_access: serviceSecretAccessToTerraform(this._secretAccess.internalValue),
       secret_env: cdktf.listMapper(cdktf.stringToTerraform, false)(this._secretEnv),
       secrets: cdktf.hashMapper(cdktf.stringToTerraform)(this._secrets),
@@ -8012,6 +8034,12 @@ export class Service extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "ServiceScale",
+      },
+      scope: {
+        value: cdktf.stringToHclTerraform(this._scope),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       secret_access: {
         value: serviceSecretAccessToHclTerraform(this._secretAccess.internalValue),

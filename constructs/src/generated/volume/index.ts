@@ -81,6 +81,10 @@ export interface VolumeConfig extends cdktf.TerraformMetaArguments {
   */
   readonly restoreFrom?: VolumeRestoreFrom;
   /**
+  * The stage, app or preview that it belongs to. The command line and the console filter by it.
+  */
+  readonly scope?: string;
+  /**
   * Reserved on its node, for each member. It can grow, but not shrink.
   */
   readonly sizeMib: number;
@@ -1321,6 +1325,7 @@ export class Volume extends cdktf.TerraformResource {
     this._renamedFrom = config.renamedFrom;
     this._replaceAfterMs = config.replaceAfterMs;
     this._restoreFrom.internalValue = config.restoreFrom;
+    this._scope = config.scope;
     this._sizeMib = config.sizeMib;
     this._snapshots.internalValue = config.snapshots;
     this._storage = config.storage;
@@ -1622,6 +1627,22 @@ export class Volume extends cdktf.TerraformResource {
     return this._restoreFrom.internalValue;
   }
 
+  // scope - computed: false, optional: true, required: false
+  private _scope?: string;
+  public get scope() {
+    return this.getStringAttribute('scope');
+  }
+  public set scope(value: string) {
+    this._scope = value;
+  }
+  public resetScope() {
+    this._scope = undefined;
+  }
+  // Temporarily expose input value. Use with caution.
+  public get scopeInput() {
+    return this._scope;
+  }
+
   // size_mib - computed: false, optional: false, required: true
   private _sizeMib?: number;
   public get sizeMib() {
@@ -1696,6 +1717,7 @@ export class Volume extends cdktf.TerraformResource {
       renamed_from: cdktf.stringToTerraform(this._renamedFrom),
       replace_after_ms: cdktf.numberToTerraform(this._replaceAfterMs),
       restore_from: volumeRestoreFromToTerraform(this._restoreFrom.internalValue),
+      scope: cdktf.stringToTerraform(this._scope),
       size_mib: cdktf.numberToTerraform(this._sizeMib),
       snapshots: volumeSnapshotsToTerraform(this._snapshots.internalValue),
       storage: cdktf.stringToTerraform(this._storage),
@@ -1811,6 +1833,12 @@ export class Volume extends cdktf.TerraformResource {
         isBlock: true,
         type: "struct",
         storageClassType: "VolumeRestoreFrom",
+      },
+      scope: {
+        value: cdktf.stringToHclTerraform(this._scope),
+        isBlock: false,
+        type: "simple",
+        storageClassType: "string",
       },
       size_mib: {
         value: cdktf.numberToHclTerraform(this._sizeMib),

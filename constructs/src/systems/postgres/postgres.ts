@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { Annotations } from "../../engine";
-import { given, Health, loginInUrl, MemberSet, Size } from "../../kit";
+import { defaultPort, given, Health, loginInUrl, MemberSet, Size } from "../../kit";
 import type {
   DataVolume,
   DataVolumeProps,
@@ -57,7 +57,7 @@ export class Postgres implements Usable {
   readonly #databases = new Map<string, string>();
 
   constructor(cluster: BasicGround, name: string, props: PostgresProps) {
-    this.port = props.port ?? 5432;
+    this.port = props.port ?? defaultPort(cluster, name, 5432);
     this.#set = new MemberSet(cluster, name, props, membersOf(props, this.port));
     this.#server = { cluster, members: this.#set, props, port: this.port };
     this.volume = this.#set.volume;

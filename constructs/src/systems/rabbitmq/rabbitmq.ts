@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import {
+  defaultPort,
   dependOn,
   File,
   firstNameOf,
@@ -97,7 +98,7 @@ export class RabbitMQ implements Usable {
 
   /** @throws RangeError if `members` is even or too large, Error if a setting is not one line */
   constructor(cluster: BasicGround, name: string, props: RabbitMQProps) {
-    this.port = props.port ?? 5672;
+    this.port = props.port ?? defaultPort(cluster, name, 5672);
     this.metricsPassword = props.metricsPassword ?? cluster.secretFor(`rabbitmq/${name}/metrics`);
     const erlang = erlangOf(cluster, name, props);
     const brokers = new MemberSet(cluster, name, props, this.#definition(name, erlang, props));
@@ -211,7 +212,7 @@ interface Erlang {
 }
 
 function erlangOf(cluster: BasicGround, name: string, props: RabbitMQProps): Erlang {
-  const { epmdPort = 4369 } = props;
+  const { epmdPort = defaultPort(cluster, name, 4369) } = props;
   const firstName = firstNameOf(name, props);
   const common = {
     ...chosenImage(props.image, defaultImages.rabbitmq),

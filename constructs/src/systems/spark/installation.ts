@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { checked, File, firstNameOf, given, Size } from "../../kit";
+import { checked, defaultPort, File, firstNameOf, given, Size } from "../../kit";
 import type { Ground, WorkloadProps } from "../../kit";
 import { defaultImages } from "../default-images";
 import { Hdfs } from "../hadoop/hdfs/hdfs";
@@ -36,15 +36,15 @@ export class Installation {
   readonly #conf: Settings;
 
   constructor(
-    cluster: Pick<Ground, "secretFor">,
+    cluster: Pick<Ground, "secretFor" | "scopeName">,
     readonly name: string,
     readonly props: SparkProps,
   ) {
-    const { cpus = 1, memory = Size.gibibytes(2), port = 7077, webPort = 8080 } = props;
+    const { cpus = 1, memory = Size.gibibytes(2) } = props;
     this.title = `Spark '${name}'`;
     this.leader = `${name}--leader`;
-    this.port = port;
-    this.webPort = webPort;
+    this.port = props.port ?? defaultPort(cluster, name, 7077);
+    this.webPort = props.webPort ?? defaultPort(cluster, name, 8080);
     this.webPassword = checked(
       props.webPassword ?? cluster.secretFor(`spark/${name}/web`),
       (known) => known !== "",

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import { File, firstNameOf, given, Size } from "../../kit";
-import type { Service, ServiceProps } from "../../kit";
+import { defaultPort, File, firstNameOf, given, Size } from "../../kit";
+import type { Ground, Service, ServiceProps } from "../../kit";
 import { chosenImage, type ChosenImage, defaultImages } from "../default-images";
 import type { StormProps } from "./props";
 import { checkedConf, defaultSettings, jsonOf } from "./settings";
@@ -28,6 +28,7 @@ export class Installation {
   #image: ChosenImage;
 
   constructor(
+    cluster: Pick<Ground, "scopeName">,
     readonly name: string,
     readonly props: StormProps,
   ) {
@@ -37,8 +38,8 @@ export class Installation {
       throw new Error(
         `${this.title}: zookeeper is missing, where Storm keeps its state; set it to the result of addZooKeeper`,
       );
-    const { memory = Size.gibibytes(2), workerMemory = Size.mebibytes(768), port = 6627 } = props;
-    this.port = port;
+    const { memory = Size.gibibytes(2), workerMemory = Size.mebibytes(768) } = props;
+    this.port = props.port ?? defaultPort(cluster, name, 6627);
     this.#image = chosenImage(props.image, defaultImages.storm);
     this.supervisorMemory = memory;
     this.slots = slotsOf(this.title, memory, workerMemory);

@@ -34,7 +34,7 @@ export class Storm {
 
   /** @throws Error if the cluster is open to strangers, or the props cannot work */
   constructor(cluster: Ground, name: string, props: StormProps) {
-    const storm = new Installation(name, props);
+    const storm = new Installation(cluster, name, props);
     cluster.requireFirewall(storm.title);
     this.#cluster = cluster;
     this.#installation = storm;

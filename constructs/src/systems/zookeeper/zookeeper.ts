@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { Fn, Token } from "../../engine";
 import {
   checked,
+  defaultPort,
   Duration,
   File,
   given,
@@ -93,7 +94,7 @@ export class ZooKeeper {
     this.#name = name;
     this.#props = props;
     this.#members = props.members ?? memberCount.default;
-    this.port = props.port ?? 2181;
+    this.port = props.port ?? defaultPort(cluster, name, 2181);
     this.password = props.password ?? cluster.secretFor(`zookeeper/${name}`);
     this.#passwords = {
       client: props.password === undefined ? this.password : escapedPassword(title, this.password),
@@ -167,7 +168,9 @@ export class ZooKeeper {
   #addMembers(): MemberSet {
     const title = titleOf(this.#name);
     const props = this.#props;
-    const { quorumPort = 2888, electionPort = 3888, memory = Size.gibibytes(1) } = props;
+    const quorumPort = props.quorumPort ?? defaultPort(this.#cluster, this.#name, 2888);
+    const electionPort = props.electionPort ?? defaultPort(this.#cluster, this.#name, 3888);
+    const { memory = Size.gibibytes(1) } = props;
     return new MemberSet(this.#cluster, this.#name, props, {
       kind: "zookeeper",
       title: "ZooKeeper",

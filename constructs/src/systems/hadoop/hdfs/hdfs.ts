@@ -35,7 +35,7 @@ export class Hdfs {
 
   /** @throws Error if the props cannot work, or the cluster is open to strangers */
   constructor(cluster: Ground, name: string, props: HdfsProps) {
-    const layout = new Layout(name, props);
+    const layout = new Layout(cluster, name, props);
     cluster.requireFirewall(layout.title);
     this.name = name;
     this.uri = `hdfs://${name}`;

@@ -1,5 +1,5 @@
 /** The checked props of one HDFS, and the names and ports that follow from them. */
-import { atLeast, checked, isLate } from "../../../kit";
+import { atLeast, checked, defaultPort, type Ground, isLate } from "../../../kit";
 import { checkedSettings, type Settings } from "../site-files";
 import type { HdfsProps } from "./props";
 
@@ -44,6 +44,7 @@ export class Layout {
 
   /** @throws Error if the props cannot work */
   constructor(
+    cluster: Pick<Ground, "scopeName">,
     readonly name: string,
     readonly props: HdfsProps,
   ) {
@@ -52,7 +53,10 @@ export class Layout {
     this.hasFailover = props.zookeeper !== undefined;
     refuseOtherForm(title, props);
     checkSizes(title, props);
-    this.ports = portsOf(title, props.portOffset ?? 0);
+    this.ports =
+      props.portOffset === undefined
+        ? portsBy((usual) => defaultPort(cluster, name, usual))
+        : portsOf(title, props.portOffset);
     this.nameNodes = this.#addresses("namenode", this.hasFailover ? 2 : 1);
     this.journalNodes = this.#addresses("journalnode", this.hasFailover ? 3 : 0);
     this.dataNodeCount = atLeast(title, "dataNodes.members", props.dataNodes?.members ?? 3, 1);
@@ -104,8 +108,13 @@ function portsOf(title: string, offset: number): typeof usualPorts {
   atLeast(title, "portOffset", known(title, "portOffset", offset), 0);
   if (offset > portOffsetMost)
     throw new RangeError(`${title}: portOffset is ${offset}, must be ${portOffsetMost} or less`);
+  return portsBy((usual) => usual + offset);
+}
+
+function portsBy(choose: (usual: number) => number): typeof usualPorts {
   const ports = { ...usualPorts };
-  for (const name of Object.keys(ports) as (keyof typeof ports)[]) ports[name] += offset;
+  for (const name of Object.keys(ports) as (keyof typeof ports)[])
+    ports[name] = choose(ports[name]);
   return ports;
 }
 
