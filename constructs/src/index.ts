@@ -71,5 +71,8 @@ export type { CephClientProps, CephProps, ExternalCephProps } from "./systems/ce
 export type { StormProps, TopologyProps } from "./systems/storm/props";
 export type { StormSetting, StormSettings } from "./systems/storm/settings";
 export { Storm } from "./systems/storm/storm";
+export type { ValkeySettings } from "./systems/valkey/settings";
+export { Valkey } from "./systems/valkey/valkey";
+export type { ValkeyProps } from "./systems/valkey/valkey";
 export { ZooKeeper } from "./systems/zookeeper/zookeeper";
 export type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";

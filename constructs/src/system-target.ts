@@ -12,6 +12,8 @@ import type { SparkProps } from "./systems/spark/props";
 import { Spark } from "./systems/spark/spark";
 import type { StormProps } from "./systems/storm/props";
 import { Storm } from "./systems/storm/storm";
+import { Valkey } from "./systems/valkey/valkey";
+import type { ValkeyProps } from "./systems/valkey/valkey";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
 
@@ -39,6 +41,11 @@ export abstract class SystemTarget extends Construct {
   /** Adds a cluster of RabbitMQ brokers. */
   addRabbitMQ(name: string, props: RabbitMQProps = {}): RabbitMQ {
     return this.addSystem(RabbitMQ, name, props);
+  }
+
+  /** Adds Valkey, a Redis with failover: a volume and a service, both with this name. */
+  addValkey(name: string, props: ValkeyProps = {}): Valkey {
+    return this.addSystem(Valkey, name, props);
   }
 
   /** Adds Spark's masters and workers. */

@@ -19,6 +19,7 @@ it("lists exactly the checks that the data systems declare", () => {
       cluster
         .addStorm("storm", { zookeeper })
         .addTopology("topology", { jar: "/a.jar", mainClass: "a.Main" });
+      cluster.addValkey("valkey");
       cluster.addYarn("yarn", { storage: cluster.addHdfs("hdfs") });
       json = Testing.synth(stack);
     },

@@ -131,6 +131,14 @@ export const systemProblems: readonly SystemProblem[] = [
     page: "systems/storm",
   },
   {
+    system: "Valkey",
+    services: ["NAME"],
+    cause: "memory",
+    meaning: "The data takes over 90% of `maxmemory`. It is an error when Valkey refuses writes.",
+    remedy: "Raise `memory`, or delete keys.",
+    page: "systems/valkey",
+  },
+  {
     system: "YARN",
     services: ["NAME"],
     cause: "history",

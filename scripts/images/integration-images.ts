@@ -9,6 +9,7 @@ import { ensureRabbitMQImage } from "./rabbitmq-image";
 import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
 import { ensureStormImage } from "./storm-image";
+import { ensureValkeyImage } from "./valkey-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
 
 type Say = (line: string) => void;
@@ -27,7 +28,7 @@ const stages: readonly (readonly Ensure[][])[] = [
   ],
   [
     [ensureZooKeeperImage, ensureHadoopImage, ensureStormImage, ensureSparkImage],
-    [ensureCephImage, ensureNodeJsImage, ensureRabbitMQImage],
+    [ensureCephImage, ensureNodeJsImage, ensureRabbitMQImage, ensureValkeyImage],
   ],
 ];
 

@@ -14,6 +14,7 @@ import { ensureRedisImage } from "./redis-image";
 import { ensureOldResticImage, ensureResticImage } from "./restic-image";
 import { ensureSparkImage } from "./spark-image";
 import { ensureStormImage } from "./storm-image";
+import { ensureValkeyImage } from "./valkey-image";
 import { ensureZooKeeperImage } from "./zookeeper-image";
 import { ensurePostgresImage } from "./postgres-image";
 
@@ -27,6 +28,7 @@ async function main(): Promise<void> {
     ensureOldResticImage,
     ensurePostgresImage,
     ensureRabbitMQImage,
+    ensureValkeyImage,
     ensureSparkImage,
     ensureZooKeeperImage,
     ensureHadoopImage,

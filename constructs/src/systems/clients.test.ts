@@ -6,6 +6,7 @@ type Add = (cluster: Cluster) => { clientEnv(): Record<string, string> };
 it.each<[string, Add, string, string]>([
   ["PostgreSQL", (cluster) => cluster.addPostgres("it"), "PGHOST", "it--primary.service.consul"],
   ["RabbitMQ", (cluster) => cluster.addRabbitMQ("it"), "RABBITMQ_HOST", "it.service.consul"],
+  ["Valkey", (cluster) => cluster.addValkey("it"), "REDIS_HOST", "it--primary.service.consul"],
   [
     "ZooKeeper",
     (cluster) => cluster.addZooKeeper("it", { members: 2 }),

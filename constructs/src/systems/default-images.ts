@@ -110,6 +110,12 @@ const table = {
     platforms: both,
     reviewed: "2026-12-31",
   },
+  valkey: {
+    usedBy: "Valkey",
+    image: "valkey/valkey:9.1.2",
+    platforms: both,
+    reviewed: "2027-01-03",
+  },
   zookeeper: {
     usedBy: "ZooKeeper",
     image: "zookeeper:3.9.6-jre-17",

@@ -14,6 +14,7 @@ it.each<[string, (cluster: Cluster) => Linkable, string]>([
   ["a service", (on) => on.addService("it", { image: "redis:8", port: 6379 }), "it"],
   ["PostgreSQL", (on) => on.addPostgres("it"), "it--primary"],
   ["RabbitMQ", (on) => on.addRabbitMQ("it"), "it"],
+  ["Valkey", (on) => on.addValkey("it"), "it--primary"],
   ["ZooKeeper", (on) => on.addZooKeeper("it"), "it"],
   ["Spark", (on) => on.addSpark("it"), "it--leader"],
   ["HDFS", (on) => on.addHdfs("it"), "it-namenode--active"],
