@@ -15,6 +15,7 @@ import { deadlineOf, readService, service, type Settling, settleService } from "
 import { retire } from "./retire";
 import { serviceSchema } from "./schema";
 import type { ServiceModel, ServicePlan } from "./schema";
+import { checkScopePorts } from "./scope-ports";
 import { emptyService, serviceModel } from "./service-input";
 import { isUnfinished } from "./unfinished";
 
@@ -73,6 +74,7 @@ async function planService(
   warnOfIgnoredParameters(context, planned, prior);
   await warnOfEarlierData(context, planned, prior);
   await warnOfOtherProcessors(context, planned);
+  await checkScopePorts(context, planned, prior);
   await warnWhereNoPlace(context, planned, prior);
   const plan = { ...planned, id, effect: plannedEffect(planned, prior) };
   await warnOfInterruptions(context, plan, prior);
