@@ -31,6 +31,7 @@ import { registerPrincipals } from "./principals";
 import { problemsQuestion, statusQuestion } from "./problems";
 import { registerRecover } from "./recover";
 import { registerRecovery } from "./recovery/commands";
+import { addScopeOption, scopedList } from "./scopes";
 import { processScreen, type Screen } from "./screen";
 import { showMembers, showNodes, showServices, showTasks } from "./show";
 import { topQuestion } from "./top";
@@ -159,12 +160,11 @@ function addStatus(add: (name: string, text: string) => Command, inquire: Inquir
 }
 
 function addServices(add: (name: string, text: string) => Command, inquire: Inquire): void {
-  inquire(
+  const services = addScopeOption(
     add("services", "list the services with their wanted, running and healthy instances"),
-    () => ({
-      ask: (client, call) => client.services(call),
-      show: showServices,
-    }),
+  );
+  inquire(services, () =>
+    scopedList(services.opts(), (client, call) => client.services(call), showServices),
   );
   registerRollout(add, inquire);
   inquire(
@@ -187,11 +187,11 @@ function addTasks(
   );
   const logs = addLogsOptions(
     add(
-      "logs <name>",
-      "show the output of a task, of a service, of a job's newest run, or of JOB/RUN",
+      "logs [name]",
+      "show the output of a task, a service, a job's newest run, JOB/RUN, or a scope",
     ),
   );
-  inquire(logs, ([name = ""]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));
+  inquire(logs, ([name]) => logsQuestion(name, logs.opts(), tellerOf(world.terminal)));
   inquire(
     add("ended <service>", "list a service's ended instances whose output is kept"),
     ([service = ""]) => endedQuestion(service),

@@ -10,10 +10,11 @@ import { endedSince } from "./ended-instances";
 import { runLogs } from "./jobs/run-logs";
 import { SeveralTasks, withTask } from "./one-task";
 import type { Question } from "./question";
-import { instancesOf, ServiceLogs, withKept } from "./service-logs";
+import { addScopeOption, inScope, requireScope, type ScopeOptions, wholeName } from "./scopes";
+import { type Instance, instancesOf, ServiceLogs, withKept } from "./service-logs";
 import { UsageError } from "./usage-error";
 
-interface LogsOptions {
+interface LogsOptions extends ScopeOptions {
   readonly follow?: boolean;
   readonly tail?: number;
   readonly since?: string;
@@ -22,7 +23,7 @@ interface LogsOptions {
 }
 
 export function addLogsOptions(command: Command): Command {
-  return command
+  return addScopeOption(command, "all services of this scope, or its service or job of that name")
     .option("-f, --follow", "keep showing new output until the task ends")
     .option("--tail <lines>", "only the last lines", lines)
     .option(
@@ -36,20 +37,23 @@ export function addLogsOptions(command: Command): Command {
 
 /**
  * The output of a task, of a service's instances, of a run (`JOB/RUN`), or of a job's newest run.
- * `tell` takes sentences for people.
+ * Without a name, that of a scope's services. `tell` takes sentences for people.
  */
 export function logsQuestion(
-  name: string,
+  name: string | undefined,
   options: LogsOptions,
   tell: (sentence: string) => void,
 ): Question<AsyncIterable<Uint8Array>> {
   const query = queryOf(options);
+  const { scope } = options;
   return {
     ask: async (client, call) => {
-      const [job = "", id] = name.split("/");
       const asked = { query, call, tell };
-      if (id === undefined) return logsOf(client, name, asked);
-      return runLogs(client, await namedRun(job, id, client, call), asked);
+      if (name === undefined) return scopeLogs(client, scope, asked);
+      const [typed = "", id] = name.split("/");
+      const whole = scope === undefined ? typed : await wholeName(client, scope, typed, call);
+      if (id === undefined) return logsOf(client, whole, asked);
+      return runLogs(client, await namedRun(whole, id, client, call), asked);
     },
     show: words,
   };
@@ -77,7 +81,8 @@ async function logsOf(
   const merged = async (): Promise<AsyncIterable<Uint8Array>> => {
     const all = withKept(await instancesOf(client, name, call), kept, query);
     tellOthers(all.map((one) => one.id));
-    return new ServiceLogs(client, name, query, tell).of(all);
+    const look = (soon: CallOptions) => instancesOf(client, name, soon);
+    return new ServiceLogs(client, look, query, tell).of(all);
   };
   const asksForPast = query.since !== undefined && kept.length > 0;
   if (asksForPast && (await client.findService(name, call))) return merged();
@@ -96,6 +101,34 @@ async function logsOf(
     if (mayBeJob && kept.length > 0) return merged();
     throw error;
   }
+}
+
+/** With `follow`, services that join the scope later are shown too. */
+async function scopeLogs(
+  client: ApiClient,
+  scope: string | undefined,
+  { query, call, tell }: Asked,
+): Promise<AsyncIterable<Uint8Array>> {
+  if (scope === undefined)
+    throw new UsageError(
+      "name a service, a job or a task, as in 'covey logs web', or give --scope",
+    );
+  const ofEach = async (soon: CallOptions, find: (name: string) => Promise<Instance[]>) => {
+    const found = inScope(await client.services(soon), scope).map(async ({ spec: { name } }) =>
+      (await find(name)).map((one) => ({ ...one, service: name.replace(`${scope}-`, "") })),
+    );
+    return (await Promise.all(found)).flat();
+  };
+  const all = await ofEach(call, async (name) => {
+    const kept = await endedSince(client, name, query.since, call);
+    return withKept(await instancesOf(client, name, call), kept, query);
+  });
+  if (all.length === 0) {
+    await requireScope(client, scope, call);
+    tell(`no service of scope '${scope}' has an instance; to see a job's output, add its name`);
+  }
+  const look = (soon: CallOptions) => ofEach(soon, (name) => instancesOf(client, name, soon));
+  return new ServiceLogs(client, look, query, tell).of(all);
 }
 
 async function namedRun(

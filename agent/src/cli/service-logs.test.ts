@@ -19,9 +19,14 @@ async function shown(
         Readable.from([...Buffer.from(logOf(task, asked))].map((byte) => Uint8Array.of(byte))),
       ),
   };
-  const logs = new ServiceLogs(client, "web", query, (sentence) => {
-    throw new Error(sentence);
-  });
+  const logs = new ServiceLogs(
+    client,
+    () => instancesOf(client, "web", {}),
+    query,
+    (sentence) => {
+      throw new Error(sentence);
+    },
+  );
   const chunks: Uint8Array[] = [];
   for await (const chunk of logs.of(await instancesOf(client, "web", {}))) chunks.push(chunk);
   return Buffer.concat(chunks).toString().trimEnd().split("\n");

@@ -15,10 +15,12 @@ const timed = /^\d{4}-\d\d-\d\dT[\d:.]{18}Z /;
 
 type Client = Pick<ApiClient, "tasks" | "why" | "logs">;
 
-interface Instance {
+export interface Instance {
   readonly id: string;
   readonly node: string;
   readonly isRunning: boolean;
+  /** Begins the mark of its lines, in a log of several services. */
+  readonly service?: string;
 }
 
 interface Line {
@@ -69,10 +71,10 @@ export class ServiceLogs {
   /** By task: why its log could not be read. */
   private readonly failures = new Map<string, unknown>();
 
-  /** `tell` takes sentences for people. */
+  /** `look` finds the instances anew. `tell` takes sentences for people. */
   constructor(
-    private readonly client: Client,
-    private readonly service: string,
+    private readonly client: Pick<Client, "logs">,
+    private readonly look: (call: CallOptions) => Promise<readonly Instance[]>,
     private readonly query: LogsQuery,
     private readonly tell: (sentence: string) => void,
   ) {}
@@ -101,7 +103,7 @@ export class ServiceLogs {
         for (const one of instances) if (this.isNews(one)) void this.pipe(one, out);
         await sleep(lookAgainMs);
         // Without a master no instance begins, and the logs of the others go on.
-        instances = await instancesOf(this.client, this.service, soon()).catch(() => instances);
+        instances = await this.look(soon()).catch(() => instances);
       }
     };
     void look().finally(() => out.end());
@@ -129,8 +131,9 @@ export class ServiceLogs {
   }
 
   /** Leaves out the lines that were shown before. Tells once if the log cannot be read. */
-  private async *linesOf({ id, node }: Instance, query: LogsQuery): AsyncGenerator<Line[]> {
-    const mark = `${id.slice(id.lastIndexOf(".") + 1)} ${node} | `;
+  private async *linesOf(instance: Instance, query: LogsQuery): AsyncGenerator<Line[]> {
+    const { id } = instance;
+    const mark = markOf(instance);
     const before = this.shownUntil.get(id) ?? "";
     try {
       const log = await this.open(id, query);
@@ -159,6 +162,11 @@ export class ServiceLogs {
       return this.client.logs(id, query, soon());
     });
   }
+}
+
+function markOf({ id, node, service }: Instance): string {
+  const own = `${id.slice(id.lastIndexOf(".") + 1)} ${node} | `;
+  return service === undefined ? own : `${service} ${own}`;
 }
 
 function soon(): CallOptions {

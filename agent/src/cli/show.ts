@@ -10,6 +10,7 @@ import {
   type WhyView,
 } from "../contract/index";
 import { setsOf, usedSets } from "./sets";
+import { scopeColumn } from "./scopes";
 import { cell, table } from "./table";
 
 export function showStatus(status: StatusView): string {
@@ -91,15 +92,17 @@ export function showNodes(nodes: readonly NodeView[]): string {
 }
 
 export function showServices(services: readonly ServiceView[]): string {
+  const scope = scopeColumn(services);
   const tries = services.some(({ canary }) => canary !== undefined);
   return table(
     [
-      ...["SERVICE", "IMAGE", "PHASE", "WANTED", "RUNNING", "HEALTHY", "UPDATED"],
+      ...["SERVICE", ...scope.title, "IMAGE", "PHASE", "WANTED", "RUNNING", "HEALTHY", "UPDATED"],
       ...(tries ? ["CANARY"] : []),
       "PROBLEM",
     ],
     services.map((service) => [
       service.spec.name,
+      ...scope.of(service),
       shortName(service.spec.image),
       service.phase,
       wantedWords(service),

@@ -1,6 +1,7 @@
 import { Option, type Command } from "commander";
 import { formatTime, readLocalTime, type ApiClient, type CallOptions } from "../../contract/index";
 import type { Question } from "../question";
+import { addScopeOption, scopedList } from "../scopes";
 import { UsageError } from "../usage-error";
 import { nextOf, showBackfill, showJobs, showRuns } from "./show";
 
@@ -9,12 +10,15 @@ type Inquire = <T>(command: Command, question: (words: string[]) => Question<T>)
 
 /** The commands that see and change jobs and their runs; `covey run` is in run.ts. */
 export function registerJobs(add: Add, inquire: Inquire): void {
-  const jobs = add("jobs", "list the jobs with their next and last run");
+  const jobs = addScopeOption(add("jobs", "list the jobs with their next and last run"));
   jobs.option("--wide", "also show the time of the next run");
-  inquire(jobs, () => ({
-    ask: (client, call) => client.jobs(call),
-    show: (views) => showJobs(views, jobs.opts<{ readonly wide?: boolean }>().wide === true),
-  }));
+  inquire(jobs, () =>
+    scopedList(
+      jobs.opts(),
+      (client, call) => client.jobs(call),
+      (views) => showJobs(views, jobs.opts<{ readonly wide?: boolean }>().wide === true),
+    ),
+  );
   addPause(jobs, inquire);
   inquire(add("runs <job>", "list the runs of a job, the newest first"), ([job = ""]) => ({
     ask: (client, call) => client.runs(job, call),

@@ -6,15 +6,27 @@ import {
   type JobView,
   type RunView,
 } from "../../contract/index";
+import { scopeColumn } from "../scopes";
 import { cell, table } from "../table";
 import { formatDuration, formatRelative } from "../../contract/text/durations";
 
 /** `wide` adds the time of the next run, on the clocks of the job's zone. */
 export function showJobs(jobs: readonly JobView[], wide: boolean): string {
+  const scope = scopeColumn(jobs);
   return table(
-    ["NAME", "SCHEDULE", "NEXT", ...(wide ? ["AT"] : []), "LAST", "OPEN", "PROBLEM"],
+    [
+      "NAME",
+      ...scope.title,
+      "SCHEDULE",
+      "NEXT",
+      ...(wide ? ["AT"] : []),
+      "LAST",
+      "OPEN",
+      "PROBLEM",
+    ],
     jobs.map((job) => [
       job.spec.name,
+      ...scope.of(job),
       scheduleOf(job),
       cell(nextOf(job)),
       ...(wide ? [cell(nextTimeOf(job))] : []),

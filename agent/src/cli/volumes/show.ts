@@ -1,4 +1,5 @@
 import { jobsOf, type VolumeMemberView, type VolumeView } from "../../contract/index";
+import { scopeColumn } from "../scopes";
 import { cell, table } from "../table";
 import { formatRelative } from "../../contract/text/durations";
 
@@ -7,11 +8,13 @@ export function nameOf({ spec, members }: VolumeView, member: number): string {
 }
 
 export function showVolumes(volumes: readonly VolumeView[]): string {
+  const scope = scopeColumn(volumes);
   const rows = volumes.flatMap((volume) =>
     volume.members.map(
       ({ member, state, node, form, storage, usedMiB, problem, full, oldCopies }) => [
         ...[
           nameOf(volume, member),
+          ...scope.of(volume),
           state,
           cell(node),
           cell(storage ?? form),
@@ -25,7 +28,10 @@ export function showVolumes(volumes: readonly VolumeView[]): string {
       ],
     ),
   );
-  return table(["VOLUME", "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"], rows);
+  return table(
+    ["VOLUME", ...scope.title, "STATE", "NODE", "FORM", "SIZE", "USED", "LAST BACKUP", "PROBLEM"],
+    rows,
+  );
 }
 
 function otherData(oldCopies: VolumeMemberView["oldCopies"]): string | undefined {

@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { jobsOf, type VolumeAction } from "../../contract/index";
 import { runVariables } from "../../model/volume/run-variables";
 import type { Question } from "../question";
+import { addScopeOption, scopedList } from "../scopes";
 import { UsageError } from "../usage-error";
 import { listBackups, showBackups } from "./backups";
 import { follow, type Tell } from "./follow";
@@ -27,7 +28,9 @@ export function registerVolumes(volumes: Command, inquire: Inquire, tell: Tell):
       show: showWhy,
     }));
   };
-  inquire(volumes, () => ({ ask: (client, call) => client.volumes(call), show: showVolumes }));
+  inquire(addScopeOption(volumes), () =>
+    scopedList(volumes.opts(), (client, call) => client.volumes(call), showVolumes),
+  );
   inquire(
     add("why <name>", "say what a volume waits for, and list its snapshots and old copies"),
     ([typed = ""]) => ({
