@@ -238,6 +238,22 @@ describe("50 nodes with 5,000 tasks", () => {
     }
   });
 
+  it("are listed by scope, which the address keeps", async () => {
+    const page = await open();
+    await visit(page, "/services/ads-web");
+    await page.getByRole("link", { name: "ads", exact: true }).click();
+    const names = page.getByRole("table", { name: "Services" }).getByRole("link");
+    await expectShown(names.getByText("ads-cron"));
+    await page.getByLabel("Scope").selectOption("geo");
+    await page.waitForURL(/scope=geo/);
+    await load(page, page.url());
+    await expectShown(names.getByText("geo-web"));
+    expect(await names.allInnerTexts()).toEqual(Array(10).fill(expect.stringMatching(/^geo-/)));
+    expect(await barriersOn(page)).toEqual([]);
+    await load(page, page.url().replace("geo", "ge"));
+    await expectShown(page.getByText("The scopes are ads, auth, billing,"));
+  });
+
   it("light up a service on every node that has it, and lead to a task by a click", async () => {
     const page = await open();
     const tasks = page.locator(".node-box .tasks").first();

@@ -20,6 +20,13 @@ it("writes a service as its program has it, with an edit as a difference", () =>
   ]);
 });
 
+it("writes the things of a scope, and the names in their props, as the scope takes them", () => {
+  const spec = { ...workload, name: "pr-1-report", scope: "pr-1", after: ["pr-1-load", "clean"] };
+  const lines = linesOfCall(jobCall({ spec } as unknown as LiveJob)).map(({ text }) => text);
+  expect(lines[0]).toBe('cluster.scope("pr-1").addJob("report", {');
+  expect(lines).toContain('  after: ["load", "/clean"],');
+});
+
 it("names a property to check even if the call does not list it", () => {
   const lines = linesOfCall(serviceCall(service()), { review: ["image", "env.LEVEL"] });
   expect(lines.filter(({ mark }) => mark === "review").map(({ text }) => text)).toEqual([

@@ -9,13 +9,14 @@ import {
   size,
   workloadFields,
 } from "../contract";
-import type { Call } from "./lines";
+import { type Call, nameIn } from "./lines";
 
 export function serviceCall({ spec }: Pick<ServiceView, "spec">): Call {
   const { image, ...workload } = propertiesOf(workloadFields(spec));
   return {
     method: "addService",
     name: spec.name,
+    scope: spec.scope,
     properties: { image, ...countOf(spec), ...workload },
   };
 }
@@ -24,25 +25,27 @@ function countOf({
   everywhere,
   instances,
   scale,
+  scope,
   yields,
 }: ServiceView["spec"]): Call["properties"] {
   if (!scale) return everywhere ? { everywhere: "true" } : { instances: String(instances) };
   const { min, max, on } = scale;
   const report =
-    on?.kind === "report" && `from(${code(on.service ?? "")}, ${code(on.path ?? "")}, ${on.each})`;
+    on?.kind === "report" &&
+    `from(${code(nameIn(scope, on.service ?? ""))}, ${code(on.path ?? "")}, ${on.each})`;
   const load = on ? `, on: Load.${report || `${on.kind}(${on.each})`}` : "";
   return { scale: `{ min: ${min}, max: ${max}${load} }`, yields: yields ? "true" : undefined };
 }
 
 export function jobCall({ spec }: Pick<LiveJob, "spec">): Call {
-  const { name, schedule: text, timeZone, after, retries } = spec;
+  const { name, scope, schedule: text, timeZone, after, retries } = spec;
   const properties = propertiesOf({
     ...workloadFields(spec),
     schedule: text === undefined ? undefined : schedule({ schedule: text, timeZone }),
-    after: filled(after),
+    after: filled(after?.map((one) => nameIn(scope, one))),
     retries,
   });
-  return { method: "addJob", name, properties };
+  return { method: "addJob", name, scope, properties };
 }
 
 export function volumeCall({ spec }: Pick<VolumeView, "spec">): Call {
@@ -51,7 +54,7 @@ export function volumeCall({ spec }: Pick<VolumeView, "spec">): Call {
     members: spec.members > 1 ? spec.members : undefined,
     constraints: filled(spec.constraints.map(constraint)),
   });
-  return { method: "addVolume", name: spec.name, properties };
+  return { method: "addVolume", name: spec.name, scope: spec.scope, properties };
 }
 
 export function roleCall({ name, weight, guarantee, limit }: RoleView): Call {

@@ -10,6 +10,7 @@ export { sizeCode } from "../contract";
 export interface Call {
   readonly method: string;
   readonly name: string;
+  readonly scope?: string | undefined;
   /** Each as TypeScript. Those that are undefined are left out. */
   readonly properties: Properties;
 }
@@ -26,7 +27,15 @@ export interface ProgramLine {
   readonly mark?: "removed" | "added" | "review" | undefined;
 }
 
-export function linesOfCall({ method, name, properties }: Call, edits: Edits = {}): ProgramLine[] {
+/** A whole name as the props of a thing in this scope give it. */
+export function nameIn(scope: string | undefined, name: string): string {
+  if (scope === undefined) return name;
+  return name.startsWith(`${scope}-`) ? name.slice(scope.length + 1) : `/${name}`;
+}
+
+export function linesOfCall(call: Call, edits: Edits = {}): ProgramLine[] {
+  const { method, name, scope, properties } = call;
+  const target = scope === undefined ? "cluster" : `cluster.scope(${code(scope)})`;
   const { set = {}, review = [] } = edits;
   const body = Object.keys({ ...properties, ...set }).flatMap((key): ProgramLine[] => {
     const before = properties[key];
@@ -41,7 +50,7 @@ export function linesOfCall({ method, name, properties }: Call, edits: Edits = {
   });
   const unlisted = review.filter((key) => properties[key] === undefined);
   return [
-    { text: `cluster.${method}(${code(name)}, {` },
+    { text: `${target}.${method}(${code(nameIn(scope, name))}, {` },
     ...body,
     ...unlisted.map((key): ProgramLine => ({ text: `  // Check ${key}.`, mark: "review" })),
     { text: "  // Other properties stay as they are." },

@@ -15,6 +15,7 @@ export const links = {
   volumes: pathTo("volumes"),
   roles: pathTo("roles"),
   activity: pathTo("activity"),
+  scope: (name: string): string => `${pathTo("services")}?scope=${encodeURIComponent(name)}`,
   node: (name: string): string => pathTo("nodes", name),
   service: (name: string, tab?: ServiceTab): string =>
     tab ? pathTo("services", name, tab) : pathTo("services", name),

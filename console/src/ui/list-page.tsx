@@ -1,12 +1,15 @@
 import type { ComponentChildren, VNode } from "preact";
 import { Filter, filterText } from "./filter";
 import { Empty, Page, Pending } from "./page";
+import { chosenScope, knownScopes, ScopeChoice } from "./scope-choice";
 
 interface ListPageProps {
   /** In lower case, this is also the role in which the reader needs `read`. */
   readonly title: string;
   readonly maySee: boolean;
   readonly collection: { readonly isKnown: boolean; readonly size: number };
+  /** Whether its items may belong to scopes. */
+  readonly hasScopes?: boolean;
   /** How many items pass the filter. */
   readonly matches: number;
   /** TypeScript that would add the first item. */
@@ -16,8 +19,13 @@ interface ListPageProps {
 
 /** A list with a filter. If the list is empty, the page tells why. */
 export function ListPage(props: ListPageProps): VNode {
-  const { title, collection, matches, children } = props;
-  const filter = collection.size > 0 && <Filter label={`Filter ${title.toLowerCase()}`} />;
+  const { title, collection, hasScopes, matches, children } = props;
+  const filter = collection.size > 0 && (
+    <>
+      {hasScopes && <ScopeChoice />}
+      <Filter label={`Filter ${title.toLowerCase()}`} />
+    </>
+  );
   return (
     <Page title={title} actions={filter}>
       {matches > 0 ? children : <WhyEmpty {...props} />}
@@ -36,7 +44,7 @@ function WhyEmpty({ title, maySee, collection, firstLines }: ListPageProps): VNo
       </Empty>
     );
   if (!collection.isKnown) return <Pending />;
-  if (collection.size > 0) return <Empty title={`No ${plural} match '${filterText()}'`} />;
+  if (collection.size > 0) return <NoMatch plural={plural} />;
   return (
     <Empty title={`No ${plural} yet`}>
       <p>
@@ -45,4 +53,19 @@ function WhyEmpty({ title, maySee, collection, firstLines }: ListPageProps): VNo
       <pre>{firstLines}</pre>
     </Empty>
   );
+}
+
+function NoMatch({ plural }: { readonly plural: string }): VNode {
+  const [scope, known] = [chosenScope(), knownScopes()];
+  if (scope !== "" && !known.includes(scope))
+    return (
+      <Empty title={`There is no scope '${scope}'`}>
+        <p>
+          {known.length === 0 ? "The cluster has none." : `The scopes are ${known.join(", ")}.`}
+        </p>
+      </Empty>
+    );
+  const where = scope === "" ? "" : ` in scope '${scope}'`;
+  const match = filterText() === "" ? "" : ` match '${filterText()}'`;
+  return <Empty title={`No ${plural}${where}${match}`} />;
 }

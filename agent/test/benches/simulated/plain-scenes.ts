@@ -16,7 +16,7 @@ const teams = [
   "feed",
   "risk",
 ];
-/** Each team has these services, which are 500 tasks. */
+/** Each team has a scope with these services, which are 500 tasks. */
 const parts = [
   { part: "web", instances: 160, cpus: 0.25, memMiB: 512 },
   { part: "api", instances: 120, cpus: 0.5, memMiB: 1024 },
@@ -62,7 +62,7 @@ export function largeScene(): Scene {
       for (const team of teams)
         for (const { part, ...size } of parts) {
           const name = `${team}-${part}`;
-          await deploy(world, "ci", { name, image: `fleet/${name}:1.0`, ...size });
+          await deploy(world, "ci", { name, scope: team, image: `fleet/${name}:1.0`, ...size });
         }
       await untilAllRun(world);
     },

@@ -8,6 +8,7 @@ import { matchesWords } from "../../text/words";
 import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
+import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { RelativeTime } from "../../ui/time";
 import { PauseOrResume, RunNow } from "./job-actions";
@@ -51,6 +52,7 @@ const columns: readonly Column<LiveJob>[] = [
 export function JobsPage(): VNode {
   // A job that runs keeps its place, or its buttons would move away under the pointer.
   const jobs = live.jobs.list.value
+    .filter(({ spec }) => isInChosenScope(spec))
     .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
     .sort((a, b) => Number(a.problem === undefined) - Number(b.problem === undefined));
   return (
@@ -58,6 +60,7 @@ export function JobsPage(): VNode {
       title="Jobs"
       maySee={may("jobs")}
       collection={live.jobs}
+      hasScopes
       matches={jobs.length}
       firstLines={
         'cluster.addJob("backup", { image: "backup:3", schedule: Schedule.daily("02:00") });'

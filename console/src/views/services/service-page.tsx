@@ -68,7 +68,7 @@ function Tab({ service, tab }: { readonly service: ServiceView; readonly tab: un
 }
 
 function Facts({ service }: { readonly service: ServiceView }): VNode {
-  const { image, cpus, memMiB, volumes = [] } = service.spec;
+  const { image, cpus, memMiB, scope, volumes = [] } = service.spec;
   return (
     <>
       <span class="mono">{image}</span>
@@ -78,6 +78,11 @@ function Facts({ service }: { readonly service: ServiceView }): VNode {
       <span>
         {formatCpus(cpus)} and {formatSize(memMiB)} each
       </span>
+      {scope !== undefined && (
+        <span>
+          scope <a href={links.scope(scope)}>{scope}</a>
+        </span>
+      )}
       {[...new Set(volumes.map(({ volume }) => volume))].map((volume) => (
         <span>
           volume <a href={links.volume(volume)}>{volume}</a>

@@ -9,6 +9,7 @@ import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
 import { Meter } from "../../ui/meter";
+import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { compareTones } from "../../ui/tone";
 import { serviceStanding, serviceSummary, wantedInstances } from "./standing";
@@ -35,6 +36,7 @@ function healthyMeter(service: ServiceView): VNode {
 
 export function ServicesPage(): VNode {
   const services = live.services.list.value
+    .filter(({ spec }) => isInChosenScope(spec))
     .filter(({ spec }) => matchesWords(`${spec.name} ${spec.image}`, filterText()))
     .sort((a, b) => compareTones(serviceStanding(a).tone, serviceStanding(b).tone));
   return (
@@ -42,6 +44,7 @@ export function ServicesPage(): VNode {
       title="Services"
       maySee={may("services")}
       collection={live.services}
+      hasScopes
       matches={services.length}
       firstLines={'cluster.addService("web", { image: "nginx:stable", instances: 3, port: 80 });'}
     >

@@ -6,6 +6,7 @@ import { matchesWords } from "../../text/words";
 import { Status } from "../../ui/badge";
 import { filterText } from "../../ui/filter";
 import { ListPage } from "../../ui/list-page";
+import { isInChosenScope } from "../../ui/scope-choice";
 import { type Column, Table } from "../../ui/table";
 import { NodeLink } from "../tasks/task-links";
 import { volumeStanding } from "./standing";
@@ -32,6 +33,7 @@ const columns: readonly Column<MemberProps>[] = [
 
 export function VolumesPage(): VNode {
   const rows = live.volumes.list.value
+    .filter(({ spec }) => isInChosenScope(spec))
     .flatMap((volume) => volume.members.map((member) => ({ volume, member })))
     .filter(({ volume, member }) =>
       matchesWords(`${volume.spec.name} ${member.node ?? ""}`, filterText()),
@@ -41,6 +43,7 @@ export function VolumesPage(): VNode {
       title="Volumes"
       maySee={may("volumes")}
       collection={live.volumes}
+      hasScopes
       matches={rows.length}
       firstLines={'cluster.addVolume("orders-db", { size: Size.gibibytes(20) });'}
     >
