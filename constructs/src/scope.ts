@@ -125,14 +125,15 @@ export class Scope extends SystemTarget {
 
   /** A name that this program does not know at all may be that of another stack's thing. */
   #meansOutside(title: string, { prop, kind, name }: Reference): string[] {
-    const [base = ""] = name.split("--");
-    const has = (whole: string): boolean =>
-      this.#home.cluster.node.children.some(
-        (one) => one.node.id.startsWith(kind) && "name" in one && one.name === whole,
-      );
-    if (has(this.nameOf(base)) || !has(base)) return [];
+    const names = this.#home.cluster.node.children.flatMap((one) =>
+      one.node.id.startsWith(kind) && "name" in one ? String(one.name) : [],
+    );
+    // A name such as `db--primary` leads to a part of a service.
+    const ownerOf = (whole: string) => names.find((one) => `${whole}--`.startsWith(`${one}--`));
+    const outside = ownerOf(name);
+    if (outside === undefined || ownerOf(this.nameOf(name)) !== undefined) return [];
     return [
-      `${title} in scope '${this.name}': ${prop} names '${name}', which there means '${this.nameOf(name)}', but the program has only the ${kind} '${base}'; write "/${name}" for that one`,
+      `${title} in scope '${this.name}': ${prop} names '${name}', which there means '${this.nameOf(name)}', but the program has only the ${kind} '${outside}'; write "/${name}" for that one`,
     ];
   }
 }
