@@ -109,6 +109,14 @@ export const subjects: readonly Subject[] = [
     tests: "two-stacks",
   },
   {
+    sources: [
+      ...below("constructs", "scope"),
+      ...agent("cli/scopes.ts"),
+      ...provider("resources/service/scope-ports.ts"),
+    ],
+    tests: "stages",
+  },
+  {
     sources: agent("cli/power/ frameworks/maintenance/"),
     tests: "reboot-shop reboot-ssh ceph-small",
   },
