@@ -1,3 +1,4 @@
+import { Fn } from "./engine";
 import { isLate } from "./late";
 
 /** The engine's placeholder for a late value in a text. */
@@ -22,6 +23,20 @@ export function literal(text: string): string {
         : part.replace(/[$%]*\r(?!\n)|[$%]+(?=\{|$)/g, (signs) => `\${${JSON.stringify(signs)}}`),
     )
     .join("");
+}
+
+/**
+ * The same text for the argument of a function inside another. The engine would warn there of a text
+ * that mixes late values and known parts.
+ * @returns undefined if the text has a template that was written by hand, which a function would not read
+ */
+export function asArgument(text: string): string | undefined {
+  const parts = text.split(token);
+  if (parts.some((part, index) => index % 2 === 0 && /[$%]\{/.test(part))) return undefined;
+  return Fn.join(
+    "",
+    parts.filter((part) => part !== ""),
+  );
 }
 
 /**

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { Fn, Op, Token } from "./engine";
 import { isLate } from "./late";
+import { asArgument } from "./literal";
 
 /** Leaves room for a name with the suffixes of a system, such as `-queue--replica`. */
 const scopeMost = 40;
@@ -11,7 +12,8 @@ const scopeMost = 40;
  * @throws Error if the result cannot begin a name
  */
 export function scopeNameOf(typed: string): string {
-  if (isLate(typed)) return Fn.trim(Fn.replace(Fn.lower(typed), "/[^a-z0-9]+/", "-"), "-");
+  if (isLate(typed))
+    return Fn.trim(Fn.replace(Fn.lower(lateText(typed)), "/[^a-z0-9]+/", "-"), "-");
   // Without a type checker, an unset variable of the environment arrives here.
   const text = (typed as string | undefined) ?? "";
   const name = text
@@ -21,6 +23,14 @@ export function scopeNameOf(typed: string): string {
   const why = whyNot(name);
   if (why !== undefined) throw new Error(`scope '${text}': ${why}`);
   return name;
+}
+
+function lateText(name: string): string {
+  const text = asArgument(name);
+  if (text !== undefined) return text;
+  throw new Error(
+    `the name '${name}' of a scope, or in one, has a template of Terraform; build it from a construct's value, as in \`pr-\${textVariable(stack, "branch")}\``,
+  );
 }
 
 function whyNot(name: string): string | undefined {
@@ -54,6 +64,6 @@ export function defaultPort(
     const hash = createHash("sha256").update(system).digest().readUInt32BE();
     return first + ((hash + usual) % count);
   }
-  const hash = Fn.parseint(Fn.substr(Fn.sha256(system), 0, 8), 16) as number;
+  const hash = Fn.parseint(Fn.substr(Fn.sha256(lateText(system)), 0, 8), 16) as number;
   return Token.asNumber(Op.add(first, Op.mod(Op.add(hash, usual), count)));
 }

@@ -89,6 +89,7 @@ describe("names", () => {
     ["12", "put a word first, as in 'pr-12'"],
     ["", "if it comes from a variable of the environment, set that"],
     [undefined as unknown as string, "if it comes from a variable of the environment, set that"],
+    ["pr-${var.branch}", 'as in `pr-${textVariable(stack, "branch")}`'],
     ["a".repeat(41), "has 41 characters, but 40 is the most"],
   ])("refuses the name %j", (name, message) => {
     expect(() => synthesized((cluster) => cluster.scope(name))).toThrow(message);
@@ -198,6 +199,7 @@ describe("systems", () => {
     place.addPostgres("db");
     place.addPostgres("analytics");
     place.addRabbitMQ("mq");
+    place.addValkey("queue");
     const zookeeper = place.addZooKeeper("zk");
     place.addSpark("spark", { zookeeper, storage: place.addHdfs("files", { zookeeper }) });
     place.addStorm("storm", { zookeeper });
@@ -208,7 +210,7 @@ describe("systems", () => {
   it("get different ports in two scopes, whatever the order of the code", () => {
     const all = inOrder("prod", "staging");
     const ports = portsOf(all);
-    expect(ports).toHaveLength(2 * 18);
+    expect(ports).toHaveLength(2 * 20);
     expect(new Set(ports).size).toBe(ports.length);
     expect(ports.filter((port) => port < 10_000 || port >= 30_000)).toEqual([]);
     expect(inOrder("staging", "prod")).toEqual(all);
@@ -227,6 +229,18 @@ describe("systems", () => {
     expect(ofType(all, "service")[0]?.secrets["password"]).toContain(`postgres/pr-1-db:${seed}`);
     expect(() => inExisting(add)).toThrow('as in { seed: secretVariable(stack, "seed") }');
     expect(() => inExisting(add, { seed: "short" })).toThrow("at least 16 characters");
+  });
+
+  it("take a late scope without a warning of the engine", () => {
+    const warn = jest.spyOn(console, "warn");
+    const all = inCluster((cluster) => {
+      const preview = cluster.scope(`pr-${textVariable(cluster, "branch")}`);
+      const [db, queue] = [preview.addPostgres("db"), preview.addValkey("queue")];
+      const uses = { A: db.addDatabase("shop"), B: queue, C: preview.addRabbitMQ("mq") };
+      preview.addService("web", { ...app, uses, env: preview.addZooKeeper("zk").clientEnv() });
+    });
+    expect(portsOf(all)).toEqual(Array(8).fill(expect.stringContaining("var.branch")));
+    expect(warn).not.toHaveBeenCalled();
   });
 
   it("have other passwords in each scope", () => {
