@@ -10,6 +10,7 @@ import { App, TerraformStack, Testing } from "cdktf";
 import { describeWith } from "../../agent/test/needs";
 import { ensurePostgresImage } from "../../scripts/images/postgres-image";
 import { ensureRabbitMQImage } from "../../scripts/images/rabbitmq-image";
+import { ensureValkeyImage } from "../../scripts/images/valkey-image";
 import { ensureZooKeeperImage } from "../../scripts/images/zookeeper-image";
 import { missingForLab } from "../../scripts/lab/lab-programs";
 import { demoImage } from "../../scripts/paths";
@@ -23,7 +24,7 @@ type Place = Pick<Scope, "addService" | "addPostgres">;
 const site = new LabCluster({ voters: 1, cpus: 8, memory: Size.gibibytes(8), diskMib: 16_384 });
 const preview = new TerraformProject();
 const covey = site.covey.with({ flags: ["--wait", "90", "--timeout", "30"] });
-const images = { postgres: "", rabbitmq: "", zookeeper: "" };
+const images = { postgres: "", rabbitmq: "", valkey: "", zookeeper: "" };
 const small = { members: 1, size: Size.mebibytes(600), form: "directory" } as const;
 
 /** Its `web` greets in its log, and has psql and its database's URL. */
@@ -51,6 +52,8 @@ function writePreview(more: { readonly port?: number } = {}): void {
   const lab = new ExistingCluster(stack, "lab", { seed: secretVariable(stack, "seed") });
   const scope = lab.scope(`pr-${textVariable(stack, "branch")}`);
   addShop(scope, "", more);
+  const image = site.image(images.valkey);
+  scope.addValkey("queue", { ...small, image, onDestroy: "delete" });
   scope.addService("app", { image: Image.build(folder), memory: Size.mebibytes(64) });
   const { resource, variable } = JSON.parse(Testing.synth(stack)) as Record<string, object>;
   preview.write({ ...resource }, { variable });
@@ -68,6 +71,7 @@ describeWith("a lab", missingForLab, "stages on one node", () => {
   beforeAll(async () => {
     images.postgres = await ensurePostgresImage(() => undefined);
     images.rabbitmq = await ensureRabbitMQImage(() => undefined);
+    images.valkey = await ensureValkeyImage(() => undefined);
     images.zookeeper = await ensureZooKeeperImage(() => undefined);
     await site.up(1, [demoImage, ...Object.values(images)]);
     site.project.deadlineMs = preview.deadlineMs = 800_000;
@@ -124,20 +128,23 @@ describeWith("a lab", missingForLab, "stages on one node", () => {
     );
     expect(await covey("images")).toContain("pr-fix-login-2-app");
     expectDone(await preview.destroy());
-    const { stderr } = await covey.tries("services", "--scope", "pr-fix-login-2");
-    expect(stderr).toContain("the scopes are prod, staging");
+    expect(await namesIn("services", "pr-fix-login-2")).toEqual([]);
+    // A deleted volume can be brought back for an hour.
+    const volumes = await covey.json("volumes", "--scope", "pr-fix-login-2");
+    expect(volumes.map(({ declared }) => declared)).toEqual([false, false]);
   });
 
-  it("both stages get a RabbitMQ and a ZooKeeper without a port in the program", async () => {
+  it("both stages get a Valkey, a RabbitMQ and a ZooKeeper without a port in the program", async () => {
     const deployed = await site.deploy((cluster) => {
       addStages(cluster);
       for (const stage of [cluster.scope("prod"), cluster.scope("staging")]) {
+        stage.addValkey("cache", { ...small, image: site.image(images.valkey) });
         stage.addRabbitMQ("queue", { ...small, image: site.image(images.rabbitmq) });
         stage.addZooKeeper("locks", { ...small, image: site.image(images.zookeeper) });
       }
     });
     expectDone(deployed);
     const systems = (await covey.json("services")).filter(({ spec }) => spec.sharedPorts);
-    expect(systems.map(({ healthy }) => healthy)).toEqual([1, 1, 1, 1, 1, 1]);
+    expect(systems.map(({ healthy }) => healthy)).toEqual(Array(8).fill(1));
   });
 });
