@@ -30,6 +30,11 @@ const needs = [
     paths: ["agent/src/adapters/acme/acme.test", "constructs/src/load-balancer.test"],
   },
   {
+    what: "perl on PATH",
+    isThere: runs("perl", "-v"),
+    paths: ["constructs/src/systems/valkey/rules.test"],
+  },
+  {
     what: "python3 on PATH",
     isThere: runs("python3", "--version"),
     paths: ["agent/src/adapters/docker/artifacts/artifact-files.test"],

@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { Size } from "@covey/constructs";
+import { Size } from "../../../constructs/src/size";
 import { settingsFile } from "../../../constructs/src/systems/valkey/settings";
 import { attempt, type CommandResult, run } from "../../../scripts/command";
 import { dockerSocket, repository } from "../../../scripts/paths";

@@ -94,3 +94,17 @@ it("backs up only a member that is current", () => {
     check: ["perl", "/program/ask.pl", "is-current"],
   });
 });
+
+it("warns of a volume that is too small for the memory, and not of the size that it advises", () => {
+  const warnings: unknown[] = [];
+  synthesized((cluster) => {
+    const memory = Size.gibibytes(4);
+    for (const [name, size] of Object.entries({ small: 2, enough: 8 })) {
+      const { service } = cluster.addValkey(name, { memory, size: Size.gibibytes(size) });
+      warnings.push(...service.node.metadata.map(({ data }): unknown => data));
+    }
+  });
+  expect(warnings).toEqual([
+    expect.stringMatching(/^Valkey 'small': .* set size to 8 GiB or more$/),
+  ]);
+});

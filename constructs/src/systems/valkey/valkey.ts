@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { Op, Token } from "../../engine";
+import { Annotations, Op, Token } from "../../engine";
 import {
   checked,
   defaultPort,
@@ -65,11 +65,11 @@ export class Valkey implements Usable {
   /** @throws Error if the props cannot work */
   constructor(cluster: BasicGround, name: string, props: ValkeyProps) {
     const title = `Valkey '${name}'`;
-    this.port = props.port ?? defaultPort(cluster, name, usualPort);
+    this.port = props.port ?? defaultPort(cluster, name, usual.port);
     const peerPort =
       props.peerPort ??
       (props.port === undefined
-        ? defaultPort(cluster, name, usualPort + peerOffset)
+        ? defaultPort(cluster, name, usual.port + peerOffset)
         : peerPortFor(title, props.port));
     if (peerPort === this.port && !isLate(peerPort))
       throw new Error(`${title}: port and peerPort are both ${peerPort}; give one another number`);
@@ -81,6 +81,8 @@ export class Valkey implements Usable {
     this.link = `${this.service.link}--primary`;
     this.#login = loginInUrl("default", props.password, this.password);
     this.url = this.urlAt(this.#set.hostForClients("primary"));
+    const shortage = shortageOf(props);
+    if (shortage) Annotations.of(this.service).addWarning(`${title}: ${shortage}`);
   }
 
   /** As `url`, for a client that has Valkey under this name in its `links`. */
@@ -100,7 +102,7 @@ export class Valkey implements Usable {
 }
 
 const program = join(__dirname, "program");
-const usualPort = 6379;
+const usual = { port: 6379, memory: Size.mebibytes(512), size: Size.gibibytes(2) };
 const peerOffset = 10_000;
 const members = { default: 3, most: 3, odd: true };
 const ask = (question: string) => ["perl", "/program/ask.pl", question];
@@ -120,7 +122,7 @@ function membersOf(
   peerPort: number,
 ): MemberDefinition {
   const { backup, settings = {} } = props;
-  const memory = checkedMemory(title, props.memory ?? Size.mebibytes(512));
+  const memory = checkedMemory(title, props.memory ?? usual.memory);
   const password = checked(
     props.password,
     (known) => known !== "",
@@ -135,7 +137,7 @@ function membersOf(
     memory,
     dataAt: "/data",
     volume: {
-      size: Size.gibibytes(2),
+      size: usual.size,
       ...given(props, ...ofData),
       ...(backup && { backup: { check: ask("is-current"), ...backup } }),
     },
@@ -157,6 +159,14 @@ function membersOf(
     container: { user: "999:999", ...(props.cpus === undefined && { cpuHardLimit: false }) },
     ...roles,
   };
+}
+
+/** While a member saves, its volume holds the former data, the writes since then, and the new data. */
+function shortageOf({ size = usual.size, memory = usual.memory }: ValkeyProps): string | undefined {
+  const [has, needs] = [size.toMebibytes(), memory.toMebibytes()];
+  if (isLate(has) || isLate(needs) || has >= 2 * needs) return undefined;
+  const enough = Size.mebibytes(2 * needs).toString();
+  return `a volume of ${size.toString()} can fill up with memory of ${memory.toString()}, which stops its member; set size to ${enough} or more`;
 }
 
 function checkedMemory(title: string, memory: Size): Size {

@@ -39,9 +39,10 @@ sub hand_over {
 
 # Passes when this member's disk has every write up to this moment.
 sub is_current {
-  my ($start, $primary) = (now(), undef);
-  refuse("the member is not ready: " . me()->{why}) if !me()->{isReady};
+  # A snapshot may have paused the member just before.
+  within(10, sub { (own_report() || {})->{isReady} }) or refuse("the member is not ready: " . me()->{why});
   return if me()->{leads};
+  my ($start, $primary) = (now(), undef);
   # The primary writes its report five times a second.
   within(10, sub { ($primary = primary()) && $primary->{askedAt} > $start + 0.5 }) or refuse("no primary answers");
   within(10, sub { my $me = me(); $me->{isReady} && $me->{replid} eq $primary->{replid} && $me->{offset} >= $primary->{offset} })

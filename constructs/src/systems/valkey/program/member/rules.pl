@@ -205,7 +205,8 @@ sub why_not_stand {
   my ($me, $peers, $now) = @_;
   my $all = [$me, @$peers];
   return "it waits for member $me->{sole}, which has led alone" if is_copy($me);
-  return "it waits for a second member" if !@$peers;
+  return "it waits for a second member. If both others are lost, run 'perl /program/ask.pl take-over' in it" if !@$peers && $me->{dataTerm};
+  return "it waits for the other members" if !@$peers;
   my ($best) = sort { newer($b, $a, $all) || $a->{yields} <=> $b->{yields} || is_copy($a) <=> is_copy($b) || $a->{number} <=> $b->{number} } @$all;
   return "it waits for member $best->{number}, whose data is at least as new" if $best != $me;
   return "it waits for a replica to catch up" if $me->{yields};
