@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Duration, Host, Size } from "@covey/constructs";
+import { Cluster, Duration, File, Host, Size } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
-import { Redis } from "./redis";
+import { Nats } from "./nats";
 
 /** `npm run lab -- up` writes down its hosts, their key, and the registry that they pull from. */
 const labFile = process.env["LAB_STATE"] ?? join(__dirname, "../../.covey/lab/lab.json");
@@ -11,7 +11,7 @@ const lab = JSON.parse(readFileSync(labFile, "utf8")) as {
   registry: string;
   hosts: { address: string; hostKey: string }[];
 };
-const image = `${lab.registry}/covey-redis:1`;
+const image = `${lab.registry}/covey-nats:1`;
 
 const app = new App();
 const cluster = new Cluster(new TerraformStack(app, "own-system"), "own", {
@@ -24,19 +24,18 @@ const hosts = lab.hosts.map(({ address, hostKey }) =>
 cluster.addNodes("node", hosts, { resources: { cpus: 2, memory: Size.gibibytes(1) } });
 
 // In production, leave out all but `size`: the official image runs, and a destroy keeps the data.
-const cache = new Redis(cluster, "cache", {
+const bus = new Nats(cluster, "bus", {
   image,
   size: Size.mebibytes(200),
   onDestroy: "delete",
   deleteAfter: Duration.seconds(0),
 });
 
-const login = "REDISCLI_AUTH=$(cat /run/secrets/redis-password)";
-cluster.addJob("count", {
+cluster.addJob("ping", {
   image,
-  env: cache.clientEnv(),
-  secrets: cache.clientSecrets(),
-  command: ["sh", "-c", `${login} redis-cli -e -h "$REDIS_HOST" --user "$REDIS_USER" incr runs`],
+  uses: { NATS_URL: bus },
+  files: { "/ping.sh": File.program(join(__dirname, "ping.sh")) },
+  command: ["sh", "/ping.sh"],
 });
 
 app.synth();

@@ -8,6 +8,7 @@ import { ensureNginxImage, ensurePlainPostgresImage } from "./compose-images";
 import { ensureExampleShopImage } from "./example-shop-image";
 import { ensureHadoopImage } from "./hadoop-image";
 import { ensureHaproxyImage } from "./haproxy-image";
+import { ensureNatsImage } from "./nats-image";
 import { ensureNodeImage } from "./node-image";
 import { ensureRabbitMQImage } from "./rabbitmq-image";
 import { ensureRedisImage } from "./redis-image";
@@ -36,6 +37,7 @@ async function main(): Promise<void> {
     ensureCephImage,
     ensureNodeJsImage,
     ensureExampleShopImage,
+    ensureNatsImage,
     ensureRedisImage,
     ensurePlainPostgresImage,
     ensureNginxImage,

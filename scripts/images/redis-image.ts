@@ -23,7 +23,7 @@ const image: SystemImage = {
   ],
 };
 
-/** Debian's Redis, for examples/own-system. */
+/** Debian's Redis, for the tests of imported Compose files. */
 export function ensureRedisImage(say: (line: string) => void): Promise<string> {
   return ensureSystemImage(image, say);
 }

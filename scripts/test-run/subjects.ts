@@ -282,7 +282,7 @@ export const subjects: readonly Subject[] = [
     tests: "hdfs hdfs-small yarn spark-hdfs",
   },
   {
-    sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/redis"],
+    sources: ["examples/own-system/", "constructs/src/members/", "scripts/images/nats"],
     tests: "own-system",
   },
   {

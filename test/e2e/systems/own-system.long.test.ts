@@ -1,234 +1,148 @@
 /**
- * The Redis of examples/own-system on four hosts. A client writes while the primary's host dies, the
- * members are updated, the primary moves and loses its volume, and all hosts restart.
+ * The NATS of examples/own-system on three hosts. Its stream keeps every confirmed message while a host
+ * dies, the members are updated, one loses its volume, and all hosts restart.
  */
-import { Resolver } from "node:dns/promises";
-import { Duration, Size } from "@covey/constructs";
-import { Redis } from "../../../examples/own-system/redis";
-import { ensureRedisImage } from "../../../scripts/images/redis-image";
-import type { LabHost } from "../../../scripts/lab/lab-host";
-import { waitFor } from "../../../scripts/wait";
+import { connect } from "node:net";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { File, Size } from "@covey/constructs";
+import { Nats } from "../../../examples/own-system/nats";
+import { ensureNatsImage } from "../../../scripts/images/nats-image";
+import { repository } from "../../../scripts/paths";
+import { waitFor, waitToPass } from "../../../scripts/wait";
 import { LabCluster } from "../lab-cluster";
-import { expectDone, type Outcome } from "../terraform-project";
-import { type Command, send, Writer } from "./redis-client";
+import { type Container, containersOf, shellIn } from "../lab-containers";
+import { expectDone } from "../terraform-project";
 
 jest.setTimeout(600_000);
 
 const place = new LabCluster();
-const { lab } = place;
-const passwords = ['#ai%EQie!^i it\'s "a" pass\\word: ü', "the second"] as const;
-/** One of these works at each member, before and after the update. */
-const login = passwords.map((password) => ["auth", "app", password]);
-const members = [0, 1, 2];
-const ping =
-  'REDISCLI_AUTH=$(cat /run/secrets/redis-password) redis-cli -h "$REDIS_HOST" -p "$REDIS_PORT" --user "$REDIS_USER" ping';
+const { lab, covey } = place;
+const patience = { deadlineMs: 180_000, everyMs: 500, explain: () => place.evidence() };
+const confirmed: number[] = [];
 let image: string;
-let writer: Writer | undefined;
+let password: string;
 
-function deploy(password: string): Promise<Outcome> {
+interface Answer {
+  readonly error?: unknown;
+  readonly seq: number;
+  readonly message: { readonly data: string };
+  readonly cluster: { readonly replicas: readonly { readonly current: boolean }[] };
+}
+
+async function deploy(memoryMib: number): Promise<void> {
   place.write((cluster) => {
-    const redis = new Redis(cluster, "cache", {
-      image: place.image(image),
-      password,
-      size: Size.mebibytes(200),
-      form: "directory",
-      onDestroy: "delete",
-      deleteAfter: Duration.seconds(0),
-    });
+    const sizes = { memory: Size.mebibytes(memoryMib), size: Size.mebibytes(100) };
+    const bus = cluster.addSystem(Nats, "bus", { image, form: "directory", ...sizes });
     cluster.addJob("ping", {
-      image: place.image(image),
-      env: redis.clientEnv(),
-      secrets: redis.clientSecrets(),
-      command: ["sh", "-c", ping],
+      image,
+      uses: { NATS_URL: bus },
+      files: { "/ping.sh": File.program(join(repository, "examples/own-system/ping.sh")) },
+      command: ["sh", "/ping.sh"],
     });
   });
-  return place.project.start("apply", "-auto-approve").ended;
+  expectDone(await place.project.start("apply", "-auto-approve").ended);
 }
 
-const patience = { deadlineMs: 180_000, everyMs: 500 };
-
-function addressesOf(name: string): Promise<string[]> {
-  const dns = new Resolver({ timeout: 1000, tries: 2 });
-  dns.setServers(lab.hosts.filter(({ isUp }) => isUp).map(({ address }) => address));
-  return dns.resolve4(`${name}.service.consul`);
+async function aMember(): Promise<Container> {
+  const [member] = await containersOf(lab, "bus.");
+  if (!member) throw new Error("no member runs");
+  return member;
 }
 
-async function addressOf(member: number | "primary"): Promise<string> {
-  const [address = ""] = await addressesOf(`cache--${member}`);
-  return address;
+/** One request in NATS' text protocol. */
+async function request(subject: string, body: string, pass = password): Promise<Answer> {
+  const { address: host } = (await aMember()).host;
+  const socket = connect({ host, port: 4222, signal: AbortSignal.timeout(5000) });
+  const login = JSON.stringify({ user: "app", pass, verbose: false });
+  socket.write(`CONNECT ${login}\r\nSUB me 1\r\nPUB ${subject} me ${body.length}\r\n${body}\r\n`);
+  try {
+    for await (const line of createInterface({ input: socket })) {
+      if (/^-ERR|^\{.*"error"/.test(line)) throw new Error(line);
+      if (line.startsWith("{")) return JSON.parse(line) as Answer;
+    }
+    throw new Error(`${subject} got no answer`);
+  } finally {
+    socket.destroy();
+  }
 }
 
-function hostAt(address: string): LabHost {
-  return lab.host(lab.hosts.find((host) => host.address === address)?.name ?? address);
+/** Adds a message, and reads all earlier ones. */
+async function expectWritesGoOnAndNoneIsLost(): Promise<void> {
+  const text = `${confirmed.length}`;
+  confirmed.push((await waitFor("a confirmation", patience, () => request("orders", text))).seq);
+  for (const [index, seq] of confirmed.entries()) {
+    const read = () => request("$JS.API.STREAM.MSG.GET.orders", JSON.stringify({ seq }));
+    const { message } = await waitFor(`message ${seq}`, patience, read);
+    expect(atob(message.data)).toBe(`${index}`);
+  }
 }
 
-async function ask(address: string, command: Command): Promise<string[]> {
-  return (await send(address, [...login, command])).slice(login.length);
-}
-
-async function infoOf(address: string, field: string): Promise<string | undefined> {
-  const line = (await ask(address, ["info"])).find((one) => one.startsWith(`${field}:`));
-  return line?.slice(field.length + 1);
-}
-
-/** Runs a Docker command for the member on this host; `$id` is its container. */
-function docker(address: string, words: string): Promise<string> {
-  return hostAt(address).shell(`id=$(docker ps -q -f name=covey-cache); docker ${words}`);
-}
-
-/** Waits until three members are ready and exactly one leads. Resolves to its address. */
-function whole(): Promise<string> {
-  return waitFor("a primary with two replicas", patience, async () => {
-    const ready = await addressesOf("cache");
-    const roles = await Promise.all(ready.map((address) => infoOf(address, "role")));
-    expect(roles.sort()).toEqual(["master", "slave", "slave"]);
-    const primary = await addressOf("primary");
-    expect(await infoOf(primary, "connected_slaves")).toBe("2");
-    // Each Sentinel knows exactly two others, so a replaced one has left no vote behind.
-    await docker(primary, "exec $id sh /program/member.sh may_stop");
-    return primary;
+function whole(): Promise<void> {
+  return waitToPass("three current copies of the stream", patience, async () => {
+    const tasks = await covey.json("tasks", "bus");
+    expect(tasks.filter((one) => one.healthy && one.state === "TASK_RUNNING")).toHaveLength(3);
+    const { replicas } = (await request("$JS.API.STREAM.INFO.orders", "")).cluster;
+    expect(replicas.map(({ current }) => current)).toEqual([true, true]);
   });
-}
-
-function waitsForPrimary(address: string): Promise<true> {
-  return waitFor(`the member at ${address} to wait`, patience, async () => {
-    const log = await docker(address, "logs $id 2>&1");
-    return /\+sdown master[^]*waiting for a primary/.test(log);
-  });
-}
-
-async function expectWritesGoOnAndNoneIsLost(event: string): Promise<void> {
-  if (!writer) throw new Error("nobody writes");
-  const { confirmed } = writer;
-  const before = confirmed.length;
-  await waitFor("more writes", patience, () => confirmed.length > before + 5);
-  const wanted = [...confirmed];
-  const stored = new Set(await ask(await addressOf("primary"), ["smembers", "numbers"]));
-  expect(wanted.filter((number) => !stored.has(number))).toEqual([]);
-  const pauseS = (writer.takeLongestPauseMs() / 1000).toFixed(1);
-  process.stderr.write(`own-system: ${event}: longest pause ${pauseS} s, ${before} writes\n`);
 }
 
 beforeAll(async () => {
-  image = await ensureRedisImage(() => undefined);
-  await place.up(4, [image]);
+  const local = await ensureNatsImage(() => undefined);
+  await place.up(3, [local]);
+  image = place.image(local);
 });
-afterAll(async () => {
-  await writer?.stop();
-  await place.down();
-});
+afterAll(() => place.down());
 
-it("is deployed with a read-only root, and the second plan is empty", async () => {
-  expectDone(await deploy(passwords[0]));
+it("is deployed, and the second plan is empty", async () => {
+  await deploy(128);
   expectDone(await place.project.plan());
-  const primary = await whole();
-  expect(await docker(primary, "inspect -f {{.HostConfig.ReadonlyRootfs}} $id")).toMatch(/^true/);
-  writer = new Writer(() => addressOf("primary"), login);
-  await expectWritesGoOnAndNoneIsLost("the deploy");
+  password = await shellIn(await aMember(), "cat /run/secrets/password");
+  const stream = JSON.stringify({ name: "orders", num_replicas: 3 });
+  await waitFor("a stream", patience, () => request("$JS.API.STREAM.CREATE.orders", stream));
+  await expectWritesGoOnAndNoneIsLost();
 });
 
-it("serves a job that has clientEnv and clientSecrets, and no client without a password", async () => {
-  expect(await place.covey("run", "ping")).toContain("PONG");
-  const primary = await addressOf("primary");
-  for (const port of [6379, 26379])
-    expect(await docker(primary, `exec $id redis-cli -p ${port} ping`)).toMatch(/^NOAUTH/);
-  expect(await ask(primary, ["replicaof", "no", "one"])).toEqual([
-    expect.stringMatching(/^-NOPERM/),
-  ]);
+it("serves a job that uses it, and no client with another password", async () => {
+  expect(await covey("run", "ping")).toContain("PONG");
+  await expect(request("orders", "", "guess")).rejects.toThrow(/Authorization Violation/);
 });
 
-it("starts a Sentinel again that has died", async () => {
-  const primary = await addressOf("primary");
-  // Each line of a Sentinel's log begins with its process id.
-  const [pid] = /^\d+(?=:X )/m.exec(await docker(primary, "logs $id 2>&1")) ?? [];
-  await docker(primary, `exec $id sh -c 'kill -KILL ${pid}'`);
-  await waitFor("the supervisor's line", patience, async () => {
-    return (await docker(primary, "logs $id 2>&1")).includes("starts again");
-  });
-  expect(await whole()).toBe(primary);
-});
-
-it("has one primary again after the primary's container is killed", async () => {
-  const former = await whole();
-  await docker(former, "kill $id");
+it("survives the death of a host, whose member catches up", async () => {
+  const { host } = await aMember();
+  await host.kill();
+  await expectWritesGoOnAndNoneIsLost();
+  await lab.boot(host.name);
   await whole();
-  await expectWritesGoOnAndNoneIsLost("the primary's container was killed");
 });
 
-it("survives the primary's host, whose member returns as a replica", async () => {
-  const former = await whole();
-  await hostAt(former).kill();
-  await expectWritesGoOnAndNoneIsLost("the primary's host died");
-  await lab.boot(hostAt(former).name);
-  expect(await whole()).not.toBe(former);
-  await expectWritesGoOnAndNoneIsLost("the host returned");
+it("is updated", async () => {
+  await deploy(160);
+  await whole();
+  await expectWritesGoOnAndNoneIsLost();
 });
 
-it("changes the password by an update that takes the primary last", async () => {
-  const former = await whole();
-  const changes = writer?.primaries.length;
-  expectDone(await deploy(passwords[1]));
-  const primary = await whole();
-  await expectWritesGoOnAndNoneIsLost("an update");
-  expect(writer?.primaries.slice(changes)).toEqual([primary]);
-  const starts: [string, string][] = [];
-  for (const address of await addressesOf("cache"))
-    starts.push([await docker(address, "inspect -f {{.Created}} $id"), address]);
-  expect(starts.sort().at(-1)?.[1]).toBe(former);
-  expect(await send(primary, login)).toEqual([expect.stringMatching(/^-WRONGPASS/), "+OK"]);
-  expectDone(await place.project.plan());
-});
-
-it("fails over before the primary's volume moves, and finds the member at its new address", async () => {
-  const former = await whole();
-  const addresses = await Promise.all(members.map(addressOf));
-  const member = addresses.indexOf(former);
-  const free = lab.hosts.find(({ address }) => !addresses.includes(address));
-  await place.covey("volumes", "move", "cache", "--member", `${member}`, "--to", free?.name ?? "");
-  expect([former, free?.address]).not.toContain(await whole());
-  expect(await addressOf(member)).toBe(free?.address);
-  await expectWritesGoOnAndNoneIsLost("the primary was moved");
-});
-
-it("does not let a primary lead that is replaced with an empty volume", async () => {
-  const former = await whole();
-  const member = (await Promise.all(members.map(addressOf))).indexOf(former);
-  const run = await infoOf(former, "run_id");
-  await place.covey("volumes", "replace", "cache", "--member", `${member}`);
-  await waitFor("a new server", patience, async () => {
-    return (await infoOf(await addressOf(member), "run_id")) !== run;
+it("fills a member whose volume is replaced", async () => {
+  const former = await aMember();
+  const number = (await shellIn(former, "echo $COVEY_MEMBER")).trim();
+  await covey("volumes", "replace", "bus", "--member", number);
+  await waitFor("the member's container to end", patience, async () => {
+    return (await containersOf(lab, "bus.")).every(({ id }) => id !== former.id);
   });
-  expect(await whole()).not.toBe(await addressOf(member));
-  await expectWritesGoOnAndNoneIsLost("the primary was replaced");
+  await whole();
+  await expectWritesGoOnAndNoneIsLost();
 });
 
-it("has the same primary after a power cut, although its host returns last", async () => {
-  const primary = await whole();
-  const replicas = (await addressesOf("cache")).filter((address) => address !== primary);
+it("reports a volume that is nearly full", async () => {
+  await shellIn(await aMember(), "dd if=/dev/zero of=/data/ballast bs=1M count=85");
+  await waitToPass("the standing problem", patience, async () => {
+    expect((await covey.tries("status")).stdout).toContain("over 80% of a member's volume");
+  });
+});
+
+it("returns after all hosts have restarted", async () => {
   await Promise.all(lab.hosts.map((host) => host.kill()));
-  const others = lab.hosts.filter(({ address }) => address !== primary);
-  await Promise.all(others.map(({ name }) => lab.boot(name)));
-  for (const address of replicas) await waitsForPrimary(address);
-  await lab.boot(hostAt(primary).name);
-  expect(await whole()).toBe(primary);
-  await expectWritesGoOnAndNoneIsLost("all hosts restarted");
-});
-
-it("lets an operator start the replicas of a primary that never returns", async () => {
-  const primary = await whole();
-  const replicas = (await addressesOf("cache")).filter((address) => address !== primary);
-  await writer?.stop();
-  await send(primary, [...login, ["set", "last", "word"], ["wait", "2", "3000"]]);
-  await Promise.all([
-    hostAt(primary).kill(),
-    ...replicas.map((address) => docker(address, "kill $id")),
-  ]);
-  for (const address of replicas) await waitsForPrimary(address);
-  for (const address of replicas) await docker(address, "exec $id touch /tmp/force");
-  await waitFor("a new primary with the data", patience, async () => {
-    const next = await addressOf("primary");
-    expect(replicas).toContain(next);
-    expect(await ask(next, ["get", "last"])).toContain("word");
-    return true;
-  });
+  await Promise.all(lab.hosts.map(({ name }) => lab.boot(name)));
+  await whole();
+  await expectWritesGoOnAndNoneIsLost();
 });
