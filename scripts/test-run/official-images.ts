@@ -20,6 +20,7 @@ const imagesOf = {
   zookeeper: ["zookeeper"],
   postgres: ["postgres"],
   rabbitmq: ["rabbitmq"],
+  valkey: ["valkey"],
   hadoop: ["zookeeper", "hadoop"],
   spark: ["zookeeper", "spark"],
   storm: ["zookeeper", "storm"],

@@ -269,7 +269,7 @@ export const subjects: readonly Subject[] = [
     tests:
       "cold-start-postgres-rabbitmq cold-start-hadoop cold-start-spark cold-start-storm cold-start-ceph",
   },
-  { sources: [...system("valkey"), "scripts/images/valkey"], tests: "valkey-members" },
+  { sources: [...system("valkey"), "scripts/images/valkey"], tests: "valkey valkey-members" },
   { sources: system("rabbitmq"), tests: "rabbitmq rabbitmq-start" },
   {
     sources: [...system("ceph"), "scripts/images/ceph"],

@@ -7,6 +7,7 @@ import { ensurePostgresImage } from "../../../scripts/images/postgres-image";
 import { ensureRabbitMQImage } from "../../../scripts/images/rabbitmq-image";
 import { ensureSparkImage } from "../../../scripts/images/spark-image";
 import { ensureStormImage } from "../../../scripts/images/storm-image";
+import { ensureValkeyImage } from "../../../scripts/images/valkey-image";
 import { ensureZooKeeperImage } from "../../../scripts/images/zookeeper-image";
 import { docker } from "../../../scripts/test-run/official-images";
 import type { OfficialOrder, OfficialSystem } from "../../../scripts/test-run/official-images";
@@ -18,6 +19,7 @@ import { PostgresDriver } from "../cold-start/drivers/postgres";
 import { RabbitMQDriver } from "../cold-start/drivers/rabbitmq";
 import { SparkDriver } from "../cold-start/drivers/spark";
 import { StormDriver } from "../cold-start/drivers/storm";
+import { ValkeyDriver } from "../cold-start/drivers/valkey";
 import { YarnDriver } from "../cold-start/drivers/yarn";
 import { ZooKeeperDriver } from "../cold-start/drivers/zookeeper";
 import { Site } from "../cold-start/site";
@@ -35,6 +37,7 @@ const replaced = new Map<unknown, DefaultImageName>([
   [ensureRabbitMQImage, "rabbitmq"],
   [ensureSparkImage, "spark"],
   [ensureStormImage, "storm"],
+  [ensureValkeyImage, "valkey"],
   [ensureZooKeeperImage, "zookeeper"],
 ]);
 
@@ -63,6 +66,7 @@ const driversOf: Record<OfficialSystem, () => Driver[]> = {
   zookeeper: () => [zookeeper],
   postgres: () => [new PostgresDriver(site)],
   rabbitmq: () => [new RabbitMQDriver(site)],
+  valkey: () => [new ValkeyDriver(site)],
   hadoop: () => [zookeeper, hdfs, new YarnDriver(site, hdfs)],
   spark: () => [zookeeper, new SparkDriver(site, zookeeper)],
   storm: () => [zookeeper, new StormDriver(site, zookeeper)],

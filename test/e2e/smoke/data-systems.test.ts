@@ -8,6 +8,7 @@ import { PostgresDriver } from "../cold-start/drivers/postgres";
 import { RabbitMQDriver } from "../cold-start/drivers/rabbitmq";
 import { SparkDriver } from "../cold-start/drivers/spark";
 import { StormDriver } from "../cold-start/drivers/storm";
+import { ValkeyDriver } from "../cold-start/drivers/valkey";
 import { YarnDriver } from "../cold-start/drivers/yarn";
 import { ZooKeeperDriver } from "../cold-start/drivers/zookeeper";
 import { SmokeSite } from "./smoke-site";
@@ -30,11 +31,15 @@ interface Group {
 /** Each has its own lab, because all systems at once starve each other on two processors. */
 const groups: readonly Group[] = [
   {
-    title: "PostgreSQL and RabbitMQ",
+    title: "PostgreSQL, RabbitMQ and Valkey",
     closed: [6500, 35_682],
     open: [7568],
     hosts: 1,
-    driversOf: (site) => [new PostgresDriver(site), new RabbitMQDriver(site)],
+    driversOf: (site) => [
+      new PostgresDriver(site),
+      new RabbitMQDriver(site),
+      new ValkeyDriver(site),
+    ],
   },
   {
     title: "Hadoop",

@@ -110,6 +110,7 @@ function withSmallestForms(cluster: Cluster): Cluster {
   const methods: Partial<Cluster> = {
     addPostgres: (name, props) => cluster.addPostgres(name, { ...props, members: 1 }),
     addRabbitMQ: (name, props) => cluster.addRabbitMQ(name, { ...props, members: 1 }),
+    addValkey: (name, props) => cluster.addValkey(name, { ...props, members: 1 }),
     addZooKeeper: (name, props) => cluster.addZooKeeper(name, { ...props, members: 1 }),
     addHdfs: (name, { zookeeper: _zookeeper, journalNodes: _journalNodes, ...props } = {}) =>
       cluster.addHdfs(name, { ...props, dataNodes: { ...props.dataNodes, members: 1 } }),
