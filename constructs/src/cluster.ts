@@ -21,8 +21,11 @@ import type { RoleProps } from "./role";
 import { Ceph } from "./systems/ceph/ceph";
 import { CephStorage } from "./systems/ceph/ceph-storage";
 import type { CephProps, ExternalCephProps } from "./systems/ceph/props";
+import { cephUnits } from "./systems/units";
 import { checkNodesFor } from "./too-few-nodes";
+import { amountUnits, backupUnits } from "./units";
 import type { DataVolume, DataVolumeProps } from "./volume";
+import { inFull, type Units, type Written } from "./written";
 
 /** An existing Consul whose agent every node can reach. */
 export interface ExternalConsul {
@@ -124,6 +127,12 @@ export interface ClusterProps {
   readonly movedFrom?: string;
 }
 
+const clusterUnits: Units<ClusterProps> = {
+  notify: { heartbeatEvery: "time" },
+  backup: backupUnits,
+};
+const roleUnits: Units<RoleProps> = { guarantee: amountUnits, limit: amountUnits };
+
 /** Several machines that act as one computer: nodes are added to it, and services run on it. */
 export class Cluster extends DeployTarget {
   readonly voters: number;
@@ -140,8 +149,9 @@ export class Cluster extends DeployTarget {
   private readonly allFrameworks: Framework[] = [];
 
   /** @throws Error if the number of voters is not 1, 3, 5 or 7 */
-  constructor(scope: Construct, id: string, props: ClusterProps) {
-    super(scope, id, props);
+  constructor(scope: Construct, id: string, written: Written<ClusterProps>) {
+    super(scope, id, written);
+    const props = inFull(`cluster '${this.name}'`, written, clusterUnits);
     this.voters = checkedVoters(this.name, props.voters);
     this.datacenter = props.datacenter ?? "dc1";
     this.encryption = encryptionOf(this.name, props);
@@ -186,7 +196,11 @@ export class Cluster extends DeployTarget {
    * Adds a machine, on which the deploy installs the agent.
    * @throws Error if the cluster already has a node of this name or address
    */
-  addNode(name: string, host: Host, options: NodeOptions = {}): Node {
+  addNode<Text extends string>(
+    name: string,
+    host: Host,
+    options: Written<NodeOptions, Text> = {},
+  ): Node {
     const namesake = this.allNodes.find((one) => one.name === name);
     if (namesake)
       throw new Error(
@@ -199,7 +213,7 @@ export class Cluster extends DeployTarget {
       );
     const node = new Node(this, idOf("node", name, this.allNodes, name), {
       ...this.defaultsFor(host),
-      ...options,
+      ...inFull<NodeOptions>(`node '${name}'`, options, { resources: amountUnits }),
       name,
       host,
       joinKey: this.resource.joinKey,
@@ -221,23 +235,26 @@ export class Cluster extends DeployTarget {
    * out and the others keep their names. A list numbers its hosts from 1, by their position.
    * @throws Error if a number is not a whole number, or a numbered host has no address
    */
-  addNodes(
+  addNodes<Text extends string>(
     prefix: string,
     hosts: NumberedHosts | readonly Host[],
-    options: NodeOptions = {},
+    options: Written<NodeOptions, Text> = {},
   ): readonly Node[] {
     return numbered(prefix, hosts).map(([name, host]) => this.addNode(name, host, options));
   }
 
-  override addVolume(name: string, props: DataVolumeProps): DataVolume {
+  override addVolume<Text extends string>(
+    name: string,
+    props: Written<DataVolumeProps, Text>,
+  ): DataVolume {
     const volume = super.addVolume(name, props);
     checkNodesFor(volume, props, this);
     return volume;
   }
 
   /** Adds Ceph on the nodes' own disks, as the `storage` of volumes and for buckets of S3. */
-  addCeph(name: string, props: CephProps = {}): Ceph {
-    return new Ceph(this, name, props);
+  addCeph<Text extends string>(name: string, props: Written<CephProps, Text> = {}): Ceph {
+    return new Ceph(this, name, inFull(`Ceph '${name}'`, props, cephUnits));
   }
 
   /** Connects the nodes to a Ceph that you run yourself, as the `storage` of volumes. */
@@ -267,7 +284,8 @@ export class Cluster extends DeployTarget {
    * Sets how a role shares the cluster with others. Services are in role `services`.
    * @throws Error if the cluster already has this role, or its props contradict each other
    */
-  addRole(name: string, props: RoleProps = {}): Role {
+  addRole<Text extends string>(name: string, written: Written<RoleProps, Text> = {}): Role {
+    const props = inFull(`role '${name}'`, written, roleUnits);
     if (this.allRoles.some((one) => one.name === name))
       throw new Error(
         `cluster '${this.name}' already has a role '${name}'; set everything in one call`,
@@ -284,7 +302,11 @@ export class Cluster extends DeployTarget {
    * Adds an external framework, such as Spark. It connects with its name and `token`.
    * @throws Error if the cluster already has this framework, or `share` is set for several roles
    */
-  addFramework(name: string, props: FrameworkProps = {}): Framework {
+  addFramework<Text extends string>(
+    name: string,
+    written: Written<FrameworkProps, Text> = {},
+  ): Framework {
+    const props = inFull<FrameworkProps>(`framework '${name}'`, written, { share: roleUnits });
     if (this.allFrameworks.some((one) => one.name === name))
       throw new Error(
         `cluster '${this.name}' already has a framework '${name}'; names must differ`,

@@ -1,5 +1,5 @@
 import { App, TerraformStack } from "cdktf";
-import { Cluster, Image, Size } from "./index";
+import { Cluster, Image, Size, type Written } from "./index";
 
 /** The warnings at synth about the services and jobs that `declare` adds. */
 function said(declare: (cluster: Cluster) => void): string[] {
@@ -11,7 +11,7 @@ function said(declare: (cluster: Cluster) => void): string[] {
   });
 }
 
-type Sizes = { readonly memory?: Size; readonly memoryLimit?: Size };
+type Sizes = Written<{ readonly memory?: Size; readonly memoryLimit?: Size }>;
 const image = Image.build("./app");
 
 describe.each<[string, string, (cluster: Cluster, sizes: Sizes) => void]>([
@@ -39,13 +39,13 @@ describe.each<[string, string, (cluster: Cluster, sizes: Sizes) => void]>([
 ])("%s", (_, title, declare) => {
   it("gets a warning without memory", () => {
     expect(said((cluster) => declare(cluster, {}))).toEqual([
-      `${title} sets no memory, so it is killed when it uses more than 64 MiB. Add 'memory: Size.mebibytes(256), memoryLimit: Size.gibibytes(1)' to its props, or 'memory: Size.mebibytes(64)' if that is enough`,
+      `${title} sets no memory, so it is killed when it uses more than 64 MiB. Add 'memory: "256MiB", memoryLimit: "1GiB"' to its props, or 'memory: "64MiB"' if that is enough`,
     ]);
   });
 
   it.each<Sizes>([
-    { memory: Size.mebibytes(256), memoryLimit: Size.gibibytes(1) },
-    { memory: Size.mebibytes(64) },
+    { memory: "256MiB", memoryLimit: "1GiB" },
+    { memory: "64MiB" },
     { memoryLimit: Size.gibibytes(1) },
   ])("gets none with a size of its own: %#", (sizes) => {
     expect(said((cluster) => declare(cluster, sizes))).toEqual([]);

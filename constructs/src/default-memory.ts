@@ -24,7 +24,7 @@ export function warnOfDefaultMemory(
     const size = memory.toMebibytes();
     Annotations.of(workload).addWarning(
       `${isJob ? "job" : "service"} '${name}' sets no memory, so it is killed when it uses more than ${size} MiB. ` +
-        `Add 'memory: Size.mebibytes(256), memoryLimit: Size.gibibytes(1)' to its props, or 'memory: Size.mebibytes(${size})' if that is enough`,
+        `Add 'memory: "256MiB", memoryLimit: "1GiB"' to its props, or 'memory: "${size}MiB"' if that is enough`,
     );
     return [];
   };

@@ -17,14 +17,28 @@ import { scopeNameOf } from "./scope-name";
 import { Service } from "./service";
 import type { ServiceProps } from "./service";
 import { type SystemClass, SystemTarget } from "./system-target";
+import { jobUnits, serviceUnits, volumeUnits } from "./units";
 import { DataVolume, type DataVolumeProps } from "./volume";
 import type { InCluster } from "./workload";
+import { inFull, type Units, type Written } from "./written";
 
 interface TargetProps {
   readonly name?: string;
   readonly movedFrom?: string;
   readonly network?: boolean | object;
 }
+
+const guardUnits = { rateLimit: { perMs: "time" } } as const;
+const loadBalancerUnits: Units<LoadBalancerProps> = {
+  memory: "size",
+  drainMs: "time",
+  connectTimeoutMs: "time",
+  clientTimeoutMs: "time",
+  serverTimeoutMs: "time",
+  streamTimeoutMs: "time",
+  keepAliveTimeoutMs: "time",
+  listeners: { ...guardUnits, rules: guardUnits },
+};
 
 /** A cluster as the place of services, jobs and their volumes, whichever program owns its nodes. */
 export abstract class DeployTarget extends SystemTarget {
@@ -96,7 +110,8 @@ export abstract class DeployTarget extends SystemTarget {
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
    */
-  addService(name: string, props: ServiceProps): Service {
+  addService<Text extends string>(name: string, written: Written<ServiceProps, Text>): Service {
+    const props = inFull(`service '${name}'`, written, serviceUnits);
     const scope = membershipOf(props);
     this.checkNewService(name, scope);
     const service = new Service(this, idOf("service", plain(name, scope), this.allServices), {
@@ -113,7 +128,8 @@ export abstract class DeployTarget extends SystemTarget {
    * Adds work that starts, does something and ends: by a schedule, after other jobs, or on request.
    * @throws Error if the cluster already has a job of this name, or the props contradict each other
    */
-  addJob(name: string, props: JobProps): Job {
+  addJob<Text extends string>(name: string, written: Written<JobProps, Text>): Job {
+    const props = inFull(`job '${name}'`, written, jobUnits);
     const scope = membershipOf(props);
     this.checkNew("job", this.allJobs, name, scope);
     const job = new Job(this, idOf("job", plain(name, scope), this.allJobs), {
@@ -130,7 +146,11 @@ export abstract class DeployTarget extends SystemTarget {
    * Adds a volume, which services and jobs mount by `volumes: [volume.at("/data")]`.
    * @throws Error if the name is taken
    */
-  addVolume(name: string, props: DataVolumeProps): DataVolume {
+  addVolume<Text extends string>(
+    name: string,
+    written: Written<DataVolumeProps, Text>,
+  ): DataVolume {
+    const props = inFull(`volume '${name}'`, written, volumeUnits);
     const scope = membershipOf(props);
     this.checkNew("volume", this.allVolumes, name, scope);
     const volume = new DataVolume(this, idOf("volume", plain(name, scope), this.allVolumes), {
@@ -147,7 +167,11 @@ export abstract class DeployTarget extends SystemTarget {
    * @throws Error if the cluster already has a service of this name, or the props contradict each
    * other
    */
-  addLoadBalancer(name: string, props: LoadBalancerProps): LoadBalancer {
+  addLoadBalancer<Text extends string>(
+    name: string,
+    written: Written<LoadBalancerProps, Text>,
+  ): LoadBalancer {
+    const props = inFull(`load balancer '${name}'`, written, loadBalancerUnits);
     this.checkNewService(name);
     const balancer = new LoadBalancer(this, idOf("load-balancer", name, this.allLoadBalancers), {
       ...props,

@@ -5,6 +5,7 @@ import { checked, isLate, listOf } from "./late";
 import { readable } from "./literal";
 import type { Node, NodeReservation } from "./node";
 import type { RoleProps } from "./role";
+import type { Written } from "./written";
 
 export interface FrameworkProps {
   /**
@@ -87,7 +88,7 @@ export class Framework extends Construct {
    * Reserves resources of a node for the framework, whether it runs or not.
    * @throws Error if it has several roles, or the node already has a reservation for its role
    */
-  reserveOn(node: Node, part: NodeReservation): void {
+  reserveOn<Text extends string>(node: Node, part: Written<NodeReservation, Text>): void {
     node.reserve(this.onlyRole("choose one with node.reserve(role, part)"), part);
   }
 

@@ -1,4 +1,5 @@
 import { checked, listOf, mapOf } from "./late";
+import { inFull, type Units, type Written } from "./written";
 
 /** How often an instance is checked, and how many failures are tolerated. */
 export interface HealthOptions {
@@ -48,7 +49,10 @@ export class Health {
    * An instance is healthy if a GET of `path` is answered with a status from 200 to 399.
    * @throws Error unless `path` starts with '/'
    */
-  static http(path = "/", { headers, ...options }: HttpHealthOptions = {}): Health {
+  static http<Text extends string>(
+    path = "/",
+    { headers, ...options }: Written<HttpHealthOptions, Text> = {},
+  ): Health {
     const refusal = (): Error => new Error(`Health.http("${path}"): the path must start with '/'`);
     const http = checked(path, (known) => known.startsWith("/"), refusal);
     const asked = { http, ...(headers && { headers: mapOf(headers) }) };
@@ -56,7 +60,7 @@ export class Health {
   }
 
   /** An instance is healthy if it accepts a connection. */
-  static tcp(options: HealthOptions = {}): Health {
+  static tcp<Text extends string>(options: Written<HealthOptions, Text> = {}): Health {
     return new Health("tcp", { tcp: true }, checkedTimes(options));
   }
 
@@ -64,7 +68,10 @@ export class Health {
    * An instance is healthy if `grpc.health.v1.Health` answers SERVING.
    * @param service '' for the server as a whole
    */
-  static grpc(service = "", options: HealthOptions = {}): Health {
+  static grpc<Text extends string>(
+    service = "",
+    options: Written<HealthOptions, Text> = {},
+  ): Health {
     return new Health("grpc", { grpc: service }, checkedTimes(options));
   }
 
@@ -72,7 +79,10 @@ export class Health {
    * An instance is healthy if this command, run in its container, exits with 0.
    * @throws Error if the command is empty
    */
-  static command(words: readonly string[], options: CommandHealthOptions = {}): Health {
+  static command<Text extends string>(
+    words: readonly string[],
+    options: Written<CommandHealthOptions, Text> = {},
+  ): Health {
     if (words.length === 0) throw new Error("Health.command([]): must say what is run");
     return new Health("command", { command: listOf(words) }, checkedTimes(options));
   }
@@ -95,7 +105,10 @@ const least: Readonly<Record<Exclude<keyof HealthOptions, "port">, number>> = {
   minFailures: 1,
 };
 
-function checkedTimes(options: HealthOptions): HealthOptions {
+const units: Units<HealthOptions> = { intervalMs: "time", timeoutMs: "time", graceMs: "time" };
+
+function checkedTimes(written: Written<HealthOptions, string>): HealthOptions {
+  const options = inFull("Health", written, units);
   for (const name of Object.keys(least) as (keyof typeof least)[]) {
     checked(
       options[name],

@@ -5,6 +5,7 @@ import type { Size } from "./size";
 import { sshAccess } from "./ssh";
 import type { SshOptions } from "./ssh";
 import { sshTarget } from "./ssh-target";
+import { inFull, type Written } from "./written";
 
 interface AddressOption {
   /** The node's own IPv4 address, which all nodes and containers can reach. */
@@ -114,7 +115,11 @@ export class Host {
    * this machine's engine
    * @throws Error if the address or the jump host is malformed, or if two logins are given
    */
-  static docker(engine?: string, options: DockerHostOptions = {}): Host {
+  static docker<Text extends string>(
+    engine?: string,
+    written: Written<DockerHostOptions, Text> = {},
+  ): Host {
+    const options = inFull<DockerHostOptions>("Host.docker", written, { memory: "size" });
     const { image, subnet, cpus, memory, images, ssh, tls } = options;
     const docker: NodeDocker = {
       ...(engine === undefined ? {} : { host: engine }),

@@ -9,6 +9,8 @@ import { readable } from "./literal";
 import { checkedName } from "./names";
 import { nextDockerAddress, nextLocalAddress } from "./next-address";
 import type { Size } from "./size";
+import { amountUnits } from "./units";
+import { inFull, type Written } from "./written";
 
 export interface NodeResources {
   /** Processors for tasks. @default the machine's processors */
@@ -161,7 +163,12 @@ export class Node extends Construct {
    * @throws Error if the role already has a reservation on this node
    * @throws RangeError if an amount is not above zero
    */
-  reserve(role: string, part: NodeReservation): void {
+  reserve<Text extends string>(role: string, written: Written<NodeReservation, Text>): void {
+    const part = inFull<NodeReservation>(
+      `node '${this.name}', role '${role}'`,
+      written,
+      amountUnits,
+    );
     if (this.#reserved.has(role))
       throw new Error(
         `node '${this.name}' already has a reservation for role '${role}'; make it in one call`,

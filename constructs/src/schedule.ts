@@ -1,6 +1,7 @@
-import type { Duration } from "./duration";
+import { Duration } from "./duration";
 import { Op, Token } from "./engine";
 import { isLate } from "./late";
+import type { Written } from "./written";
 
 /** When a job runs. The provider checks it in the plan. */
 export class Schedule {
@@ -42,8 +43,12 @@ export class Schedule {
    * schedule changes.
    * @throws RangeError unless the distance is a whole number of seconds, 1 or more
    */
-  static every(distance: Duration): Schedule {
-    const ms = distance.toMilliseconds();
+  static every<Text extends string>(distance: Written<Duration, Text>): Schedule {
+    const ms = (
+      typeof distance === "object"
+        ? distance
+        : Duration.from(distance, "Schedule.every: the distance")
+    ).toMilliseconds();
     if (isLate(ms)) return new Schedule(`R//PT${Token.asString(Op.div(ms, 1000))}S`, undefined);
     if (ms === 0 || ms % 1000 !== 0)
       throw new RangeError(

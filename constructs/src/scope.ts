@@ -7,8 +7,10 @@ import { checkedName } from "./names";
 import { type Reference, withWholeNames } from "./scope-references";
 import type { Service, ServiceProps } from "./service";
 import { type SystemClass, SystemTarget } from "./system-target";
+import { jobUnits, serviceUnits, volumeUnits } from "./units";
 import type { DataVolume, DataVolumeProps } from "./volume";
 import type { WorkloadProps } from "./workload";
+import { inFull, type Written } from "./written";
 
 /** The scope of a service, job or volume. */
 export interface Membership {
@@ -77,17 +79,23 @@ export class Scope extends SystemTarget {
   }
 
   /** Adds a service. A name in its props, as in `links`, means one of this scope; `"/mail"` is outside. */
-  addService(name: string, props: ServiceProps): Service {
+  addService<Text extends string>(name: string, written: Written<ServiceProps, Text>): Service {
+    const props = inFull(`service '${name}'`, written, serviceUnits);
     return this.#ground.addService(this.#newName(name), this.#resolved(`service '${name}'`, props));
   }
 
   /** Adds a job. Names in its props have the same meaning as in a service's. */
-  addJob(name: string, props: JobProps): Job {
+  addJob<Text extends string>(name: string, written: Written<JobProps, Text>): Job {
+    const props = inFull(`job '${name}'`, written, jobUnits);
     return this.#ground.addJob(this.#newName(name), this.#resolved(`job '${name}'`, props));
   }
 
   /** Adds a volume. Its `renamedFrom` and `restoreFrom` take whole names. */
-  addVolume(name: string, props: DataVolumeProps): DataVolume {
+  addVolume<Text extends string>(
+    name: string,
+    written: Written<DataVolumeProps, Text>,
+  ): DataVolume {
+    const props = inFull(`volume '${name}'`, written, volumeUnits);
     return this.#ground.addVolume(this.#newName(name), props);
   }
 

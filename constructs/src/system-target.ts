@@ -14,8 +14,11 @@ import type { StormProps } from "./systems/storm/props";
 import { Storm } from "./systems/storm/storm";
 import { Valkey } from "./systems/valkey/valkey";
 import type { ValkeyProps } from "./systems/valkey/valkey";
+import { hdfsUnits, sparkUnits, storeUnits, stormUnits, yarnUnits } from "./systems/units";
 import { ZooKeeper } from "./systems/zookeeper/zookeeper";
 import type { ZooKeeperProps } from "./systems/zookeeper/zookeeper";
+import { memberUnits } from "./units";
+import { inFull, type Written } from "./written";
 
 /** The class of a data system. */
 export type SystemClass<System, Props> = new (
@@ -34,42 +37,63 @@ export abstract class SystemTarget extends Construct {
   ): System;
 
   /** Adds a replicated PostgreSQL: a volume and a service, both with this name. */
-  addPostgres(name: string, props: PostgresProps = {}): Postgres {
-    return this.addSystem(Postgres, name, props);
+  addPostgres<Text extends string>(
+    name: string,
+    props: Written<PostgresProps, Text> = {},
+  ): Postgres {
+    return this.addSystem(
+      Postgres,
+      name,
+      inFull<PostgresProps>(`PostgreSQL '${name}'`, props, storeUnits),
+    );
   }
 
   /** Adds a cluster of RabbitMQ brokers. */
-  addRabbitMQ(name: string, props: RabbitMQProps = {}): RabbitMQ {
-    return this.addSystem(RabbitMQ, name, props);
+  addRabbitMQ<Text extends string>(
+    name: string,
+    props: Written<RabbitMQProps, Text> = {},
+  ): RabbitMQ {
+    return this.addSystem(
+      RabbitMQ,
+      name,
+      inFull<RabbitMQProps>(`RabbitMQ '${name}'`, props, memberUnits),
+    );
   }
 
   /** Adds Valkey, a Redis with failover: a volume and a service, both with this name. */
-  addValkey(name: string, props: ValkeyProps = {}): Valkey {
-    return this.addSystem(Valkey, name, props);
+  addValkey<Text extends string>(name: string, props: Written<ValkeyProps, Text> = {}): Valkey {
+    return this.addSystem(Valkey, name, inFull<ValkeyProps>(`Valkey '${name}'`, props, storeUnits));
   }
 
   /** Adds Spark's masters and workers. */
-  addSpark(name: string, props: SparkProps = {}): Spark {
-    return this.addSystem(Spark, name, props);
+  addSpark<Text extends string>(name: string, props: Written<SparkProps, Text> = {}): Spark {
+    return this.addSystem(Spark, name, inFull(`Spark '${name}'`, props, sparkUnits));
   }
 
   /** Adds Storm's nimbuses and supervisors. */
-  addStorm(name: string, props: StormProps): Storm {
-    return this.addSystem(Storm, name, props);
+  addStorm<Text extends string>(name: string, props: Written<StormProps, Text>): Storm {
+    return this.addSystem(Storm, name, inFull(`Storm '${name}'`, props, stormUnits));
   }
 
   /** Adds Hadoop's file system: NameNodes and DataNodes, and with a ZooKeeper also JournalNodes. */
-  addHdfs(name: string, props: HdfsProps = {}): Hdfs {
-    return this.addSystem(Hdfs, name, props);
+  addHdfs<Text extends string>(name: string, props: Written<HdfsProps, Text> = {}): Hdfs {
+    return this.addSystem(Hdfs, name, inFull(`HDFS '${name}'`, props, hdfsUnits));
   }
 
   /** Adds Hadoop's ResourceManagers and NodeManagers, which run MapReduce on an HDFS. */
-  addYarn(name: string, props: YarnProps): Yarn {
-    return this.addSystem(Yarn, name, props);
+  addYarn<Text extends string>(name: string, props: Written<YarnProps, Text>): Yarn {
+    return this.addSystem(Yarn, name, inFull(`YARN '${name}'`, props, yarnUnits));
   }
 
   /** Adds an ensemble of ZooKeeper servers. */
-  addZooKeeper(name: string, props: ZooKeeperProps = {}): ZooKeeper {
-    return this.addSystem(ZooKeeper, name, props);
+  addZooKeeper<Text extends string>(
+    name: string,
+    props: Written<ZooKeeperProps, Text> = {},
+  ): ZooKeeper {
+    return this.addSystem(
+      ZooKeeper,
+      name,
+      inFull<ZooKeeperProps>(`ZooKeeper '${name}'`, props, memberUnits),
+    );
   }
 }

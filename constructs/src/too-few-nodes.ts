@@ -9,7 +9,7 @@ import type { DataVolume, DataVolumeProps } from "./volume";
  */
 export function checkNodesFor(
   volume: DataVolume,
-  { members = 1, names = false }: DataVolumeProps,
+  { members = 1, names = false }: Pick<DataVolumeProps, "members" | "names">,
   cluster: { readonly name: string; readonly nodes: readonly unknown[] },
 ): void {
   const validate = (): string[] => {

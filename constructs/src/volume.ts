@@ -213,9 +213,5 @@ export function backupConfig(backup: Backup): VolumeBackup {
 }
 
 function durationOf(interval: Interval): Duration {
-  if (interval instanceof Duration) return interval;
-  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?([mhd])$/.exec(interval) ?? [];
-  if (unit === undefined)
-    throw new RangeError(`'${interval}' must be a Duration, or a time such as "30m", "6h" or "1d"`);
-  return Duration[unit === "m" ? "minutes" : unit === "h" ? "hours" : "days"](Number(amount));
+  return typeof interval === "string" ? Duration.from(interval) : interval;
 }

@@ -5,7 +5,9 @@ import { given } from "../given";
 import { checked, holdsAny } from "../late";
 import type { Service, ServiceProps, SystemPart } from "../service";
 import type { Size } from "../size";
+import { memberUnits, serviceUnits, volumeUnits } from "../units";
 import type { DataVolume, DataVolumeProps } from "../volume";
+import { inFull, type Units, type Written } from "../written";
 import { type BasicGround, nameForClients } from "./ground";
 import { type MemberProps, volumeProps } from "./member-props";
 import { type FirstNameProps, type Renaming, systemPartOf } from "./renames";
@@ -65,6 +67,12 @@ export interface MemberDefinition
   readonly killGraceMs?: number;
 }
 
+const definitionUnits: Units<MemberDefinition> = {
+  ...serviceUnits,
+  volume: volumeUnits,
+  scratch: { "*": "size" },
+};
+
 /**
  * The numbered members of a system such as a database. Each runs on a node of its own, on that node's
  * network, and always returns to its own volume. Each has `/program/supervise`, which runs a side
@@ -83,9 +91,12 @@ export class MemberSet {
   constructor(
     cluster: BasicGround,
     name: string,
-    props: MemberProps & FirstNameProps,
-    definition: MemberDefinition,
+    writtenProps: Written<MemberProps & FirstNameProps, string>,
+    written: Written<MemberDefinition>,
   ) {
+    this.title = `${written.title ?? written.kind} '${name}'`;
+    const props = inFull<MemberProps & FirstNameProps>(this.title, writtenProps, memberUnits);
+    const definition = inFull(this.title, written, definitionUnits);
     const { kind, title = kind, members, volume, after = [], partOf = name } = definition;
     // A system uses its name in many places, so a prefix on only some of them would mix two stages.
     if ("nameOf" in cluster)
@@ -94,7 +105,6 @@ export class MemberSet {
       );
     const part = systemPartOf(cluster, { kind: title, name: partOf }, props, definition);
     const { system, formerVolume } = takeOverOf(name, part, definition);
-    this.title = `${title} '${name}'`;
     this.members = checkedMembers(this.title, props.members ?? members.default, members);
     this.#passwords = passwordsOf(cluster, `${kind}/${name}`, definition.passwords);
     this.#hasNames = volume.names === true;

@@ -1,5 +1,5 @@
-import { nameForClients } from "../../kit";
-import type { BasicGround, JobProps, Service } from "../../kit";
+import { inFull, jobUnits, nameForClients } from "../../kit";
+import type { BasicGround, JobProps, Service, Written } from "../../kit";
 import { driverJob, lostDrivers } from "./application";
 import type { SparkApplication } from "./application";
 import { addHistory, addMasters, addWorkers } from "./daemons";
@@ -56,7 +56,13 @@ export class Spark {
    * application's exit code.
    * @throws Error if the application's executors would fit on no worker
    */
-  submit(application: SparkApplication): JobProps {
+  submit<Text extends string>(written: Written<SparkApplication, Text>): JobProps {
+    const units = { ...jobUnits, executorMemory: "size" } as const;
+    const application = inFull<SparkApplication>(
+      `${this.#installation.title}, submit`,
+      written,
+      units,
+    );
     const job = driverJob(this.#installation, application);
     // The references deploy the job last. The history server makes the folder for its event log.
     const references = {

@@ -1,5 +1,5 @@
-import { checked, dependOn, isLate } from "../../kit";
-import type { DataVolume, Ground, Service } from "../../kit";
+import { checked, dependOn, inFull, isLate } from "../../kit";
+import type { DataVolume, Ground, Service, Written } from "../../kit";
 import { addKeeper, addNimbuses, addSupervisors, addUi, tooFewNodes, webUser } from "./daemons";
 import { Installation } from "./installation";
 import type { StormProps, TopologyProps } from "./props";
@@ -72,8 +72,11 @@ export class Storm {
    * @returns the service `STORM-NAME`, which is ready when the topology runs with all its workers
    * @throws Error if the name is taken, or the supervisors have too few slots
    */
-  addTopology(name: string, props: TopologyProps): Service {
+  addTopology<Text extends string>(name: string, written: Written<TopologyProps, Text>): Service {
     const storm = this.#installation;
+    const props = inFull<TopologyProps>(`${storm.title}, topology '${name}'`, written, {
+      memory: "size",
+    });
     this.#checkName(name);
     const serviceProps = topologyService(storm, name, props);
     const { workers = 1 } = props;

@@ -1,5 +1,5 @@
-import { nameForClients } from "../../../kit";
-import type { File, Ground, JobProps, Service } from "../../../kit";
+import { inFull, jobUnits, nameForClients } from "../../../kit";
+import type { File, Ground, JobProps, Service, Written } from "../../../kit";
 import { confFiles } from "../installation";
 import { clientJob, lostClients, type YarnApplication } from "./application";
 import { addNodeManagers, addResourceManagers } from "./daemons";
@@ -39,7 +39,9 @@ export class Yarn {
    * counters, ends with the application's exit code, and kills the application when it is stopped.
    * @throws Error if the application's containers would fit on no NodeManager
    */
-  submit(application: YarnApplication): JobProps {
+  submit<Text extends string>(written: Written<YarnApplication, Text>): JobProps {
+    const units = { ...jobUnits, taskMemory: "size", applicationMasterMemory: "size" } as const;
+    const application = inFull<YarnApplication>(`${this.#layout.title}, submit`, written, units);
     const job = clientJob(this.#layout, application);
     return { ...job, env: { ...job.env, ...this.#afterNodeManagers() } };
   }

@@ -1,0 +1,59 @@
+/** Which props of the constructs are sizes and times. */
+import type { JobProps } from "./job";
+import type { MemberProps } from "./members/member-props";
+import type { ServiceProps } from "./service";
+import type { Backup, DataVolumeProps } from "./volume";
+import type { WorkloadProps } from "./workload";
+import type { Units } from "./written";
+
+/** Of a node, a reservation or a role. */
+export const amountUnits = { memory: "size", disk: "size" } as const;
+
+const workloadUnits: Units<WorkloadProps> = {
+  memory: "size",
+  memoryLimit: "size",
+  killGraceMs: "time",
+  container: { shm: "size", tmpfs: { "*": "size" }, logs: { maxSize: "size" } },
+};
+
+export const serviceUnits: Units<ServiceProps> = {
+  ...workloadUnits,
+  scale: { downAfter: "time" },
+  update: { pauseMs: "time", watchMs: "time" },
+  mayStop: { timeoutMs: "time" },
+  beforeStop: { timeoutMs: "time" },
+};
+
+/** For `inFull`, in a system that takes a job's props. */
+export const jobUnits: Units<JobProps> = {
+  ...workloadUnits,
+  retryDelay: "time",
+  timeout: "time",
+  startWithin: "time",
+  missedWithin: "time",
+  notify: { lateAfter: "time" },
+};
+
+export const backupUnits: Units<Backup> = {
+  memory: "size",
+  every: "time",
+  notify: jobUnits.notify,
+};
+
+/** For `inFull`, in a system that takes a volume's props, such as `backup`. */
+export const volumeUnits: Units<DataVolumeProps> = {
+  size: "size",
+  replaceAfter: "time",
+  deleteAfter: "time",
+  snapshots: { every: "time" },
+  backup: backupUnits,
+  restoreFrom: { memory: "size" },
+};
+
+/** For `inFull`, in a system that takes `MemberProps`. */
+export const memberUnits: Units<MemberProps> = {
+  size: "size",
+  memory: "size",
+  replaceAfter: "time",
+  deleteAfter: "time",
+};
