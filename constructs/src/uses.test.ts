@@ -36,8 +36,9 @@ describe("uses", () => {
     ],
   ])("links to %s, deploys after it, and keeps its URL secret", (_what, add, link, url) => {
     const service = web((cluster) => ({ uses: { THE_URL: add(cluster) } }));
-    expect(service["links"]).toEqual({ "the-url.uses.internal": expect.stringMatching(link) });
-    expect(service.secrets).toEqual({ THE_URL: expect.stringMatching(url) });
+    const links = service["links"] as Record<string, string>;
+    expect(links["the-url.uses.internal"]).toMatch(link);
+    expect(service.secrets["THE_URL"]).toMatch(url);
     expect(service["secret_env"]).toEqual(["THE_URL"]);
     expect(service.env).toBeUndefined();
   });

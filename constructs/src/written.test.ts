@@ -130,21 +130,21 @@ describe("a text in props", () => {
     synthesized((cluster) => {
       const refused = (add: () => unknown, text: string) => expect(add).toThrow(text);
       const app = { image: "app", memory: "512MiB" };
-      // @ts-expect-error no size
+      // @ts-expect-error this is no size
       refused(() => cluster.addService("a", { image: "a", memory: "lots" }), '"lots"');
       // @ts-expect-error another unit
       refused(() => cluster.addService("a", { ...app, memory: "512MB " }), 'write "512MiB"');
       // @ts-expect-error a size for a time
       refused(() => cluster.addJob("a", { image: "a", timeout: "1GiB" }), "no unit of time");
-      // @ts-expect-error no unit
+      // @ts-expect-error the unit is missing
       refused(() => cluster.addVolume("a", { size: 512 }), `volume 'a': size is "512", which has`);
-      // @ts-expect-error no unit
+      // @ts-expect-error the unit is missing
       refused(() => Health.tcp({ grace: "90" }), 'Health: grace is "90"');
-      // @ts-expect-error no unit
+      // @ts-expect-error the unit is missing
       refused(() => Schedule.every("90"), 'Schedule.every: the distance is "90"');
       // @ts-expect-error the prop for a number
       refused(() => Health.tcp({ graceMs: "30s" }), 'write grace: "30s"');
-      // @ts-expect-error no size
+      // @ts-expect-error this is no size
       refused(() => cluster.addPostgres("a", { size: "big" }), `PostgreSQL 'a': size is "big"`);
       // @ts-expect-error a prop that does not exist
       cluster.addService("b", { ...app, update: { pauses: "1s" } });

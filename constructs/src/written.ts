@@ -77,7 +77,7 @@ interface Table {
  * @throws RangeError that begins with `title` if a text is no size or time
  */
 export function inFull<P>(title: string, props: NoInfer<Written<P, string>>, units: Units<P>): P {
-  return converted(`${title}: `, props, units as Table) as P;
+  return converted(`${title}: `, props, units) as P;
 }
 
 /** @param path ends with the sign that comes before the name of a prop */

@@ -82,6 +82,9 @@ export class PublicApi {
       return { bases: bases.map(({ name }) => name), ...this.#fields(symbol, bases) };
     }
     if (!ts.isTypeAliasDeclaration(declaration)) return {};
+    // The comment explains a type that computes another one better than its definition does.
+    if (ts.isConditionalTypeNode(declaration.type) || ts.isMappedTypeNode(declaration.type))
+      return {};
     const fields = ts.isUnionTypeNode(declaration.type) ? undefined : this.#fields(symbol, []);
     return fields?.props.length ? fields : { definition: this.#typeText(declaration.type) };
   }
