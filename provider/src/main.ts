@@ -31,6 +31,7 @@ import {
   volumeResource,
   backupResource,
   Contacts,
+  JobWaits,
   LostState,
   reachAgentsBy,
   useOwnKey,
@@ -52,6 +53,7 @@ const hashes = new ProgramHashes();
 const consul = consulSupply(setting);
 const plan = new PlanRecord();
 const voterTurns = new VoterTurns();
+const jobWaits = new JobWaits();
 const warnedClusters = new Set<string>();
 const contacts = new Contacts(() => process.uptime() * 1000);
 const recovery = JSON.parse(setting(recoveryVariable) ?? "null") as StateRecovery | null;
@@ -142,6 +144,7 @@ function dataOf(accessKey: string | undefined): ProviderData {
     contacts,
     plan,
     voterTurns,
+    jobWaits,
     warnedClusters,
     now: () => new Date(),
   };

@@ -102,3 +102,20 @@ it.each([
     expectDone(await project.plan());
   },
 );
+
+it("runs a failing migration once, also if the services come one after the other", async () => {
+  const before = (await runs()).length;
+  const old = await releases();
+  write("4", "exit 3");
+  const failed = await project.apply("-parallelism=1");
+  expect(failed.code).toBe(1);
+  expect(failed.text).toMatch(/Service '(web|worker)' was not deployed/);
+  expect(await runs()).toHaveLength(before + 1);
+  expect(await releases()).toEqual(old);
+
+  write("4", "true");
+  expectDone(await project.apply("-parallelism=1"));
+  expect(await releases()).toEqual(all("4"));
+  expect(await runs()).toHaveLength(before + 2);
+  expectDone(await project.plan());
+});

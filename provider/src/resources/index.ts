@@ -19,6 +19,7 @@ export { RecoveryFiles } from "./recovery/recovery-files";
 export { LostState } from "./recovery/lost-state";
 export { notifyResource } from "./notify/notify";
 export { roleResource } from "./role/role";
+export { JobWaits } from "./service/job-waits";
 export { serviceResource } from "./service/service";
 export { volumeResource } from "./volume/volume";
 export { Contacts } from "./contacts";

@@ -3,6 +3,7 @@ import type { Contacts } from "./contacts";
 import type { VoterTurns } from "./node/install/voter-turns";
 import type { PlanRecord } from "./plan/record";
 import type { RecoveryFiles } from "./recovery/recovery-files";
+import type { JobWaits } from "./service/job-waits";
 
 /** The agent's program, which is copied to every machine. */
 export interface AgentBundle {
@@ -78,6 +79,7 @@ export interface ProviderData {
   /** The resources that this process has planned. */
   readonly plan: PlanRecord;
   readonly voterTurns: VoterTurns;
+  readonly jobWaits: JobWaits;
   /** Names of the clusters about whose missing voters this process has warned. */
   readonly warnedClusters: Set<string>;
   readonly now: () => Date;

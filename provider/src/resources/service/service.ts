@@ -92,9 +92,15 @@ async function settle(context: Write, plan: ServiceModel, terms: Terms): Promise
     version,
     healthy,
   });
+  const { jobWaits } = context.providerData;
+  if (plan.before_update !== null && plan.effect !== nothingRestarts)
+    await jobWaits.refuseAfterFailure(terms.access, plan.name, plan.before_update);
   const view = await settleService(context, plan, {
     ...terms,
-    wasPut: (put) => context.saveState(withView(put)),
+    wasPut: (put) => {
+      jobWaits.note(terms.access, put);
+      context.saveState(withView(put));
+    },
   });
   return withView(view);
 }

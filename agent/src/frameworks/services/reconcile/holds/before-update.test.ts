@@ -173,6 +173,45 @@ describe("one job before the updates of two services", () => {
     expect(await runCount()).toBe(runs);
   });
 
+  it.each(["TASK_FINISHED", "TASK_FAILED"] as const)(
+    "runs once if only one of them changes, and leaves the other alone after %s",
+    async (end) => {
+      await bench.pass(15_000);
+      const [shops, workers] = [tasksOf("shop"), tasksOf("worker")];
+      await deploy(worker({ image: "shop:2" }));
+      await deploy(shop());
+      expect(tasksOf("worker")).toEqual(workers);
+      await endJob(end);
+      await bench.pass(30_000);
+      expect(await runCount()).toBe(2);
+      expect(tasksOf("shop")).toEqual(shops);
+      expect(viewOf("worker")?.spec.image).toBe(end === "TASK_FAILED" ? shop().image : "shop:2");
+    },
+  );
+
+  it("holds both while it runs, and rolls both back if it fails under the next master", async () => {
+    await bench.pass(15_000);
+    const tasks = () => [...tasksOf("shop"), ...tasksOf("worker")];
+    const before = tasks();
+    const release = async () => {
+      await bench.put({ name: "migrate", image: "shop:2" });
+      for (const one of [shop, worker]) await deploy(one({ image: "shop:2" }));
+    };
+    await release();
+    await bench.changeMaster();
+    await bench.pass(1000);
+    await endJob("TASK_FAILED");
+    await bench.pass(30_000);
+    expect(tasks()).toEqual(before);
+    for (const name of ["shop", "worker"]) expect(viewOf(name)?.rolledBack).toBeDefined();
+    expect(await runCount()).toBe(2);
+    await release();
+    await endJob();
+    await bench.pass(30_000);
+    expect(tasks().filter((task) => before.includes(task))).toEqual([]);
+    expect(await runCount()).toBe(3);
+  });
+
   it("runs again for another revision, whose tag may name other code", async () => {
     await deploy(shop({ revision: "a" }));
     await endJob();
