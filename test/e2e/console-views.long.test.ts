@@ -162,7 +162,7 @@ describe("a shop with troubles", () => {
     await page.getByLabel("Memory in MiB").fill("4096");
     await page.waitForURL(/memory=4096/);
     await load(page, page.url());
-    await expectShown(page.locator("ins", { hasText: "memory: Size.gibibytes(4)," }));
+    await expectShown(page.locator("ins", { hasText: 'memory: "4GiB",' }));
     await page.getByLabel("Instances").fill("many");
     await expectShown(page.getByText("This must be a number"));
     expect(await page.locator("ins").count()).toBe(1);

@@ -44,7 +44,7 @@ beforeAll(async () => {
 
 it("names one node that lacks memory, and suggests the memory that is free", () => {
   expect(briefOf("tall")).toMatch(/^no node .*\. On n\d: needs 9000 MiB of memory, 8192 free$/);
-  expect(editsForRefusals(why("tall").refusals)).toEqual({ set: { memory: "Size.gibibytes(8)" } });
+  expect(editsForRefusals(why("tall").refusals)).toEqual({ set: { memory: '"8GiB"' } });
 });
 
 it("suggests the processors that are free", () => {
@@ -54,7 +54,7 @@ it("suggests the processors that are free", () => {
 it("names the last end of a failing service, and suggests twice its memory", () => {
   expect(briefOf("greedy")).toMatch(/^instances end again and again, \d+ so far\. The last, on n/);
   expect(editsForFailure(why("greedy").failures[0]?.reason, 64)).toEqual({
-    set: { memory: "Size.mebibytes(128)" },
+    set: { memory: '"128MiB"' },
   });
 });
 
@@ -68,6 +68,6 @@ it.each([
 
 it("suggests twice the memory for a job whose last run the kernel killed", () => {
   expect(editsForFailure(jobs().job("hungry").last?.reason, 64)).toEqual({
-    set: { memory: "Size.mebibytes(128)" },
+    set: { memory: '"128MiB"' },
   });
 });

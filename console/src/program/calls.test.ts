@@ -14,7 +14,7 @@ it("writes a service as its program has it, with an edit as a difference", () =>
     "removed|  instances: 3,",
     "added|  instances: 5,",
     "|  cpus: 0.5,",
-    "|  memory: Size.gibibytes(2),",
+    '|  memory: "2GiB",',
     "|  // Other properties stay as they are.",
     "|});",
   ]);

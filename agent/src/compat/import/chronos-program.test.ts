@@ -36,7 +36,7 @@ const exported = [
   { name: "after-old", parents: ["old"], command: "df" },
 ];
 
-const program = `import { type Cluster, Constraint, Duration, Schedule, Size } from "covey";
+const program = `import { type Cluster, Constraint, Schedule } from "covey";
 
 export function addJobs(cluster: Cluster): void {
   // Exports the database
@@ -48,12 +48,12 @@ export function addJobs(cluster: Cluster): void {
     image: "etl:4",
     command: ["export.sh"],
     cpus: 1,
-    memory: Size.gibibytes(1),
+    memory: "1GiB",
     constraints: [Constraint.cluster("rack", "rack-1")],
     env: { JVMOPTS: "-Xmx1000m" },
     retries: 2,
-    retryDelay: Duration.seconds(60),
-    timeout: Duration.seconds(1800),
+    retryDelay: "1m",
+    timeout: "30m",
     container: {
       volumes: [{ source: "/logs/", target: "/var/log/", readOnly: false }],
       entrypoint: ["/bin/sh", "-c"],
@@ -66,7 +66,7 @@ export function addJobs(cluster: Cluster): void {
     image: "report:9",
     command: ["report --all"],
     cpus: 0.1,
-    memory: Size.mebibytes(128),
+    memory: "128MiB",
     network: "host",
     container: { entrypoint: ["/bin/sh", "-c"] },
     after: [dbExportJob],
@@ -131,7 +131,7 @@ it("keeps Terraform from reading any text of a job as a template", () => {
     environmentVariables: [{ name: "FORMAT", value: "%{http_code}" }],
     constraints: [["rack", "LIKE", "a${2}"]],
   });
-  expect(out).toContain("Constraint, Duration, literal, Size }");
+  expect(out).toContain("Constraint, literal }");
   expect(out).toContain('command: [literal("set -- x; echo ${1} ${name}")]');
   expect(out).toContain('FORMAT: literal("%{http_code}")');
   expect(out).toContain('Constraint.like("rack", literal("a${2}"))');
@@ -147,7 +147,7 @@ it.each([
   [{ command: "echo ${TfToken[TOKEN.2]}" }, "// TODO command: CDKTF"],
   [{ shell: false, command: "redis-cli", arguments: ["-a", "hunter"] }, '["-a", aCommandPassword]'],
   [{ gpus: 1 }, "gpus: 1,"],
-  [{ epsilon: "PT15M" }, "missedWithin: Duration.seconds(900),"],
+  [{ epsilon: "PT15M" }, 'missedWithin: "15m",'],
   [{ schedule: "R1//PT2M" }, "// Its schedule has no time left, so it runs on request."],
   [{ schedule: "R1//PT2M" }, "// TODO Chronos would run it at once"],
   [{ schedule: "R3/2012-01-01T00:00:00Z/PT5H" }, 'Schedule.repeat("R3/2026-06-01T'],

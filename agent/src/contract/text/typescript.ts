@@ -15,14 +15,19 @@ type Workload = Pick<
   "image" | "command" | "cpus" | "memMiB" | "memLimitMiB" | "constraints"
 >;
 
-export function size(mebibytes: number): Expression {
-  return mebibytes >= 1024 && mebibytes % 1024 === 0
-    ? call("Size.gibibytes", mebibytes / 1024)
-    : call("Size.mebibytes", mebibytes);
+/** Sizes and times are texts, so a program into which they are pasted needs no further import. */
+export function size(mebibytes: number): string {
+  return mebibytes >= 1024 && mebibytes % 1024 === 0 ? `${mebibytes / 1024}GiB` : `${mebibytes}MiB`;
 }
 
-export function duration(ms: number): Expression {
-  return call("Duration.seconds", ms / 1000);
+export function duration(ms: number): string {
+  const units = [
+    ["h", 3_600_000],
+    ["m", 60_000],
+    ["s", 1000],
+  ] as const;
+  const [unit, unitMs] = units.find(([, one]) => ms >= one && ms % one === 0) ?? ["ms", 1];
+  return `${ms / unitMs}${unit}`;
 }
 
 export function schedule({ schedule: text, timeZone }: Schedule): Expression {

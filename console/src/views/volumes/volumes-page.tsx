@@ -45,7 +45,7 @@ export function VolumesPage(): VNode {
       collection={live.volumes}
       hasScopes
       matches={rows.length}
-      firstLines={'cluster.addVolume("orders-db", { size: Size.gibibytes(20) });'}
+      firstLines={'cluster.addVolume("orders-db", { size: "20GiB" });'}
     >
       <Table
         label="Volumes"

@@ -20,7 +20,7 @@ it("puts the rule of most nodes first, and keeps a rule that it has no advice fo
 it("suggests the most memory that one node has free", () => {
   const refusals = [100, 700.5].map((free) => lacks("n", "memMiB", free));
   expect(editsForRefusals([drained, ...refusals])).toEqual({
-    set: { memory: "Size.mebibytes(700)" },
+    set: { memory: '"700MiB"' },
   });
 });
 
@@ -37,9 +37,9 @@ it("suggests no amount if an older master gives only a sentence", () => {
 });
 
 it("suggests twice the memory for a task that the kernel killed", () => {
-  expect(editsForFailure("container-oom", 512)).toEqual({ set: { memory: "Size.gibibytes(1)" } });
+  expect(editsForFailure("container-oom", 512)).toEqual({ set: { memory: '"1GiB"' } });
   expect(editsForFailure("container-oom", 64, 512)).toEqual({
-    set: { memoryLimit: "Size.gibibytes(1)" },
+    set: { memoryLimit: '"1GiB"' },
   });
   expect(editsForFailure("container-exited", 512)).toBeUndefined();
 });

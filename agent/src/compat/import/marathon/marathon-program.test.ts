@@ -55,7 +55,7 @@ const shop = { id: "/shop", apps: [web, db] };
 it("writes a group as a program, and sums up what the user must know", () => {
   const { program, summary } = imported(shop);
   expect(program).toMatchInlineSnapshot(`
-   "import { type Cluster, literal, secretVariable, Size } from "covey";
+   "import { type Cluster, literal, secretVariable } from "covey";
 
    // These apps ran with the files of Mesos' agents. Name an image that has what they call.
    const pythonImage = "python:3";
@@ -63,13 +63,13 @@ it("writes a group as a program, and sums up what the user must know", () => {
    export function addApps(cluster: Cluster): void {
      const shopDbPostgresPassword = secretVariable(cluster, "shop_db_postgres_password");
 
-     const shopDbData = cluster.addVolume("shop-db-data", { size: Size.gibibytes(2) });
+     const shopDbData = cluster.addVolume("shop-db-data", { size: "2GiB" });
 
      const shopDb = cluster.addService("shop-db", {
        image: "postgres:16",
        cpus: 1,
        // disk: Covey reserves no disk for a service
-       memory: Size.gibibytes(1),
+       memory: "1GiB",
        port: 5432,
        env: { MARATHON_APP_ID: "/shop/db" },
        secretEnv: { POSTGRES_PASSWORD: shopDbPostgresPassword },
@@ -85,7 +85,7 @@ it("writes a group as a program, and sums up what the user must know", () => {
        command: [literal("python3 -m http.server \${PORT0}")],
        instances: 2,
        cpus: 1,
-       memory: Size.mebibytes(128),
+       memory: "128MiB",
        network: "host",
        port: 0,
        links: { "db-shop.marathon.mesos": shopDb },
