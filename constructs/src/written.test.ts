@@ -163,7 +163,7 @@ describe("a text in props", () => {
 
   it("is refused beside its twin in milliseconds", () => {
     expect(() => web({ killGrace: "1s", killGraceMs: 1000 })).toThrow(
-      "service 'web': killGrace and killGraceMs mean the same; leave out killGraceMs",
+      "service 'web': killGrace and killGraceMs mean the same; keep only one of them",
     );
   });
 

@@ -115,7 +115,7 @@ function takeTwin(path: string, props: Record<string, unknown>, key: string): vo
     throw new Error(`${path}${key} takes a number of milliseconds; write ${twin}: "${ms}"`);
   if (time === undefined) return;
   if (ms !== undefined)
-    throw new Error(`${path}${twin} and ${key} mean the same; leave out ${key}`);
+    throw new Error(`${path}${twin} and ${key} mean the same; keep only one of them`);
   props[key] = (amountOf(path + twin, time, "time") as Duration).toMilliseconds();
   Reflect.deleteProperty(props, twin);
 }

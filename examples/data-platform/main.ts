@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Duration, File, Health, Host, Schedule, Size } from "@covey/constructs";
+import { Cluster, File, Health, Host, Schedule } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 /** `npm run lab -- up` writes down its hosts, their key, and the registry that they pull from. */
@@ -22,11 +22,11 @@ const cluster = new Cluster(new TerraformStack(app, "data-platform"), "platform"
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );
-cluster.addNodes("node", hosts, { resources: { cpus: 8, memory: Size.gibibytes(10) } });
+cluster.addNodes("node", hosts, { resources: { cpus: 8, memory: "10GiB" } });
 
 // In production, keep the default: a destroy leaves the data on the nodes.
-const disposable = { onDestroy: "delete", deleteAfter: Duration.seconds(0) } as const;
-const size = Size.mebibytes(600);
+const disposable = { onDestroy: "delete", deleteAfter: "0s" } as const;
+const size = "600MiB";
 
 // Each has three members. Without `image`, each runs a public image.
 const db = cluster.addPostgres("db", { image: image("covey-postgres:2"), size, ...disposable });
@@ -39,7 +39,7 @@ const zookeeper = cluster.addZooKeeper("zk", {
 const hdfs = cluster.addHdfs("data", {
   image: image("covey-hadoop:1"),
   zookeeper,
-  nameNodes: { size, memory: Size.gibibytes(1) },
+  nameNodes: { size, memory: "1GiB" },
   journalNodes: { size },
   dataNodes: { size },
   ...disposable,
@@ -57,7 +57,7 @@ const shop = cluster.addService("shop", {
   port: 8000,
   env: { ...db.clientEnv(), ...bus.clientEnv() },
   secrets: { ...db.clientSecrets(), ...bus.clientSecrets() },
-  readiness: Health.http("/ready", { timeoutMs: 5000 }),
+  readiness: Health.http("/ready", { timeout: "5s" }),
 });
 cluster.addLoadBalancer("front", {
   image: image("covey-haproxy:2"),

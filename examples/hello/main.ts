@@ -1,4 +1,4 @@
-import { Cluster, Health, Host, Size } from "@covey/constructs";
+import { Cluster, Health, Host } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 
 const app = new App();
@@ -11,7 +11,7 @@ cluster.addService("web", {
   command: ["sh", "-c", `${writePage} && exec httpd -f -h /www`],
   instances: Number(process.env["WEB_INSTANCES"] ?? 3),
   cpus: 0.1,
-  memory: Size.mebibytes(32),
+  memory: "32MiB",
   port: 80,
   health: Health.http("/"),
 });

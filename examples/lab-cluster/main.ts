@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Health, Host, Size } from "@covey/constructs";
+import { Cluster, Health, Host } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import type { Construct } from "constructs";
 
@@ -31,12 +31,12 @@ class LabCluster extends TerraformStack {
       Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
     );
     // The hosts share one machine, so that each must not offer all of it.
-    cluster.addNodes("node", hosts, { resources: { cpus: 2, memory: Size.mebibytes(1024) } });
+    cluster.addNodes("node", hosts, { resources: { cpus: 2, memory: "1GiB" } });
     const web = cluster.addService("web", {
       image: `${lab.registry}/covey-demo-web:1`,
       instances: Number(process.env["WEB_INSTANCES"] ?? 6),
       cpus: 0.1,
-      memory: Size.mebibytes(32),
+      memory: "32MiB",
       port: 80,
       health: Health.http("/"),
       command: [

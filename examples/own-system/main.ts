@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Cluster, Duration, File, Host, Size } from "@covey/constructs";
+import { Cluster, File, Host } from "@covey/constructs";
 import { App, TerraformStack } from "cdktf";
 import { Nats } from "./nats";
 
@@ -21,14 +21,14 @@ const cluster = new Cluster(new TerraformStack(app, "own-system"), "own", {
 const hosts = lab.hosts.map(({ address, hostKey }) =>
   Host.ssh(`root@${address}`, { privateKeyFile: lab.keyFile, hostKey }),
 );
-cluster.addNodes("node", hosts, { resources: { cpus: 2, memory: Size.gibibytes(1) } });
+cluster.addNodes("node", hosts, { resources: { cpus: 2, memory: "1GiB" } });
 
 // In production, leave out all but `size`: the official image runs, and a destroy keeps the data.
 const bus = new Nats(cluster, "bus", {
   image,
-  size: Size.mebibytes(200),
+  size: "200MiB",
   onDestroy: "delete",
-  deleteAfter: Duration.seconds(0),
+  deleteAfter: "0s",
 });
 
 cluster.addJob("ping", {

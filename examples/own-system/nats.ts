@@ -1,13 +1,13 @@
 import { join } from "node:path";
-import { defaultPort, Health, MemberSet, Size } from "@covey/constructs";
-import type { Ground, MemberProps, Usable } from "@covey/constructs";
+import { defaultPort, Health, MemberSet } from "@covey/constructs";
+import type { Ground, MemberProps, Usable, Written } from "@covey/constructs";
 
 /** Three servers of the message broker NATS, whose streams survive the loss of one. */
 export class Nats extends MemberSet implements Usable {
   readonly link: string;
   readonly port: number;
 
-  constructor(cluster: Ground, name: string, props: MemberProps = {}) {
+  constructor(cluster: Ground, name: string, props: Written<MemberProps> = {}) {
     const port = defaultPort(cluster, name, 4222);
     const routePort = defaultPort(cluster, name, 6222);
     super(cluster, name, props, {
@@ -15,18 +15,18 @@ export class Nats extends MemberSet implements Usable {
       members: { default: 3, least: 3, most: 3 },
       image: "nats:2.12-alpine",
       cpus: 0.5,
-      memory: Size.mebibytes(256),
+      memory: "256MiB",
       dataAt: "/data",
-      volume: { size: Size.gibibytes(2) },
+      volume: { size: "2GiB" },
       sharedPorts: [port, routePort],
       ports: [{ name: "monitor", port: 0 }],
       program: join(__dirname, "program"),
       start: ["sh", "/program/start.sh"],
       env: { CLIENT_PORT: `${port}`, ROUTE_PORT: `${routePort}` },
       passwords: { password: undefined, members: undefined },
-      readiness: Health.http("/healthz", { timeoutMs: 3000 }),
-      problems: { space: Health.command(["sh", "/program/space.sh"], { timeoutMs: 30_000 }) },
-      scratch: { "/tmp": Size.mebibytes(1) },
+      readiness: Health.http("/healthz", { timeout: "3s" }),
+      problems: { space: Health.command(["sh", "/program/space.sh"], { timeout: "30s" }) },
+      scratch: { "/tmp": "1MiB" },
       container: { user: "1000:1000", readOnlyRoot: true },
     });
     this.link = this.service.link;

@@ -30,7 +30,7 @@ const traces = `ufw show added
   pgrep -af 'covey|consul' || true`;
 
 const store = `const notes = cluster.addVolume("notes", {
-  size: Size.mebibytes(64),
+  size: "64MiB",
   backup: { repository: "/srv/backups", password: "only-a-test", image: "${resticImage}" },
 });
 const store = cluster.addService("store", {
@@ -52,7 +52,7 @@ const later = `cluster.addLoadBalancer("front", {
 cluster.addJob("glutton", {
   image: "${demoImage}",
   cpus: 1,
-  memory: Size.mebibytes(32),
+  memory: "32MiB",
   command: ["busybox", "tail", "/dev/zero"],
 });
 `;

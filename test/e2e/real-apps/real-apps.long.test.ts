@@ -96,7 +96,8 @@ it("one server runs both applications, after their own migrations", async () => 
   });
   const withDatabase = tutorial("Add PostgreSQL and a migration", {
     '"migrate.py"': '"manage.py", "migrate"',
-    'database.urlAt("db")': 'database.urlAt("db"), SECRET_KEY: cluster.secretFor("wagtail")',
+    "DATABASE_URL: database }":
+      'DATABASE_URL: database }, secretEnv: { SECRET_KEY: cluster.secretFor("wagtail") }',
     "instances: 3": "instances: 1",
     "members: 3": "members: 1",
   });
@@ -105,7 +106,7 @@ it("one server runs both applications, after their own migrations", async () => 
   await reader.take(
     tutorial("Add a second app", {
       '"python3", "migrate.py"': '"node", "migrate.cjs"',
-      'urlAt("db")': `urlAt("db"), UNLEASH_DEFAULT_ADMIN_USERNAME: "admin", UNLEASH_DEFAULT_ADMIN_PASSWORD: "${adminPassword}"`,
+      "DATABASE_URL: outletDatabase }": `DATABASE_URL: outletDatabase }, secretEnv: { UNLEASH_DEFAULT_ADMIN_USERNAME: "admin", UNLEASH_DEFAULT_ADMIN_PASSWORD: "${adminPassword}" }`,
       "port: 8000": "port: 4242",
     }),
   );

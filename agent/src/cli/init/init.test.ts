@@ -14,7 +14,7 @@ describe("in an empty folder", () => {
     const { code, out } = await folder.init(...hosts);
     expect(code).toBe(0);
     expect(folder.names.sort()).toEqual(written);
-    expect(folder.text("main.ts")).toBe(`import { Cluster, Health, Host, Size } from "covey";
+    expect(folder.text("main.ts")).toBe(`import { Cluster, Health, Host } from "covey";
 import { App, TerraformStack } from "cdktf";
 
 const app = new App();
@@ -38,7 +38,7 @@ cluster.addService("web", {
   image: "nginx:stable",
   instances: 3,
   cpus: 0.1,
-  memory: Size.mebibytes(128),
+  memory: "128MiB",
   port: 80,
   health: Health.http("/"),
 });

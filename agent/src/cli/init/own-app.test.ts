@@ -15,14 +15,14 @@ test("the program builds the Dockerfile, with its port and enough memory", async
   folder.put("app/Dockerfile", dockerfile);
   const { out } = await folder.init();
   expect(out).toContain("a web service from ./app/Dockerfile");
-  expect(folder.text("main.ts")).toContain('{ Cluster, Health, Host, Image, Size } from "covey"');
+  expect(folder.text("main.ts")).toContain('{ Cluster, Health, Host, Image } from "covey"');
   expect(service()).toBe(`  image: Image.build("./app"),
   instances: 3,
   cpus: 0.25,
-  memory: Size.mebibytes(256),
-  memoryLimit: Size.gibibytes(1),
+  memory: "256MiB",
+  memoryLimit: "1GiB",
   port: 8000,
-  health: Health.tcp({ graceMs: 60_000 }),`);
+  health: Health.tcp({ grace: "1m" }),`);
   expect(Object.keys(folder.files).filter((name) => name.includes("dockerignore"))).toEqual([]);
 });
 

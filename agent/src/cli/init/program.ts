@@ -65,7 +65,7 @@ function composeImportOf({ isCompose }: Wish): string {
 function importsOf({ app, isCompose }: Wish): string {
   if (isCompose) return 'import { Cluster, Host } from "covey";\n';
   const health = app === undefined || hasTcpPort(app) ? "Health, " : "";
-  return `import { Cluster, ${health}Host, ${app ? "Image, " : ""}Size } from "covey";\n`;
+  return `import { Cluster, ${health}Host${app ? ", Image" : ""} } from "covey";\n`;
 }
 
 function clusterOf(wish: Wish): string {
@@ -103,18 +103,18 @@ ${balancerOf(wish)}`;
 const nginxProps = `  image: "nginx:stable",
   instances: 3,
   cpus: 0.1,
-  memory: Size.mebibytes(128),
+  memory: "128MiB",
   port: 80,
   health: Health.http("/"),`;
 
 function propsOf(app: OwnApp, nodes: number): string {
   // An unknown app may start slowly, with a quarter of a processor.
-  const health = hasTcpPort(app) ? "\n  health: Health.tcp({ graceMs: 60_000 })," : "";
+  const health = hasTcpPort(app) ? '\n  health: Health.tcp({ grace: "1m" }),' : "";
   return `  image: Image.build(${JSON.stringify(app.folder)}),
   instances: ${Math.min(3, nodes)},
   cpus: 0.25,
-  memory: Size.mebibytes(256),
-  memoryLimit: Size.gibibytes(1),
+  memory: "256MiB",
+  memoryLimit: "1GiB",
 ${portsOf(app)}${health}`;
 }
 
