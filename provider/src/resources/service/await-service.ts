@@ -312,7 +312,7 @@ function ownLimit({ step, fallback }: ServiceView): string {
   if (step) return " The wait grows by the job's 'timeout' once the job runs.";
   return fallback === undefined
     ? ""
-    : " The cluster rolls back an update that makes no progress: give a slow start more time with 'graceMs' of the health check.";
+    : " The cluster rolls back an update that makes no progress: give a slow start more time with 'grace' or 'graceMs' of the health check.";
 }
 
 async function failed(
